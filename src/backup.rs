@@ -18,27 +18,27 @@ use vestibule_raft::node::{NodeConfig, NodeSeams};
 use vestibule_raft::seams::{Clock, SystemClock, SystemIds, TcpConnector, ThreadSpawner};
 
 /// How long the cluster may give no answer before the backup is abandoned.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 /// The pause before a group is asked again.
-const PAUSE: Duration = Duration::from_millis(500);
+const RETRY_DELAY: Duration = Duration::from_millis(500);
 /// How often the rows of a group may be interrupted before the backup is abandoned.
 const ATTEMPTS_MAX: u32 = 20;
 
 /// Takes a backup.
 pub(crate) async fn take(args: &BackupArgs) -> anyhow::Result<ExitCode> {
     let cluster = security::cluster(&args.nodes)?;
-    let verified = publish(&args.out, async |draft| write(&cluster, draft).await).await?;
+    let verified = write_atomically(&args.out, async |draft| write(&cluster, draft).await).await?;
     report(&args.out, &verified, args.json)?;
     Ok(ExitCode::SUCCESS)
 }
 
 /// Has a backup written. The file gets its name only after it is complete, synced and verified.
-pub(crate) async fn publish(
+pub(crate) async fn write_atomically(
     out: &Path,
     write: impl AsyncFnOnce(&Path) -> anyhow::Result<()>,
 ) -> anyhow::Result<Verified> {
     ensure!(!out.exists(), "{} exists already", out.display());
-    let draft = with_ending(out, "draft");
+    let draft = with_suffix(out, "draft");
     let verified = match write(&draft).await.and_then(|()| read(&draft)) {
         Ok(verified) => verified,
         Err(error) => {
@@ -72,7 +72,7 @@ pub(crate) async fn restore(args: RestoreArgs) -> anyhow::Result<ExitCode> {
     let config = NodeConfig::new(args.id, &args.cluster, args.peers.0, verified.head.groups);
     config.check()?;
 
-    let draft = with_ending(data, "restoring");
+    let draft = with_suffix(data, "restoring");
     match std::fs::remove_dir_all(&draft) {
         Err(error) if error.kind() != io::ErrorKind::NotFound => {
             return Err(error).with_context(|| format!("cannot remove {}", draft.display()));
@@ -90,7 +90,7 @@ pub(crate) async fn restore(args: RestoreArgs) -> anyhow::Result<ExitCode> {
     };
     backup::restore(open(from)?, &verified, &config, seams).await.with_context(|| format!("{}", from.display()))?;
     drop(directory);
-    crate::identity::leave_erasures(args.erasures.as_deref(), &draft)?;
+    crate::identity::store_pending_erasures(args.erasures.as_deref(), &draft)?;
     // The rename replaces an empty directory.
     std::fs::rename(&draft, data).with_context(|| format!("cannot rename it to {}", data.display()))?;
     sync_parent(data)?;
@@ -107,7 +107,7 @@ pub(crate) async fn restore(args: RestoreArgs) -> anyhow::Result<ExitCode> {
 
 async fn group_count(cluster: &dyn Cluster) -> anyhow::Result<u32> {
     let query = DirectoryQuery::Groups;
-    let answer = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, PATIENCE).await?;
+    let answer = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await?;
     let DirectoryAnswer::Groups(groups) = answer.0 else {
         bail!("asked for groups, the directory answered {answer:?}")
     };
@@ -118,22 +118,22 @@ async fn write(cluster: &GrpcCluster, draft: &Path) -> anyhow::Result<()> {
     let name = cluster.cluster_name(&[]).await.map_err(|status| anyhow!("{}", status.message()))?;
     let head = BackupHead { cluster: name, begun_at: SystemClock.now(), groups: group_count(cluster).await? };
 
-    let mut writer = BackupWriter::new(create(draft)?, &head)?;
+    let mut writer = BackupWriter::new(create_private_file(draft)?, &head)?;
     for group in (0..=head.groups).map(GroupId) {
         let mark = writer.mark();
-        let mut deadline = Instant::now() + PATIENCE;
+        let mut deadline = Instant::now() + TIMEOUT;
         let (mut attempts, mut has_rows) = (0, false);
-        while let Err(error) = take_group(cluster, group, &mut writer, &mut has_rows).await {
+        while let Err(error) = write_group(cluster, group, &mut writer, &mut has_rows).await {
             // The group may have changed its leader in the middle.
             if std::mem::take(&mut has_rows) {
                 attempts += 1;
-                deadline = Instant::now() + PATIENCE;
+                deadline = Instant::now() + TIMEOUT;
             }
             if Instant::now() > deadline || attempts == ATTEMPTS_MAX || error.downcast_ref::<io::Error>().is_some() {
                 return Err(error).with_context(|| format!("no backup of {group}"));
             }
             tracing::info!(%group, error = format!("{error:#}"), "the group is asked again");
-            tokio::time::sleep(PAUSE).await;
+            tokio::time::sleep(RETRY_DELAY).await;
             writer.rewind(mark.clone(), |file, len| {
                 file.set_len(len)?;
                 file.seek(SeekFrom::Start(len)).map(drop)
@@ -149,7 +149,7 @@ async fn write(cluster: &GrpcCluster, draft: &Path) -> anyhow::Result<()> {
 }
 
 /// Writes a group, and notes whether any of its rows came.
-async fn take_group(
+async fn write_group(
     cluster: &GrpcCluster,
     group: GroupId,
     writer: &mut BackupWriter<File>,
@@ -167,7 +167,7 @@ async fn take_group(
 }
 
 /// Makes a file that only its owner can read: a backup contains the keys with which tokens are signed.
-pub(crate) fn create(draft: &Path) -> anyhow::Result<File> {
+pub(crate) fn create_private_file(draft: &Path) -> anyhow::Result<File> {
     let file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(draft);
     // An old draft keeps its permissions, so they are set again.
     let file = file.and_then(|file| file.set_permissions(Permissions::from_mode(0o600)).map(|()| file));
@@ -216,7 +216,7 @@ fn report(file: &Path, verified: &Verified, json: bool) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn with_ending(path: &Path, ending: &str) -> PathBuf {
+fn with_suffix(path: &Path, ending: &str) -> PathBuf {
     let mut name = path.as_os_str().to_owned();
     name.push(".");
     name.push(ending);

@@ -46,12 +46,12 @@ const JOIN: Cost = Cost { nodes: 58.0, gateway: 110.0, bytes: 1_390.0 };
 const STATUS: Cost = Cost { nodes: 0.4, gateway: 22.0, bytes: 1_210.0 };
 
 /// Machines are planned to be half busy and half full, since people do not come evenly.
-const RESERVE: f64 = 2.0;
+const HEADROOM: f64 = 2.0;
 /// The most commands a second that one group takes, such as holds of one seat.
 const GROUP_COMMANDS_MAX: f64 = 83_000.0;
 /// Whoever waits asks this often, in seconds: the larger the crowd, the less often.
-const ASKS_EVERY: (f64, f64) = (5.0, 60.0);
-const ASKS_A_SECOND: f64 = 10_000.0;
+const POLL_INTERVAL_SECS: (f64, f64) = (5.0, 60.0);
+const POLLS_PER_SECOND: f64 = 10_000.0;
 /// An order has two seats, takes so many requests that cost as much as a hold, and all are placed within so many seconds.
 const ORDER_REQUESTS: f64 = 10.0;
 const SALE_SECS: f64 = 30.0 * 60.0;
@@ -59,10 +59,10 @@ const SALE_SECS: f64 = 30.0 * 60.0;
 // Bytes of memory on a node: `docs/operations/run.md`, "Memory".
 const NODE_BYTES: f64 = 100e6;
 const SEAT_BYTES: f64 = 79.0 + 168.0 + (600.0 + 1_200.0) / 2.0;
-const PLACE_BYTES: f64 = 47.0;
+const QUEUE_TICKET_BYTES: f64 = 47.0;
 /// The reply and the event of a join. A group keeps those of a million at most, and events of four million.
-const REMEMBERED_BYTES: f64 = 300.0;
-const REMEMBERED_MAX: f64 = 4e6;
+const RETAINED_BYTES: f64 = 300.0;
+const RETAINED_MAX: f64 = 4e6;
 /// The log of a node, with its spare files.
 const LOG_BYTES: f64 = 300e6;
 /// A checkpoint is smaller than the state, but sled keeps old pages for a while, and a second one may be received.
@@ -74,7 +74,7 @@ const CONNECTION_BYTES: f64 = 16e3;
 /// What an on-sale needs.
 #[derive(Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Needs {
+struct Estimate {
     nodes: u64,
     node_memory_gigabytes: u64,
     node_disk_gigabytes: u64,
@@ -89,43 +89,43 @@ struct Needs {
     minutes_min: u64,
 }
 
-fn up(amount: f64) -> u64 {
+fn round_up(amount: f64) -> u64 {
     amount.ceil() as u64
 }
 
-fn needs(args: CapacityArgs) -> Needs {
+fn estimate(args: CapacityArgs) -> Estimate {
     let (buyers, seats, shows) = (args.buyers as f64, args.seats as f64, args.shows as f64);
     let joins = buyers / (args.minutes as f64 * 60.0);
-    let statuses = buyers / (buyers / shows / ASKS_A_SECOND).clamp(ASKS_EVERY.0, ASKS_EVERY.1);
+    let statuses = buyers / (buyers / shows / POLLS_PER_SECOND).clamp(POLL_INTERVAL_SECS.0, POLL_INTERVAL_SECS.1);
     let holds = (seats / 2.0).min(buyers) * ORDER_REQUESTS / SALE_SECS;
-    let a_second = |of: fn(Cost) -> f64| RESERVE * (joins * of(JOIN) + statuses * of(STATUS) + holds * of(HOLD));
-    let machines = |micros: f64| up(micros / 1e6 / args.cores as f64);
+    let a_second = |of: fn(Cost) -> f64| HEADROOM * (joins * of(JOIN) + statuses * of(STATUS) + holds * of(HOLD));
+    let machines = |micros: f64| round_up(micros / 1e6 / args.cores as f64);
 
     // A show is on three nodes, so further ones would not help it.
     let nodes = machines(a_second(|cost| cost.nodes)).clamp(3, 3 * args.shows);
     let show_bytes =
-        (seats * SEAT_BYTES + buyers * PLACE_BYTES) / shows + (buyers / shows).min(REMEMBERED_MAX) * REMEMBERED_BYTES;
+        (seats * SEAT_BYTES + buyers * QUEUE_TICKET_BYTES) / shows + (buyers / shows).min(RETAINED_MAX) * RETAINED_BYTES;
     let state_bytes = show_bytes * (3 * args.shows).div_ceil(nodes) as f64;
     // One of them may be lost.
-    let megabits = up(a_second(|cost| cost.bytes) * 8.0 / 1e6);
+    let megabits = round_up(a_second(|cost| cost.bytes) * 8.0 / 1e6);
     let working = machines(a_second(|cost| cost.gateway)).max(megabits.div_ceil(args.megabits));
-    Needs {
+    Estimate {
         nodes,
-        node_memory_gigabytes: up(RESERVE * (NODE_BYTES + state_bytes) / 1e9),
-        node_disk_gigabytes: up(RESERVE * (LOG_BYTES + DISK_PER_MEMORY * state_bytes) / 1e9),
+        node_memory_gigabytes: round_up(HEADROOM * (NODE_BYTES + state_bytes) / 1e9),
+        node_disk_gigabytes: round_up(HEADROOM * (LOG_BYTES + DISK_PER_MEMORY * state_bytes) / 1e9),
         gateways: working + 1,
-        gateway_memory_gigabytes: up(RESERVE * (GATEWAY_BYTES + args.connections as f64 * CONNECTION_BYTES) / 1e9),
+        gateway_memory_gigabytes: round_up(HEADROOM * (GATEWAY_BYTES + args.connections as f64 * CONNECTION_BYTES) / 1e9),
         megabits_per_second: megabits,
-        joins_per_second: up(joins),
-        statuses_per_second: up(statuses),
+        joins_per_second: round_up(joins),
+        statuses_per_second: round_up(statuses),
         streams: (working * args.connections * 4 / 5).min(args.buyers),
-        minutes_min: up(RESERVE * buyers / shows / GROUP_COMMANDS_MAX / 60.0),
+        minutes_min: round_up(HEADROOM * buyers / shows / GROUP_COMMANDS_MAX / 60.0),
     }
 }
 
 /// Prints what is needed. Fails if no number of machines is enough.
 pub(crate) fn run(args: CapacityArgs) -> anyhow::Result<ExitCode> {
-    let (it, cores) = (needs(args), args.cores);
+    let (it, cores) = (estimate(args), args.cores);
     anyhow::ensure!(
         args.minutes >= it.minutes_min,
         "one group sells a show, and it cannot take so many in {} min. Let people join for {} minutes or more before a draw, \
@@ -162,8 +162,8 @@ pub(crate) fn run(args: CapacityArgs) -> anyhow::Result<ExitCode> {
 mod tests {
     use super::*;
 
-    fn sale(buyers: u64, shows: u64, cores: u64) -> Needs {
-        needs(CapacityArgs {
+    fn sale(buyers: u64, shows: u64, cores: u64) -> Estimate {
+        estimate(CapacityArgs {
             buyers,
             seats: 100_000,
             shows,

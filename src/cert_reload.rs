@@ -6,24 +6,24 @@ use anyhow::Context;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use time::OffsetDateTime;
-use vestibule_cluster::tls::{GATEWAY, OPERATOR, Reminder, Standing, Terms, Tls};
+use vestibule_cluster::tls::{GATEWAY, OPERATOR, Reminder, CertificateStatus, CertificateExpiry, Tls};
 use vestibule_engine::Timestamp;
 use vestibule_raft::seams::{Clock, SystemClock};
 
 /// How often the files are read.
-const INTERVAL: Duration = Duration::from_secs(5);
+const RELOAD_INTERVAL: Duration = Duration::from_secs(5);
 
 /// The files of one certificate.
 #[derive(Debug, Clone)]
-pub(crate) struct Files {
+pub(crate) struct CertificateFiles {
     authority: PathBuf,
     certificate: PathBuf,
     key: PathBuf,
 }
 
-impl Files {
+impl CertificateFiles {
     /// The files named on the command line; `None` unless all three are.
-    pub(crate) fn of(args: &SecurityArgs) -> Option<Self> {
+    pub(crate) fn from_args(args: &SecurityArgs) -> Option<Self> {
         let (authority, certificate, key) = (args.tls_ca.clone()?, args.tls_cert.clone()?, args.tls_key.clone()?);
         Some(Self { authority, certificate, key })
     }
@@ -38,13 +38,13 @@ impl Files {
         let [authority, certificate, key] = self.read()?;
         let tls = Tls::from_pem(&authority, &certificate, &key);
         let tls = tls.with_context(|| self.certificate.display().to_string())?;
-        let refused = || format!("{} (`{}` renews it)", self.certificate.display(), renewal(&self.certificate, &tls));
+        let refused = || format!("{} (`{}` renews it)", self.certificate.display(), renew_command(&self.certificate, &tls));
         tls.check(SystemClock.now()).with_context(refused)?;
         Ok(tls)
     }
 
     /// Takes over the certificates in the files if they are new.
-    fn renew(&self, tls: &Tls, now: Timestamp) -> anyhow::Result<bool> {
+    fn reload(&self, tls: &Tls, now: Timestamp) -> anyhow::Result<bool> {
         let [authority, certificate, key] = self.read()?;
         let renewed = tls.renew(&authority, &certificate, &key, now);
         renewed.with_context(|| self.certificate.display().to_string())
@@ -52,7 +52,7 @@ impl Files {
 }
 
 /// The command that renews a certificate.
-fn renewal(certificate: &Path, tls: &Tls) -> String {
+fn renew_command(certificate: &Path, tls: &Tls) -> String {
     let directory = certificate.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let whose = bearer(certificate, &tls.names());
     format!("vestibule ctl certs {} {whose} --renew", directory.display())
@@ -82,16 +82,16 @@ struct Reminders {
 
 impl Reminders {
     /// Logs certificates that have to be renewed.
-    fn say(&mut self, files: &Files, tls: &Tls, now: Timestamp) {
-        let Terms { own, authority } = tls.terms();
-        let renew = renewal(&files.certificate, tls);
+    fn log_expiry(&mut self, files: &CertificateFiles, tls: &Tls, now: Timestamp) {
+        let CertificateExpiry { own, authority } = tls.terms();
+        let renew = renew_command(&files.certificate, tls);
         for (reminder, until, file) in
             [(&mut self.own, own, &files.certificate), (&mut self.authority, authority, &files.authority)]
         {
             let Some(standing) = reminder.due(until, now) else { continue };
-            let (file, until) = (file.display(), date(until));
+            let (file, until) = (file.display(), format_utc(until));
             match standing {
-                Standing::Expired => {
+                CertificateStatus::Expired => {
                     tracing::error!(%file, until, renew, "a certificate has expired")
                 }
                 _ => tracing::warn!(%file, until, renew, "a certificate {standing}"),
@@ -100,12 +100,12 @@ impl Reminders {
     }
 
     /// Logs the result of reading the files.
-    fn note(&mut self, renewed: anyhow::Result<bool>, tls: &Tls) {
+    fn log_reload(&mut self, renewed: anyhow::Result<bool>, tls: &Tls) {
         match renewed {
             Ok(is_new) => {
                 self.refusal = None;
                 if is_new {
-                    let until = date(tls.terms().own);
+                    let until = format_utc(tls.terms().own);
                     tracing::info!(until, "renewed certificates are used for all new connections");
                 }
             }
@@ -125,26 +125,26 @@ impl Reminders {
 
 /// Logs certificates that have to be renewed, at once and then daily, and takes renewed ones from their files. Runs as
 /// long as the process.
-pub(crate) fn mind(files: Files, tls: Tls) {
+pub(crate) fn spawn_reloader(files: CertificateFiles, tls: Tls) {
     let mut reminders = Reminders::default();
-    reminders.say(&files, &tls, SystemClock.now());
+    reminders.log_expiry(&files, &tls, SystemClock.now());
     tokio::spawn(async move {
         loop {
-            tokio::time::sleep(INTERVAL).await;
+            tokio::time::sleep(RELOAD_INTERVAL).await;
             let look = {
                 let (files, tls) = (files.clone(), tls.clone());
-                move || files.renew(&tls, SystemClock.now())
+                move || files.reload(&tls, SystemClock.now())
             };
             // The files may be on a slow disk.
             let Ok(renewed) = tokio::task::spawn_blocking(look).await else { return };
-            reminders.note(renewed, &tls);
-            reminders.say(&files, &tls, SystemClock.now());
+            reminders.log_reload(renewed, &tls);
+            reminders.log_expiry(&files, &tls, SystemClock.now());
         }
     });
 }
 
 /// The day and the minute, in UTC.
-fn date(time: Timestamp) -> String {
+fn format_utc(time: Timestamp) -> String {
     let seconds = i64::try_from(time.0 / 1_000).unwrap_or(i64::MAX);
     let Ok(time) = OffsetDateTime::from_unix_timestamp(seconds) else { return "never".to_owned() };
     format!("{} {:02}:{:02} UTC", time.date(), time.hour(), time.minute())
@@ -168,7 +168,7 @@ mod tests {
 
     #[test]
     fn dates_are_read_by_people() {
-        assert_eq!(date(Timestamp(1_767_225_660_999)), "2026-01-01 00:01 UTC");
-        assert_eq!(date(Timestamp(u64::MAX)), "never");
+        assert_eq!(format_utc(Timestamp(1_767_225_660_999)), "2026-01-01 00:01 UTC");
+        assert_eq!(format_utc(Timestamp(u64::MAX)), "never");
     }
 }

@@ -18,40 +18,40 @@ use std::os::unix::fs::{MetadataExt, OpenOptionsExt};
 use std::path::Path;
 use std::process::ExitCode;
 use time::{Duration, OffsetDateTime};
-use vestibule_cluster::tls::{GATEWAY, NODE, OPERATOR, end_of, node_name};
+use vestibule_cluster::tls::{GATEWAY, NODE, OPERATOR, certificate_expiry, node_name};
 
-const AUTHORITY: &str = "Vestibule cluster authority";
-const AUTHORITY_DAYS: i64 = 3_650;
+const CA_NAME: &str = "Vestibule cluster authority";
+const CA_VALIDITY_DAYS: i64 = 3_650;
 /// Certificates become valid a little earlier, for machines whose clocks are slow.
 const CLOCK_LEEWAY: Duration = Duration::hours(1);
 
 /// How often `--keep-renewing` looks at the certificates.
-const LOOK_INTERVAL: std::time::Duration = std::time::Duration::from_secs(3_600);
+const CHECK_INTERVAL: std::time::Duration = std::time::Duration::from_secs(3_600);
 
 /// Renews the requested certificates in good time, until the process is asked to stop.
 pub(crate) async fn keep_renewing(args: &CertsArgs) -> anyhow::Result<ExitCode> {
-    let mut stop = std::pin::pin!(crate::asked_to_stop()?);
+    let mut stop = std::pin::pin!(crate::shutdown_signal()?);
     loop {
-        make(args)?;
-        if tokio::time::timeout(LOOK_INTERVAL, &mut stop).await.is_ok() {
+        issue(args)?;
+        if tokio::time::timeout(CHECK_INTERVAL, &mut stop).await.is_ok() {
             return Ok(ExitCode::SUCCESS);
         }
     }
 }
 
 /// Makes the requested certificates, and prints which.
-pub(crate) fn make(args: &CertsArgs) -> anyhow::Result<ExitCode> {
+pub(crate) fn issue(args: &CertsArgs) -> anyhow::Result<ExitCode> {
     let directory = &args.directory;
     std::fs::create_dir_all(directory).with_context(|| format!("cannot make {}", directory.display()))?;
     let authority = directory.join("ca.pem");
     ensure!(!args.renew || authority.exists(), "there is no {}, so nothing can be renewed", authority.display());
-    let term = Term { days: args.days, renew: args.renew || args.keep_renewing, only_due: args.keep_renewing };
-    let authority = Authority::open(directory, term)?;
+    let validity = Validity { days: args.days, renew: args.renew || args.keep_renewing, only_due: args.keep_renewing };
+    let authority = CertificateAuthority::open(directory, validity)?;
     for CertifiedNode { id, hosts } in &args.nodes {
         let mut names = vec![node_name(*id), NODE.to_owned()];
         names.extend(hosts.iter().cloned());
         let usages = [ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
-        authority.sign(directory, &format!("node-{id}"), names, usages.into(), term)?;
+        authority.sign(directory, &format!("node-{id}"), names, usages.into(), validity)?;
     }
     let bearers = args.gateways.iter().map(|name| (name, GATEWAY));
     for (name, role) in bearers.chain(args.operators.iter().map(|name| (name, OPERATOR))) {
@@ -59,39 +59,39 @@ pub(crate) fn make(args: &CertsArgs) -> anyhow::Result<ExitCode> {
         ensure!(is_plain, "{name:?} is not made of letters, digits and '-'");
         // With a server certificate it could pose as a node to clients that do not check names.
         let usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
-        authority.sign(directory, name, vec![role.to_owned()], usages, term)?;
+        authority.sign(directory, name, vec![role.to_owned()], usages, validity)?;
     }
     Ok(ExitCode::SUCCESS)
 }
 
 /// The validity of certificates, and whether existing ones are renewed.
 #[derive(Clone, Copy)]
-struct Term {
+struct Validity {
     days: u32,
     renew: bool,
     /// Whether those that have more than a third of their days left stay as they are.
     only_due: bool,
 }
 
-impl Term {
+impl Validity {
     fn end(self) -> OffsetDateTime {
         OffsetDateTime::now_utc() + Duration::days(self.days.into())
     }
 }
 
-struct Authority(Issuer<'static, KeyPair>);
+struct CertificateAuthority(Issuer<'static, KeyPair>);
 
-impl Authority {
+impl CertificateAuthority {
     /// The authority in the directory, or a new one. If renewed certificates would outlive the authority's own, that is
     /// renewed first, with the same key, so that everything it has signed stays valid.
-    fn open(directory: &Path, term: Term) -> anyhow::Result<Self> {
+    fn open(directory: &Path, validity: Validity) -> anyhow::Result<Self> {
         let (certificate, key) = (directory.join("ca.pem"), directory.join("ca.key"));
         if certificate.exists() {
             let context = || format!("{} exists, but its key {} cannot be used", certificate.display(), key.display());
             let pem = std::fs::read_to_string(&key).with_context(context)?;
             let pair = KeyPair::from_pem(&pem).with_context(context)?;
             let params = Self::params()?;
-            if term.renew && ends_before(&certificate, term.end())? {
+            if validity.renew && expires_before(&certificate, validity.end())? {
                 write(&certificate, &params.self_signed(&pair)?.pem(), false)?;
                 println!("{}, which is for all nodes and gateways", certificate.display());
             }
@@ -109,11 +109,11 @@ impl Authority {
     /// Always the same except for the dates, so that the key alone is enough to renew an authority.
     fn params() -> anyhow::Result<CertificateParams> {
         let mut params = CertificateParams::new(Vec::new())?;
-        params.distinguished_name.push(DnType::CommonName, AUTHORITY);
+        params.distinguished_name.push(DnType::CommonName, CA_NAME);
         params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
         params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
         params.not_before = OffsetDateTime::now_utc() - CLOCK_LEEWAY;
-        params.not_after = OffsetDateTime::now_utc() + Duration::days(AUTHORITY_DAYS);
+        params.not_after = OffsetDateTime::now_utc() + Duration::days(CA_VALIDITY_DAYS);
         Ok(params)
     }
 
@@ -123,16 +123,16 @@ impl Authority {
         file: &str,
         names: Vec<String>,
         usages: Vec<ExtendedKeyUsagePurpose>,
-        term: Term,
+        validity: Validity,
     ) -> anyhow::Result<()> {
         let (certificate, key) = (directory.join(format!("{file}.pem")), directory.join(format!("{file}.key")));
         let is_there = certificate.exists();
-        if is_there && !term.renew {
+        if is_there && !validity.renew {
             println!("{} is there already", certificate.display());
             return Ok(());
         }
-        let soon = OffsetDateTime::now_utc() + Duration::days(term.days.into()) / 3;
-        if is_there && term.only_due && !ends_before(&certificate, soon)? {
+        let soon = OffsetDateTime::now_utc() + Duration::days(validity.days.into()) / 3;
+        if is_there && validity.only_due && !expires_before(&certificate, soon)? {
             return Ok(());
         }
         let mut params = CertificateParams::new(names)?;
@@ -141,7 +141,7 @@ impl Authority {
         params.extended_key_usages = usages;
         params.use_authority_key_identifier_extension = true;
         params.not_before = OffsetDateTime::now_utc() - CLOCK_LEEWAY;
-        params.not_after = term.end();
+        params.not_after = validity.end();
         let pair = if is_there {
             let pem = std::fs::read_to_string(&key).with_context(|| format!("cannot read {}", key.display()))?;
             KeyPair::from_pem(&pem).with_context(|| format!("{} cannot be used", key.display()))?
@@ -157,9 +157,9 @@ impl Authority {
     }
 }
 
-fn ends_before(certificate: &Path, then: OffsetDateTime) -> anyhow::Result<bool> {
+fn expires_before(certificate: &Path, then: OffsetDateTime) -> anyhow::Result<bool> {
     let pem = std::fs::read(certificate).with_context(|| format!("cannot read {}", certificate.display()))?;
-    let end = end_of(&pem).with_context(|| certificate.display().to_string())?;
+    let end = certificate_expiry(&pem).with_context(|| certificate.display().to_string())?;
     Ok(i128::from(end.0) < then.unix_timestamp_nanos() / 1_000_000)
 }
 

@@ -1,6 +1,6 @@
 //! The command line.
 
-use crate::limits::CrowdArgs;
+use crate::limits::LimitArgs;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -270,7 +270,7 @@ pub(crate) struct GatewayArgs {
     #[arg(long = "drand-url", env = "VESTIBULE_DRAND_URLS", value_name = "URL", value_delimiter = ',')]
     pub(crate) drand_urls: Vec<String>,
     #[command(flatten)]
-    pub(crate) crowd: CrowdArgs,
+    pub(crate) crowd: LimitArgs,
     #[command(flatten)]
     pub(crate) hosts: crate::relay::WebhookHosts,
     #[command(flatten)]
@@ -381,7 +381,7 @@ pub(crate) enum CtlCommand {
         #[arg(long)]
         rebalance: bool,
         #[command(flatten)]
-        until: Until,
+        until: WaitArgs,
     },
     /// Moves all groups and leaderships away from a node. It stays a member; `--undo` lets it take groups again.
     Drain {
@@ -396,7 +396,7 @@ pub(crate) enum CtlCommand {
         #[arg(long, conflicts_with = "undo")]
         force: bool,
         #[command(flatten)]
-        until: Until,
+        until: WaitArgs,
     },
     /// Replaces a node, running or dead, in all its groups, and removes it. Its number cannot be used again.
     RemoveNode {
@@ -408,7 +408,7 @@ pub(crate) enum CtlCommand {
         #[arg(long)]
         force: bool,
         #[command(flatten)]
-        until: Until,
+        until: WaitArgs,
     },
     /// Transfers the leadership of a group to one of its voters.
     Transfer {
@@ -431,14 +431,14 @@ pub(crate) enum CtlCommand {
         #[arg(value_parser = clap::value_parser!(u32).range(1..=1024))]
         count: Option<u32>,
         #[command(flatten)]
-        until: Until,
+        until: WaitArgs,
     },
     /// Spreads the groups evenly over the active nodes and their zones.
     Rebalance {
         #[command(flatten)]
         nodes: Nodes,
         #[command(flatten)]
-        until: Until,
+        until: WaitArgs,
     },
     /// Prints an access token for an organiser. The organisation is created if needed. Anybody who reaches the nodes
     /// can do this.
@@ -549,7 +549,7 @@ pub(crate) enum CtlCommand {
 
 /// Whether to wait for a change, and how to print the result.
 #[derive(Debug, Clone, Copy, Args)]
-pub(crate) struct Until {
+pub(crate) struct WaitArgs {
     /// Return as soon as the change is recorded, without waiting until it is finished.
     #[arg(long)]
     pub(crate) no_wait: bool,

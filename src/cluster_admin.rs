@@ -1,6 +1,6 @@
 //! `vestibule ctl status | add-node | drain | remove-node | transfer | groups | rebalance`: the commands of operators.
 
-use crate::cli::{Nodes, Until};
+use crate::cli::{Nodes, WaitArgs};
 use crate::security;
 use anyhow::{Context, bail};
 use serde_json::{Value, json};
@@ -8,13 +8,13 @@ use std::mem::{Discriminant, discriminant};
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use vestibule_cluster::admin::{Admin, Led, Overview, Rebalanced, Trouble, is_short_of_memory, version, voters};
-use vestibule_engine::{GroupId, KeptGroup, NodeRecord, NodeState, PlacementRecord, Timestamp};
+use vestibule_cluster::admin::{Admin, LeaderReport, Overview, Rebalanced, HealthIssue, is_short_of_memory, version, voters};
+use vestibule_engine::{GroupId, GroupReservation, NodeRecord, NodeState, PlacementRecord, Timestamp};
 use vestibule_proto::v1::{GroupStatus, Move, StatusResponse};
 use vestibule_raft::seams::SystemIds;
 
 /// How often the cluster is read while a command waits.
-const LOOK_INTERVAL: Duration = Duration::from_millis(300);
+const POLL_INTERVAL: Duration = Duration::from_millis(300);
 
 fn admin(nodes: &Nodes) -> anyhow::Result<Admin> {
     Ok(Admin::new(security::cluster(nodes)?, Arc::new(SystemIds)))
@@ -24,26 +24,26 @@ fn admin(nodes: &Nodes) -> anyhow::Result<Admin> {
 const LISTED_MAX: usize = 8;
 
 /// How long `status` looks again in any case: an election may be under way, which takes about a second.
-const ELECTION: Duration = Duration::from_secs(1);
+const ELECTION_GRACE: Duration = Duration::from_secs(1);
 
 pub(crate) async fn status(nodes: Nodes, wait_seconds: Option<u32>, json: bool) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
-    let deadline = Instant::now() + Duration::from_secs(wait_seconds.unwrap_or(0).into()).max(ELECTION);
-    let mut earlier = admin.glance().await;
+    let deadline = Instant::now() + Duration::from_secs(wait_seconds.unwrap_or(0).into()).max(ELECTION_GRACE);
+    let mut earlier = admin.quick_overview().await;
     loop {
-        let overview = admin.glance().await;
+        let overview = admin.quick_overview().await;
         let faults = [overview.faults(), overview.behind(&earlier)].concat();
-        let is_well = faults.is_empty() && overview.reports.iter().all(|(_, report)| report.is_ok());
-        if is_well || Instant::now() >= deadline || (faults.is_empty() && wait_seconds.is_none()) {
+        let is_healthy = faults.is_empty() && overview.reports.iter().all(|(_, report)| report.is_ok());
+        if is_healthy || Instant::now() >= deadline || (faults.is_empty() && wait_seconds.is_none()) {
             if json {
-                println!("{}", describe(&overview, &faults));
+                println!("{}", status_json(&overview, &faults));
             } else {
                 print_table(&overview, &faults);
             }
-            return Ok(if is_well { ExitCode::SUCCESS } else { ExitCode::FAILURE });
+            return Ok(if is_healthy { ExitCode::SUCCESS } else { ExitCode::FAILURE });
         }
         earlier = overview;
-        tokio::time::sleep(LOOK_INTERVAL).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
 
@@ -53,7 +53,7 @@ fn history(status: &GroupStatus) -> Option<String> {
 }
 
 /// `leader` is the group's leader according to this node, or 0. A leader without a majority may still report itself.
-fn describe_group(status: &GroupStatus, leader: u64) -> Value {
+fn group_json(status: &GroupStatus, leader: u64) -> Value {
     let followers: Vec<Value> = status
         .followers
         .iter()
@@ -74,11 +74,11 @@ fn describe_group(status: &GroupStatus, leader: u64) -> Value {
     })
 }
 
-fn describe(overview: &Overview, faults: &[Trouble]) -> Value {
+fn status_json(overview: &Overview, faults: &[HealthIssue]) -> Value {
     let led = overview.led();
     let group = |status: &GroupStatus| {
         let is_led = led.get(&GroupId(status.group)).is_some_and(Option::is_some);
-        describe_group(status, if is_led { status.leader } else { 0 })
+        group_json(status, if is_led { status.leader } else { 0 })
     };
     let report = |(address, report): &(String, Result<StatusResponse, String>)| match report {
         Err(error) => json!({ "address": address, "error": error }),
@@ -135,7 +135,7 @@ fn memory(status: &StatusResponse) -> String {
     }
 }
 
-fn print_table(overview: &Overview, faults: &[Trouble]) {
+fn print_table(overview: &Overview, faults: &[HealthIssue]) {
     // The column is there only if a node names a zone.
     let zones_len = overview.answers().filter_map(zone).map(|zone| zone.len().max("zone".len())).max();
     let in_column = |zone: &str| zones_len.map_or_else(String::new, |len| format!("{zone:<len$}  "));
@@ -161,7 +161,7 @@ fn print_table(overview: &Overview, faults: &[Trouble]) {
             }
             Ok(status) => {
                 let leads = overview.leads(status.node);
-                let is_behind = |fault: &Trouble| matches!(fault, Trouble::Behind { node, .. } if *node == status.node);
+                let is_behind = |fault: &HealthIssue| matches!(fault, HealthIssue::Behind { node, .. } if *node == status.node);
                 let state = if faults.iter().any(is_behind) { "behind!" } else { state };
                 let clock = format!("{:+} ms{}", status.clock_ahead_ms, if status.clock_is_wild { "!" } else { "" });
                 let (node, hosts) = (status.node, status.groups.len());
@@ -184,7 +184,7 @@ fn print_table(overview: &Overview, faults: &[Trouble]) {
             println!("{:>6} {:>7}", group.to_string(), "none");
             continue;
         };
-        let Led { leader, status } = led;
+        let LeaderReport { leader, status } = led;
         println!(
             "{:>6} {:>7} {:>6} {:>10} {:>10} {:>10} {:>8} {:>6} {:>8}  {:<12} {}",
             group.to_string(),
@@ -202,7 +202,7 @@ fn print_table(overview: &Overview, faults: &[Trouble]) {
     }
     print_certificates(overview);
     print_moves(overview);
-    let troubles = troubles(overview, faults);
+    let troubles = list_problems(overview, faults);
     if !troubles.is_empty() {
         println!();
     }
@@ -244,7 +244,7 @@ fn print_certificates(overview: &Overview) {
 }
 
 /// What is wrong, the most urgent first: how much of the cluster is gone, and then each problem.
-fn troubles(overview: &Overview, faults: &[Trouble]) -> Vec<String> {
+fn list_problems(overview: &Overview, faults: &[HealthIssue]) -> Vec<String> {
     let (asked, answers) = (overview.reports.len(), overview.answers().count());
     if answers == 0 {
         return vec![format!("none of {asked} nodes answers: nothing is known of the groups")];
@@ -259,7 +259,7 @@ fn troubles(overview: &Overview, faults: &[Trouble]) -> Vec<String> {
         };
         troubles.push(format!("{} of {asked} nodes do not answer, and {stand}", asked - answers));
     }
-    let mut kinds: Vec<(Discriminant<Trouble>, Vec<Trouble>)> = Vec::new();
+    let mut kinds: Vec<(Discriminant<HealthIssue>, Vec<HealthIssue>)> = Vec::new();
     for fault in faults.iter().cloned() {
         let kind = discriminant(&fault);
         match kinds.iter_mut().find(|(known, _)| *known == kind) {
@@ -277,30 +277,30 @@ fn troubles(overview: &Overview, faults: &[Trouble]) -> Vec<String> {
 }
 
 /// Waits until the actual placement is the desired one, and `is_done` returns true.
-async fn settle(admin: &Admin, until: Until, is_done: impl Fn(&Overview) -> bool) -> anyhow::Result<()> {
+async fn wait_for_placement(admin: &Admin, until: WaitArgs, is_done: impl Fn(&Overview) -> bool) -> anyhow::Result<()> {
     let deadline = Instant::now() + Duration::from_secs(until.timeout_seconds);
-    let mut said: Vec<Trouble> = Vec::new();
+    let mut printed: Vec<HealthIssue> = Vec::new();
     loop {
         let overview = admin.overview().await;
         let differences = overview.differences();
         if !overview.placements.is_empty() && differences.is_empty() && is_done(&overview) {
             return Ok(());
         }
-        if !until.json && differences != said {
-            for difference in differences.iter().filter(|difference| !said.contains(difference)) {
+        if !until.json && differences != printed {
+            for difference in differences.iter().filter(|difference| !printed.contains(difference)) {
                 eprintln!("{difference}");
             }
-            said.clone_from(&differences);
+            printed.clone_from(&differences);
         }
         if Instant::now() >= deadline {
             let differences: Vec<String> = differences.iter().map(ToString::to_string).collect();
             bail!("after {} s this is still to come: {}", until.timeout_seconds, differences.join("; "));
         }
-        tokio::time::sleep(LOOK_INTERVAL).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
 
-fn announce(until: Until, record: &NodeRecord) {
+fn print_node(until: WaitArgs, record: &NodeRecord) {
     let (node, state, address) = (record.node.0, record.state.as_str(), &record.address);
     if until.json {
         println!("{}", json!({ "node": node, "state": state, "address": address }));
@@ -311,7 +311,7 @@ fn announce(until: Until, record: &NodeRecord) {
 
 /// Whether a node neither votes in a group nor leads one.
 fn is_drained(overview: &Overview, node: u64) -> bool {
-    let is_free = |led: &Led<'_>| !led.status.voters.contains(&node) && led.leader.node != node;
+    let is_free = |led: &LeaderReport<'_>| !led.status.voters.contains(&node) && led.leader.node != node;
     overview.led().values().all(|led| led.as_ref().is_some_and(is_free))
 }
 
@@ -320,7 +320,7 @@ pub(crate) async fn add_node(
     id: u64,
     address: &str,
     rebalance: bool,
-    until: Until,
+    until: WaitArgs,
 ) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
     let record = admin.add_node(id, address).await?;
@@ -328,46 +328,46 @@ pub(crate) async fn add_node(
         admin.rebalance().await?;
     }
     if !until.no_wait {
-        settle(&admin, until, |overview| {
+        wait_for_placement(&admin, until, |overview| {
             let directory = overview.led().remove(&GroupId::DIRECTORY).flatten();
             directory.is_some_and(|led| led.status.voters.contains(&id) || led.status.learners.contains(&id))
         })
         .await?;
     }
-    announce(until, &record);
+    print_node(until, &record);
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) async fn drain(nodes: Nodes, id: u64, force: bool, until: Until) -> anyhow::Result<ExitCode> {
+pub(crate) async fn drain(nodes: Nodes, id: u64, force: bool, until: WaitArgs) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
     let record = admin.drain(id, force).await?;
     if !until.no_wait {
-        settle(&admin, until, |overview| is_drained(overview, id)).await?;
+        wait_for_placement(&admin, until, |overview| is_drained(overview, id)).await?;
     }
-    announce(until, &record);
+    print_node(until, &record);
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) async fn activate(nodes: Nodes, id: u64, until: Until) -> anyhow::Result<ExitCode> {
+pub(crate) async fn activate(nodes: Nodes, id: u64, until: WaitArgs) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
     let record = admin.activate(id).await?;
     if !until.no_wait {
-        settle(&admin, until, |_| true).await?;
+        wait_for_placement(&admin, until, |_| true).await?;
     }
-    announce(until, &record);
+    print_node(until, &record);
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) async fn remove_node(nodes: Nodes, id: u64, force: bool, until: Until) -> anyhow::Result<ExitCode> {
+pub(crate) async fn remove_node(nodes: Nodes, id: u64, force: bool, until: WaitArgs) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
     let mut record = admin.remove_node(id, force).await?;
     if !until.no_wait {
         let is_removed =
             |overview: &Overview| overview.nodes.get(&id).is_some_and(|record| record.state == NodeState::Removed);
-        settle(&admin, until, is_removed).await?;
+        wait_for_placement(&admin, until, is_removed).await?;
         record = admin.nodes().await?.remove(&id).context("the cluster does not know the node any more")?;
     }
-    announce(until, &record);
+    print_node(until, &record);
     if !until.json {
         println!(
             "Once it is removed, take away its container or unit too: a restart policy would start it in vain for ever."
@@ -386,7 +386,7 @@ pub(crate) async fn transfer(nodes: Nodes, group: u32, to: u64, json: bool) -> a
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) async fn groups(nodes: Nodes, count: Option<u32>, until: Until) -> anyhow::Result<ExitCode> {
+pub(crate) async fn groups(nodes: Nodes, count: Option<u32>, until: WaitArgs) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
     if let Some(count) = count {
         admin.grow(count).await?;
@@ -400,11 +400,11 @@ pub(crate) async fn groups(nodes: Nodes, count: Option<u32>, until: Until) -> an
                 "after {seconds} s, {formed} of {count} groups are formed. The cluster goes on: `ctl status` says what it waits for"
             );
         }
-        tokio::time::sleep(LOOK_INTERVAL).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
         plan = admin.group_plan().await.unwrap_or(plan);
     }
     if until.json {
-        let kept = |(group, it): (&GroupId, &KeptGroup)| json!({ "group": group.0, "showtimeId": it.showtime.to_string(), "until": it.until.0 });
+        let kept = |(group, it): (&GroupId, &GroupReservation)| json!({ "group": group.0, "showtimeId": it.showtime.to_string(), "until": it.until.0 });
         let kept: Vec<Value> = plan.kept.iter().map(kept).collect();
         println!("{}", json!({ "count": plan.count, "planned": plan.planned, "kept": kept }));
         return Ok(ExitCode::SUCCESS);
@@ -419,14 +419,14 @@ pub(crate) async fn groups(nodes: Nodes, count: Option<u32>, until: Until) -> an
     Ok(ExitCode::SUCCESS)
 }
 
-pub(crate) async fn rebalance(nodes: Nodes, until: Until) -> anyhow::Result<ExitCode> {
+pub(crate) async fn rebalance(nodes: Nodes, until: WaitArgs) -> anyhow::Result<ExitCode> {
     let admin = admin(&nodes)?;
     let Rebalanced { changed, left_out } = admin.rebalance().await?;
     for node in &left_out {
         eprintln!("Nothing was put on node {node}, which gives no answer or has a full disk.");
     }
     if !until.no_wait {
-        settle(&admin, until, |_| true).await?;
+        wait_for_placement(&admin, until, |_| true).await?;
     }
     if until.json {
         let placements = changed.iter().map(|record| json!({ "group": record.group.0, "voters": voters(record) }));

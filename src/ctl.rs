@@ -11,15 +11,15 @@ use vestibule_cluster::Cluster;
 use vestibule_gateway::{Gateway, GatewayConfig, GatewayError};
 
 /// How long a link for signing in is valid.
-const SIGN_IN_LIVES: Duration = Duration::from_secs(15 * 60);
+const SIGN_IN_LINK_TTL: Duration = Duration::from_secs(15 * 60);
 /// Where a gateway listens unless it is told otherwise.
 const LOCAL_GATEWAY: &str = "http://127.0.0.1:8080";
 
 /// Runs `ask` on a gateway in this process. If it reaches no node, the error says why, and which addresses were tried.
-async fn by_gateway<T>(nodes: &Nodes, ask: impl AsyncFnOnce(Gateway) -> Result<T, GatewayError>) -> anyhow::Result<T> {
+async fn with_gateway<T>(nodes: &Nodes, action: impl AsyncFnOnce(Gateway) -> Result<T, GatewayError>) -> anyhow::Result<T> {
     let (cluster, config) = (security::cluster(nodes)?, GatewayConfig::default());
-    let gateway = gateway::connect_by(cluster.clone(), config, nodes, &AdminArgs::default())?;
-    ask(gateway).await.map_err(|error| match cluster.isolation() {
+    let gateway = gateway::connect_with(cluster.clone(), config, nodes, &AdminArgs::default())?;
+    action(gateway).await.map_err(|error| match cluster.isolation() {
         Some(isolation) => anyhow::anyhow!("{isolation}"),
         None => error.into(),
     })
@@ -38,7 +38,7 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         CtlCommand::Groups { nodes, count, until } => cluster_admin::groups(nodes, count, until).await,
         CtlCommand::Rebalance { nodes, until } => cluster_admin::rebalance(nodes, until).await,
         CtlCommand::Token { nodes, organisation, admin } => {
-            let token = by_gateway(&nodes, async |gateway| match admin {
+            let token = with_gateway(&nodes, async |gateway| match admin {
                 true => gateway.admin_token().await,
                 false => Ok(gateway.organizer_token(&organisation).await?.token),
             });
@@ -46,11 +46,11 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
             Ok(ExitCode::SUCCESS)
         }
         CtlCommand::SignIn { nodes, organisation, admin, public_url } => {
-            let link = by_gateway(&nodes, async |gateway| {
+            let link = with_gateway(&nodes, async |gateway| {
                 let gateway = gateway.with_public_url(public_url.as_deref().unwrap_or(LOCAL_GATEWAY))?;
                 match admin {
-                    true => gateway.admin_sign_in_link(SIGN_IN_LIVES).await,
-                    false => gateway.sign_in_link(&organisation, SIGN_IN_LIVES).await,
+                    true => gateway.admin_sign_in_link(SIGN_IN_LINK_TTL).await,
+                    false => gateway.sign_in_link(&organisation, SIGN_IN_LINK_TTL).await,
                 }
             });
             println!("{}", link.await?);
@@ -65,12 +65,12 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         CtlCommand::Health { url, timeout } => metrics::health(&url, Duration::from_secs(timeout)).await,
         CtlCommand::Backup(args) => backup::take(&args).await,
         CtlCommand::RotateKeys(args) => {
-            println!("{}", by_gateway(&args.nodes, async |gateway| args.run(&gateway).await).await?);
+            println!("{}", with_gateway(&args.nodes, async |gateway| args.run(&gateway).await).await?);
             Ok(ExitCode::SUCCESS)
         }
         CtlCommand::Erasures(args) => {
             let text = args.text()?;
-            let lines = by_gateway(&args.nodes, async |gateway| match &text {
+            let lines = with_gateway(&args.nodes, async |gateway| match &text {
                 Some(text) => Ok(vec![format!("{} erasures are repeated", gateway.repeat_erasures(text).await?)]),
                 None => gateway.erasures().await,
             });
@@ -81,9 +81,9 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         CtlCommand::Restore(args) => backup::restore(args).await,
         CtlCommand::Recover(args) => crate::recover::run(&args).await,
         CtlCommand::Certs(args) if args.keep_renewing => certs::keep_renewing(&args).await,
-        CtlCommand::Certs(args) => certs::make(&args),
-        CtlCommand::VerifyData { directory, patience_seconds, scratch, json } => {
-            verify::run(&directory, scratch.as_deref(), Duration::from_secs(patience_seconds), json)
+        CtlCommand::Certs(args) => certs::issue(&args),
+        CtlCommand::VerifyData { directory, patience_seconds: timeout_seconds, scratch, json } => {
+            verify::run(&directory, scratch.as_deref(), Duration::from_secs(timeout_seconds), json)
         }
         CtlCommand::AcceptData { directory } => {
             vestibule_raft::data::accept(&directory)?;
@@ -92,7 +92,7 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         }
         CtlCommand::Beacon { url, token, showtime, round } => {
             let client = Client::new([url], Settings::default(), entropy_seed())?;
-            draw::tell_round(&client, &Token::new(token), &ShowtimeId(showtime), round.as_deref()).await
+            draw::submit_round(&client, &Token::new(token), &ShowtimeId(showtime), round.as_deref()).await
         }
         CtlCommand::Sell { url, token, sale, json } => {
             let client = Client::new([url], Settings::default(), entropy_seed())?;

@@ -1,12 +1,12 @@
 //! `vestibule demo`: a cluster, a gateway and a relay in this process, with a showtime on sale.
 
 use crate::cli::{DemoArgs, Nodes, SecurityArgs};
-use crate::demo_details::dress;
-use crate::node::{self, Running};
-use crate::demo_shows::put_beside;
+use crate::demo_details::add_details;
+use crate::node::{self, RunningNode};
+use crate::demo_shows::create_extra_shows;
 use crate::sale::{OnSale, put_on_sale};
 use crate::security::Security;
-use crate::{asked_to_stop, gateway, open_files, payments, relay, security};
+use crate::{shutdown_signal, gateway, open_files, payments, relay, security};
 use anyhow::Context;
 use futures::FutureExt;
 use serde::{Deserialize, Serialize};
@@ -19,14 +19,14 @@ use std::time::{Duration, Instant};
 use tokio::net::TcpListener;
 use vestibule_client::{Client, Settings, Token, entropy_seed};
 use vestibule_engine::Timestamp;
-use vestibule_gateway::{Gateway, GatewayConfig, GatewayError, Mailbox, OwnHosts, serve};
+use vestibule_gateway::{Gateway, GatewayConfig, GatewayError, Mailbox, PrivateHostAllowlist, serve};
 use vestibule_raft::node::NodeConfig;
 use vestibule_raft::seams::ProcessMemory;
 use vestibule_raft::seams::{Clock, SystemClock};
 
 const CLUSTER: &str = "demo";
 /// How long nothing moves before and after an opening. The demo opens its sales within seconds.
-const CALM: Duration = Duration::from_secs(10);
+const REBALANCE_FREEZE: Duration = Duration::from_secs(10);
 const ORGANISATION: &str = "Demo House";
 /// Nodes get the first free ports from here on.
 const FIRST_PORT: u16 = 7101;
@@ -35,12 +35,12 @@ const READY_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long nodes may take to agree on the newest level.
 const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long the organiser's link for signing in is valid.
-const SIGN_IN_LIVES: Duration = Duration::from_secs(24 * 60 * 60);
+const SIGN_IN_LINK_TTL: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// What the demo stores for its next start on the same directory.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Remembered {
+struct DemoState {
     /// The nodes and their addresses, which are part of the groups' membership.
     nodes: BTreeMap<u64, SocketAddr>,
     groups: u32,
@@ -48,11 +48,11 @@ struct Remembered {
 }
 
 pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
-    let accounts = payments::accounts(&args.accounts)?;
+    let accounts = payments::load_accounts(&args.accounts)?;
     let is_private = gateway::is_private(args.http, &args.public_url);
     // It has everybody's tickets, so other machines must not reach it.
     let mailbox = (!args.relay.settings()?.has_mail() && is_private).then(Arc::<Mailbox>::default);
-    let hosts = OwnHosts(["127.0.0.1", "localhost"].into_iter().filter(|_| is_private).map(str::to_owned).collect());
+    let hosts = PrivateHostAllowlist(["127.0.0.1", "localhost"].into_iter().filter(|_| is_private).map(str::to_owned).collect());
     let temporary;
     let root: &Path = if args.ephemeral {
         temporary = tempfile::tempdir().context("cannot make a temporary directory")?;
@@ -65,29 +65,29 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     // Browsers make passkeys only for a name. Programs get the address, as ever.
     let has_name = !args.json && args.public_url.given.is_none() && listens.ip() == std::net::Ipv4Addr::LOCALHOST;
     let url = if has_name { format!("http://localhost:{}", listens.port()) } else { format!("http://{listens}") };
-    let (mut remembered, listeners) = addresses(root, &args).await?;
+    let (mut state, listeners) = bind_nodes(root, &args).await?;
 
     let peers: BTreeMap<u64, String> =
-        remembered.nodes.iter().map(|(id, address)| (*id, address.to_string())).collect();
-    let mut nodes: Vec<Running> = Vec::new();
+        state.nodes.iter().map(|(id, address)| (*id, address.to_string())).collect();
+    let mut nodes: Vec<RunningNode> = Vec::new();
     for (id, listener) in listeners {
         let directory = node_directory(root, id);
-        let config = NodeConfig::new(id, CLUSTER, peers.clone(), remembered.groups);
-        let (options, clock) = (node::options(ProcessMemory::new(None), CALM), Arc::new(LaptopClock));
+        let config = NodeConfig::new(id, CLUSTER, peers.clone(), state.groups);
+        let (options, clock) = (node::options(ProcessMemory::new(None), REBALANCE_FREEZE), Arc::new(LaptopClock));
         let started = node::start(config, options, clock, &directory, listener, &Security::Loopback).await;
         nodes.push(started.with_context(|| format!("node {id} cannot start"))?);
     }
     let nodes_at = Nodes { nodes: peers.values().cloned().collect(), security: SecurityArgs::default() };
-    let usual = GatewayConfig::default();
-    let config = GatewayConfig { connections_max: open_files::connections(None, usual.connections_max)?, ..usual };
+    let defaults = GatewayConfig::default();
+    let config = GatewayConfig { connections_max: open_files::connection_limit(None, defaults.connections_max)?, ..defaults };
     // Its requests are not limited by address: a whole crowd may come from this machine.
     let gateway = gateway::connect(config, &nodes_at)?.with_sandbox(accounts)?;
     let gateway =
-        if has_name { gateway.with_public_url(&url)? } else { gateway::found_at(gateway, &args.public_url, listens)? };
-    let gateway = args.sign_in.give(gateway.with_drand(&[])?)?;
+        if has_name { gateway.with_public_url(&url)? } else { gateway::set_public_url(gateway, &args.public_url, listens)? };
+    let gateway = args.sign_in.configure(gateway.with_drand(&[])?)?;
     let gateway = mailbox.iter().cloned().fold(gateway.with_webhook_hosts(hosts.clone()), Gateway::with_mailbox);
     let (origin, has_mailbox) = (args.public_url.given.as_ref().unwrap_or(&url), mailbox.is_some());
-    let relay = relay::Running::new(security::cluster(&nodes_at)?, origin, &args.relay, hosts, mailbox)?;
+    let relay = relay::RunningRelay::new(security::cluster(&nodes_at)?, origin, &args.relay, hosts, mailbox)?;
     let (stop_relay, relay_stopped) = tokio::sync::oneshot::channel::<()>();
     let relaying = tokio::spawn(Arc::clone(&relay).run(relay_stopped.map(drop)));
     let (stop, stopped) = tokio::sync::oneshot::channel::<()>();
@@ -96,11 +96,11 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
         let _ = stopped.await;
     }));
 
-    let (token, on_sale) = put_up(&gateway, &url, &args, &mut remembered, root).await?;
+    let (token, on_sale) = seed_sales(&gateway, &url, &args, &mut state, root).await?;
     let sign_in = sign_in_links(&gateway).await;
     if on_sale.is_some() {
         let client = Client::new([&url], Settings::default(), entropy_seed())?;
-        if let Err(error) = dress(&client, &Token::new(token.clone())).await {
+        if let Err(error) = add_details(&client, &Token::new(token.clone())).await {
             tracing::warn!(%error, "the shows of the demo have no pictures");
         }
     }
@@ -109,8 +109,8 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     while !relay.relay.is_ready().await && Instant::now() < deadline {
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
-    let asked_to_stop = asked_to_stop()?;
-    announce(&args, (&url, has_mailbox), &token, &remembered, on_sale.as_ref(), sign_in.as_ref(), root)?;
+    let asked_to_stop = shutdown_signal()?;
+    print_banner(&args, (&url, has_mailbox), &token, &state, on_sale.as_ref(), sign_in.as_ref(), root)?;
     if args.open
         && let Err(error) = open::that_detached(&url)
     {
@@ -142,26 +142,26 @@ fn node_directory(root: &Path, id: u64) -> PathBuf {
     root.join(format!("node{id}"))
 }
 
-fn memory_path(root: &Path) -> PathBuf {
+fn state_path(root: &Path) -> PathBuf {
     root.join("demo.json")
 }
 
-fn remember(root: &Path, remembered: &Remembered) -> anyhow::Result<()> {
-    let (path, draft) = (memory_path(root), root.join("demo.json.draft"));
-    std::fs::write(&draft, serde_json::to_vec_pretty(remembered)?)
+fn save_state(root: &Path, state: &DemoState) -> anyhow::Result<()> {
+    let (path, draft) = (state_path(root), root.join("demo.json.draft"));
+    std::fs::write(&draft, serde_json::to_vec_pretty(state)?)
         .and_then(|()| std::fs::rename(&draft, &path))
         .with_context(|| format!("cannot write {}", path.display()))
 }
 
 /// The addresses of the nodes, stored or new, with their listening sockets.
-async fn addresses(root: &Path, args: &DemoArgs) -> anyhow::Result<(Remembered, BTreeMap<u64, TcpListener>)> {
-    let path = memory_path(root);
+async fn bind_nodes(root: &Path, args: &DemoArgs) -> anyhow::Result<(DemoState, BTreeMap<u64, TcpListener>)> {
+    let path = state_path(root);
     let mut listeners = BTreeMap::new();
     match std::fs::read(&path) {
         Ok(bytes) => {
-            let remembered: Remembered = serde_json::from_slice(&bytes)
+            let state: DemoState = serde_json::from_slice(&bytes)
                 .with_context(|| format!("{} is not what a demo wrote", path.display()))?;
-            for (id, address) in &remembered.nodes {
+            for (id, address) in &state.nodes {
                 listeners.insert(
                     *id,
                     node::listen(*address).await.with_context(|| {
@@ -169,7 +169,7 @@ async fn addresses(root: &Path, args: &DemoArgs) -> anyhow::Result<(Remembered, 
                     })?,
                 );
             }
-            Ok((remembered, listeners))
+            Ok((state, listeners))
         }
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => {
             std::fs::create_dir_all(root).with_context(|| format!("cannot make {}", root.display()))?;
@@ -186,20 +186,20 @@ async fn addresses(root: &Path, args: &DemoArgs) -> anyhow::Result<(Remembered, 
                 nodes.insert(id, listener.local_addr()?);
                 listeners.insert(id, listener);
             }
-            let remembered = Remembered { nodes, groups: args.groups, showtime: None };
-            remember(root, &remembered)?;
-            Ok((remembered, listeners))
+            let state = DemoState { nodes, groups: args.groups, showtime: None };
+            save_state(root, &state)?;
+            Ok((state, listeners))
         }
         Err(error) => Err(error).with_context(|| format!("cannot read {}", path.display())),
     }
 }
 
 /// Waits for the cluster, and puts a showtime on sale if the data has none.
-async fn put_up(
+async fn seed_sales(
     gateway: &Gateway,
     url: &str,
     args: &DemoArgs,
-    remembered: &mut Remembered,
+    state: &mut DemoState,
     root: &Path,
 ) -> anyhow::Result<(String, Option<OnSale>)> {
     let deadline = Instant::now() + READY_TIMEOUT;
@@ -211,20 +211,20 @@ async fn put_up(
             Err(error) => return Err(error).context("the cluster gave no answer"),
         }
     };
-    if remembered.showtime.is_some() {
+    if state.showtime.is_some() {
         return Ok((token, None));
     }
     let client = Client::new([url], Settings::default(), entropy_seed())?;
     let organiser = Token::new(token.clone());
     let on_sale = put_on_sale(&client, &organiser, &args.sale).await?;
-    put_beside(&client, &organiser, args.sale.hold_seconds).await?;
-    remembered.showtime = Some(on_sale.showtime_id.clone());
-    remember(root, remembered)?;
+    create_extra_shows(&client, &organiser, args.sale.hold_seconds).await?;
+    state.showtime = Some(on_sale.showtime_id.clone());
+    save_state(root, state)?;
     Ok((token, Some(on_sale)))
 }
 
 /// Links for signing in, which work once.
-struct SignIn {
+struct SignInLinks {
     /// The organiser's link.
     organiser: String,
     /// The operator's link.
@@ -233,11 +233,11 @@ struct SignIn {
 
 /// Links for the demo's organiser and its operator. They need the newest level, on which the nodes agree a moment after
 /// their start.
-async fn sign_in_links(gateway: &Gateway) -> Option<SignIn> {
+async fn sign_in_links(gateway: &Gateway) -> Option<SignInLinks> {
     let deadline = Instant::now() + SIGN_IN_TIMEOUT;
     let links = async || {
-        let organiser = gateway.sign_in_link(ORGANISATION, SIGN_IN_LIVES).await?;
-        Ok::<_, GatewayError>(SignIn { organiser, admin: gateway.admin_sign_in_link(SIGN_IN_LIVES).await? })
+        let organiser = gateway.sign_in_link(ORGANISATION, SIGN_IN_LINK_TTL).await?;
+        Ok::<_, GatewayError>(SignInLinks { organiser, admin: gateway.admin_sign_in_link(SIGN_IN_LINK_TTL).await? })
     };
     loop {
         match links().await {
@@ -254,18 +254,18 @@ async fn sign_in_links(gateway: &Gateway) -> Option<SignIn> {
     }
 }
 
-fn announce(
+fn print_banner(
     args: &DemoArgs,
     (url, has_mailbox): (&str, bool),
     token: &str,
-    remembered: &Remembered,
+    state: &DemoState,
     on_sale: Option<&OnSale>,
-    sign_in: Option<&SignIn>,
+    sign_in: Option<&SignInLinks>,
     root: &Path,
 ) -> anyhow::Result<()> {
-    let showtime = remembered.showtime.clone().unwrap_or_default();
+    let showtime = state.showtime.clone().unwrap_or_default();
     if args.json {
-        let nodes: Vec<serde_json::Value> = remembered
+        let nodes: Vec<serde_json::Value> = state
             .nodes
             .iter()
             .map(|(id, address)| {
@@ -288,7 +288,7 @@ fn announce(
         None => format!("The sale in {} goes on where it was.", root.display()),
     };
     let run = match sign_in {
-        Some(SignIn { organiser, admin }) => format!(
+        Some(SignInLinks { organiser, admin }) => format!(
             "
 Sign in as the organiser, with a link that works once:
 
@@ -320,8 +320,8 @@ Look after the nodes, with another:
 Send 2,000 buyers to the line, and watch the page:
 
   cargo run -- rush --url {url} --showtime {showtime} --buyers 2000",
-        remembered.nodes.len(),
-        remembered.groups,
+        state.nodes.len(),
+        state.groups,
         root.display(),
         if args.ephemeral { " (removed at the end)" } else { "" },
     );

@@ -12,7 +12,7 @@ const TRANSFER_DAYS: u32 = 7;
 /// How long before its show a transfer has to be there.
 const TRANSFER_MARGIN: Duration = Duration::from_secs(2 * DAY);
 
-struct Dress {
+struct ShowDetails {
     title: &'static str,
     motif: Motif,
     picture_text: &'static str,
@@ -21,22 +21,22 @@ struct Dress {
     address: &'static str,
 }
 
-const DRESSES: [Dress; 3] = [
-    Dress {
+const SHOW_DETAILS: [ShowDetails; 3] = [
+    ShowDetails {
         title: "First light",
         motif: Motif::Sunrise,
         picture_text: "A yellow sun rises over dark red hills.",
         numbers: [135, 20, 45, 0],
         address: "Example Street 1",
     },
-    Dress {
+    ShowDetails {
         title: "The Long Night",
         motif: Motif::Beams,
         picture_text: "Beams of coloured light cross above a crowd.",
         numbers: [600, 0, 90, 18],
         address: "Example Quay 2",
     },
-    Dress {
+    ShowDetails {
         title: "Small hours",
         motif: Motif::Moon,
         picture_text: "A crescent moon stands over a town in which a few windows are lit.",
@@ -45,7 +45,7 @@ const DRESSES: [Dress; 3] = [
     },
 ];
 
-pub(crate) async fn dress(client: &Client, token: &Token) -> anyhow::Result<()> {
+pub(crate) async fn add_details(client: &Client, token: &Token) -> anyhow::Result<()> {
     let mut seller = SellerChange::default();
     seller.email = Some("tickets@example.org".to_owned());
     seller.account_holder = Some("Demo House".to_owned());
@@ -53,27 +53,27 @@ pub(crate) async fn dress(client: &Client, token: &Token) -> anyhow::Result<()> 
     seller.iban = Some("DE89370400440532013000".to_owned());
     client.change_seller(token, &seller, &client.new_key()).await?;
     for event in client.search_events(&EventSearch::default()).await?.items {
-        let Some(dress) = DRESSES.iter().find(|dress| dress.title == event.text.title) else { continue };
-        let (id, motif) = (&event.event_id, dress.motif);
+        let Some(details) = SHOW_DETAILS.iter().find(|details| details.title == event.text.title) else { continue };
+        let (id, motif) = (&event.event_id, details.motif);
         let mut facts = Facts::default();
-        [facts.length_minutes, facts.interval_minutes, facts.doors_minutes, facts.age_min] = dress.numbers.map(Some);
-        facts.picture_text = Some(dress.picture_text.to_owned());
+        [facts.length_minutes, facts.interval_minutes, facts.doors_minutes, facts.age_min] = details.numbers.map(Some);
+        facts.picture_text = Some(details.picture_text.to_owned());
         client.set_facts(token, id, &facts, &client.new_key()).await?;
         let file = tokio::task::spawn_blocking(move || posters::draw(motif)).await?;
         client.set_picture(token, id, file.into(), &client.new_key()).await?;
         let mut change = VenueChange::default();
-        change.address = Some(dress.address.to_owned());
+        change.address = Some(details.address.to_owned());
         change.access =
             Some("Step-free from the street. Wheelchair spaces have a companion seat beside them.".to_owned());
         let about = client.about(id).await?;
         let venue = about.venues.first().context("a show of the demo has no venue")?;
         client.change_venue(token, &venue.venue_id, &change, &client.new_key()).await?;
-        take_transfers(client, token, id).await?;
+        enable_transfers(client, token, id).await?;
     }
     Ok(())
 }
 
-async fn take_transfers(client: &Client, token: &Token, event: &EventId) -> anyhow::Result<()> {
+async fn enable_transfers(client: &Client, token: &Token, event: &EventId) -> anyhow::Result<()> {
     // In the last day before `until`, buyers are not offered a transfer.
     let tomorrow = SystemTime::now() + Duration::from_secs(DAY);
     for showtime in client.event_details(event).await?.showtimes {

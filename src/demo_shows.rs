@@ -1,6 +1,6 @@
 //! What the demo puts on sale in addition to the showtime of its flags: a draw, and a venue without a line.
 
-use crate::sale::{Show, Venue, holds_of, put};
+use crate::sale::{Show, Venue, sale_with_hold_ttl, create_show};
 use std::time::{Duration, SystemTime};
 use vestibule_client::{Client, NewArea, Sale, Token};
 use vestibule_engine::plan;
@@ -11,7 +11,7 @@ const ARENA_SEATS: usize = 6_000;
 const STANDING_PLACES: u32 = 400;
 
 /// Puts both on sale.
-pub(crate) async fn put_beside(client: &Client, token: &Token, hold_seconds: u32) -> anyhow::Result<()> {
+pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seconds: u32) -> anyhow::Result<()> {
     let now = SystemTime::now();
     let draw = Show {
         title: "The Long Night",
@@ -31,7 +31,7 @@ pub(crate) async fn put_beside(client: &Client, token: &Token, hold_seconds: u32
             method: Some("draw".to_owned()),
             prequeue_at: Some(now.into()),
             opens_at: Some((now + DRAW_OPENS_IN).into()),
-            ..holds_of(hold_seconds)
+            ..sale_with_hold_ttl(hold_seconds)
         },
     };
     let standing = [NewArea { name: "Standing".to_owned(), capacity: STANDING_PLACES, category: "Balcony".to_owned() }];
@@ -48,10 +48,10 @@ pub(crate) async fn put_beside(client: &Client, token: &Token, hold_seconds: u32
             time_zone: "Europe/London",
         },
         in_days: 20,
-        sale: Sale { method: Some("passthrough".to_owned()), ..holds_of(hold_seconds) },
+        sale: Sale { method: Some("passthrough".to_owned()), ..sale_with_hold_ttl(hold_seconds) },
     };
     for show in [draw, open] {
-        put(client, token, &show).await?;
+        create_show(client, token, &show).await?;
     }
     Ok(())
 }

@@ -26,9 +26,9 @@ pub(crate) fn run(command: DrawCommand) -> anyhow::Result<ExitCode> {
 }
 
 /// Whether everything that can be checked is right, and the final message.
-fn verdict(found: &[Found]) -> (bool, String) {
-    let wrong = found.iter().filter(|found| matches!(found, Found::Wrong(_))).count();
-    let is_foreign = found.iter().any(|found| matches!(found, Found::Foreign(_)));
+fn verdict(found: &[CheckResult]) -> (bool, String) {
+    let wrong = found.iter().filter(|found| matches!(found, CheckResult::Failed(_))).count();
+    let is_foreign = found.iter().any(|found| matches!(found, CheckResult::OtherDraw(_)));
     let text = match wrong {
         0 if is_foreign => {
             "The receipt is not of this draw as it was saved. Everything else that can be checked holds.".to_owned()
@@ -41,7 +41,7 @@ fn verdict(found: &[Found]) -> (bool, String) {
 }
 
 /// Gives the line of a showtime the round for which it waits.
-pub(crate) async fn tell_round(
+pub(crate) async fn submit_round(
     client: &Client,
     token: &Token,
     showtime: &ShowtimeId,
@@ -57,7 +57,7 @@ pub(crate) async fn tell_round(
         println!("{path}");
         return Ok(ExitCode::SUCCESS);
     };
-    let proof = chain.read(plan.round, files::text_of(file)?.as_bytes());
+    let proof = chain.read(plan.round, files::read_text(file)?.as_bytes());
     let proof = proof.with_context(|| format!("{} is not what drand serves under {path}", file.display()))?;
     let status = client.record_beacon(token, showtime, plan.round, &proof, &client.new_key()).await?;
     println!("{} entrants are drawn", status.entrants);
@@ -66,43 +66,43 @@ pub(crate) async fn tell_round(
 
 /// The result of one check.
 #[derive(Debug, PartialEq, Eq)]
-enum Found {
+enum CheckResult {
     /// It is right.
-    Holds(String),
+    Passed(String),
     /// It is wrong.
-    Wrong(String),
+    Failed(String),
     /// The files do not have the data for it.
-    Open(String),
+    NotChecked(String),
     /// The receipt belongs to another draw, or to this one at another time.
-    Foreign(String),
+    OtherDraw(String),
     /// It was announced otherwise. Whether that was fair is for people to judge.
     Moved(String),
 }
 
-impl Display for Found {
+impl Display for CheckResult {
     fn fmt(&self, f: &mut Formatter<'_>) -> Written {
         match self {
-            Self::Holds(what) => write!(f, "holds        {what}"),
-            Self::Wrong(what) => write!(f, "WRONG        {what}"),
-            Self::Open(what) => write!(f, "not checked  {what}"),
-            Self::Foreign(what) => write!(f, "OTHER DRAW   {what}"),
+            Self::Passed(what) => write!(f, "holds        {what}"),
+            Self::Failed(what) => write!(f, "WRONG        {what}"),
+            Self::NotChecked(what) => write!(f, "not checked  {what}"),
+            Self::OtherDraw(what) => write!(f, "OTHER DRAW   {what}"),
             Self::Moved(what) => write!(f, "MOVED        {what}"),
         }
     }
 }
 
-fn found(holds: bool, good: impl Into<String>, bad: impl Into<String>) -> Found {
-    if holds { Found::Holds(good.into()) } else { Found::Wrong(bad.into()) }
+fn pass_or_fail(holds: bool, good: impl Into<String>, bad: impl Into<String>) -> CheckResult {
+    if holds { CheckResult::Passed(good.into()) } else { CheckResult::Failed(bad.into()) }
 }
 
 /// Checks everything, in the order in which it became public.
-fn check(draw: &Draw, receipt: Option<&Receipt>) -> Vec<Found> {
+fn check(draw: &Draw, receipt: Option<&Receipt>) -> Vec<CheckResult> {
     let mut all = Vec::new();
     match (draw.entrants, &draw.secret) {
-        (None, _) => all.push(Found::Open(
+        (None, _) => all.push(CheckResult::NotChecked(
             "Who takes part is not fixed yet. Save this draw again once the line is due to open.".into(),
         )),
-        (Some(count), None) => all.push(Found::Open(format!(
+        (Some(count), None) => all.push(CheckResult::NotChecked(format!(
             "{count} take part, and nothing is drawn yet. Keep this file: number and root must be the same afterwards."
         ))),
         (Some(count), Some(_)) => all.extend(check_drawn(draw, count)),
@@ -111,7 +111,7 @@ fn check(draw: &Draw, receipt: Option<&Receipt>) -> Vec<Found> {
     all.push(check_randomness(draw));
     match receipt {
         Some(receipt) => all.extend(check_receipt(draw, receipt)),
-        None => all.push(Found::Open(
+        None => all.push(CheckResult::NotChecked(
             "Whether you took part, and your place: add --receipt with the file of your receipt.".into(),
         )),
     }
@@ -119,23 +119,23 @@ fn check(draw: &Draw, receipt: Option<&Receipt>) -> Vec<Found> {
 }
 
 /// Checks the secret and the seed of a draw.
-fn check_drawn(draw: &Draw, count: u64) -> Vec<Found> {
+fn check_drawn(draw: &Draw, count: u64) -> Vec<CheckResult> {
     let (Some(secret), Some(root)) = (&draw.secret, &draw.merkle_root) else {
-        return vec![Found::Wrong("The draw has members missing: it needs secret and merkleRoot.".into())];
+        return vec![CheckResult::Failed("The draw has members missing: it needs secret and merkleRoot.".into())];
     };
     let beacon = draw.beacon.as_ref().map(|beacon| beacon.0.as_slice());
     vec![
-        found(
+        pass_or_fail(
             commitment(&secret.0) == draw.commitment.0,
             "The secret is the one that was promised before anybody joined.",
             "The secret is not the one that was promised before anybody joined.",
         ),
-        found(
+        pass_or_fail(
             draw.seed.as_ref().is_some_and(|drawn| drawn.0 == seed(&secret.0, &root.0, beacon)),
             format!("The order of the {count} follows from the secret, from who took part, and from the randomness."),
             "The order does not follow from the secret, from who took part, and from the randomness.",
         ),
-        found(
+        pass_or_fail(
             draw.rounds == Some(ROUNDS),
             format!("They were shuffled in {ROUNDS} rounds, as is always done."),
             format!("They have to be shuffled in {ROUNDS} rounds."),
@@ -144,14 +144,14 @@ fn check_drawn(draw: &Draw, count: u64) -> Vec<Found> {
 }
 
 /// Checks that the list of those who take part was not closed before the time that was announced.
-fn check_times(draw: &Draw) -> Vec<Found> {
+fn check_times(draw: &Draw) -> Vec<CheckResult> {
     let mut all = Vec::new();
     if let (Some(from), Some(at)) = (draw.moved_from, draw.moved_at) {
         let text = format!("This draw was announced for {from}. It was moved to an earlier time, last at {at}.");
-        all.push(Found::Moved(text));
+        all.push(CheckResult::Moved(text));
     }
     if let (Some(closed_at), Some(planned)) = (draw.closed_at, draw.lots_until.or(draw.opens_at)) {
-        all.push(found(
+        all.push(pass_or_fail(
             closed_at.0 >= planned.0,
             format!("The list of those who take part was closed at {closed_at}, and not before its time."),
             format!("The list of those who take part was closed at {closed_at}. It was to be open until {planned}."),
@@ -161,9 +161,9 @@ fn check_times(draw: &Draw) -> Vec<Found> {
 }
 
 /// Checks that nobody could foresee or choose the randomness.
-fn check_randomness(draw: &Draw) -> Found {
+fn check_randomness(draw: &Draw) -> CheckResult {
     let Some(plan) = &draw.beacon_plan else {
-        return Found::Open(match &draw.beacon {
+        return CheckResult::NotChecked(match &draw.beacon {
             Some(_) => "Where the randomness comes from: the draw does not say.".into(),
             None => "Whether somebody chose the order: this draw uses no public randomness, so whoever knew the secret could try \
                      out orders by adding people until the line opened."
@@ -171,7 +171,7 @@ fn check_randomness(draw: &Draw) -> Found {
         });
     };
     let Some(chain) = Chain::of(&plan.source) else {
-        return Found::Open(format!(
+        return CheckResult::NotChecked(format!(
             "The randomness: compare it with what {:?} published as round {}, and see that this was after the line was due to open.",
             plan.source, plan.round
         ));
@@ -180,40 +180,40 @@ fn check_randomness(draw: &Draw) -> Found {
     let published_at = chain.published_at(plan.round);
     match draw.opens_at {
         Some(_) if draw.closed_at.is_some_and(|closed_at| published_at <= closed_at.0) => {
-            return Found::Wrong(format!("The randomness, {name}, was public before the list was closed."));
+            return CheckResult::Failed(format!("The randomness, {name}, was public before the list was closed."));
         }
         Some(opens_at) if published_at <= opens_at.0 => {
-            return Found::Wrong(format!("The randomness, {name}, was public before the line was due to open."));
+            return CheckResult::Failed(format!("The randomness, {name}, was public before the line was due to open."));
         }
         None => {
-            return Found::Wrong(format!("The draw waits for {name}, and does not say when the line was due to open."));
+            return CheckResult::Failed(format!("The draw waits for {name}, and does not say when the line was due to open."));
         }
         Some(_) => {}
     }
     match &draw.beacon {
-        Some(beacon) => found(
+        Some(beacon) => pass_or_fail(
             chain.check(plan.round, &beacon.0).is_ok(),
             format!("The randomness is {name}, signed by drand, and nobody knew it before the line was due to open."),
             format!("The randomness is not {name}: drand has not signed it."),
         ),
         None if draw.secret.is_none() => {
-            Found::Holds(format!("The draw waits for {name}, which nobody knows before the line is due to open."))
+            CheckResult::Passed(format!("The draw waits for {name}, which nobody knows before the line is due to open."))
         }
-        None => Found::Wrong(format!("The draw was to use {name}, and has used none.")),
+        None => CheckResult::Failed(format!("The draw was to use {name}, and has used none.")),
     }
 }
 
 /// Checks that a ticket took part, and its place.
-fn check_receipt(draw: &Draw, receipt: &Receipt) -> Vec<Found> {
+fn check_receipt(draw: &Draw, receipt: &Receipt) -> Vec<CheckResult> {
     let (Some(count), Some(root)) = (draw.entrants, &draw.merkle_root) else {
-        return vec![Found::Foreign(
+        return vec![CheckResult::OtherDraw(
             "The receipt is of a draw whose entrants are fixed, and this one's are not. If both are of the same show, save \
              the draw again."
                 .into(),
         )];
     };
     if receipt.merkle_root.as_ref().is_some_and(|of| of != root) {
-        return vec![Found::Foreign(
+        return vec![CheckResult::OtherDraw(
             "The receipt is not of this draw: it has another list of entrants. If both are of the same show, the list was \
              changed in between."
                 .into(),
@@ -224,7 +224,7 @@ fn check_receipt(draw: &Draw, receipt: &Receipt) -> Vec<Found> {
     let path: Vec<_> = receipt.proof.iter().map(|hash| hash.0).collect();
     let index = number.wrapping_sub(1);
     let took_part = leaf == receipt.leaf.0 && merkle::verify(&leaf, index, count, &path, &root.0);
-    let mut all = vec![found(
+    let mut all = vec![pass_or_fail(
         took_part,
         format!("Ticket {number} is one of the {count} in the draw."),
         format!("The receipt does not prove that ticket {number} is one of the {count} in the draw."),
@@ -235,9 +235,9 @@ fn check_receipt(draw: &Draw, receipt: &Receipt) -> Vec<Found> {
         let place = position + 1;
         all.push(match receipt.place {
             Some(told) if told != place => {
-                Found::Wrong(format!("Ticket {number} drew place {place}, and the receipt says {told}."))
+                CheckResult::Failed(format!("Ticket {number} drew place {place}, and the receipt says {told}."))
             }
-            _ => Found::Holds(format!("Ticket {number} drew place {place} of {count}.")),
+            _ => CheckResult::Passed(format!("Ticket {number} drew place {place} of {count}.")),
         });
     }
     all

@@ -1,8 +1,8 @@
 //! `vestibule gateway`: the HTTP edge of a cluster.
 
 use crate::cli::{AdminArgs, GatewayArgs, Nodes, PublicUrl};
-use crate::limits::for_crowds;
-use crate::{asked_to_stop, open_files, payments, security};
+use crate::limits::apply_limits;
+use crate::{shutdown_signal, open_files, payments, security};
 use anyhow::Context;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::process::ExitCode;
@@ -15,19 +15,19 @@ use vestibule_raft::seams::{IdSource, SystemClock, SystemIds, is_loopback};
 
 /// A gateway to the cluster of `nodes`, which takes no money yet. Operators can view the cluster there.
 pub(crate) fn connect(config: GatewayConfig, nodes: &Nodes) -> anyhow::Result<Gateway> {
-    connect_by(security::cluster(nodes)?, config, nodes, &AdminArgs::default())
+    connect_with(security::cluster(nodes)?, config, nodes, &AdminArgs::default())
 }
 
 /// The same with an existing connection to the cluster. With a certificate in `admin`, operators can also change the
 /// cluster.
-pub(crate) fn connect_by(
+pub(crate) fn connect_with(
     cluster: Arc<GrpcCluster>,
     config: GatewayConfig,
     nodes: &Nodes,
     admin: &AdminArgs,
 ) -> anyhow::Result<Gateway> {
     let admin_of = |cluster: Arc<GrpcCluster>| Admin::new(cluster, Arc::new(SystemIds));
-    let operator = security::cluster_to_change(nodes, &cluster, admin)?;
+    let operator = security::operator_cluster(nodes, &cluster, admin)?;
     let (reads, connector) = (admin_of(cluster.clone()), cluster.connector());
     let gateway =
         Gateway::with_payments(config, cluster, Arc::new(SystemClock), Arc::new(SystemIds), Arc::new(NoPayments));
@@ -40,7 +40,7 @@ pub(crate) fn connect_by(
 }
 
 /// Sets the gateway's public address: as configured, or else the one on which it listens.
-pub(crate) fn found_at(gateway: Gateway, url: &PublicUrl, listens: SocketAddr) -> anyhow::Result<Gateway> {
+pub(crate) fn set_public_url(gateway: Gateway, url: &PublicUrl, listens: SocketAddr) -> anyhow::Result<Gateway> {
     let Some(url) = &url.given else {
         // Browsers cannot open the unspecified address. On this machine the loopback address works.
         let host = if listens.ip().is_unspecified() { Ipv4Addr::LOCALHOST.into() } else { listens.ip() };
@@ -73,18 +73,18 @@ pub(crate) fn listen(address: SocketAddr) -> anyhow::Result<TcpListener> {
 }
 
 pub(crate) async fn run(args: GatewayArgs) -> anyhow::Result<ExitCode> {
-    let (usual, accounts) = (GatewayConfig::default(), payments::accounts(&args.accounts)?);
-    let connections_max = open_files::connections(args.crowd.connections, usual.connections_max)?;
-    let config = GatewayConfig { guests: !args.no_guests, connections_max, ..usual };
+    let (defaults, accounts) = (GatewayConfig::default(), payments::load_accounts(&args.accounts)?);
+    let connections_max = open_files::connection_limit(args.crowd.connections, defaults.connections_max)?;
+    let config = GatewayConfig { guests: !args.no_guests, connections_max, ..defaults };
     let cluster = security::cluster(&args.nodes)?;
     cluster.tell_of_isolation();
     cluster.shuffle(SystemIds.draw() as u64);
-    let gateway = connect_by(cluster, config, &args.nodes, &args.admin)?;
-    let gateway = for_crowds(payments::give(gateway, accounts, &args)?, &args.crowd)?;
-    let gateway = args.sign_in.give(gateway.with_webhook_hosts(args.hosts.own()))?;
-    let asked_to_stop = asked_to_stop()?;
+    let gateway = connect_with(cluster, config, &args.nodes, &args.admin)?;
+    let gateway = apply_limits(payments::configure(gateway, accounts, &args)?, &args.crowd)?;
+    let gateway = args.sign_in.configure(gateway.with_webhook_hosts(args.hosts.allowed_hosts()))?;
+    let asked_to_stop = shutdown_signal()?;
     let listener = listen(args.http)?;
-    let gateway = found_at(gateway, &args.public_url, listener.local_addr()?)?.with_drand(&args.drand_urls)?;
+    let gateway = set_public_url(gateway, &args.public_url, listener.local_addr()?)?.with_drand(&args.drand_urls)?;
     tracing::info!(http = %args.http, "the gateway is up");
     serve(listener, gateway, asked_to_stop).await;
     Ok(ExitCode::SUCCESS)

@@ -14,10 +14,10 @@ use vestibule_gateway::{Gateway, GatewayConfig, GatewayError, NoPayments, OldKey
 use vestibule_raft::seams::{SystemClock, SystemIds};
 
 /// In the data of a restored node: the erasures that it has yet to repeat.
-const ERASURES: &str = "erasures-to-repeat";
+const ERASURES_FILE: &str = "erasures-to-repeat";
 /// How often a node looks at the age of the keys, and how soon it tries again until it has done so once.
-const INTERVAL: Duration = Duration::from_secs(60 * 60);
-const PAUSE: Duration = Duration::from_secs(5);
+const KEY_CHECK_INTERVAL: Duration = Duration::from_secs(60 * 60);
+const RETRY_DELAY: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Clone, Args)]
 pub(crate) struct SignInArgs {
@@ -51,7 +51,7 @@ pub(crate) struct ErasuresArgs {
 }
 
 impl SignInArgs {
-    pub(crate) fn give(&self, gateway: Gateway) -> anyhow::Result<Gateway> {
+    pub(crate) fn configure(&self, gateway: Gateway) -> anyhow::Result<Gateway> {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         let gateway = gateway.with_password_threads(self.password_threads.map_or(cores / 4, usize::from));
         let Some(path) = &self.sign_in else { return Ok(gateway) };
@@ -65,7 +65,7 @@ impl SignInArgs {
 impl RotateArgs {
     /// Gives what to tell the operator.
     pub(crate) async fn run(&self, gateway: &Gateway) -> Result<&'static str, GatewayError> {
-        let (old, said) = match (self.lost, self.spare_nothing) {
+        let (old, message) = match (self.lost, self.spare_nothing) {
             (false, _) => {
                 (OldKeys::Overlap, "The keys have turned. What the old ones have signed counts for 30 more days.")
             }
@@ -76,7 +76,7 @@ impl RotateArgs {
             ),
             (true, true) => (OldKeys::Drop, "The keys have turned. Within 5 seconds the old ones open nothing."),
         };
-        gateway.rotate_keys(old).await.map(|()| said)
+        gateway.rotate_keys(old).await.map(|()| message)
     }
 }
 
@@ -101,25 +101,25 @@ fn read_erasures(path: &Path) -> anyhow::Result<String> {
 }
 
 /// Leaves erasures in the data of a node that is being restored.
-pub(crate) fn leave_erasures(from: Option<&Path>, data: &Path) -> anyhow::Result<()> {
+pub(crate) fn store_pending_erasures(from: Option<&Path>, data: &Path) -> anyhow::Result<()> {
     let Some(from) = from else {
         eprintln!(
             "warning: whoever was erased since this backup is back. Give --erasures, or run `ctl erasures --repeat` later."
         );
         return Ok(());
     };
-    std::fs::write(data.join(ERASURES), read_erasures(from)?).context("cannot write the erasures")
+    std::fs::write(data.join(ERASURES_FILE), read_erasures(from)?).context("cannot write the erasures")
 }
 
 /// Repeats the erasures of a restore, gives operators their key, and turns the keys when they are so many days old. It never ends.
 /// Each node does it with its own certificate; of two that turn the keys at once, the second is refused.
-pub(crate) async fn mind(mut listens: SocketAddr, security: Security, data: PathBuf, key_days: u16) {
+pub(crate) async fn run_maintenance(mut listens: SocketAddr, security: Security, data: PathBuf, key_days: u16) {
     if listens.ip().is_unspecified() {
         listens.set_ip(if listens.is_ipv4() { Ipv4Addr::LOCALHOST.into() } else { Ipv6Addr::LOCALHOST.into() });
     }
-    let (path, mut is_first) = (data.join(ERASURES), true);
+    let (path, mut is_first) = (data.join(ERASURES_FILE), true);
     loop {
-        tokio::time::sleep(if is_first { PAUSE } else { INTERVAL }).await;
+        tokio::time::sleep(if is_first { RETRY_DELAY } else { KEY_CHECK_INTERVAL }).await;
         let cluster = GrpcCluster::new(vec![listens.to_string()], security.connector());
         let gateway = Gateway::with_payments(
             GatewayConfig::default(),
@@ -138,8 +138,8 @@ pub(crate) async fn mind(mut listens: SocketAddr, security: Security, data: Path
             gateway.mind_keys((key_days > 0).then(|| Duration::from_secs(u64::from(key_days) * 24 * 60 * 60))).await
         };
         match work.await {
-            Ok(has_turned) => {
-                has_turned.then(|| tracing::info!("the keys of tokens have turned"));
+            Ok(has_rotated) => {
+                has_rotated.then(|| tracing::info!("the keys of tokens have turned"));
                 is_first = false;
             }
             Err(error) if is_first || error.code == "version_mismatch" => {

@@ -5,7 +5,7 @@ use vestibule_gateway::Gateway;
 
 /// How much a gateway takes, in all and from each who asks.
 #[derive(Debug, Clone, Default, Args)]
-pub(crate) struct CrowdArgs {
+pub(crate) struct LimitArgs {
     /// Connections open at once; more have to wait. Each is an open file. By default 20,000, or fewer if the system allows
     /// fewer open files.
     #[arg(long, env = "VESTIBULE_CONNECTIONS", value_parser = clap::value_parser!(u32).range(1..))]
@@ -28,7 +28,7 @@ pub(crate) struct CrowdArgs {
     #[arg(long, env = "VESTIBULE_SUBJECT_LIMIT", value_name = "REQUESTS", default_value_t = SUBJECT_LIMIT)]
     pub(crate) subject_limit: u32,
     /// The same for all staff of one house together, and for each API key.
-    #[arg(long, env = "VESTIBULE_HOUSE_LIMIT", value_name = "REQUESTS", default_value_t = HOUSE_LIMIT)]
+    #[arg(long, env = "VESTIBULE_HOUSE_LIMIT", value_name = "REQUESTS", default_value_t = ORGANISATION_LIMIT)]
     pub(crate) house_limit: u32,
     /// Other sites whose scripts may use the API: `https://shop.example,https://app.example`. They need tokens; cookies
     /// do not count.
@@ -41,16 +41,16 @@ const ADDRESS_LIMIT: u32 = 30_000;
 /// Five changes a second, for ever: no person clicks so fast.
 const SUBJECT_LIMIT: u32 = 3_000;
 /// A shop's server can vouch for 500 buyers a second.
-const HOUSE_LIMIT: u32 = 300_000;
+const ORGANISATION_LIMIT: u32 = 300_000;
 
 /// Applies the options.
-pub(crate) fn for_crowds(gateway: Gateway, args: &CrowdArgs) -> anyhow::Result<Gateway> {
+pub(crate) fn apply_limits(gateway: Gateway, args: &LimitArgs) -> anyhow::Result<Gateway> {
     let gateway = match args.streams {
         Some(count) => gateway.with_streams(count),
         None => gateway,
     };
     let gateway = if args.subject_limit > 0 { gateway.with_subject_limit(args.subject_limit) } else { gateway };
-    let gateway = if args.house_limit > 0 { gateway.with_house_limit(args.house_limit) } else { gateway };
+    let gateway = if args.house_limit > 0 { gateway.with_organisation_limit(args.house_limit) } else { gateway };
     let origins: Vec<&String> = args.cors_origins.iter().filter(|origin| !origin.trim().is_empty()).collect();
     let gateway = gateway.with_cors_origins(&origins)?;
     let named: Vec<&String> = args.trusted_proxies.iter().filter(|proxy| !proxy.trim().is_empty()).collect();

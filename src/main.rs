@@ -127,7 +127,7 @@ fn start_logging(filter: &str, format: LogFormat) -> anyhow::Result<()> {
 
 /// Resolves when the process is told to stop: Ctrl-C or SIGTERM. From this call on they no longer kill the process, so
 /// call it before the process says that it is ready.
-fn asked_to_stop() -> anyhow::Result<impl Future<Output = ()>> {
+fn shutdown_signal() -> anyhow::Result<impl Future<Output = ()>> {
     let mut interrupt = signal(SignalKind::interrupt()).context("signals cannot be received")?;
     let mut terminate = signal(SignalKind::terminate()).context("signals cannot be received")?;
     Ok(async move {

@@ -16,16 +16,16 @@ use tokio::net::TcpListener;
 use vestibule_raft::node::metrics::NodeMetrics;
 
 /// Why a node that was just started is not ready.
-const OPENS: &str = "the node opens its data: that takes a while where there is much of it";
+const STARTING_REASON: &str = "the node opens its data: that takes a while where there is much of it";
 /// The longest response that `ctl health` reads, in bytes.
-const ANSWER_LEN_MAX: usize = 64 << 10;
+const RESPONSE_LEN_MAX: usize = 64 << 10;
 
 /// The metrics of a node, once it has opened its data.
-pub(crate) type Figures = Arc<OnceLock<NodeMetrics>>;
+pub(crate) type MetricsHandle = Arc<OnceLock<NodeMetrics>>;
 
 /// Serves the metrics of a node until the process ends. They contain nothing about buyers.
-pub(crate) async fn serve(listener: TcpListener, metrics: Figures) {
-    let router = Router::new().route("/metrics", get(figures)).route("/health/ready", get(ready));
+pub(crate) async fn serve(listener: TcpListener, metrics: MetricsHandle) {
+    let router = Router::new().route("/metrics", get(get_metrics)).route("/health/ready", get(ready));
     serve_router(listener, router.with_state(metrics)).await;
 }
 
@@ -37,8 +37,8 @@ pub(crate) async fn serve_router(listener: TcpListener, router: Router) {
     }
 }
 
-async fn figures(State(metrics): State<Figures>) -> Response {
-    metrics.get().map_or_else(|| not_ready(OPENS), |metrics| open_metrics(metrics.render()))
+async fn get_metrics(State(metrics): State<MetricsHandle>) -> Response {
+    metrics.get().map_or_else(|| not_ready(STARTING_REASON), |metrics| open_metrics(metrics.render()))
 }
 
 pub(crate) fn open_metrics(text: String) -> Response {
@@ -46,8 +46,8 @@ pub(crate) fn open_metrics(text: String) -> Response {
 }
 
 /// A node is ready if it can answer for every group of which it has a replica, or name the leader.
-async fn ready(State(metrics): State<Figures>) -> Response {
-    metrics.get().map_or_else(|| not_ready(OPENS), |metrics| readiness(metrics.not_ready().as_deref()))
+async fn ready(State(metrics): State<MetricsHandle>) -> Response {
+    metrics.get().map_or_else(|| not_ready(STARTING_REASON), |metrics| readiness(metrics.not_ready().as_deref()))
 }
 
 /// The answer of a process that is ready, or for this reason is not.
@@ -64,7 +64,7 @@ fn json(status: StatusCode, body: &serde_json::Value) -> Response {
 }
 
 /// `vestibule ctl health`: whether a URL responds with success, and its response.
-pub(crate) async fn health(url: &str, patience: Duration) -> anyhow::Result<ExitCode> {
+pub(crate) async fn health(url: &str, timeout: Duration) -> anyhow::Result<ExitCode> {
     let uri: Uri = url.parse().with_context(|| format!("{url:?} is not a URL"))?;
     ensure!(
         uri.scheme_str() == Some("http") && uri.host().is_some(),
@@ -74,13 +74,13 @@ pub(crate) async fn health(url: &str, patience: Duration) -> anyhow::Result<Exit
     let asked = async {
         let answer = client.get(uri).await?;
         let status = answer.status();
-        let body = Limited::new(answer.into_body(), ANSWER_LEN_MAX).collect().await;
+        let body = Limited::new(answer.into_body(), RESPONSE_LEN_MAX).collect().await;
         let body = body.map_err(|error| anyhow::anyhow!("{error}"))?.to_bytes();
         Ok::<_, anyhow::Error>((status, String::from_utf8_lossy(&body).into_owned()))
     };
-    let (status, body) = tokio::time::timeout(patience, asked)
+    let (status, body) = tokio::time::timeout(timeout, asked)
         .await
-        .with_context(|| format!("{url} gave no answer in {patience:?}"))?
+        .with_context(|| format!("{url} gave no answer in {timeout:?}"))?
         .with_context(|| format!("{url} cannot be asked"))?;
     println!("{status} {body}");
     Ok(if status.is_success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })

@@ -2,7 +2,7 @@
 
 use crate::cli::NodeArgs;
 use crate::security::Security;
-use crate::{asked_to_stop, metrics};
+use crate::{shutdown_signal, metrics};
 use anyhow::{Context, ensure};
 use std::net::SocketAddr;
 use std::path::Path;
@@ -18,12 +18,12 @@ use vestibule_raft::seams::{CheckpointStore, Clock, ProcessMemory, SystemClock, 
 use vestibule_raft::types::NodeId;
 
 /// How often a node with checkpoints put aside checks whether their data has been recovered.
-const ASIDE_INTERVAL: Duration = Duration::from_millis(200);
+const RECOVERY_CHECK_INTERVAL: Duration = Duration::from_millis(200);
 /// After how many checks the log repeats where they are.
-const LOOKS_A_REMINDER: u32 = 150;
+const CHECKS_PER_REMINDER: u32 = 150;
 
 /// A node and the lock on its data directory.
-pub(crate) struct Running {
+pub(crate) struct RunningNode {
     pub(crate) node: Node,
     _data: DataDir,
 }
@@ -36,17 +36,17 @@ pub(crate) async fn start(
     directory: &Path,
     listener: TcpListener,
     security: &Security,
-) -> anyhow::Result<Running> {
+) -> anyhow::Result<RunningNode> {
     let config = NodeConfig { tls: security.tls().cloned(), ..config };
     let id = config.id;
     // Checked before the directory is marked as this node's.
     config.check()?;
     options.check()?;
-    security.check_reach(config.peers.values().chain(&config.join).chain([&config.address]))?;
+    security.check_connect(config.peers.values().chain(&config.join).chain([&config.address]))?;
     let data = DataDir::open(directory, &config.cluster, id, &SystemIds)?;
     let store = match data.checkpoint_store() {
         Ok(store) => store,
-        Err(error) if error.is_damage() => put_aside(&data, id, &error)?,
+        Err(error) if error.is_damage() => quarantine_checkpoints(&data, id, &error)?,
         Err(error) => {
             return Err(error).context("the checkpoints cannot be opened, and may be good: nothing is touched");
         }
@@ -71,23 +71,23 @@ pub(crate) async fn start(
     let node = match begin(seams.clone(), incoming(&listener)?).await {
         Err(StartError::Checkpoint(error)) => {
             drop(seams.store);
-            seams.store = put_aside(&data, id, &error)?;
+            seams.store = quarantine_checkpoints(&data, id, &error)?;
             begin(seams, incoming(&listener)?).await?
         }
         other => other?,
     };
-    tokio::spawn(mind_aside(id, data.aside(), node.metrics()));
+    tokio::spawn(watch_recovery(id, data.aside(), node.metrics()));
     if let Some((segment, offset)) = node.recovery.trimmed {
         tracing::warn!(
             node = id,
             "what may have been an unfinished write was cut off in segment {segment:016x} at byte {offset}"
         );
     }
-    Ok(Running { node, _data: data })
+    Ok(RunningNode { node, _data: data })
 }
 
 /// Puts damaged checkpoints aside. Their data is recovered from the log, and from peers where the log was compacted.
-fn put_aside(
+fn quarantine_checkpoints(
     data: &DataDir,
     node: NodeId,
     error: &(dyn std::error::Error + 'static),
@@ -105,14 +105,14 @@ fn put_aside(
 
 /// Keeps checkpoints that were put aside until all their data is recovered, and logs meanwhile where they are: they may
 /// be the only copy.
-async fn mind_aside(node: NodeId, aside: Aside, metrics: NodeMetrics) {
-    for look in 1_u32.. {
-        let there = match aside.list() {
-            Ok(there) if there.is_empty() => return,
-            Ok(there) => there,
+async fn watch_recovery(node: NodeId, aside: Aside, metrics: NodeMetrics) {
+    for check in 1_u32.. {
+        let quarantined = match aside.list() {
+            Ok(quarantined) if quarantined.is_empty() => return,
+            Ok(quarantined) => quarantined,
             Err(error) => return tracing::warn!(node, %error, "cannot see what was put aside"),
         };
-        tokio::time::sleep(ASIDE_INTERVAL).await;
+        tokio::time::sleep(RECOVERY_CHECK_INTERVAL).await;
         match metrics.missing() {
             None => {
                 // Removing the files may block for a moment.
@@ -125,8 +125,8 @@ async fn mind_aside(node: NodeId, aside: Aside, metrics: NodeMetrics) {
                 }
                 return;
             }
-            Some(missing) if look.is_multiple_of(LOOKS_A_REMINDER) => {
-                let copies: Vec<_> = there.into_values().map(|path| path.display().to_string()).collect();
+            Some(missing) if check.is_multiple_of(CHECKS_PER_REMINDER) => {
+                let copies: Vec<_> = quarantined.into_values().map(|path| path.display().to_string()).collect();
                 tracing::error!(
                     node,
                     missing,
@@ -181,7 +181,7 @@ fn memory(args: &NodeArgs) -> ProcessMemory {
 pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
     let security = Security::new(&args.security)?;
     security.check_listen(args.listen)?;
-    crate::open_files::allow_a_node();
+    crate::open_files::raise_for_node();
     let listener = listen(args.listen).await?;
     let listens = listener.local_addr()?;
     let metrics_listener = match args.metrics {
@@ -196,19 +196,19 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
         }
         None => None,
     };
-    let figures = metrics::Figures::default();
+    let metrics_handle = metrics::MetricsHandle::default();
     if let Some(listener) = metrics_listener {
         // From now on, its readiness can be requested.
-        tokio::spawn(metrics::serve(listener, figures.clone()));
+        tokio::spawn(metrics::serve(listener, metrics_handle.clone()));
     }
     let mut options = options(memory(&args), Duration::from_secs(60 * args.calm_minutes));
     options.zone.clone_from(&args.zone);
     options.pack_after = Duration::from_secs(args.pack_after_hours * 60 * 60);
     let running = start(config(&args), options, Arc::new(SystemClock), &args.data, listener, &security).await?;
-    let asked_to_stop = asked_to_stop()?;
-    figures.get_or_init(|| running.node.metrics());
-    security.mind_certificates();
-    tokio::spawn(crate::identity::mind(listens, security.clone(), args.data.clone(), args.key_days));
+    let asked_to_stop = shutdown_signal()?;
+    metrics_handle.get_or_init(|| running.node.metrics());
+    security.watch_certificates();
+    tokio::spawn(crate::identity::run_maintenance(listens, security.clone(), args.data.clone(), args.key_days));
     let recovery = &running.node.recovery;
     tracing::info!(
         node = args.id,

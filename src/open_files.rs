@@ -5,22 +5,22 @@ use anyhow::ensure;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
 /// Open files besides the connections of buyers: those to nodes, logs, and of a demo the data of its nodes.
-const OTHERS: u64 = 256;
+const RESERVED_FILES: u64 = 256;
 
 /// What a node needs at most: its data, other nodes, and a connection of each gateway.
-const OF_A_NODE: u64 = 16_384;
+const NODE_FILES: u64 = 16_384;
 
 /// Lets a node open as many files as it may need, or as the system allows.
-pub(crate) fn allow_a_node() {
-    raise(OF_A_NODE);
+pub(crate) fn raise_for_node() {
+    raise(NODE_FILES);
 }
 
 /// The number of connections to allow: as many as asked for, or else as many as usual or as the system allows. Raises the
 /// limit of this process if needed, as far as the system lets it.
-pub(crate) fn connections(asked: Option<u32>, usual: usize) -> anyhow::Result<usize> {
+pub(crate) fn connection_limit(asked: Option<u32>, usual: usize) -> anyhow::Result<usize> {
     let wanted = asked.map_or(usual, |asked| asked as usize);
-    let allowed = raise(wanted as u64 + OTHERS);
-    let found = fitting(asked, usual, allowed)?;
+    let allowed = raise(wanted as u64 + RESERVED_FILES);
+    let found = fit_connections(asked, usual, allowed)?;
     if found < wanted / 2 {
         tracing::warn!(
             connections = found,
@@ -30,14 +30,14 @@ pub(crate) fn connections(asked: Option<u32>, usual: usize) -> anyhow::Result<us
     Ok(found)
 }
 
-fn fitting(asked: Option<u32>, usual: usize, allowed: u64) -> anyhow::Result<usize> {
-    let room = usize::try_from(allowed.saturating_sub(OTHERS).max(allowed / 2)).unwrap_or(usize::MAX);
+fn fit_connections(asked: Option<u32>, usual: usize, allowed: u64) -> anyhow::Result<usize> {
+    let room = usize::try_from(allowed.saturating_sub(RESERVED_FILES).max(allowed / 2)).unwrap_or(usize::MAX);
     let Some(asked) = asked else { return Ok(usual.min(room)) };
     ensure!(
         asked as usize <= room,
         "--connections {asked} needs {} open files, and the system allows this process {allowed}: raise that (`ulimit -n`), \
          or ask for at most {room}",
-        u64::from(asked) + OTHERS
+        u64::from(asked) + RESERVED_FILES
     );
     Ok(asked as usize)
 }
@@ -60,11 +60,11 @@ mod tests {
 
     #[test]
     fn what_was_asked_for_has_to_fit_and_what_is_usual_is_cut() {
-        assert_eq!(fitting(None, 20_000, 1 << 20).ok(), Some(20_000));
-        assert_eq!(fitting(None, 20_000, 4_096).ok(), Some(3_840));
-        assert_eq!(fitting(None, 20_000, 256).ok(), Some(128));
-        assert_eq!(fitting(Some(100_000), 20_000, 100_256).ok(), Some(100_000));
-        let refusal = fitting(Some(100_000), 20_000, 4_096).expect_err("they do not fit").to_string();
+        assert_eq!(fit_connections(None, 20_000, 1 << 20).ok(), Some(20_000));
+        assert_eq!(fit_connections(None, 20_000, 4_096).ok(), Some(3_840));
+        assert_eq!(fit_connections(None, 20_000, 256).ok(), Some(128));
+        assert_eq!(fit_connections(Some(100_000), 20_000, 100_256).ok(), Some(100_000));
+        let refusal = fit_connections(Some(100_000), 20_000, 4_096).expect_err("they do not fit").to_string();
         assert!(
             refusal.contains("100256 open files") && refusal.contains("4096") && refusal.contains("3840"),
             "{refusal}"

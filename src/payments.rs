@@ -13,7 +13,7 @@ use vestibule_payments::{Accounts, Transport, settings};
 const FILE_LEN_MAX: u64 = 1 << 20;
 
 /// The accounts of the settings file. Without a file there are none.
-pub(crate) fn accounts(file: &PaymentsFile) -> anyhow::Result<Accounts> {
+pub(crate) fn load_accounts(file: &PaymentsFile) -> anyhow::Result<Accounts> {
     let Some(path) = &file.payments else { return Ok(Accounts::default()) };
     let read = || {
         let mut text = String::new();
@@ -31,7 +31,7 @@ fn has_sandbox(args: &GatewayArgs) -> bool {
 }
 
 /// Gives a gateway these accounts, and the sandbox if it may have it.
-pub(crate) fn give(gateway: Gateway, accounts: Accounts, args: &GatewayArgs) -> anyhow::Result<Gateway> {
+pub(crate) fn configure(gateway: Gateway, accounts: Accounts, args: &GatewayArgs) -> anyhow::Result<Gateway> {
     if has_sandbox(args) {
         return Ok(gateway.with_sandbox(accounts)?);
     }

@@ -1,6 +1,6 @@
 //! `vestibule ctl recover`: a backup from the nodes that are left of a cluster.
 
-use crate::backup::{create, publish};
+use crate::backup::{create_private_file, write_atomically};
 use crate::cli::RecoverArgs;
 use anyhow::{Context, ensure};
 use std::fs::Permissions;
@@ -14,10 +14,10 @@ use vestibule_raft::data::backup::{BackupHead, BackupWriter, GroupHead, Recovere
 use vestibule_raft::seams::{Clock, SystemClock};
 
 /// How long another node has to take a connection.
-const KNOCK_PATIENCE: Duration = Duration::from_secs(3);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 
 pub(crate) async fn run(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
-    publish(&args.out, async |draft| {
+    write_atomically(&args.out, async |draft| {
         let parent = args.scratch.clone().unwrap_or_else(std::env::temp_dir);
         let (mut copies, mut survivors) = (Vec::new(), Vec::new());
         for data in &args.data {
@@ -49,26 +49,26 @@ pub(crate) async fn run(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
 async fn write(survivors: &[Survivor], draft: &Path, args: &RecoverArgs) -> anyhow::Result<()> {
     let cluster = survivors.first().context("name a directory with --data")?.cluster.clone();
     ensure!(survivors.iter().all(|survivor| survivor.cluster == cluster), "these nodes are of different clusters");
-    let directory = newest(survivors, GroupId::DIRECTORY).await?.context("no node has the directory of the cluster")?;
+    let directory = newest_replica(survivors, GroupId::DIRECTORY).await?.context("no node has the directory of the cluster")?;
     let (groups, nodes) = directory.cluster();
     drop(directory);
     for (node, address) in nodes {
         let is_other = survivors.iter().all(|survivor| survivor.node != node);
         ensure!(
-            args.force || !is_other || !answers(&address).await,
+            args.force || !is_other || !is_listening(&address).await,
             "node {node} at {address} answers, and two clusters would sell the same seats. Start the nodes that are left; \
              if they are too few, stop all and name each with --data. If something else has that address now, add --force"
         );
     }
 
-    let mut writer = BackupWriter::new(create(draft)?, &BackupHead { cluster, begun_at: SystemClock.now(), groups })?;
+    let mut writer = BackupWriter::new(create_private_file(draft)?, &BackupHead { cluster, begun_at: SystemClock.now(), groups })?;
     println!("{:>6} {:>5} {:>12} {:>12}  last command", "group", "node", "sure up to", "last entry");
     for group in (0..=groups).map(GroupId) {
         let name = group.to_string();
-        if let Some(found) = newest(survivors, group).await? {
+        if let Some(found) = newest_replica(survivors, group).await? {
             found.write(&mut writer)?;
             let Recovered { node, sure_index, last, .. } = found;
-            println!("{name:>6} {node:>5} {sure_index:>12} {:>12}  {}", last.index, moment(found.time()));
+            println!("{name:>6} {node:>5} {sure_index:>12} {:>12}  {}", last.index, format_utc(found.time()));
         } else {
             ensure!(
                 args.without_lost_groups,
@@ -83,7 +83,7 @@ async fn write(survivors: &[Survivor], draft: &Path, args: &RecoverArgs) -> anyh
 }
 
 /// The copy of a group that has come furthest.
-async fn newest(survivors: &[Survivor], group: GroupId) -> anyhow::Result<Option<Recovered>> {
+async fn newest_replica(survivors: &[Survivor], group: GroupId) -> anyhow::Result<Option<Recovered>> {
     let mut newest = None;
     for survivor in survivors {
         let found = survivor.recover(group).await.with_context(|| format!("{group} on node {}", survivor.node))?;
@@ -93,11 +93,11 @@ async fn newest(survivors: &[Survivor], group: GroupId) -> anyhow::Result<Option
 }
 
 /// Any listener counts: with a wrong certificate, a call to a living node would fail too.
-async fn answers(address: &str) -> bool {
-    matches!(tokio::time::timeout(KNOCK_PATIENCE, tokio::net::TcpStream::connect(address)).await, Ok(Ok(_)))
+async fn is_listening(address: &str) -> bool {
+    matches!(tokio::time::timeout(CONNECT_TIMEOUT, tokio::net::TcpStream::connect(address)).await, Ok(Ok(_)))
 }
 
-fn moment(time: Timestamp) -> String {
+fn format_utc(time: Timestamp) -> String {
     match OffsetDateTime::from_unix_timestamp((time.0 / 1_000).cast_signed()) {
         Ok(at) if time.0 > 0 => format!("{} {:02}:{:02}:{:02} UTC", at.date(), at.hour(), at.minute(), at.second()),
         _ => "none".to_owned(),

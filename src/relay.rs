@@ -1,7 +1,7 @@
 //! `vestibule relay`: sends mail, webhooks and events for a cluster. The demo runs one too.
 
 use crate::cli::Nodes;
-use crate::{asked_to_stop, metrics, security};
+use crate::{shutdown_signal, metrics, security};
 use anyhow::{Context, ensure};
 use axum::Router;
 use axum::extract::State;
@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::Arc;
 use vestibule_cluster::GrpcCluster;
-use vestibule_notifications::{Mailbox, OwnHosts, Reader, Writer};
+use vestibule_notifications::{Mailbox, PrivateHostAllowlist, CachedReader, Composer};
 use vestibule_raft::seams::{IdSource, SystemClock, SystemIds};
 use vestibule_relay::{Bounces, Outlets, Relay, Settings};
 
@@ -26,7 +26,7 @@ pub(crate) struct RelayArgs {
     #[command(flatten)]
     nodes: Nodes,
     /// Public address of the pages, such as `https://tickets.example`: links in mails begin with it.
-    #[arg(long, env = "VESTIBULE_PUBLIC_URL", value_name = "URL", value_parser = origin)]
+    #[arg(long, env = "VESTIBULE_PUBLIC_URL", value_name = "URL", value_parser = parse_origin)]
     public_url: String,
     #[command(flatten)]
     file: RelayFile,
@@ -59,12 +59,12 @@ pub(crate) struct WebhookHosts {
 }
 
 impl WebhookHosts {
-    pub(crate) fn own(&self) -> OwnHosts {
-        OwnHosts(self.webhook_hosts.iter().map(|host| host.trim().to_owned()).collect())
+    pub(crate) fn allowed_hosts(&self) -> PrivateHostAllowlist {
+        PrivateHostAllowlist(self.webhook_hosts.iter().map(|host| host.trim().to_owned()).collect())
     }
 }
 
-fn origin(text: &str) -> Result<String, &'static str> {
+fn parse_origin(text: &str) -> Result<String, &'static str> {
     let is_origin = |url: &Uri| {
         let has_host = url.authority().is_some_and(|it| !it.host().is_empty() && !it.as_str().contains('@'));
         matches!(url.scheme_str(), Some("http" | "https")) && has_host && url.path() == "/" && url.query().is_none()
@@ -77,7 +77,7 @@ fn origin(text: &str) -> Result<String, &'static str> {
 }
 
 impl RelayFile {
-    fn wrong(&self) -> String {
+    fn error_context(&self) -> String {
         format!("the relay's settings in {} cannot be used", self.relay.as_deref().unwrap_or(Path::new("")).display())
     }
 
@@ -89,30 +89,30 @@ impl RelayFile {
             ensure!(text.len() as u64 <= FILE_LEN_MAX, "it is longer than {FILE_LEN_MAX} bytes");
             Ok(Settings::read(&text)?)
         };
-        read().with_context(|| self.wrong())
+        read().with_context(|| self.error_context())
     }
 }
 
 /// A relay, and its reader of bounces.
-pub(crate) struct Running {
+pub(crate) struct RunningRelay {
     pub(crate) relay: Relay,
     bounces: Option<Bounces>,
 }
 
-impl Running {
+impl RunningRelay {
     /// Checks the settings, and connects to nothing yet.
     pub(crate) fn new(
         cluster: Arc<GrpcCluster>,
         origin: &str,
         file: &RelayFile,
-        hosts: OwnHosts,
+        hosts: PrivateHostAllowlist,
         mailbox: Option<Arc<Mailbox>>,
     ) -> anyhow::Result<Arc<Self>> {
         let (cluster, clock, ids) = (vestibule_relay::calls(cluster), Arc::new(SystemClock), Arc::new(SystemIds));
-        let writer = Arc::new(Writer::new(Arc::new(Reader::new(cluster.clone(), clock.clone(), ids.clone())), origin));
-        let Outlets { couriers, park_after, bounces } =
-            file.settings()?.outlets(&writer, hosts, mailbox).with_context(|| file.wrong())?;
-        Ok(Arc::new(Self { relay: Relay::new(cluster, clock, ids, couriers, park_after), bounces }))
+        let writer = Arc::new(Composer::new(Arc::new(CachedReader::new(cluster.clone(), clock.clone(), ids.clone())), origin));
+        let Outlets { couriers: deliverers, park_after, bounces } =
+            file.settings()?.outlets(&writer, hosts, mailbox).with_context(|| file.error_context())?;
+        Ok(Arc::new(Self { relay: Relay::new(cluster, clock, ids, deliverers, park_after), bounces }))
     }
 
     pub(crate) async fn run(self: Arc<Self>, stop: impl Future<Output = ()>) {
@@ -133,8 +133,8 @@ pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
     let cluster = security::cluster(&args.nodes)?;
     cluster.tell_of_isolation();
     cluster.shuffle(SystemIds.draw() as u64);
-    let running = Running::new(cluster, &args.public_url, &args.file, args.hosts.own(), None)?;
-    let asked_to_stop = asked_to_stop()?;
+    let running = RunningRelay::new(cluster, &args.public_url, &args.file, args.hosts.allowed_hosts(), None)?;
+    let asked_to_stop = shutdown_signal()?;
     if let Some(address) = args.metrics {
         ensure!(
             address.ip().is_loopback() || args.insecure_metrics,
@@ -149,12 +149,12 @@ pub(crate) async fn run(args: RelayArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-fn router(running: Arc<Running>) -> Router {
-    let figures = async |State(running): State<Arc<Running>>| metrics::open_metrics(running.relay.metrics().await);
-    let ready = async |State(running): State<Arc<Running>>| {
+fn router(running: Arc<RunningRelay>) -> Router {
+    let get_metrics = async |State(running): State<Arc<RunningRelay>>| metrics::open_metrics(running.relay.metrics().await);
+    let ready = async |State(running): State<Arc<RunningRelay>>| {
         metrics::readiness(
             (!running.relay.is_ready().await).then_some("not every group keeps its events for this relay yet"),
         )
     };
-    Router::new().route("/metrics", get(figures)).route("/health/ready", get(ready)).with_state(running)
+    Router::new().route("/metrics", get(get_metrics)).route("/health/ready", get(ready)).with_state(running)
 }

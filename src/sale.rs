@@ -77,30 +77,30 @@ pub(crate) async fn put_on_sale(client: &Client, token: &Token, args: &SaleArgs)
                 max_active: Some(args.max_active),
                 ..AdmissionSettings::default()
             }),
-            ..holds_of(args.hold_seconds)
+            ..sale_with_hold_ttl(args.hold_seconds)
         },
     };
-    put(client, token, &show).await.map_err(|error| match &args.plan {
+    create_show(client, token, &show).await.map_err(|error| match &args.plan {
         Some(file) => error.context(format!("{}", file.display())),
         None => error,
     })
 }
 
 /// A sale whose holds last this long, and can be extended ten times.
-pub(crate) fn holds_of(seconds: u32) -> Sale {
+pub(crate) fn sale_with_hold_ttl(seconds: u32) -> Sale {
     let seconds = u64::from(seconds);
     let total = (11 * seconds).clamp(HOLD_TOTAL_SECONDS, DAY).max(seconds);
     Sale { hold_seconds: Some(seconds), hold_total_seconds: Some(total), ..Sale::default() }
 }
 
 /// 18:30 UTC, this many days from now.
-fn evening(days: u64) -> anyhow::Result<SystemTime> {
+fn start_time(days: u64) -> anyhow::Result<SystemTime> {
     let today = SystemTime::now().duration_since(UNIX_EPOCH)?.as_secs() / DAY;
     Ok(UNIX_EPOCH + Duration::from_secs((today + days) * DAY + 18 * 3_600 + 1_800))
 }
 
 /// Creates a venue, an event and a showtime. The line opens at once, unless the sale has a time.
-pub(crate) async fn put(client: &Client, token: &Token, show: &Show<'_>) -> anyhow::Result<OnSale> {
+pub(crate) async fn create_show(client: &Client, token: &Token, show: &Show<'_>) -> anyhow::Result<OnSale> {
     let venue = &show.venue;
     let map = plan::import(venue.plan.as_bytes())?;
     let raw: Box<serde_json::value::RawValue> = serde_json::from_str(&venue.plan)?;
@@ -133,7 +133,7 @@ pub(crate) async fn put(client: &Client, token: &Token, show: &Show<'_>) -> anyh
     let showtime = NewShowtime {
         event_id,
         venue_id: VenueId(venue.venue_id.0.clone()),
-        starts_at: evening(show.in_days)?.into(),
+        starts_at: start_time(show.in_days)?.into(),
         prices,
         sale: show.sale.clone(),
     };

@@ -1,6 +1,6 @@
 //! How processes authenticate to each other: by certificates, or not at all within one machine.
 
-use crate::cert_reload::{self, Files};
+use crate::cert_reload::{self, CertificateFiles};
 use crate::cli::{AdminArgs, Nodes, SecurityArgs};
 use anyhow::{bail, ensure};
 use std::net::SocketAddr;
@@ -17,12 +17,12 @@ pub(crate) enum Security {
     /// Plain text everywhere, because it was explicitly allowed.
     Insecure,
     /// Both sides present certificates. Ours come from these files.
-    Certificates(Tls, Files),
+    Certificates(Tls, CertificateFiles),
 }
 
 impl Security {
     pub(crate) fn new(args: &SecurityArgs) -> anyhow::Result<Self> {
-        if let Some(files) = Files::of(args) {
+        if let Some(files) = CertificateFiles::from_args(args) {
             return Ok(Self::Certificates(files.load()?, files));
         }
         match (&args.tls_ca, &args.tls_cert, &args.tls_key) {
@@ -49,9 +49,9 @@ impl Security {
     }
 
     /// Logs certificates that have to be renewed, and loads renewed ones, as long as the process runs.
-    pub(crate) fn mind_certificates(&self) {
+    pub(crate) fn watch_certificates(&self) {
         if let Self::Certificates(tls, files) = self {
-            cert_reload::mind(files.clone(), tls.clone());
+            cert_reload::spawn_reloader(files.clone(), tls.clone());
         }
     }
 
@@ -61,15 +61,15 @@ impl Security {
     }
 
     /// Refuses to connect to other machines in plain text.
-    pub(crate) fn check_reach<'a>(&self, addresses: impl IntoIterator<Item = &'a String>) -> anyhow::Result<()> {
+    pub(crate) fn check_connect<'a>(&self, addresses: impl IntoIterator<Item = &'a String>) -> anyhow::Result<()> {
         for address in addresses {
             self.check(is_loopback(address), || format!("connecting to {address}"))?;
         }
         Ok(())
     }
 
-    fn check(&self, is_here: bool, what: impl FnOnce() -> String) -> anyhow::Result<()> {
-        let is_safe = is_here || !matches!(self, Self::Loopback);
+    fn check(&self, is_local: bool, what: impl FnOnce() -> String) -> anyhow::Result<()> {
+        let is_safe = is_local || !matches!(self, Self::Loopback);
         ensure!(
             is_safe,
             "{} would send plain text beyond this machine: give --tls-ca, --tls-cert and --tls-key, or \
@@ -87,14 +87,14 @@ pub(crate) fn cluster(nodes: &Nodes) -> anyhow::Result<Arc<GrpcCluster>> {
         let is_known = [GATEWAY, OPERATOR].into_iter().any(|name| tls.is_named(name));
         ensure!(is_known, "the certificate names neither {GATEWAY} nor {OPERATOR}: no node would answer");
     }
-    security.check_reach(&nodes.nodes)?;
-    security.mind_certificates();
+    security.check_connect(&nodes.nodes)?;
+    security.watch_certificates();
     Ok(GrpcCluster::new(nodes.nodes.clone(), security.connector()))
 }
 
 /// The same cluster, for calls that only operators may make. `None` if the nodes would refuse them, because they check
 /// certificates, and this process has none of an operator.
-pub(crate) fn cluster_to_change(
+pub(crate) fn operator_cluster(
     nodes: &Nodes,
     cluster: &Arc<GrpcCluster>,
     admin: &AdminArgs,
@@ -107,7 +107,7 @@ pub(crate) fn cluster_to_change(
     let operator = Security::new(&SecurityArgs { tls_cert, tls_key, ..nodes.security.clone() })?;
     let is_operator = operator.tls().is_some_and(|tls| tls.is_named(OPERATOR));
     ensure!(is_operator, "{} does not name {OPERATOR}: nodes would take no change from it", certificate.display());
-    operator.mind_certificates();
+    operator.watch_certificates();
     Ok(Some(GrpcCluster::new(nodes.nodes.clone(), operator.connector())))
 }
 
@@ -122,8 +122,8 @@ mod tests {
         let insecure = SecurityArgs { insecure_plaintext: true, ..SecurityArgs::default() };
         for (args, may_leave) in [(SecurityArgs::default(), false), (insecure, true)] {
             let security = Security::new(&args).expect("the arguments make sense");
-            assert!(security.check_reach([&here]).is_ok());
-            assert_eq!(security.check_reach([&here, &there]).is_ok(), may_leave);
+            assert!(security.check_connect([&here]).is_ok());
+            assert_eq!(security.check_connect([&here, &there]).is_ok(), may_leave);
             assert_eq!(security.check_listen(everywhere).is_ok(), may_leave);
             assert_eq!(security.connector().channel(&there).is_ok(), may_leave);
         }

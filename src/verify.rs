@@ -9,22 +9,22 @@ use vestibule_raft::data::verify::{Finding, Report, verify};
 pub(crate) fn run(
     directory: &Path,
     scratch: Option<&Path>,
-    patience: Duration,
+    timeout: Duration,
     json: bool,
 ) -> anyhow::Result<ExitCode> {
     let parent = scratch.map_or_else(std::env::temp_dir, Path::to_path_buf);
     let scratch = tempfile::tempdir_in(&parent)
         .with_context(|| format!("cannot make a directory for a copy of the checkpoints in {}", parent.display()))?;
-    let report = verify(directory, scratch.path(), patience)?;
+    let report = verify(directory, scratch.path(), timeout)?;
     if json {
-        println!("{}", describe(&report));
+        println!("{}", report_json(&report));
     } else {
         print(&report);
     }
     Ok(if report.is_clean() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-fn describe(report: &Report) -> serde_json::Value {
+fn report_json(report: &Report) -> serde_json::Value {
     let finding = |finding: &Finding| {
         serde_json::json!({
             "damage": finding.is_damage, "file": finding.file, "offset": finding.offset,

@@ -189,7 +189,7 @@ impl Code {
     }
 
     /// Whether the request was all right, and failed by an accident on our side. Repeating it may help.
-    pub const fn is_accident(self) -> bool {
+    pub const fn is_server_error(self) -> bool {
         self.status() >= 500
     }
 

@@ -94,24 +94,24 @@ pub struct CloudEvent<'a> {
 struct Data<'a> {
     showtime_id: String,
     #[serde(flatten)]
-    whose: Option<Whose>,
+    whose: Option<PrivateData>,
     #[serde(flatten)]
-    places: Option<Named<'a>>,
+    places: Option<LabelledPlaces<'a>>,
     /// Of a hold that has changed.
     #[serde(skip_serializing_if = "Option::is_none")]
-    removed: Option<Named<'a>>,
+    removed: Option<LabelledPlaces<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     expires_at: Option<Time>,
     #[serde(skip_serializing_if = "Option::is_none")]
     starts_at: Option<Time>,
     #[serde(flatten)]
-    line: Option<Line>,
+    line: Option<QueueData>,
 }
 
 /// What only the house is told.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Whose {
+struct PrivateData {
     #[serde(skip_serializing_if = "Option::is_none")]
     hold_id: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -138,21 +138,21 @@ struct Whose {
 /// Seats and standing room, by the names that people say.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Named<'a> {
+struct LabelledPlaces<'a> {
     seat_ids: Vec<&'a str>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    areas: Vec<InArea<'a>>,
+    areas: Vec<AreaQuantity<'a>>,
 }
 
 #[derive(Debug, Serialize)]
-struct InArea<'a> {
+struct AreaQuantity<'a> {
     area: &'a str,
     quantity: u32,
 }
 
 #[derive(Debug, Serialize)]
 #[serde(untagged, rename_all_fields = "camelCase")]
-enum Line {
+enum QueueData {
     /// The places in line that are called, both included.
     Called { from: u64, to: u64 },
     /// With the names that `GET …/queue/draw` has.
@@ -182,7 +182,7 @@ impl<'a> EventEnvelope<'a> {
             data.whose = None;
         }
         data.showtime_id.clone_from(&showtime_id);
-        (!is_public || is_for_everybody(&record.event)).then(|| Self {
+        (!is_public || is_public_event(&record.event)).then(|| Self {
             id: Since::new(history, record.sequence).to_string(),
             sequence: record.sequence,
             r#type: kind,
@@ -199,7 +199,7 @@ impl<'a> EventEnvelope<'a> {
     }
 
     /// As a CloudEvent. `source` is the public address of its showtime, and `prefix` a reversed domain.
-    pub fn in_cloud(self, source: &'a str, prefix: &str, house: vestibule_engine::OrganisationId) -> CloudEvent<'a> {
+    pub fn in_cloud(self, source: &'a str, prefix: &str, organisation: vestibule_engine::OrganisationId) -> CloudEvent<'a> {
         CloudEvent {
             specversion: "1.0",
             id: self.id,
@@ -209,7 +209,7 @@ impl<'a> EventEnvelope<'a> {
             datacontenttype: "application/json",
             partitionkey: self.showtime_id,
             sequence: format!("{:020}", self.sequence),
-            organisation: house.to_string(),
+            organisation: organisation.to_string(),
             chain: self.chain,
             data: self.data,
         }
@@ -217,7 +217,7 @@ impl<'a> EventEnvelope<'a> {
 }
 
 /// Whether an event is about seats or the line.
-fn is_for_everybody(event: &Event) -> bool {
+fn is_public_event(event: &Event) -> bool {
     matches!(event.kind().split('.').next(), Some("inventory" | "queue"))
 }
 
@@ -225,25 +225,25 @@ fn data<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> Option<Dat
     let labels = |seats: &[SeatId]| seats.iter().filter_map(|&seat| index.label(seat)).collect();
     let named = |places: &Places| {
         let areas =
-            places.areas.iter().filter_map(|&(area, quantity)| Some(InArea { area: &map.area(area)?.name, quantity }));
-        Named { seat_ids: labels(&places.seats), areas: areas.collect() }
+            places.areas.iter().filter_map(|&(area, quantity)| Some(AreaQuantity { area: &map.area(area)?.name, quantity }));
+        LabelledPlaces { seat_ids: labels(&places.seats), areas: areas.collect() }
     };
-    let about = |whose: Whose, places: Option<Named<'a>>| Data { whose: Some(whose), places, ..Data::default() };
-    let because = |reason: &String| Whose { reason: Some(reason.clone()), ..Whose::default() };
-    let waiting = |entry: String, user: &UserId| Whose { entry_id: Some(entry), ..Whose::default() }.by(*user);
+    let about = |whose: PrivateData, places: Option<LabelledPlaces<'a>>| Data { whose: Some(whose), places, ..Data::default() };
+    let because = |reason: &String| PrivateData { reason: Some(reason.clone()), ..PrivateData::default() };
+    let waiting = |entry: String, user: &UserId| PrivateData { entry_id: Some(entry), ..PrivateData::default() }.with_user(*user);
     Some(match event {
         Event::SeatsHeld { hold, user, places, expires_at } => {
-            Data { expires_at: Some(Time(*expires_at)), ..about(Whose::hold(*hold).by(*user), Some(named(places))) }
+            Data { expires_at: Some(Time(*expires_at)), ..about(PrivateData::hold(*hold).with_user(*user), Some(named(places))) }
         }
         Event::HoldChanged { hold, user, added, removed } => {
-            Data { removed: Some(named(removed)), ..about(Whose::hold(*hold).by(*user), Some(named(added))) }
+            Data { removed: Some(named(removed)), ..about(PrivateData::hold(*hold).with_user(*user), Some(named(added))) }
         }
         Event::HoldReleased { hold, places } | Event::HoldExpired { hold, places } => {
-            about(Whose::hold(*hold), Some(named(places)))
+            about(PrivateData::hold(*hold), Some(named(places)))
         }
-        Event::SeatsPurchased { order, places } => about(Whose::order(*order), Some(named(places))),
+        Event::SeatsPurchased { order, places } => about(PrivateData::order(*order), Some(named(places))),
         Event::SeatsBlocked { seats, reason } => {
-            about(because(reason), Some(Named { seat_ids: labels(seats), areas: Vec::new() }))
+            about(because(reason), Some(LabelledPlaces { seat_ids: labels(seats), areas: Vec::new() }))
         }
         Event::SeatsReleased { places, reason } => about(because(reason), Some(named(places))),
         Event::OrderPlaced { order, user, places, total, .. }
@@ -251,12 +251,12 @@ fn data<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> Option<Dat
         | Event::OrderCanceled { order, user, places, total }
         | Event::OrderExpired { order, user, places, total } => {
             let (total, currency) = (Some(total.amount), Some(total.currency.to_string()));
-            about(Whose { total, currency, ..Whose::order(*order).by(*user) }, Some(named(places)))
+            about(PrivateData { total, currency, ..PrivateData::order(*order).with_user(*user) }, Some(named(places)))
         }
         Event::PaymentSucceeded { order, payment, amount }
         | Event::PaymentFailed { order, payment, amount }
         | Event::PaymentRefunded { order, refund: payment, amount } => {
-            about(Whose::payment(*order, *payment, *amount), None)
+            about(PrivateData::payment(*order, *payment, *amount), None)
         }
         Event::ShowtimeCanceled { reason } => about(because(reason), None),
         Event::StartChanged { starts_at, .. } | Event::ReminderDue { starts_at } => {
@@ -264,12 +264,12 @@ fn data<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> Option<Dat
         }
         Event::QueueOpened | Event::QueuePaused | Event::QueueResumed | Event::QueueClosed => Data::default(),
         Event::QueueAdmitted { from, to, .. } => {
-            Data { line: Some(Line::Called { from: *from, to: *to }), ..Data::default() }
+            Data { line: Some(QueueData::Called { from: *from, to: *to }), ..Data::default() }
         }
         Event::DrawPublished(bundle) => {
             let (commitment, merkle_root) = (hex(&bundle.commitment), hex(&bundle.merkle_root));
             let line =
-                Line::Drawn { commitment, entrants: bundle.entrants, merkle_root, drawn: DrawnBody::from(&**bundle) };
+                QueueData::Drawn { commitment, entrants: bundle.entrants, merkle_root, drawn: DrawnBody::from(&**bundle) };
             Data { line: Some(line), ..Data::default() }
         }
         Event::WaitlistJoined { entry, user }
@@ -282,7 +282,7 @@ fn data<'a>(event: &Event, map: &'a SeatMap, index: &'a SeatIndex) -> Option<Dat
     })
 }
 
-impl Whose {
+impl PrivateData {
     fn hold(hold: HoldId) -> Self {
         Self { hold_id: Some(hold.to_string()), ..Self::default() }
     }
@@ -296,7 +296,7 @@ impl Whose {
         Self { payment_id: Some(payment.to_string()), amount, currency, ..Self::order(order) }
     }
 
-    fn by(self, user: UserId) -> Self {
+    fn with_user(self, user: UserId) -> Self {
         Self { user_id: Some(user.to_string()), ..self }
     }
 }

@@ -15,6 +15,7 @@
 //! - [`rights`]: who may ask. [`openapi`]: the document that describes it all.
 
 pub mod bodies;
+mod compat;
 pub mod code;
 pub mod events;
 pub mod hex;

@@ -59,8 +59,8 @@ pub fn currencies() -> impl Iterator<Item = &'static str> {
 
 fn is_in_use(currency: Iso) -> bool {
     // The bolívar has two codes, and both are in use.
-    let is_over = currency.is_superseded().is_some() && currency != Iso::VES;
-    !(is_over || currency.is_fund() || currency.is_special())
+    let is_withdrawn = currency.is_superseded().is_some() && currency != Iso::VES;
+    !(is_withdrawn || currency.is_fund() || currency.is_special())
 }
 
 /// Reads a currency that is in use.
@@ -76,11 +76,11 @@ mod tests {
 
     #[test]
     fn only_currencies_that_people_pay_with_are_taken() {
-        let is_taken = |code: &str| {
+        let is_accepted = |code: &str| {
             serde_json::from_value::<MoneyInput>(serde_json::json!({"amount": 1, "currency": code})).is_ok()
         };
-        "EUR JPY KWD XOF VES VED ZWG".split(' ').for_each(|code| assert!(is_taken(code), "{code}"));
-        "XXX XAU XTS CLF HRK eur EURO".split(' ').for_each(|code| assert!(!is_taken(code), "{code}"));
+        "EUR JPY KWD XOF VES VED ZWG".split(' ').for_each(|code| assert!(is_accepted(code), "{code}"));
+        "XXX XAU XTS CLF HRK eur EURO".split(' ').for_each(|code| assert!(!is_accepted(code), "{code}"));
         assert!(currencies().is_sorted());
     }
 }

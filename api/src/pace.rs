@@ -3,13 +3,13 @@
 use vestibule_engine::{Millis, QueueState, ShowtimeView, TicketState, TicketView};
 
 /// So many people can ask for their ticket or for the status of a line in a second, all gateways together.
-const PEOPLE_PER_SECOND: u64 = 10_000;
+const POLLS_PER_SECOND: u64 = 10_000;
 /// A crowd is spread over no more than so many seconds.
 const SPREAD_SECS_MAX: u64 = 60;
 
 /// The seconds in which so many people can ask once.
-fn secs_for(people: u64) -> u64 {
-    (people / PEOPLE_PER_SECOND).min(SPREAD_SECS_MAX)
+fn spread_secs(people: u64) -> u64 {
+    (people / POLLS_PER_SECOND).min(SPREAD_SECS_MAX)
 }
 
 /// After how many seconds a client should ask for the public status again.
@@ -17,7 +17,7 @@ pub(crate) fn refresh_after_secs(view: &ShowtimeView) -> u64 {
     match view.state {
         QueueState::Scheduled => 15,
         QueueState::Prequeue | QueueState::Open | QueueState::Paused => {
-            secs_for(view.joined.saturating_sub(view.cursor)).max(5)
+            spread_secs(view.joined.saturating_sub(view.cursor)).max(5)
         }
         QueueState::Closed => 30,
     }
@@ -27,13 +27,13 @@ pub(crate) fn refresh_after_secs(view: &ShowtimeView) -> u64 {
 /// the times are spread so that clients do not all ask at once: the more people are before somebody, the later. `wait` is
 /// for how long nothing can happen to the ticket, if that is known from more than its own ETA.
 pub fn poll_after_secs(ticket: &TicketView, wait: Option<Millis>) -> u64 {
-    let before = secs_for(ticket.ahead.unwrap_or(ticket.number.0));
+    let before = spread_secs(ticket.ahead.unwrap_or(ticket.number.0));
     let secs = match ticket.state {
         TicketState::Prequeue => match wait.map_or(0, |wait| wait.0.div_ceil(1_000)) {
             0 => 5 + before,
             // Whoever asks before the opening has to ask again after it, to learn the place. So all ask after it, in the
             // order of their numbers.
-            secs @ 1..30 => return secs + 1 + ticket.number.0 / PEOPLE_PER_SECOND % SPREAD_SECS_MAX,
+            secs @ 1..30 => return secs + 1 + ticket.number.0 / POLLS_PER_SECOND % SPREAD_SECS_MAX,
             secs => secs / 2,
         },
         TicketState::Waiting => ticket.eta_secs.map_or(10 + before, |eta| eta / 4),
@@ -71,7 +71,7 @@ mod tests {
     }
 
     /// How many of a million ask in each second, if all ask for the first time now.
-    fn asks(wait: Option<Millis>, view: impl Fn(u64) -> TicketView) -> BTreeMap<u64, u64> {
+    fn poll_histogram(wait: Option<Millis>, view: impl Fn(u64) -> TicketView) -> BTreeMap<u64, u64> {
         let mut asks = BTreeMap::new();
         for number in 1..=1_000_000 {
             *asks.entry(poll_after_secs(&view(number), wait)).or_default() += 1;
@@ -81,9 +81,9 @@ mod tests {
 
     #[test]
     fn a_million_who_wait_for_the_opening_learn_their_places_one_after_the_other() {
-        let asks = asks(Some(Millis(8_000)), |number| ticket(number, TicketState::Prequeue));
+        let asks = poll_histogram(Some(Millis(8_000)), |number| ticket(number, TicketState::Prequeue));
         assert!(asks.keys().all(|secs| (9..=68).contains(secs)), "{asks:?}");
-        assert!(asks.values().all(|&count| count <= 2 * PEOPLE_PER_SECOND), "{asks:?}");
+        assert!(asks.values().all(|&count| count <= 2 * POLLS_PER_SECOND), "{asks:?}");
         // A small crowd learns them at once.
         assert_eq!(poll_after_secs(&ticket(7, TicketState::Prequeue), Some(Millis(8_000))), 9);
     }
@@ -96,7 +96,7 @@ mod tests {
             ..ticket(ahead + 1, TicketState::Waiting)
         };
         // Nobody knows how long it takes, for example while the line is paused.
-        let per_second: f64 = asks(None, waiting).iter().map(|(&secs, &count)| count as f64 / secs as f64).sum();
+        let per_second: f64 = poll_histogram(None, waiting).iter().map(|(&secs, &count)| count as f64 / secs as f64).sum();
         assert!(per_second < 40_000.0, "{per_second}");
         assert!((8..=12).contains(&poll_after_secs(&waiting(100), None)));
     }

@@ -1,6 +1,9 @@
 //! Who may use a route.
 
-use vestibule_engine::Rank;
+use vestibule_engine::MemberRole;
+
+#[doc(hidden)]
+pub use crate::compat::rights::*;
 
 /// Who may use a route.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -83,14 +86,14 @@ pub struct Scopes(pub u16);
 
 impl Scopes {
     /// Those of a role.
-    pub fn of(rank: Rank) -> Self {
+    pub fn of(rank: MemberRole) -> Self {
         use Scope::*;
         let own: &[Scope] = match rank {
-            Rank::Door => &[Door],
-            Rank::Staff => &[Door, Orders],
-            Rank::Finance => &[Orders, Money, Reports, Audit],
-            Rank::Organizer => &[Door, Orders, Money, Reports, Sales, Post, Audit],
-            Rank::Admin => &[Door, Orders, Money, Reports, Sales, Post, Audit, Privacy, Team],
+            MemberRole::Door => &[Door],
+            MemberRole::Staff => &[Door, Orders],
+            MemberRole::Finance => &[Orders, Money, Reports, Audit],
+            MemberRole::Organizer => &[Door, Orders, Money, Reports, Sales, Post, Audit],
+            MemberRole::Admin => &[Door, Orders, Money, Reports, Sales, Post, Audit, Privacy, Team],
         };
         own.iter().copied().chain([Shows]).collect()
     }
@@ -114,7 +117,7 @@ impl FromIterator<Scope> for Scopes {
 
 /// What a route of a house needs, and what the audit log calls it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Duty {
+pub struct RoutePermission {
     /// The method, in upper case.
     pub method: &'static str,
     /// The path, with its parameters in braces.

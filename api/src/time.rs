@@ -35,7 +35,7 @@ pub fn parse_time(text: &str) -> Option<Timestamp> {
         return None;
     }
     let local: DateTime = format!("{day}T{clock}").parse().ok()?;
-    let since_epoch = local.duration_since(EPOCH).checked_sub(offset_of(offset)?)?;
+    let since_epoch = local.duration_since(EPOCH).checked_sub(parse_offset(offset)?)?;
     let millis: u64 = if clock.ends_with("60") {
         // A leap second counts as the end of the second before it. There is none but at the end of a month in UTC.
         let utc = EPOCH.checked_add(since_epoch).ok()?;
@@ -75,7 +75,7 @@ impl<'de> Deserialize<'de> for Time {
 }
 
 /// How far a clock is ahead of UTC: `Z`, `+01:00`.
-fn offset_of(text: &str) -> Option<SignedDuration> {
+fn parse_offset(text: &str) -> Option<SignedDuration> {
     if text.eq_ignore_ascii_case("z") {
         return Some(SignedDuration::ZERO);
     }

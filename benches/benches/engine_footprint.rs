@@ -235,7 +235,7 @@ fn commands() {
 }
 
 /// The memory that venues, shows and orders take.
-fn house() {
+fn venue_memory() {
     const SHOWS: u64 = 20;
     const SEATS: u64 = 20_000;
     let layout = codec::encode(&*layout(200, 100));
@@ -431,7 +431,7 @@ fn accounts() {
         let link = AccountChange::PutLink(Purpose::Confirm, random, AddressKey::of_mail(&email));
         let origin = Origin::Typed(email, PasswordHash { memory: 19_456, passes: 2, salt: [1; 16], hash: [2; 32] });
         let wishes =
-            Wishes { name: "Annika Andersson".into(), language: LanguageCode::USUAL, reminders: true, messages: true };
+            AccountPreferences { name: "Annika Andersson".into(), language: LanguageCode::USUAL, reminders: true, messages: true };
         let session =
             NewSession { id: random as u64, secret: random, device: "Firefox on Windows".into(), former: None };
         let [link, confirm] = [link, AccountChange::Confirm(random)].map(|change| PeopleCommand::Change(user, change));
@@ -458,7 +458,7 @@ fn main() {
     if std::env::args().any(|arg| arg == "old-shows") {
         return old_shows();
     }
-    house();
+    venue_memory();
     commands();
     best();
     line();

@@ -20,6 +20,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout_at};
 
+#[doc(hidden)]
+pub use crate::compat::client::*;
+
 /// What opens connections: [`HttpConnector`], or a simulated network's own.
 pub trait Connector: Connect + Clone + Send + Sync + 'static {}
 
@@ -83,7 +86,7 @@ impl IdempotencyKey {
 /// Statistics of a client, see [`Client::figures`].
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Figures {
+pub struct ClientStats {
     /// Requests sent, including retries.
     pub attempts: u64,
     /// Responses with status 429 or 503.
@@ -108,7 +111,7 @@ struct Counters {
 /// call that gets 429, 503 or no response is retried with the same idempotency key.
 pub struct Client<C = HttpConnector> {
     shared: Arc<Shared<C>>,
-    dice: Arc<Mutex<ChaCha8Rng>>,
+    rng: Arc<Mutex<ChaCha8Rng>>,
 }
 
 struct Shared<C> {
@@ -122,7 +125,7 @@ struct Shared<C> {
 
 impl<C> Clone for Client<C> {
     fn clone(&self) -> Self {
-        Self { shared: self.shared.clone(), dice: self.dice.clone() }
+        Self { shared: self.shared.clone(), rng: self.rng.clone() }
     }
 }
 
@@ -165,24 +168,24 @@ impl<C: Connector> Client<C> {
             .build(connector);
         let counters = Counters::default();
         let shared = Arc::new(Shared { http, gateways, preferred: AtomicUsize::new(0), settings, counters });
-        Ok(Self { shared, dice: Arc::new(Mutex::new(ChaCha8Rng::seed_from_u64(seed))) })
+        Ok(Self { shared, rng: Arc::new(Mutex::new(ChaCha8Rng::seed_from_u64(seed))) })
     }
 
     /// A client over the same connections with random numbers of its own.
     pub fn reseeded(&self, seed: u64) -> Self {
-        Self { shared: self.shared.clone(), dice: Arc::new(Mutex::new(ChaCha8Rng::seed_from_u64(seed))) }
+        Self { shared: self.shared.clone(), rng: Arc::new(Mutex::new(ChaCha8Rng::seed_from_u64(seed))) }
     }
 
     /// A key for a new request, drawn from the seed.
     pub fn new_key(&self) -> IdempotencyKey {
-        let mut dice = self.dice.lock().unwrap_or_else(PoisonError::into_inner);
-        IdempotencyKey(format!("{:016x}{:016x}", dice.next_u64(), dice.next_u64()))
+        let mut rng = self.rng.lock().unwrap_or_else(PoisonError::into_inner);
+        IdempotencyKey(format!("{:016x}{:016x}", rng.next_u64(), rng.next_u64()))
     }
 
     /// The statistics of all clients that share these connections.
-    pub fn figures(&self) -> Figures {
+    pub fn figures(&self) -> ClientStats {
         let counters = &self.shared.counters;
-        Figures {
+        ClientStats {
             attempts: counters.attempts.load(Ordering::Relaxed),
             turned_away: counters.turned_away.load(Ordering::Relaxed),
             unanswered: counters.unanswered.load(Ordering::Relaxed),
@@ -196,17 +199,17 @@ impl<C: Connector> Client<C> {
     }
 
     /// Sends a call and reads its response as JSON.
-    pub(crate) async fn ask<T: DeserializeOwned>(&self, call: Call<'_>) -> Result<T, Error> {
+    pub(crate) async fn fetch_json<T: DeserializeOwned>(&self, call: Call<'_>) -> Result<T, Error> {
         self.send(call).await?.json()
     }
 
     /// Sends a call whose response has no content.
-    pub(crate) async fn tell(&self, call: Call<'_>) -> Result<(), Error> {
+    pub(crate) async fn send_no_content(&self, call: Call<'_>) -> Result<(), Error> {
         self.send(call).await.map(|_| ())
     }
 
     /// Sends a call and retries it while that may help. Returns the first response that is neither 429 nor 5xx.
-    pub(crate) async fn send(&self, call: Call<'_>) -> Result<Answer, Error> {
+    pub(crate) async fn send(&self, call: Call<'_>) -> Result<RawResponse, Error> {
         let settings = &self.shared.settings;
         let counters = &self.shared.counters;
         let deadline = Instant::now() + settings.call_timeout;
@@ -248,7 +251,7 @@ impl<C: Connector> Client<C> {
             let pause = if unanswered && (attempt as usize) < gateway_count {
                 Duration::ZERO // Another gateway may well be there.
             } else {
-                self.pause(attempt, error.problem().and_then(|problem| problem.retry_after))
+                self.backoff(attempt, error.problem().and_then(|problem| problem.retry_after))
             };
             // An attempt that the deadline cuts short would turn a clear refusal into an unknown outcome.
             let needed = if unanswered { pause } else { pause + begun.elapsed() * 5 / 4 };
@@ -265,9 +268,9 @@ impl<C: Connector> Client<C> {
     }
 
     /// One attempt at one gateway. A response with a status below 400 is an answer, anything else an error.
-    async fn attempt(&self, gateway: &BaseUrl, request: Request<Full<Bytes>>) -> Result<Answer, Error> {
+    async fn attempt(&self, gateway: &BaseUrl, request: Request<Full<Bytes>>) -> Result<RawResponse, Error> {
         let response = self.shared.http.request(request).await.map_err(|error| {
-            let (gateway, reason) = (gateway.to_string(), chain_of(&error));
+            let (gateway, reason) = (gateway.to_string(), format_error_chain(&error));
             if error.is_connect() { Error::Unreachable { gateway, reason } } else { Error::Lost { gateway, reason } }
         })?;
         let (head, body) = response.into_parts();
@@ -279,7 +282,7 @@ impl<C: Connector> Client<C> {
                 Error::Lost { gateway: gateway.to_string(), reason: error.to_string() }
             }
         })?;
-        let answer = Answer { status: head.status, headers: head.headers, body: body.to_bytes() };
+        let answer = RawResponse { status: head.status, headers: head.headers, body: body.to_bytes() };
         if answer.status.is_success() || answer.status == StatusCode::NOT_MODIFIED {
             Ok(answer)
         } else {
@@ -316,21 +319,21 @@ impl<C: Connector> Client<C> {
     }
 
     /// How long to wait after attempt number `attempt`.
-    fn pause(&self, attempt: u32, retry_after: Option<Duration>) -> Duration {
+    fn backoff(&self, attempt: u32, retry_after: Option<Duration>) -> Duration {
         let settings = &self.shared.settings;
         let doubled = settings.pause_min.saturating_mul(1 << (attempt - 1).min(20)).min(settings.pause_max);
         // At random between half of it and all of it. A pause that the server asks for is never shortened, but
         // lengthened by up to a quarter, and by more with each refusal: the server may not know how many ask.
         match retry_after {
-            Some(wish) if wish >= doubled => wish + wish.mul_f64(self.roll() * f64::from(attempt) / 4.0),
-            _ => doubled.mul_f64(0.5 + self.roll() / 2.0).max(retry_after.unwrap_or_default()),
+            Some(wish) if wish >= doubled => wish + wish.mul_f64(self.random_fraction() * f64::from(attempt) / 4.0),
+            _ => doubled.mul_f64(0.5 + self.random_fraction() / 2.0).max(retry_after.unwrap_or_default()),
         }
     }
 
     /// A number from 0 up to, but not including, 1.
-    pub(crate) fn roll(&self) -> f64 {
-        let mut dice = self.dice.lock().unwrap_or_else(PoisonError::into_inner);
-        f64::from(dice.next_u32()) / (f64::from(u32::MAX) + 1.0)
+    pub(crate) fn random_fraction(&self) -> f64 {
+        let mut rng = self.rng.lock().unwrap_or_else(PoisonError::into_inner);
+        f64::from(rng.next_u32()) / (f64::from(u32::MAX) + 1.0)
     }
 }
 
@@ -424,13 +427,13 @@ impl<'a> Call<'a> {
 
 /// A response.
 #[derive(Debug)]
-pub(crate) struct Answer {
+pub(crate) struct RawResponse {
     pub(crate) status: StatusCode,
     pub(crate) headers: HeaderMap,
     pub(crate) body: Bytes,
 }
 
-impl Answer {
+impl RawResponse {
     pub(crate) fn json<T: DeserializeOwned>(&self) -> Result<T, Error> {
         serde_json::from_slice(&self.body)
             .map_err(|error| Error::Malformed { status: self.status.as_u16(), reason: error.to_string() })
@@ -463,7 +466,7 @@ impl Answer {
 }
 
 /// An error with all its causes: the text of hyper's error alone is "client error (Connect)".
-fn chain_of(error: &dyn std::error::Error) -> String {
+fn format_error_chain(error: &dyn std::error::Error) -> String {
     let mut text = error.to_string();
     let mut cause = error.source();
     while let Some(error) = cause {
@@ -481,7 +484,7 @@ mod tests {
     fn pauses_grow_and_are_never_shorter_than_asked() {
         let client = Client::new(["http://127.0.0.1:1"], Settings::default(), 1).expect("a URL");
         let pauses = |attempt, asked: Option<u64>| {
-            let draw = |_| client.pause(attempt, asked.map(Duration::from_secs)).as_secs_f64();
+            let draw = |_| client.backoff(attempt, asked.map(Duration::from_secs)).as_secs_f64();
             let pauses: Vec<f64> = (0..1_000).map(draw).collect();
             (pauses.iter().copied().fold(f64::MAX, f64::min), pauses.iter().copied().fold(0.0, f64::max))
         };

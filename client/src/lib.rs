@@ -17,6 +17,7 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
 mod base_url;
+mod compat;
 pub mod buyers;
 pub mod client;
 mod error;
@@ -27,6 +28,9 @@ pub mod rush;
 pub mod types;
 
 pub use base_url::{BadUrl, BaseUrl};
-pub use client::{Client, Connector, Figures, IdempotencyKey, Settings, entropy_seed};
+pub use client::{Client, Connector, ClientStats, IdempotencyKey, Settings, entropy_seed};
 pub use error::{Error, Problem};
 pub use types::*;
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

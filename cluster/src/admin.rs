@@ -9,8 +9,11 @@ mod health;
 mod nodes;
 
 pub use advice::Advice;
-pub use health::{Led, Trouble, is_short_of_memory, version, voters};
+pub use health::{LeaderReport, HealthIssue, is_short_of_memory, version, voters};
 pub use nodes::Nodes;
+
+#[doc(hidden)]
+pub use crate::compat::admin::*;
 
 use crate::cluster::{Cluster, Consistency, ProposeError, QueryError};
 use crate::grpc::Isolation;
@@ -31,16 +34,16 @@ use vestibule_engine::{
 use vestibule_proto::v1;
 
 /// How long a node may take to report its status.
-const STATUS_PATIENCE: Duration = Duration::from_secs(2);
+const STATUS_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long `add_node` waits for the new node to listen. Operators often add a node right after starting it.
-const START_PATIENCE: Duration = Duration::from_secs(15);
+const START_TIMEOUT: Duration = Duration::from_secs(15);
 /// How long `add_node` waits between attempts to reach the new node.
 const START_PAUSE: Duration = Duration::from_millis(100);
 /// How long the directory may take to answer.
-const PATIENCE: Duration = Duration::from_secs(10);
+const TIMEOUT: Duration = Duration::from_secs(10);
 /// How long the directory, and each node, may take to answer for [`Admin::glance`], which pages and `ctl` call
 /// repeatedly.
-const GLANCE_PATIENCE: Duration = Duration::from_secs(1);
+const QUICK_OVERVIEW_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The status of a node, or why it gave none.
 type Report = Result<v1::StatusResponse, String>;
@@ -114,9 +117,9 @@ impl Admin {
         Self { cluster, ids }
     }
 
-    async fn ask(&self, query: DirectoryQuery, patience: Duration) -> Result<DirectoryAnswer, AdminError> {
+    async fn query_directory(&self, query: DirectoryQuery, timeout: Duration) -> Result<DirectoryAnswer, AdminError> {
         let cluster: &dyn Cluster = &*self.cluster;
-        let answered = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, patience);
+        let answered = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, timeout);
         answered.await.map(|(answer, _)| answer).map_err(|error| self.explain(error.into()))
     }
 
@@ -129,22 +132,22 @@ impl Admin {
         self.cluster.isolation().filter(|_| is_silence).map_or(error, AdminError::Isolated)
     }
 
-    async fn tell(&self, command: DirectoryCommand) -> Result<Outcome, AdminError> {
+    async fn propose_to_directory(&self, command: DirectoryCommand) -> Result<Outcome, AdminError> {
         let cluster: &dyn Cluster = &*self.cluster;
         // With a request id a command can be sent again when its answer is lost: it then returns its first result.
         let envelope = Envelope { request: Some(RequestId(self.ids.draw())), command };
-        let told = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, PATIENCE).await;
+        let told = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
         let (reply, _) = told.map_err(|error| self.explain(error.into()))?;
         reply.result.map_err(AdminError::Refused)
     }
 
     /// All nodes that the directory knows, removed ones included.
     pub async fn nodes(&self) -> Result<BTreeMap<NodeId, NodeRecord>, AdminError> {
-        self.nodes_within(PATIENCE).await
+        self.nodes_within(TIMEOUT).await
     }
 
-    async fn nodes_within(&self, patience: Duration) -> Result<BTreeMap<NodeId, NodeRecord>, AdminError> {
-        match self.ask(DirectoryQuery::Nodes, patience).await? {
+    async fn nodes_within(&self, timeout: Duration) -> Result<BTreeMap<NodeId, NodeRecord>, AdminError> {
+        match self.query_directory(DirectoryQuery::Nodes, timeout).await? {
             DirectoryAnswer::Nodes(nodes) => Ok(nodes.into_iter().map(|node| (node.node.0, node)).collect()),
             other => Err(unexpected(&other)),
         }
@@ -152,11 +155,11 @@ impl Admin {
 
     /// The voters that the directory wants for each group.
     pub async fn placements(&self) -> Result<BTreeMap<GroupId, PlacementRecord>, AdminError> {
-        self.placements_within(PATIENCE).await
+        self.placements_within(TIMEOUT).await
     }
 
-    async fn placements_within(&self, patience: Duration) -> Result<BTreeMap<GroupId, PlacementRecord>, AdminError> {
-        match self.ask(DirectoryQuery::Placements, patience).await? {
+    async fn placements_within(&self, timeout: Duration) -> Result<BTreeMap<GroupId, PlacementRecord>, AdminError> {
+        match self.query_directory(DirectoryQuery::Placements, timeout).await? {
             DirectoryAnswer::Placements(placements) => {
                 Ok(placements.into_iter().map(|placement| (placement.group, placement)).collect())
             }
@@ -170,32 +173,32 @@ impl Admin {
 
     /// The nodes and placements in the directory, and a report from every node. What cannot be had is left out.
     pub async fn overview(&self) -> Overview {
-        let mut overview = self.directory_overview(PATIENCE).await;
-        self.ask_others(&mut overview, STATUS_PATIENCE).await;
+        let mut overview = self.directory_overview(TIMEOUT).await;
+        self.fetch_remaining_reports(&mut overview, STATUS_TIMEOUT).await;
         overview
     }
 
     /// The same within about two seconds, even if nodes do not answer. For callers that poll.
-    pub async fn glance(&self) -> Overview {
+    pub async fn quick_overview(&self) -> Overview {
         let addresses = self.cluster.addresses();
         let (mut overview, reports) =
-            join(self.directory_overview(GLANCE_PATIENCE), self.ask_nodes(addresses, GLANCE_PATIENCE)).await;
+            join(self.directory_overview(QUICK_OVERVIEW_TIMEOUT), self.fetch_reports(addresses, QUICK_OVERVIEW_TIMEOUT)).await;
         overview.reports = reports;
-        self.ask_others(&mut overview, GLANCE_PATIENCE).await;
+        self.fetch_remaining_reports(&mut overview, QUICK_OVERVIEW_TIMEOUT).await;
         overview
     }
 
     /// The nodes and placements in the directory, without reports.
-    async fn directory_overview(&self, patience: Duration) -> Overview {
-        let (nodes, placements) = join(self.nodes_within(patience), self.placements_within(patience)).await;
+    async fn directory_overview(&self, timeout: Duration) -> Overview {
+        let (nodes, placements) = join(self.nodes_within(timeout), self.placements_within(timeout)).await;
         let silence = nodes.as_ref().err().or(placements.as_ref().err()).map(ToString::to_string);
         let (nodes, placements) = (nodes.unwrap_or_default(), placements.unwrap_or_default());
         Overview { nodes, placements, reports: Vec::new(), silence }
     }
 
-    async fn ask_nodes(&self, addresses: Vec<String>, patience: Duration) -> Vec<(String, Report)> {
+    async fn fetch_reports(&self, addresses: Vec<String>, timeout: Duration) -> Vec<(String, Report)> {
         let asked = addresses.into_iter().map(|address| async {
-            let answer = self.cluster.ask(&address, patience).await;
+            let answer = self.cluster.ask(&address, timeout).await;
             (address, answer)
         });
         join_all(asked).await
@@ -203,7 +206,7 @@ impl Admin {
 
     /// Asks the nodes that have not been asked yet, and sorts the reports: the directory's nodes first, then other
     /// known addresses. Removed nodes are left out.
-    async fn ask_others(&self, overview: &mut Overview, patience: Duration) {
+    async fn fetch_remaining_reports(&self, overview: &mut Overview, timeout: Duration) {
         let (gone, present): (Vec<&NodeRecord>, Vec<&NodeRecord>) =
             overview.nodes.values().partition(|node| node.state == NodeState::Removed);
         let mut addresses: Vec<String> = present.iter().map(|node| node.address.clone()).collect();
@@ -215,16 +218,16 @@ impl Admin {
         }
         let mut reports: BTreeMap<String, Report> = std::mem::take(&mut overview.reports).into_iter().collect();
         let others = addresses.iter().filter(|address| !reports.contains_key(*address)).cloned().collect();
-        reports.extend(self.ask_nodes(others, patience).await);
+        reports.extend(self.fetch_reports(others, timeout).await);
         let report = |address: String| reports.remove(&address).map(|report| (address, report));
         overview.reports = addresses.into_iter().filter_map(report).collect();
     }
 
     /// The status of a node. Waits up to 15 s for a node that was just started.
     async fn status_once_up(&self, address: &str) -> Result<v1::StatusResponse, AdminError> {
-        let deadline = Instant::now() + START_PATIENCE;
+        let deadline = Instant::now() + START_TIMEOUT;
         loop {
-            match self.cluster.ask(address, STATUS_PATIENCE).await {
+            match self.cluster.ask(address, STATUS_TIMEOUT).await {
                 Ok(status) => return Ok(status),
                 Err(why) if Instant::now() >= deadline => return Err(AdminError::Failed(format!("{address}: {why}"))),
                 Err(_) => sleep(START_PAUSE).await,
@@ -269,13 +272,13 @@ impl Admin {
             .map_err(|_| AdminError::Failed(format!("{address} does not say which data it has")))?;
         let (number, address) = (NodeNumber(node), address.to_owned());
         let ask = RegisterNode { node: number, expected_version: None, address, incarnation };
-        self.tell(DirectoryCommand::RegisterNode(ask)).await?;
+        self.propose_to_directory(DirectoryCommand::RegisterNode(ask)).await?;
         self.node(node).await
     }
 
     /// The level of the directory, as the nodes that answer report it; 1 if none does.
     async fn level(&self) -> Level {
-        let reports = self.ask_nodes(self.cluster.addresses(), STATUS_PATIENCE).await;
+        let reports = self.fetch_reports(self.cluster.addresses(), STATUS_TIMEOUT).await;
         let groups = reports.into_iter().filter_map(|(_, report)| report.ok()).flat_map(|status| status.groups);
         groups.filter(|group| group.group == GroupId::DIRECTORY.0).map(|group| group.level).max().unwrap_or(1)
     }
@@ -305,7 +308,7 @@ impl Admin {
             state,
             active_min: if force { 0 } else { REPLICAS as u32 },
         };
-        match self.tell(DirectoryCommand::RetireNode(ask)).await {
+        match self.propose_to_directory(DirectoryCommand::RetireNode(ask)).await {
             Err(AdminError::Refused(Refusal::TooFewNodes { left })) => Err(AdminError::TooFewNodes { node, left }),
             Err(error) => Err(error),
             Ok(_) => self.node(node).await,
@@ -319,7 +322,7 @@ impl Admin {
 
     async fn set_state(&self, record: &NodeRecord, state: NodeState) -> Result<NodeRecord, AdminError> {
         let ask = SetNodeState { node: record.node, expected_version: Some(record.version), state };
-        self.tell(DirectoryCommand::SetNodeState(ask)).await?;
+        self.propose_to_directory(DirectoryCommand::SetNodeState(ask)).await?;
         self.node(record.node.0).await
     }
 
@@ -338,7 +341,7 @@ impl Admin {
         let mut changed = Vec::new();
         let open = reports.iter().filter(|report| !report.disk_full).map(|report| report.node);
         let open: BTreeSet<NodeId> = open.filter(|node| active.contains(node)).collect();
-        let DirectoryAnswer::Groups(formed) = self.ask(DirectoryQuery::Groups, PATIENCE).await? else {
+        let DirectoryAnswer::Groups(formed) = self.query_directory(DirectoryQuery::Groups, TIMEOUT).await? else {
             return Err(AdminError::Failed("the directory does not say which groups there are".to_owned()));
         };
         // A group is formed on the nodes that it was placed on first.
@@ -350,7 +353,7 @@ impl Admin {
             let voters: Vec<NodeNumber> = voters.into_iter().map(NodeNumber).collect();
             let expected_version = placements.get(&group).map(|placement| placement.version);
             let ask = SetPlacement { group, voters: voters.clone(), expected_version };
-            match self.tell(DirectoryCommand::SetPlacement(ask)).await? {
+            match self.propose_to_directory(DirectoryCommand::SetPlacement(ask)).await? {
                 Outcome::Stored { version } => changed.push(PlacementRecord { group, voters, version }),
                 other => return Err(AdminError::Failed(format!("an unexpected outcome: {other:?}"))),
             }
@@ -360,7 +363,7 @@ impl Admin {
 
     /// How many groups there are and are to be, and which are kept for hot sales.
     pub async fn group_plan(&self) -> Result<GroupPlan, AdminError> {
-        match self.ask(DirectoryQuery::GroupPlan, PATIENCE).await {
+        match self.query_directory(DirectoryQuery::GroupPlan, TIMEOUT).await {
             Ok(DirectoryAnswer::GroupPlan(plan)) => Ok(plan),
             Ok(other) => Err(unexpected(&other)),
             Err(AdminError::NotRead(QueryError::Malformed(_))) => Err(not_upgraded()),
@@ -370,7 +373,7 @@ impl Admin {
 
     /// Asks for this many shard groups in all. The new ones get showtimes once the controller has formed them.
     pub async fn grow(&self, count: u32) -> Result<(), AdminError> {
-        match self.tell(DirectoryCommand::PlanGroups(PlanGroups { count })).await {
+        match self.propose_to_directory(DirectoryCommand::PlanGroups(PlanGroups { count })).await {
             Err(AdminError::NotProposed(ProposeError::Malformed(_))) => Err(not_upgraded()),
             told => told.map(drop),
         }
@@ -387,7 +390,7 @@ impl Admin {
         let Some((_, address)) = led.max() else {
             return Err(AdminError::Failed(format!("{group} has no leader that answers")));
         };
-        self.cluster.hand_over(address, group, to, PATIENCE).await.map_err(AdminError::Failed)
+        self.cluster.hand_over(address, group, to, TIMEOUT).await.map_err(AdminError::Failed)
     }
 }
 
@@ -405,7 +408,7 @@ fn unexpected(answer: &DirectoryAnswer) -> AdminError {
 mod tests {
     use super::*;
     use crate::grpc::GrpcCluster;
-    use crate::grpc::tests::{Actor, Part};
+    use crate::grpc::tests::{FakeNode, FakeState};
     use crate::seams::{SystemIds, TcpConnector};
     use vestibule_engine::{StateMachine, Timestamp};
 
@@ -414,7 +417,7 @@ mod tests {
     }
 
     /// Registers four nodes.
-    fn register(part: &mut Part) {
+    fn register(part: &mut FakeState) {
         for node in (1..=4).map(NodeNumber) {
             let ask = RegisterNode { node, expected_version: None, address: format!("{}:1", node.0), incarnation: 1 };
             let envelope = Envelope { request: None, command: DirectoryCommand::RegisterNode(ask) };
@@ -424,19 +427,19 @@ mod tests {
 
     #[tokio::test]
     async fn what_was_done_is_not_reported_as_a_failure_because_the_answer_was_lost() {
-        let (leader, address) = Actor::start().await;
-        register(&mut leader.part());
-        leader.part().answers_lost = 1;
+        let (leader, address) = FakeNode::start().await;
+        register(&mut leader.state());
+        leader.state().answers_lost = 1;
         let drained = admin(vec![address]).drain(2, false).await.expect("it was done");
         assert_eq!((drained.state, drained.version), (NodeState::Draining, 2));
-        let part = leader.part();
+        let part = leader.state();
         assert_eq!((part.answers_lost, part.index), (0, 2), "it was asked twice");
     }
 
     #[tokio::test]
     async fn a_node_is_added_under_the_address_that_it_gives_itself() {
-        let ((leader, known), (waiting, address)) = (Actor::start().await, Actor::start().await);
-        register(&mut leader.part());
+        let ((leader, known), (waiting, address)) = (FakeNode::start().await, FakeNode::start().await);
+        register(&mut leader.state());
         let member = |address: &str| v1::Member { node: 5, address: address.to_owned(), state: String::new() };
         let says = |address: &str| v1::StatusResponse {
             node: 5,
@@ -444,12 +447,12 @@ mod tests {
             members: vec![member(address)],
             ..v1::StatusResponse::default()
         };
-        waiting.part().status = says("db5.example:7105");
+        waiting.state().status = says("db5.example:7105");
         let admin = admin(vec![known]);
         let refused = admin.add_node(5, &address).await.expect_err("it would register the other").to_string();
         assert!(refused.contains(&address) && refused.contains("db5.example:7105"), "{refused}");
         assert!(!admin.nodes().await.expect("an answer").contains_key(&5), "nothing was noted");
-        waiting.part().status = says(&address);
+        waiting.state().status = says(&address);
         assert_eq!(admin.add_node(5, &address).await.expect("they agree").address, address);
     }
 }

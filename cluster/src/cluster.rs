@@ -15,7 +15,7 @@ pub trait Cluster: Send + Sync + 'static {
         &self,
         group: GroupId,
         envelope: Vec<u8>,
-        patience: Duration,
+        timeout: Duration,
     ) -> BoxFuture<'_, Result<(Reply, Position), ProposeError>>;
 
     /// Sends an encoded query to the group. Returns the encoded answer and the position up to which it includes
@@ -25,7 +25,7 @@ pub trait Cluster: Send + Sync + 'static {
         group: GroupId,
         query: Vec<u8>,
         consistency: Consistency,
-        patience: Duration,
+        timeout: Duration,
     ) -> BoxFuture<'_, Result<(Vec<u8>, Position), QueryError>>;
 
     /// The events of the group from `from` on, in order. The stream ends only with an error, which is its last item.
@@ -64,9 +64,9 @@ impl dyn Cluster {
         &self,
         group: GroupId,
         envelope: &Envelope<M::Command>,
-        patience: Duration,
+        timeout: Duration,
     ) -> Result<(Reply, Position), ProposeError> {
-        self.propose_bytes(group, codec::encode(envelope), patience).await
+        self.propose_bytes(group, codec::encode(envelope), timeout).await
     }
 
     /// Sends a query to the group. Returns the answer and the position up to which it includes everything.
@@ -75,9 +75,9 @@ impl dyn Cluster {
         group: GroupId,
         query: &M::Query,
         consistency: Consistency,
-        patience: Duration,
+        timeout: Duration,
     ) -> Result<(M::Answer, Position), QueryError> {
-        let (answer, position) = self.query_bytes(group, codec::encode(query), consistency, patience).await?;
+        let (answer, position) = self.query_bytes(group, codec::encode(query), consistency, timeout).await?;
         let answer = codec::decode(&answer).map_err(|error| QueryError::Malformed(error.to_string()))?;
         Ok((answer, position))
     }

@@ -16,6 +16,7 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
 pub mod admin;
+mod compat;
 pub mod calls;
 pub mod cluster;
 pub mod grpc;

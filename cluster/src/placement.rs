@@ -67,7 +67,7 @@ impl Zones {
     }
 
     /// The other nodes among `nodes` that are in the zone of this one.
-    fn beside(&self, node: NodeId, nodes: &BTreeSet<NodeId>) -> usize {
+    fn count_in_same_zone(&self, node: NodeId, nodes: &BTreeSet<NodeId>) -> usize {
         let is_beside =
             |other: &&NodeId| **other != node && self.name(node).is_some_and(|it| self.name(**other) == Some(it));
         nodes.iter().filter(is_beside).count()
@@ -81,7 +81,7 @@ impl Zones {
     /// The zone without which these voters have no majority, although they would have one without any single node.
     pub fn decisive(&self, voters: &BTreeSet<NodeId>) -> Option<&str> {
         let is_decisive = |node: &&NodeId| {
-            let lost = 1 + self.beside(**node, voters);
+            let lost = 1 + self.count_in_same_zone(**node, voters);
             lost > 1 && 2 * lost >= voters.len()
         };
         voters.iter().find(is_decisive).and_then(|node| self.name(*node))
@@ -89,7 +89,7 @@ impl Zones {
 
     /// The open node to add to `voters`: of those whose zone has the fewest of them, the one with the fewest replicas. Of
     /// several, the one with the lowest number.
-    fn idlest(
+    fn least_loaded(
         &self,
         loads: &BTreeMap<NodeId, usize>,
         open: &BTreeSet<NodeId>,
@@ -98,7 +98,7 @@ impl Zones {
         loads
             .iter()
             .filter(|(node, _)| open.contains(node) && !voters.contains(node))
-            .min_by_key(|(node, load)| (self.beside(**node, voters), **load, **node))
+            .min_by_key(|(node, load)| (self.count_in_same_zone(**node, voters), **load, **node))
             .map(|(node, _)| *node)
     }
 
@@ -106,7 +106,7 @@ impl Zones {
     pub fn voters(&self, wanted: &Voters, open: &BTreeSet<NodeId>) -> BTreeSet<NodeId> {
         let (loads, mut voters) = (loads(wanted, open), BTreeSet::new());
         for _ in 0..REPLICAS {
-            voters.extend(self.idlest(&loads, open, &voters));
+            voters.extend(self.least_loaded(&loads, open, &voters));
         }
         voters
     }
@@ -119,7 +119,7 @@ impl Zones {
             let mut voters = next[group].clone();
             let leaving: Vec<NodeId> = voters.difference(active).copied().collect();
             for node in leaving {
-                if let Some(substitute) = self.idlest(&loads(&next, active), open, &(&voters & active)) {
+                if let Some(substitute) = self.least_loaded(&loads(&next, active), open, &(&voters & active)) {
                     voters.remove(&node);
                     voters.insert(substitute);
                     next.insert(*group, voters.clone());
@@ -129,7 +129,7 @@ impl Zones {
                 }
             }
             while voters.len() < replicas(active.len()) {
-                let Some(node) = self.idlest(&loads(&next, active), open, &voters) else { break };
+                let Some(node) = self.least_loaded(&loads(&next, active), open, &voters) else { break };
                 voters.insert(node);
                 next.insert(*group, voters.clone());
             }
@@ -145,8 +145,8 @@ impl Zones {
         // A voter that gives no answer may be in any zone.
         for (group, voters) in wanted.iter().filter(|(_, it)| it.is_subset(open) && self.count(it) < it.len()) {
             let loads = loads(&next, open);
-            let to = self.idlest(&loads, open, voters).filter(|to| self.beside(*to, voters) == 0);
-            let from = voters.iter().max_by_key(|node| (self.beside(**node, voters), loads[node], **node));
+            let to = self.least_loaded(&loads, open, voters).filter(|to| self.count_in_same_zone(*to, voters) == 0);
+            let from = voters.iter().max_by_key(|node| (self.count_in_same_zone(**node, voters), loads[node], **node));
             if let Some((from, to)) = from.zip(to) {
                 next.insert(*group, swapped(voters, *from, to));
             }
@@ -161,7 +161,7 @@ impl Zones {
         let mut next = wanted.clone();
         next.extend(self.repair(wanted, active, open));
         next.extend(self.spread(&next, open));
-        while let Some((group, voters)) = self.evening_move(&next, active, open) {
+        while let Some((group, voters)) = self.balancing_move(&next, active, open) {
             next.insert(group, voters);
         }
         next.retain(|group, voters| wanted[group] != *voters);
@@ -169,7 +169,7 @@ impl Zones {
     }
 
     /// One move to the idlest node that can take one, from the fullest that has one to give.
-    fn evening_move(
+    fn balancing_move(
         &self,
         wanted: &Voters,
         active: &BTreeSet<NodeId>,

@@ -4,7 +4,7 @@
 
 use crate::ids::NodeId;
 use crate::placement::GROUPS_MAX;
-use crate::tls::Terms;
+use crate::tls::CertificateExpiry;
 use std::io;
 use std::net::IpAddr;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
@@ -69,7 +69,7 @@ pub trait Connector: Send + Sync + 'static {
     }
 
     /// When this side's certificates expire; `None` without TLS.
-    fn terms(&self) -> Option<Terms> {
+    fn terms(&self) -> Option<CertificateExpiry> {
         None
     }
 }
@@ -135,11 +135,11 @@ pub const CONNECTION_WINDOW_LEN: u32 = 4 * STREAM_WINDOW_LEN;
 
 /// How many calls each group may cancel on a connection before the other side reads any of them: two for each deadline,
 /// until keep-alive probes find that the other side is gone.
-const CALLS_GIVEN_UP_A_GROUP: usize = 32;
+const CANCELLED_CALLS_PER_GROUP: usize = 32;
 /// How many cancelled calls a connection must tolerate, as all groups share it. Beyond this number HTTP/2 closes the
 /// connection, and every other call on it fails. The usual limit is 20, which a stall of some hundred milliseconds
 /// exceeds.
-pub const CALLS_GIVEN_UP_MAX: usize = (GROUPS_MAX as usize + 1) * CALLS_GIVEN_UP_A_GROUP;
+pub const CALLS_GIVEN_UP_MAX: usize = (GROUPS_MAX as usize + 1) * CANCELLED_CALLS_PER_GROUP;
 
 /// The settings of every connection to a node, whatever transport it uses.
 pub fn endpoint(scheme: &str, address: &str) -> io::Result<Endpoint> {

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{
     AREA_CAPACITY_MAX, AreaCounts, AreaId, AreaSize, BlockSeats, BlockView, CloseQueue, Directory, DirectoryAnswer,
-    DirectoryQuery, Envelope, GroupId, KEPT_BY_PLAN, Outcome, Refusal, SeatId, SeatMap, Shard, ShardAnswer,
+    DirectoryQuery, Envelope, GroupId, PLAN_BLOCK_REASON, Outcome, Refusal, SeatId, SeatMap, Shard, ShardAnswer,
     ShardCommand, ShardQuery, ShowtimeId, SizeArea,
 };
 
@@ -39,19 +39,19 @@ pub struct Inheritance {
 pub async fn inherit(
     cluster: &dyn Cluster,
     showtime: ShowtimeId,
-    patience: Duration,
+    timeout: Duration,
 ) -> Result<Inheritance, AdminError> {
-    let (replaced, original) = origins(cluster, showtime, patience).await?;
+    let (replaced, original) = origins(cluster, showtime, timeout).await?;
     let mut inheritance = match original {
-        Some(original) => copied(cluster, original, patience).await?,
+        Some(original) => copied(cluster, original, timeout).await?,
         None => Inheritance::default(),
     };
     for old in replaced {
         let close = Envelope { request: None, command: ShardCommand::CloseQueue(CloseQueue { showtime: old }) };
-        let (reply, position) = cluster.propose::<Shard>(old.group(), &close, patience).await?;
+        let (reply, position) = cluster.propose::<Shard>(old.group(), &close, timeout).await?;
         reply.result.map_err(AdminError::Refused)?;
         inheritance.ended.push((old, position.index));
-        let ask = async |query| cluster.query::<Shard>(old.group(), &query, Consistency::Linearizable, patience).await;
+        let ask = async |query| cluster.query::<Shard>(old.group(), &query, Consistency::Linearizable, timeout).await;
         if let (ShardAnswer::Blocks(Some(blocks)), _) = ask(ShardQuery::Blocks(old)).await? {
             inheritance.blocks.extend(blocks);
         }
@@ -69,10 +69,10 @@ pub async fn inherit(
 async fn origins(
     cluster: &dyn Cluster,
     showtime: ShowtimeId,
-    patience: Duration,
+    timeout: Duration,
 ) -> Result<(Vec<ShowtimeId>, Option<ShowtimeId>), AdminError> {
     let query = DirectoryQuery::Succession(showtime);
-    match cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, patience).await {
+    match cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, timeout).await {
         Ok((DirectoryAnswer::Succession { replaced, original, .. }, _)) => Ok((replaced, original)),
         // A node of an older version does not know the query. Then the cluster is on a level that replaces nothing.
         Ok(_) | Err(QueryError::Malformed(_)) => Ok((Vec::new(), None)),
@@ -81,9 +81,9 @@ async fn origins(
 }
 
 /// What a copy takes over. What the original lacks because it replaced a sale was sold for another evening.
-async fn copied(cluster: &dyn Cluster, id: ShowtimeId, patience: Duration) -> Result<Inheritance, AdminError> {
+async fn copied(cluster: &dyn Cluster, id: ShowtimeId, timeout: Duration) -> Result<Inheritance, AdminError> {
     let ask =
-        |group, query| async move { cluster.query::<Shard>(group, &query, Consistency::Linearizable, patience).await };
+        |group, query| async move { cluster.query::<Shard>(group, &query, Consistency::Linearizable, timeout).await };
     let mut inheritance = Inheritance::default();
     for query in [ShardQuery::SoldByChannel(id), ShardQuery::Blocks(id), ShardQuery::AreaSizes(id)] {
         match ask(id.group(), query).await?.0 {
@@ -92,15 +92,15 @@ async fn copied(cluster: &dyn Cluster, id: ShowtimeId, patience: Duration) -> Re
             _ => {}
         }
     }
-    inheritance.blocks.retain(|block| ![SOLD_BEFORE, KEPT_BY_PLAN].contains(&&*block.reason));
-    let mut earlier = origins(cluster, id, patience).await?.0;
+    inheritance.blocks.retain(|block| ![SOLD_BEFORE, PLAN_BLOCK_REASON].contains(&&*block.reason));
+    let mut earlier = origins(cluster, id, timeout).await?.0;
     while let Some(old) = earlier.pop().filter(|_| !inheritance.sizes.is_empty()) {
         if let (ShardAnswer::Seats(Some(seats)), _) = ask(old.group(), ShardQuery::Seats(old)).await? {
             for (size, area) in inheritance.sizes.iter_mut().zip(seats.areas) {
                 size.capacity = (size.capacity + area.sold).min(AREA_CAPACITY_MAX);
             }
         }
-        earlier.extend(origins(cluster, old, patience).await?.0);
+        earlier.extend(origins(cluster, old, timeout).await?.0);
     }
     Ok(inheritance)
 }
@@ -159,8 +159,8 @@ impl Inheritance {
         let sizes: Vec<ShardCommand> = changed
             .map(|((size, _), area)| {
                 let capacity = size.capacity.saturating_sub(self.areas.get(usize::from(area)).copied().unwrap_or(0));
-                let kept_back = Some(size.kept_back.min(capacity));
-                ShardCommand::SizeArea(SizeArea { showtime, area: AreaId(area), capacity: Some(capacity), kept_back })
+                let blocked = Some(size.kept_back.min(capacity));
+                ShardCommand::SizeArea(SizeArea { showtime, area: AreaId(area), capacity: Some(capacity), kept_back: blocked })
             })
             .collect();
         let blocks = self.blocks.iter().flat_map(move |block| {

@@ -23,10 +23,13 @@ mod expiry;
 
 pub use connection::TlsConnector;
 pub use connection::accept;
-pub use metrics::CertificateFigures;
-pub use identity::{Tls, TlsError, end_of};
+pub use metrics::CertificateMetrics;
+pub use identity::{Tls, TlsError, certificate_expiry};
 pub use expiry::runs_out;
-pub use expiry::{Reminder, Standing, Terms, seconds_left};
+pub use expiry::{Reminder, CertificateStatus, CertificateExpiry, seconds_left};
+
+#[doc(hidden)]
+pub use crate::compat::tls::*;
 
 use crate::ids::NodeId;
 use rustls_pki_types::{CertificateDer, ServerName};

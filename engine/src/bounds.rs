@@ -10,7 +10,7 @@
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Bounds {
     /// The most remembered requests that one command forgets, so that no command takes long, however many have expired.
-    pub(crate) requests_forgotten_max: u64,
+    pub(crate) requests_evicted_max: u64,
     /// From this many entries on, an index is split into many tables.
     pub(crate) index_split_at: usize,
     /// The tables of a split index: a power of two.
@@ -41,9 +41,9 @@ pub(crate) struct Bounds {
     /// The most waitlist entries that one step ends once the line is closed, and the most contacts that it removes, so that no step takes long.
     pub(crate) ended_per_step: usize,
     /// How many orders one step pays back once their showtime is called off, so that no step takes long.
-    pub(crate) repaid_per_step: u64,
+    pub(crate) refunded_per_step: u64,
     /// How many orders one step of a circular looks at, so that no step takes long.
-    pub(crate) informed_per_step: u64,
+    pub(crate) notified_per_step: u64,
     /// The most contacts of people in line, in all showtimes of a group.
     pub(crate) contacts_max: usize,
     /// The most bytes of parked deliveries.
@@ -51,20 +51,20 @@ pub(crate) struct Bounds {
     /// The most parked lanes.
     pub(crate) lanes_max: usize,
     /// The most lanes or parcels that one command retries or drops, so that no command takes long.
-    pub(crate) mended_per_step: usize,
+    pub(crate) dead_letters_per_step: usize,
     /// The most tries in the log of a receiver.
-    pub(crate) tries_max: usize,
+    pub(crate) delivery_attempts_max: usize,
     /// The most receivers that have a log.
-    pub(crate) logs_max: usize,
+    pub(crate) delivery_logs_max: usize,
     /// The most bytes of pictures that one organisation has in a group.
-    pub(crate) house_pictures_len_max: usize,
+    pub(crate) organisation_pictures_len_max: usize,
     /// The most bytes of all pictures of a group.
     pub(crate) pictures_len_max: usize,
     /// How many orders are searched for one page of the box office: some milliseconds of work.
-    pub(crate) orders_looked_max: usize,
+    pub(crate) orders_scanned_max: usize,
     /// What a query does in one look at the state, in the units of [`cost`](crate::look::cost): about half a
     /// millisecond of work. Commands wait meanwhile. It decides no answer.
-    pub(crate) look_cost_max: usize,
+    pub(crate) query_step_cost_max: usize,
 
     /// The most organisations.
     pub(crate) organisations_max: usize,
@@ -77,7 +77,7 @@ pub(crate) struct Bounds {
     /// The most showtimes.
     pub(crate) showtimes_max: usize,
     /// How many showtimes are looked at for one page of their starts.
-    pub(crate) starts_looked_max: usize,
+    pub(crate) starts_scanned_max: usize,
     /// The most drafts of an organisation.
     pub(crate) drafts_max: usize,
     /// The most users.
@@ -94,8 +94,8 @@ pub(crate) struct Bounds {
 
 impl Bounds {
     /// Those of every machine that the product runs.
-    pub(crate) const PRODUCT: Self = Self {
-        requests_forgotten_max: 2_048,
+    pub(crate) const PRODUCTION: Self = Self {
+        requests_evicted_max: 2_048,
         index_split_at: 16_384,
         index_tables: 1_024,
         group_showtimes_max: 10_000,
@@ -108,24 +108,24 @@ impl Bounds {
         waitlist_len_max: 1_000_000,
         offers_per_step: 64,
         ended_per_step: 1_024,
-        repaid_per_step: 64,
-        informed_per_step: 256,
+        refunded_per_step: 64,
+        notified_per_step: 256,
         contacts_max: 1_000_000,
         parked_len_max: 64 << 20,
         lanes_max: 50_000,
-        mended_per_step: 2_048,
-        tries_max: 100,
-        logs_max: 500,
-        house_pictures_len_max: 16 << 20,
+        dead_letters_per_step: 2_048,
+        delivery_attempts_max: 100,
+        delivery_logs_max: 500,
+        organisation_pictures_len_max: 16 << 20,
         pictures_len_max: 128 << 20,
-        orders_looked_max: 50_000,
-        look_cost_max: 4_096,
+        orders_scanned_max: 50_000,
+        query_step_cost_max: 4_096,
         organisations_max: 100_000,
         venues_max: 100_000,
         seat_map_versions_max: 1_000,
         events_max: 1_000_000,
         showtimes_max: 1_000_000,
-        starts_looked_max: 4_096,
+        starts_scanned_max: 4_096,
         drafts_max: 200,
         users_max: 20_000_000,
         roles_max: 1_000,
@@ -137,7 +137,7 @@ impl Bounds {
     /// So small that short tests reach them all.
     #[cfg(test)]
     pub(crate) const SMALL: Self = Self {
-        requests_forgotten_max: 4,
+        requests_evicted_max: 4,
         index_split_at: 24,
         index_tables: 4,
         group_showtimes_max: 7,
@@ -150,24 +150,24 @@ impl Bounds {
         waitlist_len_max: 500,
         offers_per_step: 3,
         ended_per_step: 3,
-        repaid_per_step: 2,
-        informed_per_step: 2,
+        refunded_per_step: 2,
+        notified_per_step: 2,
         contacts_max: 6,
         parked_len_max: 4 << 10,
         lanes_max: 4,
-        mended_per_step: 2,
-        tries_max: 3,
-        logs_max: 2,
-        house_pictures_len_max: 4 << 10,
+        dead_letters_per_step: 2,
+        delivery_attempts_max: 3,
+        delivery_logs_max: 2,
+        organisation_pictures_len_max: 4 << 10,
         pictures_len_max: 7 << 10,
-        orders_looked_max: 5,
-        look_cost_max: 7,
+        orders_scanned_max: 5,
+        query_step_cost_max: 7,
         organisations_max: 6,
         venues_max: 6,
         seat_map_versions_max: 4,
         events_max: 8,
         showtimes_max: 12,
-        starts_looked_max: 3,
+        starts_scanned_max: 3,
         drafts_max: 4,
         users_max: 6,
         roles_max: 3,

@@ -572,7 +572,7 @@ pub enum Event {
         /// For which.
         organisation: OrganisationId,
         /// What.
-        errand: Box<crate::Errand>,
+        errand: Box<crate::RelayJob>,
     },
     /// `sinks.mended`: somebody has changed the parked lanes of a sink, so its relay has to read them again.
     LanesMended {

@@ -2,7 +2,7 @@
 
 use crate::bounds::Bounds;
 use crate::journal::{Journal, Sink};
-use crate::idempotency::{Fingerprint, Ledger, Retention};
+use crate::idempotency::{Fingerprint, IdempotencyCache, Retention};
 use crate::record_log::RecordLog;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
 use crate::{
@@ -104,7 +104,7 @@ impl Events {
 
 /// The level and the histories of a group that was raised at least once.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-struct Raised {
+struct LevelRecord {
     level: Level,
     /// The first event and the name of each history, oldest first. The last name is 0 until a restored group is given
     /// one.
@@ -120,7 +120,7 @@ pub fn begin_history(row: Row, from: Sequence) -> Result<Row, CorruptRow> {
     if row.key != [TABLE_LEVEL] {
         return Ok(row);
     }
-    let mut raised: Raised = row.decode()?;
+    let mut raised: LevelRecord = row.decode()?;
     raised.histories.push((from, 0));
     let too_many = raised.histories.len().saturating_sub(HISTORIES_MAX);
     raised.histories.drain(..too_many);
@@ -134,12 +134,12 @@ pub fn is_of_raised_groups(key: &[u8]) -> bool {
 
 /// The level of the group, if this is the level row.
 pub fn level_in(row: &Row) -> Option<Level> {
-    let raised: Option<Raised> = (row.key == [TABLE_LEVEL]).then(|| row.decode().ok()).flatten();
+    let raised: Option<LevelRecord> = (row.key == [TABLE_LEVEL]).then(|| row.decode().ok()).flatten();
     raised.map(|raised| raised.level)
 }
 
 /// What the ledger knows about a request.
-pub(crate) enum Recalled {
+pub(crate) enum ReplyLookup {
     /// It was answered before, or its id was used with another body.
     Answered(Reply),
     /// It is new. If it has an id, its reply has to be remembered under this.
@@ -159,9 +159,9 @@ pub(crate) struct GroupState {
     /// The chain over events without a showtime.
     pub(crate) chain: [u8; 32],
     pub(crate) journal: Journal,
-    pub(crate) ledger: Ledger,
+    pub(crate) idempotency: IdempotencyCache,
     header_dirty: bool,
-    raised: Option<Raised>,
+    raised: Option<LevelRecord>,
     raised_dirty: bool,
     scratch: Vec<u8>,
 }
@@ -187,7 +187,7 @@ impl GroupState {
             started: false,
             chain: [0; 32],
             journal: Journal::new(RecordLog::default(), BTreeMap::new()),
-            ledger: Ledger::new(RecordLog::default(), &bounds),
+            idempotency: IdempotencyCache::new(RecordLog::default(), &bounds),
             header_dirty: false,
             raised: None,
             raised_dirty: false,
@@ -231,25 +231,25 @@ impl GroupState {
 
     /// See [`StateMachine::has_expired`](crate::StateMachine::has_expired).
     pub(crate) fn has_expired(&self, at: Timestamp) -> bool {
-        self.ledger.has_any_expired(Retention { now: at, ..self.request_retention() })
+        self.idempotency.has_any_expired(Retention { now: at, ..self.request_retention() })
             || self.journal.has_expired(at, self.limits.event_age_min)
     }
 
     /// Forgets some of the requests that are too old or too many. Call it exactly once per command: then the result
     /// does not depend on how commands were cut into batches.
-    pub(crate) fn forget_requests(&mut self) {
-        self.ledger.forget(self.request_retention());
+    pub(crate) fn evict_requests(&mut self) {
+        self.idempotency.evict(self.request_retention());
     }
 
     /// Forgets events that are too old or too many. Call it once everything due at this time has happened, and again
     /// after each command: then the events left, and the sinks that lapse, do not depend on how commands were cut into
     /// batches. A sink that lapses may have been the last to need some events, so this repeats until nothing more can
     /// go.
-    pub(crate) fn forget_events(&mut self) {
+    pub(crate) fn evict_events(&mut self) {
         loop {
             let limits = &self.limits;
-            self.journal.forget(self.now, limits.event_age_min);
-            if !self.journal.is_over(limits.events_max, limits.event_bytes_max()) {
+            self.journal.evict(self.now, limits.event_age_min);
+            if !self.journal.exceeds_limits(limits.events_max, limits.event_bytes_max()) {
                 return;
             }
             for (sink, acknowledged) in self.journal.drop_oldest_page() {
@@ -261,21 +261,21 @@ impl GroupState {
 
     /// Whether a request was answered before. `write_body` writes the parts in which a retry must equal the first
     /// attempt.
-    pub(crate) fn recall(&mut self, id: Option<RequestId>, write_body: impl FnOnce(&mut Vec<u8>)) -> Recalled {
-        let Some(id) = id else { return Recalled::New(None) };
+    pub(crate) fn look_up_reply(&mut self, id: Option<RequestId>, write_body: impl FnOnce(&mut Vec<u8>)) -> ReplyLookup {
+        let Some(id) = id else { return ReplyLookup::New(None) };
         self.scratch.clear();
         write_body(&mut self.scratch);
         let hash: [u8; 32] = Sha256::digest(&self.scratch).into();
         let fingerprint = Fingerprint(*hash.first_chunk().expect("16 is less than 32"));
-        match self.ledger.find(id, fingerprint, self.request_retention()) {
-            Some(reply) => Recalled::Answered(reply),
-            None => Recalled::New(Some((id, fingerprint))),
+        match self.idempotency.find(id, fingerprint, self.request_retention()) {
+            Some(reply) => ReplyLookup::Answered(reply),
+            None => ReplyLookup::New(Some((id, fingerprint))),
         }
     }
 
     /// Whether the reply to a request is remembered.
-    pub(crate) fn remembers(&self, id: RequestId) -> bool {
-        self.ledger.remembers(id, self.request_retention())
+    pub(crate) fn has_cached_reply(&self, id: RequestId) -> bool {
+        self.idempotency.contains(id, self.request_retention())
     }
 
     /// Makes the reply to a command, and remembers it if the request has an id.
@@ -286,7 +286,7 @@ impl GroupState {
     ) -> Reply {
         let reply = Reply { result, replayed: false };
         if let Some((id, fingerprint)) = request {
-            self.ledger.remember(id, fingerprint, self.now, &reply);
+            self.idempotency.insert(id, fingerprint, self.now, &reply);
         }
         reply
     }
@@ -324,7 +324,7 @@ impl GroupState {
         }
 
         let before = self.raised.clone();
-        let raised = self.raised.get_or_insert(Raised { level: 1, histories: vec![(1, 0)] });
+        let raised = self.raised.get_or_insert(LevelRecord { level: 1, histories: vec![(1, 0)] });
         raised.level = raised.level.max(ask.to);
         if let Some((_, history @ 0)) = raised.histories.last_mut() {
             *history = ask.history;
@@ -378,7 +378,7 @@ impl GroupState {
     }
 
     fn header(&self) -> Vec<u8> {
-        let (events, requests) = (self.journal.records(), self.ledger.records());
+        let (events, requests) = (self.journal.records(), self.idempotency.records());
         row_value(&Header {
             group: self.group,
             now: self.now,
@@ -398,7 +398,7 @@ impl GroupState {
             rows.put(row_key(TABLE_LEVEL, &[]), row_value(raised));
         }
         self.journal.write_all(TABLE_EVENTS, rows);
-        self.ledger.write_all(TABLE_REQUESTS, rows);
+        self.idempotency.write_all(TABLE_REQUESTS, rows);
     }
 
     pub(crate) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -411,7 +411,7 @@ impl GroupState {
             rows.put(row_key(TABLE_LEVEL, &[]), row_value(raised));
         }
         self.journal.write_dirty(TABLE_EVENTS, rows);
-        self.ledger.write_dirty(TABLE_REQUESTS, rows);
+        self.idempotency.write_dirty(TABLE_REQUESTS, rows);
     }
 
     /// Loads a row, if its table is one of those common to both machines.
@@ -434,7 +434,7 @@ impl GroupState {
                 self.chain = header.chain;
                 self.journal = Journal::new(RecordLog::with_bounds(header.events.0, header.events.1), header.sinks);
                 let requests = RecordLog::with_bounds(header.requests.0, header.requests.1);
-                self.ledger = Ledger::new(requests, &self.bounds);
+                self.idempotency = IdempotencyCache::new(requests, &self.bounds);
             }
             TABLE_EVENTS => {
                 let [page] = row.key_parts()?;
@@ -442,12 +442,12 @@ impl GroupState {
             }
             TABLE_REQUESTS => {
                 let [page] = row.key_parts()?;
-                self.ledger.load_page(page, row)?;
+                self.idempotency.load_page(page, row)?;
             }
             _ if !self.started => return Err(row.corrupt("the header is missing")),
             TABLE_LEVEL => {
                 let [] = row.key_parts()?;
-                let raised: Raised = row.decode()?;
+                let raised: LevelRecord = row.decode()?;
                 let level = raised.level;
                 if !(1..=LEVEL_MAX).contains(&level) {
                     let reason = format!("the group follows level {level}, and this program up to {LEVEL_MAX}");
@@ -468,13 +468,13 @@ impl GroupState {
     pub(crate) fn finish_load(&mut self) -> Result<(), CorruptRow> {
         let whole = |reason| CorruptRow { key: String::new(), reason };
         self.journal.finish_load(self.now).map_err(whole)?;
-        self.ledger.finish_load().map_err(whole)
+        self.idempotency.finish_load().map_err(whole)
     }
 
     /// Recounts the logs. Gives the last link of each chain that has events retained.
     pub(crate) fn audit(&self) -> Result<BTreeMap<Option<ShowtimeId>, [u8; 32]>, String> {
-        self.ledger.audit()?;
-        if self.journal.is_over(self.limits.events_max, self.limits.event_bytes_max()) {
+        self.idempotency.audit()?;
+        if self.journal.exceeds_limits(self.limits.events_max, self.limits.event_bytes_max()) {
             return Err("more events are kept than the limit allows".into());
         }
         self.journal.audit(self.now)
@@ -495,7 +495,7 @@ pub(crate) fn check_text(field: &str, text: &str, min: usize, max: usize) -> Res
 }
 
 /// The same for a text that people type.
-pub(crate) fn check_typed(rules: Rules, field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
+pub(crate) fn check_user_text(rules: Rules, field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
     match text.chars().count() {
         _ if !rules.counts_characters => check_text(field, text, min, max),
         len if (min..=max).contains(&len) => Ok(()),

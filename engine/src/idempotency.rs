@@ -12,7 +12,7 @@ use std::hash::BuildHasher;
 const HEAD_LEN: usize = 16 + 16 + 8;
 
 /// Recent replies, oldest first, with an index by request id.
-pub(crate) struct Ledger {
+pub(crate) struct IdempotencyCache {
     records: RecordLog,
     /// Record numbers by request id, each with the hash of its id so that the table grows without reading the records.
     /// Only looked up, never iterated.
@@ -20,7 +20,7 @@ pub(crate) struct Ledger {
     /// The time of the oldest record, cached because every command needs it.
     oldest_at: Option<Timestamp>,
     /// See [`Bounds::requests_forgotten_max`].
-    forgotten_max: u64,
+    evicted_max: u64,
 }
 
 /// How long replies are remembered, and how many.
@@ -44,15 +44,15 @@ fn id_of(record: &[u8]) -> RequestId {
     RequestId(u128::from_le_bytes(*record.first_chunk().expect("every record begins with its head")))
 }
 
-fn at_of(record: &[u8]) -> Timestamp {
+fn timestamp_of(record: &[u8]) -> Timestamp {
     let head = record.first_chunk::<HEAD_LEN>().expect("every record begins with its head");
     Timestamp(u64::from_le_bytes(*head.last_chunk().expect("a head ends with 8 bytes of time")))
 }
 
-impl Ledger {
+impl IdempotencyCache {
     pub(crate) fn new(records: RecordLog, bounds: &Bounds) -> Self {
-        let forgotten_max = bounds.requests_forgotten_max;
-        Self { records, index: Index::new(bounds), oldest_at: None, forgotten_max }
+        let forgotten_max = bounds.requests_evicted_max;
+        Self { records, index: Index::new(bounds), oldest_at: None, evicted_max: forgotten_max }
     }
 
     pub(crate) fn records(&self) -> &RecordLog {
@@ -71,7 +71,7 @@ impl Ledger {
     }
 
     /// Whether the reply to a request is remembered, whatever its body was.
-    pub(crate) fn remembers(&self, id: RequestId, retention: Retention) -> bool {
+    pub(crate) fn contains(&self, id: RequestId, retention: Retention) -> bool {
         self.record_of(id, retention).is_some()
     }
 
@@ -83,12 +83,12 @@ impl Ledger {
         };
         let (_, number) = self.index.find(hash, same)?;
         let record = self.records.get(*number)?;
-        (!self.has_expired(*number, at_of(record), retention)).then_some(record)
+        (!self.has_expired(*number, timestamp_of(record), retention)).then_some(record)
     }
 
     /// Remembers a reply to a request that [`find`](Self::find) did not know. An expired record of the same id leaves
     /// the index.
-    pub(crate) fn remember(&mut self, id: RequestId, fingerprint: Fingerprint, at: Timestamp, reply: &Reply) {
+    pub(crate) fn insert(&mut self, id: RequestId, fingerprint: Fingerprint, at: Timestamp, reply: &Reply) {
         let hash = hash_of(id);
         let records = &self.records;
         let same = |&(other, number): &(u64, u64)| {
@@ -114,7 +114,7 @@ impl Ledger {
     /// Whether the oldest record has expired.
     pub(crate) fn has_any_expired(&self, retention: Retention) -> bool {
         let first = self.records.first();
-        self.records.get(first).is_some_and(|record| self.has_expired(first, at_of(record), retention))
+        self.records.get(first).is_some_and(|record| self.has_expired(first, timestamp_of(record), retention))
     }
 
     /// Gives back the memory that the index needed for a crowd.
@@ -123,10 +123,10 @@ impl Ledger {
     }
 
     /// Forgets expired records, oldest first, as many as one command may.
-    pub(crate) fn forget(&mut self, retention: Retention) {
+    pub(crate) fn evict(&mut self, retention: Retention) {
         let mut first = self.records.first();
-        let end = first + self.forgotten_max;
-        while let Some(at) = self.oldest_at.or_else(|| self.records.get(first).map(at_of)) {
+        let end = first + self.evicted_max;
+        while let Some(at) = self.oldest_at.or_else(|| self.records.get(first).map(timestamp_of)) {
             self.oldest_at = Some(at);
             if first == end || !self.has_expired(first, at, retention) {
                 break;
@@ -163,10 +163,10 @@ impl Ledger {
         let mut last = Timestamp::default();
         for number in self.records.first()..self.records.next() {
             let record = self.records.get(number).expect("the log is complete");
-            if record.len() < HEAD_LEN || at_of(record) < last {
+            if record.len() < HEAD_LEN || timestamp_of(record) < last {
                 return Err(format!("remembered request {number} is malformed or out of order"));
             }
-            last = at_of(record);
+            last = timestamp_of(record);
             let _: Result<crate::Outcome, Refusal> =
                 codec::decode(&record[HEAD_LEN..]).map_err(|error| format!("remembered request {number}: {error}"))?;
             let id = id_of(record);
@@ -199,7 +199,7 @@ impl Ledger {
     }
 }
 
-impl std::fmt::Debug for Ledger {
+impl std::fmt::Debug for IdempotencyCache {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("Ledger").field("first", &self.records.first()).field("next", &self.records.next()).finish()
     }

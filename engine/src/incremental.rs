@@ -14,17 +14,17 @@ use crate::StateMachine;
 use crate::bounds::Bounds;
 
 /// What one look at a state gave.
-pub enum Look<M: StateMachine> {
+pub enum QueryStep<M: StateMachine> {
     /// The answer.
     Answer(M::Answer),
     /// There is more to look at.
-    More(Rest<M>),
+    More(QueryContinuation<M>),
 }
 
 /// The next look of a query at the state. The state may have changed since the last one.
-pub type Rest<M> = Box<dyn FnOnce(&M) -> Look<M> + Send>;
+pub type QueryContinuation<M> = Box<dyn FnOnce(&M) -> QueryStep<M> + Send>;
 
-impl<M: StateMachine> Look<M> {
+impl<M: StateMachine> QueryStep<M> {
     /// Looks at the same state until there is an answer.
     pub fn finish(mut self, state: &M) -> M::Answer {
         loop {
@@ -43,26 +43,26 @@ pub(crate) mod cost {
     /// To copy a record for the answer.
     pub(crate) const COPY: usize = 4;
     /// To read a record of a page that is packed: its share of unpacking the page.
-    pub(crate) const READ_PACKED: usize = 32;
+    pub(crate) const READ_COMPRESSED: usize = 32;
     /// To unpack a showtime of the usual size.
-    pub(crate) const UNPACKED: usize = 4_096;
+    pub(crate) const DECOMPRESS_SHOWTIME: usize = 4_096;
     /// To compute which ticket has a place in a line that was drawn.
-    pub(crate) const PLACED: usize = 90;
+    pub(crate) const DRAW_POSITION: usize = 90;
     /// Bytes of text that are searched for a word in one unit.
-    pub(crate) const SEARCHED: usize = 128;
+    pub(crate) const SEARCH_BYTES_PER_UNIT: usize = 128;
     /// Bytes of text that are simplified in one unit.
-    pub(crate) const SIMPLIFIED: usize = 16;
+    pub(crate) const NORMALISE_BYTES_PER_UNIT: usize = 16;
     /// Bytes of text that are copied in one unit.
-    pub(crate) const COPIED: usize = 256;
+    pub(crate) const COPY_BYTES_PER_UNIT: usize = 256;
 }
 
 /// How much more one look may do: see [`Bounds::look_cost_max`].
 #[derive(Debug)]
-pub(crate) struct Effort(usize);
+pub(crate) struct QueryBudget(usize);
 
-impl Effort {
+impl QueryBudget {
     pub(crate) fn new(bounds: &Bounds) -> Self {
-        Self(bounds.look_cost_max)
+        Self(bounds.query_step_cost_max)
     }
 
     /// Counts work that was done.

@@ -88,7 +88,7 @@ impl Journal {
 
     /// Whether there are more than `count_max` events or `bytes_max` bytes. Bytes count only once the oldest page is
     /// full, because only full pages are dropped for their size.
-    pub(crate) fn is_over(&self, count_max: u64, bytes_max: u64) -> bool {
+    pub(crate) fn exceeds_limits(&self, count_max: u64, bytes_max: u64) -> bool {
         let (first, next) = (self.records.first(), self.records.next());
         next - first > count_max || (self.oldest_page_end() <= next && self.records.bytes_from(first) > bytes_max)
     }
@@ -108,19 +108,19 @@ impl Journal {
     }
 
     /// Whether the oldest page is full, and every sink has acknowledged it.
-    fn may_forget(&self) -> bool {
+    fn can_evict(&self) -> bool {
         let end = self.oldest_page_end();
         end <= self.records.next() && self.sinks.values().all(|sink| sink.is_lapsed || sink.acknowledged >= end)
     }
 
     /// Whether [`forget`](Self::forget) would drop anything.
     pub(crate) fn has_expired(&self, now: Timestamp, age_min: Millis) -> bool {
-        self.may_forget() && self.time_of(self.oldest_page_end()).is_some_and(|at| at + age_min <= now)
+        self.can_evict() && self.time_of(self.oldest_page_end()).is_some_and(|at| at + age_min <= now)
     }
 
     /// Drops whole pages that every sink has acknowledged and whose events are all older than `age_min`.
-    pub(crate) fn forget(&mut self, now: Timestamp, age_min: Millis) {
-        while self.may_forget() {
+    pub(crate) fn evict(&mut self, now: Timestamp, age_min: Millis) {
+        while self.can_evict() {
             let end = self.oldest_page_end();
             let at = match self.oldest_page_at {
                 Some(at) => at,

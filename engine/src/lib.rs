@@ -30,6 +30,7 @@
 #![warn(clippy::disallowed_methods, clippy::disallowed_types)]
 
 mod bounds;
+mod compat;
 pub mod calls;
 pub mod codec;
 pub mod command;
@@ -85,7 +86,7 @@ pub use directory::Directory;
 pub use envelope::*;
 pub use event::*;
 pub use ids::*;
-pub use incremental::{Look, Rest};
+pub use incremental::{QueryStep, QueryContinuation};
 pub use machine::{Growth, Loader, ShareSeatMap, StateMachine};
 pub use money::*;
 pub use outcome::Outcome;
@@ -95,10 +96,13 @@ pub use refusal::Refusal;
 pub use row::*;
 pub use rules::*;
 pub use sale::*;
-pub use search::{EventText, SEARCH_LEN_MAX, Wanted};
+pub use search::{EventText, SEARCH_LEN_MAX, EventMatcher};
 pub use seat_map::*;
 pub use shard::Shard;
 pub use spelling::plain;
 pub use status::*;
 pub use time::*;
 pub use transaction::*;
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

@@ -1,7 +1,7 @@
 //! The interface of a state machine.
 
 use crate::{
-    CorruptRow, DirtyRows, Envelope, EventRecord, GroupId, Level, Look, Needs, Reply, Row, SeatMap, Sequence, Timestamp,
+    CorruptRow, DirtyRows, Envelope, EventRecord, GroupId, Level, QueryStep, Needs, Reply, Row, SeatMap, Sequence, Timestamp,
 };
 use std::sync::Arc;
 
@@ -39,8 +39,8 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
 
     /// Begins to answer a query with a look that takes no longer than about a millisecond, however much there is. If
     /// that is not enough, it gives the rest, to be asked after commands that wait were applied.
-    fn look(&self, query: &Self::Query) -> Look<Self> {
-        Look::Answer(self.query(query))
+    fn look(&self, query: &Self::Query) -> QueryStep<Self> {
+        QueryStep::Answer(self.query(query))
     }
 
     /// The command that a leader proposes when something is due and nothing else arrives.

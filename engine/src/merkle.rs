@@ -89,7 +89,7 @@ impl Frontier {
     }
 
     /// Whether the number of roots fits the number of leaves.
-    pub(crate) fn is_sound(&self) -> bool {
+    pub(crate) fn is_consistent(&self) -> bool {
         self.roots.len() == self.count.count_ones() as usize
     }
 }
@@ -222,7 +222,7 @@ mod tests {
                 let page = frontier.push(*leaf, 3);
                 assert_eq!(page, (number % 8 == 0).then(|| root(number - 8, 8, &mut one)));
             }
-            assert!(frontier.is_sound());
+            assert!(frontier.is_consistent());
             for index in 0..count {
                 let path = proof(index, count, &mut one);
                 assert!(verify(&leaves[index as usize], index, count, &path, &frontier.root()));

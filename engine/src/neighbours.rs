@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 /// A distance of more than 7/4 of the usual one is an aisle, or leaves room for another seat. Two wheelchair spaces
 /// side by side stay below that.
-const WIDE: (u128, u128) = (7, 4);
+const AISLE_RATIO: (u128, u128) = (7, 4);
 
 /// A row with fewer distances than this cannot tell which one is usual.
 const STEPS_MIN: usize = 3;
@@ -56,7 +56,7 @@ pub(crate) fn as_listed(section: &Section) -> Vec<PlacedRow> {
 
 /// The rows and seats of a section in the order in which they stand. There is an aisle where one is marked between two
 /// neighbours, or where the distance is clearly wider than usual in the row.
-pub(crate) fn by_place(section: &Section) -> Vec<PlacedRow> {
+pub(crate) fn by_position(section: &Section) -> Vec<PlacedRow> {
     let rows: Vec<Vec<Point>> = section.rows.iter().map(points).collect();
     let orders: Vec<Vec<usize>> = rows.iter().map(|points| seats_in_order(points)).collect();
     let steps_of = |number: usize| steps(&rows[number], &orders[number]);
@@ -65,7 +65,7 @@ pub(crate) fn by_place(section: &Section) -> Vec<PlacedRow> {
     let place = |row: usize| {
         let (order, steps, listed) = (&orders[row], steps_of(row), &section.rows[row].seats);
         let usual = if steps.len() < STEPS_MIN { usual_of_all } else { usual(steps.clone()) };
-        let is_wide = |step: u64| usual > 0 && u128::from(step) * WIDE.1 > u128::from(usual) * WIDE.0;
+        let is_wide = |step: u64| usual > 0 && u128::from(step) * AISLE_RATIO.1 > u128::from(usual) * AISLE_RATIO.0;
         let is_marked =
             |one: usize, next: usize| one.abs_diff(next) == 1 && listed[one.min(next)].flags & SEAT_GAP_AFTER != 0;
         let gaps = order.windows(2).zip(steps).map(|(pair, step)| is_wide(step) || is_marked(pair[0], pair[1]));
@@ -76,8 +76,8 @@ pub(crate) fn by_place(section: &Section) -> Vec<PlacedRow> {
 }
 
 /// Sorts the seats of each row into the order in which they stand, and marks the aisles.
-pub(crate) fn line_up(section: &mut Section) {
-    for placed in by_place(section) {
+pub(crate) fn sort_seats_by_position(section: &mut Section) {
+    for placed in by_position(section) {
         let row = &mut section.rows[placed.row].seats;
         let mut listed: Vec<Option<Seat>> = std::mem::take(row).into_iter().map(Some).collect();
         let seats = placed.seats.into_iter().map(|(seat, has_aisle)| {
@@ -95,7 +95,7 @@ impl SeatMap {
     pub fn with_aisles(self: &Arc<Self>) -> Arc<Self> {
         let mut marked = Arc::clone(self);
         for (number, section) in self.sections.iter().enumerate() {
-            for PlacedRow { row, seats } in by_place(section) {
+            for PlacedRow { row, seats } in by_position(section) {
                 let mut is_beside = vec![false; seats.len()];
                 for pair in seats.windows(2).filter(|pair| !pair[0].1 && pair[0].0.abs_diff(pair[1].0) == 1) {
                     is_beside[pair[0].0.min(pair[1].0)] = true;
@@ -201,11 +201,11 @@ mod tests {
     #[track_caller]
     fn check(rows: &[(&str, Vec<(i32, i32)>)], wanted: &str) {
         let mut section = section(rows);
-        assert_eq!(shown(&section, &by_place(&section)), wanted);
+        assert_eq!(shown(&section, &by_position(&section)), wanted);
         // Lining up a second time changes nothing. The order alone then tells which seats are side by side.
-        line_up(&mut section);
+        sort_seats_by_position(&mut section);
         let mut listed = as_listed(&section);
-        let placed = by_place(&section);
+        let placed = by_position(&section);
         listed.sort_by_key(|row| placed.iter().position(|placed| placed.row == row.row));
         assert_eq!(shown(&section, &listed), wanted);
         assert_eq!(shown(&section, &placed), wanted);

@@ -16,11 +16,11 @@ pub(crate) struct Row<W, C> {
     /// Makes the reason true in the state…
     pub(crate) setup: fn(&mut W),
     /// …or in the command.
-    pub(crate) bend: fn(&mut C),
+    pub(crate) mutate: fn(&mut C),
     /// Whether it is a limit that depends on something that the command names.
     pub(crate) is_dependent: bool,
     /// Rows that cannot be true at the same time.
-    pub(crate) apart: &'static [&'static str],
+    pub(crate) incompatible_with: &'static [&'static str],
 }
 
 /// A command that succeeds as it stands, and every reason to refuse it.
@@ -80,7 +80,7 @@ pub(crate) fn in_order<E, C: Debug + DeserializeOwned>(
 }
 
 /// Samples in the order of their turns.
-pub(crate) fn in_turn<'a, C: Clone + 'a>(samples: impl Iterator<Item = &'a (u32, C)>) -> Vec<C> {
+pub(crate) fn sorted_samples<'a, C: Clone + 'a>(samples: impl Iterator<Item = &'a (u32, C)>) -> Vec<C> {
     let mut samples: Vec<_> = samples.collect();
     samples.sort_by_key(|(turn, _)| turn);
     samples.into_iter().map(|(_, command)| command.clone()).collect()
@@ -123,7 +123,7 @@ where
 {
     const USED: RequestId = RequestId(1);
     let mut covered = BTreeSet::new();
-    let mut faults = Vec::new();
+    let mut failures = Vec::new();
     for Case { command, prepare, rows } in cases {
         let name = name_of(&command);
         let another = harmless.iter().find(|other| name_of(other) != name).expect("the two are of two kinds");
@@ -133,18 +133,18 @@ where
             prepare(&mut world);
             for row in chosen {
                 (row.setup)(&mut world);
-                (row.bend)(&mut command);
+                (row.mutate)(&mut command);
             }
             ask(&mut world, request, command)
         };
         if let Err(refusal) = play(&[], None) {
-            faults.push(format!("{name} as it stands: {refusal:?}"));
+            failures.push(format!("{name} as it stands: {refusal:?}"));
         }
         for row in rows.iter().map(Some).chain([None]) {
             let reply = play(row.as_slice(), Some(USED));
             if reply != Err(Refusal::RequestIdReused) {
                 let wanted = row.map_or("nothing else", |row| row.wanted);
-                faults.push(format!("{name} under a used request id with {wanted}: {reply:?}"));
+                failures.push(format!("{name} under a used request id with {wanted}: {reply:?}"));
             }
         }
         let mut placed = Vec::new();
@@ -153,27 +153,27 @@ where
                 Err(refusal) if name_of(&refusal) == row.wanted => {
                     placed.push((place(&refusal, row.is_dependent), row))
                 }
-                other => faults.push(format!("{name} with {}: {other:?}", row.wanted)),
+                other => failures.push(format!("{name} with {}: {other:?}", row.wanted)),
             }
         }
         placed.sort_by_key(|(place, _)| *place);
         for (index, (first_place, first)) in placed.iter().enumerate() {
             for (second_place, second) in &placed[index + 1..] {
-                let are_apart = first.apart.contains(&second.wanted) || second.apart.contains(&first.wanted);
+                let are_apart = first.incompatible_with.contains(&second.wanted) || second.incompatible_with.contains(&first.wanted);
                 if first_place == second_place || are_apart {
                     continue;
                 }
                 for chosen in [[*first, *second], [*second, *first]] {
                     let reply = play(&chosen, None);
                     if reply.as_ref().map_err(name_of).err().as_deref() != Some(first.wanted) {
-                        faults.push(format!("{name} with {} and {}: {reply:?}", first.wanted, second.wanted));
+                        failures.push(format!("{name} with {} and {}: {reply:?}", first.wanted, second.wanted));
                     }
                 }
             }
         }
         covered.insert(name);
     }
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
     assert_eq!(covered.len(), variants::<C>().len(), "commands with rows: {covered:?}");
 }
 

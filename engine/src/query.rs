@@ -9,7 +9,7 @@ mod views;
 
 use crate::{
     Calls, CategoryId, Contact, EventId, HoldId, Lane, Money, OfferId, OrderId, OrderState, OrganisationId, PaymentId,
-    Picture, RefundPart, Refusal, RequestId, SeatId, SeatMap, Sequence, ShowtimeId, TicketNumber, Timestamp, Try,
+    Picture, RefundPart, Refusal, RequestId, SeatId, SeatMap, Sequence, ShowtimeId, TicketNumber, Timestamp, DeliveryAttempt,
     UserId,
 };
 pub use amended::*;
@@ -20,6 +20,9 @@ pub use notifications::*;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 pub use views::*;
+
+#[doc(hidden)]
+pub use crate::compat::query::*;
 
 /// A query to a shard.
 ///
@@ -277,7 +280,7 @@ pub enum ShardAnswer {
         sequence: Sequence,
     },
     /// To [`ShardQuery::Belongings`].
-    Belongings(Box<Belongings>),
+    Belongings(Box<BuyerHoldings>),
     /// To [`ShardQuery::Bought`].
     Bought(Option<Box<BoughtView>>),
     /// To [`ShardQuery::KeptSeats`], in order.
@@ -324,9 +327,9 @@ pub enum ShardAnswer {
     /// To [`ShardQuery::Remembers`].
     Remembers(bool),
     /// To [`ShardQuery::Particulars`].
-    Particulars(Option<Box<Particulars>>),
+    Particulars(Option<Box<ShowtimeTerms>>),
     /// To [`ShardQuery::Repayment`].
-    Repayment(Option<Box<Repayment>>),
+    Repayment(Option<Box<RefundProgress>>),
     /// To [`ShardQuery::Takings`]: the sales, and the worth of each line of what is sold.
     Takings(Option<(SalesView, Vec<Money>)>),
     /// To [`ShardQuery::Link`].
@@ -357,7 +360,7 @@ pub enum ShardAnswer {
     /// To [`ShardQuery::Parked`].
     Parked(ParkedView),
     /// To [`ShardQuery::Tries`], the oldest first.
-    Tries(Vec<Try>),
+    Tries(Vec<DeliveryAttempt>),
     /// To [`ShardQuery::Reachable`].
     Reachable(Reachable),
     /// To [`ShardQuery::Contact`]: `None` also if the buyer has left none.

@@ -54,11 +54,11 @@ pub(crate) fn row_key(table: u8, parts: &[u64]) -> Vec<u8> {
 
 /// A value: the version, then the encoding.
 pub(crate) fn row_value<T: serde::Serialize>(value: &T) -> Vec<u8> {
-    row_value_of(value, 256)
+    row_value_with_capacity(value, 256)
 }
 
 /// A value, with room for an encoding of about `len` bytes.
-pub(crate) fn row_value_of<T: serde::Serialize>(value: &T, len: usize) -> Vec<u8> {
+pub(crate) fn row_value_with_capacity<T: serde::Serialize>(value: &T, len: usize) -> Vec<u8> {
     let mut bytes = Vec::with_capacity(len);
     bytes.push(ROW_VERSION);
     crate::codec::encode_into(value, &mut bytes);

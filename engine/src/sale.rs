@@ -122,7 +122,7 @@ impl Default for Sale {
 }
 
 /// For how long everybody who joins a line in join order gets a place by lot.
-pub(crate) const LOTS_FOR: Millis = Millis(60_000);
+pub(crate) const LOTTERY_WINDOW: Millis = Millis(60_000);
 
 const SECOND: u64 = 1_000;
 const DAY: u64 = 24 * 60 * 60 * SECOND;
@@ -142,7 +142,7 @@ impl Sale {
     /// joining begins with the opening, and for a draw, where this holds for everybody who joins before the opening.
     pub fn lots_until(&self) -> Option<Timestamp> {
         let joins_at = self.prequeue_at.filter(|_| self.method == Method::Fifo)?;
-        let until = self.opens_at.map_or(joins_at + LOTS_FOR, |opens_at| opens_at.min(joins_at + LOTS_FOR));
+        let until = self.opens_at.map_or(joins_at + LOTTERY_WINDOW, |opens_at| opens_at.min(joins_at + LOTTERY_WINDOW));
         (until > joins_at).then_some(until)
     }
 

@@ -1,7 +1,7 @@
 //! The search for events: which texts match. The directory and gateways with a copy of the catalogue find the same.
 
 use crate::incremental::cost;
-use crate::spelling::{Words, both, spellings};
+use crate::spelling::{Words, both_spellings, spellings};
 use crate::{EventDetails, EventFilter};
 use std::collections::BTreeSet;
 
@@ -33,7 +33,7 @@ impl EventText {
             .collect();
         let words: BTreeSet<&str> = texts.iter().flat_map(|text| text.split(' ')).collect();
         let words = words.into_iter().collect::<Vec<_>>().join(" ");
-        Self { words: words.into(), city: both(city), category: both(category) }
+        Self { words: words.into(), city: both_spellings(city), category: both_spellings(category) }
     }
 
     /// How many bytes it takes.
@@ -44,14 +44,14 @@ impl EventText {
 
 /// The texts of an [`EventFilter`], prepared to be compared with many events.
 #[derive(Debug, Clone)]
-pub struct Wanted {
+pub struct EventMatcher {
     words: Words,
     city: Option<[Box<str>; 2]>,
     category: Option<[Box<str>; 2]>,
     is_too_long: bool,
 }
 
-impl Wanted {
+impl EventMatcher {
     /// Prepares the texts of a filter.
     pub fn new(filter: &EventFilter) -> Self {
         let text = filter.text.as_deref().unwrap_or_default();
@@ -59,8 +59,8 @@ impl Wanted {
         let words = Words::new(if is_too_long { "" } else { text });
         Self {
             words,
-            city: filter.city.as_deref().map(both),
-            category: filter.category.as_deref().map(both),
+            city: filter.city.as_deref().map(both_spellings),
+            category: filter.category.as_deref().map(both_spellings),
             is_too_long,
         }
     }
@@ -83,7 +83,7 @@ impl Wanted {
 
     /// What it costs at most to compare an event, in the units of [`cost`].
     pub(crate) fn cost(&self, event: &EventText) -> usize {
-        self.words.0.len() * event.words.len() / cost::SEARCHED
+        self.words.0.len() * event.words.len() / cost::SEARCH_BYTES_PER_UNIT
     }
 }
 
@@ -93,7 +93,7 @@ mod tests {
 
     fn found(text: &str, details: &EventDetails) -> bool {
         let filter = EventFilter { text: Some(text.into()), ..EventFilter::default() };
-        Wanted::new(&filter).matches(&EventText::new(details))
+        EventMatcher::new(&filter).matches(&EventText::new(details))
     }
 
     #[test]
@@ -112,7 +112,7 @@ mod tests {
     fn a_word_is_compared_once_and_a_long_one_first() {
         let text = "e ".repeat(400) + "the zzzz The";
         let filter = EventFilter { text: Some(text), ..EventFilter::default() };
-        assert_eq!(Wanted::new(&filter).words.0, ["zzzz", "the", "e"].map(|word| (word.to_owned(), None)));
+        assert_eq!(EventMatcher::new(&filter).words.0, ["zzzz", "the", "e"].map(|word| (word.to_owned(), None)));
     }
 
     #[test]

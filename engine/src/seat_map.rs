@@ -7,6 +7,9 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+#[doc(hidden)]
+pub use crate::compat::seat_map::*;
+
 /// A seat's dense number in its seat map: sections in plan order, rows in section order, seats in row order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct SeatId(pub u32);
@@ -92,9 +95,9 @@ pub const SEAT_STEP_FREE: u8 = 8;
 /// An aisle follows: the next seat in the list is not beside this one.
 pub const SEAT_GAP_AFTER: u8 = 16;
 /// Kept back: each showtime begins with this seat blocked.
-pub const SEAT_KEPT_BACK: u8 = 32;
+pub const SEAT_BLOCKED: u8 = 32;
 /// The reason with which a new showtime blocks those seats.
-pub const KEPT_BY_PLAN: &str = "kept back by the plan of the house";
+pub const PLAN_BLOCK_REASON: &str = "kept back by the plan of the house";
 
 /// A general-admission area: places without numbers.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -129,7 +132,7 @@ pub const GUID_LEN_MAX: usize = 100;
 
 /// All flags a seat may have.
 const SEAT_FLAGS_ALL: u8 =
-    SEAT_WHEELCHAIR | SEAT_COMPANION | SEAT_RESTRICTED_VIEW | SEAT_STEP_FREE | SEAT_GAP_AFTER | SEAT_KEPT_BACK;
+    SEAT_WHEELCHAIR | SEAT_COMPANION | SEAT_RESTRICTED_VIEW | SEAT_STEP_FREE | SEAT_GAP_AFTER | SEAT_BLOCKED;
 
 /// A layout that breaks a rule of [`SeatMap`].
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -153,7 +156,7 @@ pub enum SeatMapError {
         /// Its beginning.
         text: String,
         /// What is wrong with it.
-        fault: TextFault,
+        fault: TextError,
     },
     /// Two things with the same name.
     #[error("there is another {what} {name:?}")]
@@ -191,7 +194,7 @@ pub enum SeatMapError {
 
 /// What makes a text unfit as a name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub enum TextFault {
+pub enum TextError {
     /// Nothing there.
     #[error("is empty")]
     Empty,
@@ -209,15 +212,15 @@ pub enum TextFault {
 /// Whether `text` may be a new name of at most `len_max` characters. Names are shown to people and compared by
 /// machines, so they must not contain invisible characters. The joiners that belong to the spelling of Persian and of
 /// Indian scripts are allowed.
-pub fn check_text(text: &str, len_max: usize) -> Result<(), TextFault> {
-    check_known_text(text, len_max)?;
+pub fn check_text(text: &str, len_max: usize) -> Result<(), TextError> {
+    check_stored_text(text, len_max)?;
     let mut before = None;
     let mut letters = text.chars().peekable();
     while let Some(c) = letters.next() {
         let is_spelling =
-            is_joiner(c) && before.is_some_and(is_joined) && letters.peek().is_some_and(|&c| is_joined(c));
+            is_joiner(c) && before.is_some_and(is_joining_script) && letters.peek().is_some_and(|&c| is_joining_script(c));
         if is_ignorable(c) && !is_spelling {
-            return Err(TextFault::Control(c as u32));
+            return Err(TextError::Control(c as u32));
         }
         before = Some(c);
     }
@@ -231,26 +234,26 @@ pub(crate) fn is_joiner(c: char) -> bool {
 
 /// Whether it belongs to a script whose letters change their form beside others, such as Arabic, Devanagari or
 /// Mongolian.
-fn is_joined(c: char) -> bool {
+fn is_joining_script(c: char) -> bool {
     matches!(c, '\u{620}'..='\u{8ff}' | '\u{900}'..='\u{dff}' | '\u{1000}'..='\u{109f}' | '\u{1780}'..='\u{17b3}')
         || matches!(c, '\u{17b6}'..='\u{17d3}' | '\u{1820}'..='\u{18aa}' | '\u{fb50}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}')
 }
 
 /// Whether `text` may be a name in a stored map. Stored maps and logs have names from before [`check_text`] refused all
 /// ignorable characters, and must stay readable for ever.
-fn check_known_text(text: &str, len_max: usize) -> Result<(), TextFault> {
+fn check_stored_text(text: &str, len_max: usize) -> Result<(), TextError> {
     if text.is_empty() {
-        return Err(TextFault::Empty);
+        return Err(TextError::Empty);
     }
     // A character has at most four bytes: a text of 10 MB is refused without counting it.
     if text.len() > 4 * len_max || text.chars().count() > len_max {
-        return Err(TextFault::TooLong(len_max));
+        return Err(TextError::TooLong(len_max));
     }
     if let Some(bad) = text.chars().find(|&c| is_invisible(c)) {
-        return Err(TextFault::Control(bad as u32));
+        return Err(TextError::Control(bad as u32));
     }
     if text.trim() != text {
-        return Err(TextFault::Padded);
+        return Err(TextError::Padded);
     }
     Ok(())
 }
@@ -340,12 +343,12 @@ impl SeatMap {
 
     /// The level that a command with this map needs.
     pub(crate) fn needs(&self) -> Needs {
-        let is_news = |row: RowOfSeats<'_>| {
-            row.row.name.is_empty() || row.row.seats.iter().any(|seat| seat.flags & SEAT_KEPT_BACK != 0)
+        let needs_level_2 = |row: RowOfSeats<'_>| {
+            row.row.name.is_empty() || row.row.seats.iter().any(|seat| seat.flags & SEAT_BLOCKED != 0)
         };
         match self.areas.iter().any(|area| area.capacity == 0) {
             true => Needs::level(3),
-            false => Needs::level(if self.rows().any(is_news) { 2 } else { 1 }),
+            false => Needs::level(if self.rows().any(needs_level_2) { 2 } else { 1 }),
         }
     }
 
@@ -382,7 +385,7 @@ impl SeatMap {
         check_unique("section", self.sections.iter().map(|section| section.name.as_str()))?;
         check_unique("seat_guid", self.seats().map(|seat| seat.guid.as_str()))?;
 
-        let flags = if rules.plans_keep_seats_back { SEAT_FLAGS_ALL } else { SEAT_FLAGS_ALL & !SEAT_KEPT_BACK };
+        let flags = if rules.plans_keep_seats_back { SEAT_FLAGS_ALL } else { SEAT_FLAGS_ALL & !SEAT_BLOCKED };
         let mut labels = BTreeSet::new();
         for row in self.rows() {
             for (position, seat) in row.row.seats.iter().enumerate() {
@@ -594,7 +597,7 @@ impl SeatIndex {
 }
 
 fn check_named(what: &'static str, text: &str, len_max: usize) -> Result<(), SeatMapError> {
-    check_known_text(text, len_max).map_err(|fault| SeatMapError::Text {
+    check_stored_text(text, len_max).map_err(|fault| SeatMapError::Text {
         what,
         text: text.chars().take(40).collect(),
         fault,

@@ -24,7 +24,7 @@ pub fn plain(text: &str) -> String {
 }
 
 /// The text as those write it who have no key for ü or å: `Mueller`, `Aarhus`. `None` if it has no such letter.
-fn spelled_out(text: &str) -> Option<String> {
+fn transliterate(text: &str) -> Option<String> {
     if text.is_ascii() {
         return None;
     }
@@ -36,7 +36,7 @@ fn spelled_out(text: &str) -> Option<String> {
 
 /// The text in every spelling in which [`Words`] may look for it.
 pub(crate) fn spellings(text: &str) -> String {
-    spelled_out(text).map_or_else(|| plain(text), |long| format!("{} {long}", plain(text)))
+    transliterate(text).map_or_else(|| plain(text), |long| format!("{} {long}", plain(text)))
 }
 
 /// Words that are looked for, each by itself, and each once. The longest is the first, since fewer texts have those.
@@ -46,7 +46,7 @@ pub(crate) struct Words(pub(crate) Vec<(String, Option<String>)>);
 impl Words {
     pub(crate) fn new(text: &str) -> Self {
         let words = text.split(|letter: char| letter.is_whitespace() || letter == ',');
-        let words: BTreeSet<_> = words.map(|word| (plain(word), spelled_out(word))).collect();
+        let words: BTreeSet<_> = words.map(|word| (plain(word), transliterate(word))).collect();
         let mut words: Vec<_> = words.into_iter().filter(|(word, _)| !word.is_empty()).collect();
         words.sort_by_key(|(word, _)| std::cmp::Reverse(word.len()));
         Self(words)
@@ -60,8 +60,8 @@ impl Words {
 }
 
 /// A name in both spellings: it is the same as another if they share one.
-pub(crate) fn both(text: &str) -> [Box<str>; 2] {
-    [plain(text).into(), spelled_out(text).unwrap_or_else(|| plain(text)).into()]
+pub(crate) fn both_spellings(text: &str) -> [Box<str>; 2] {
+    [plain(text).into(), transliterate(text).unwrap_or_else(|| plain(text)).into()]
 }
 
 /// Adds a letter, or a space if a word ends here.

@@ -1,8 +1,8 @@
 //! Numbered values in pages: the page is the unit of dirtiness, of storage and of packing.
 
 use crate::incremental::cost;
-use crate::compression::{pack, unpack};
-use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value_of};
+use crate::compression::{compress, decompress};
+use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value_with_capacity};
 use serde::{Serialize, de::DeserializeOwned};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
@@ -17,7 +17,7 @@ thread_local! {
     pub(crate) static READS: std::cell::Cell<usize> = const { std::cell::Cell::new(0) };
 }
 
-fn note_read() {
+fn count_read() {
     #[cfg(test)]
     READS.set(READS.get() + 1);
 }
@@ -31,7 +31,7 @@ pub(crate) struct Table<T> {
     len: u64,
     dirty: Dirty,
     /// The pages before this one were packed.
-    packed_before: u64,
+    compressed_before: u64,
     /// Those of them that have changed since.
     reopened: BTreeSet<u64>,
     /// Whether a packed page may have been read, which leaves a copy.
@@ -64,20 +64,20 @@ struct Page<T> {
     /// Empty while it is packed.
     slots: Vec<Option<T>>,
     live: u64,
-    packed: Option<Box<Packed<T>>>,
+    compressed: Option<Box<CompressedPage<T>>>,
 }
 
 /// The row of a page, compressed.
 #[derive(Debug)]
-struct Packed<T> {
+struct CompressedPage<T> {
     row: Box<[u8]>,
     /// The slots, once somebody has read them.
     copy: OnceLock<Vec<Option<T>>>,
 }
 
-impl<T: DeserializeOwned> Packed<T> {
+impl<T: DeserializeOwned> CompressedPage<T> {
     fn slots(&self) -> Vec<Option<T>> {
-        let row = Row { key: Vec::new(), value: unpack(&self.row) };
+        let row = Row { key: Vec::new(), value: decompress(&self.row) };
         let live: Vec<(u8, T)> = row.decode().expect("it was packed here");
         let mut slots: Vec<Option<T>> = (0..PAGE_LEN).map(|_| None).collect();
         live.into_iter().for_each(|(slot, value)| slots[usize::from(slot)] = Some(value));
@@ -89,8 +89,8 @@ impl<T: DeserializeOwned> Page<T> {
     /// Unpacks it, so that it can change.
     #[cold]
     fn open(&mut self) {
-        if let Some(mut packed) = self.packed.take() {
-            self.slots = packed.copy.take().unwrap_or_else(|| packed.slots());
+        if let Some(mut compressed) = self.compressed.take() {
+            self.slots = compressed.copy.take().unwrap_or_else(|| compressed.slots());
         }
     }
 }
@@ -98,26 +98,26 @@ impl<T: DeserializeOwned> Page<T> {
 impl<T> Default for Table<T> {
     fn default() -> Self {
         let (pages, dirty, reopened, has_copies) = Default::default();
-        Self { pages, len: 0, dirty, packed_before: 0, reopened, has_copies }
+        Self { pages, len: 0, dirty, compressed_before: 0, reopened, has_copies }
     }
 }
 
 impl<T: DeserializeOwned> Table<T> {
     fn slots<'a>(&'a self, page: &'a Page<T>) -> &'a [Option<T>] {
-        page.packed.as_ref().map_or(&page.slots, |packed| self.copy(packed))
+        page.compressed.as_ref().map_or(&page.slots, |compressed| self.copy(compressed))
     }
 
     #[cold]
-    fn copy<'a>(&self, packed: &'a Packed<T>) -> &'a [Option<T>] {
-        packed.copy.get_or_init(|| {
+    fn copy<'a>(&self, compressed: &'a CompressedPage<T>) -> &'a [Option<T>] {
+        compressed.copy.get_or_init(|| {
             self.has_copies.store(true, Ordering::Relaxed);
-            packed.slots()
+            compressed.slots()
         })
     }
 
     /// Makes a page ready to change.
     fn reopen(&mut self, page: u64) {
-        if page < self.packed_before {
+        if page < self.compressed_before {
             self.pages.get_mut(&page).into_iter().for_each(Page::open);
             self.reopened.insert(page);
         }
@@ -125,7 +125,7 @@ impl<T: DeserializeOwned> Table<T> {
 
     /// What a query spends on reading the value of this number.
     pub(crate) fn read_cost(&self, number: u64) -> usize {
-        if number / PAGE_LEN < self.packed_before { cost::READ_PACKED } else { cost::READ }
+        if number / PAGE_LEN < self.compressed_before { cost::READ_COMPRESSED } else { cost::READ }
     }
 
     /// How many values there are.
@@ -135,7 +135,7 @@ impl<T: DeserializeOwned> Table<T> {
 
     /// The value of this number.
     pub(crate) fn get(&self, number: u64) -> Option<&T> {
-        note_read();
+        count_read();
         self.slots(self.pages.get(&(number / PAGE_LEN))?).get((number % PAGE_LEN) as usize)?.as_ref()
     }
 
@@ -152,7 +152,7 @@ impl<T: DeserializeOwned> Table<T> {
     pub(crate) fn insert(&mut self, number: u64, value: T) {
         let page = number / PAGE_LEN;
         self.reopen(page);
-        let empty = || Page { slots: Vec::with_capacity(PAGE_LEN as usize), live: 0, packed: None };
+        let empty = || Page { slots: Vec::with_capacity(PAGE_LEN as usize), live: 0, compressed: None };
         let page_mut = self.pages.entry(page).or_insert_with(empty);
         let slot = (number % PAGE_LEN) as usize;
         if page_mut.slots.len() <= slot {
@@ -192,7 +192,7 @@ impl<T: DeserializeOwned> Table<T> {
             let slots = self.slots(page).iter().enumerate().rev();
             slots.filter_map(move |(slot, value)| Some((number * PAGE_LEN + slot as u64, value.as_ref()?)))
         });
-        values.filter(move |&(number, _)| number < before).inspect(|_| note_read())
+        values.filter(move |&(number, _)| number < before).inspect(|_| count_read())
     }
 
     /// The values from this number on.
@@ -201,26 +201,26 @@ impl<T: DeserializeOwned> Table<T> {
             let first = number * PAGE_LEN;
             self.slots(page).iter().zip(first..).filter_map(|(value, number)| Some((number, value.as_ref()?)))
         });
-        values.filter(move |&(number, _)| number >= from).inspect(|_| note_read())
+        values.filter(move |&(number, _)| number >= from).inspect(|_| count_read())
     }
 }
 
 impl<T: Serialize + DeserializeOwned> Table<T> {
     /// Drops the copies that reading has left, and packs one page whose numbers are all below `below`. Returns whether
     /// there was one.
-    pub(crate) fn pack_below(&mut self, below: u64) -> bool {
+    pub(crate) fn compress_below(&mut self, below: u64) -> bool {
         if std::mem::take(self.has_copies.get_mut()) {
-            let packed = self.pages.values_mut().filter_map(|page| page.packed.as_mut());
-            packed.for_each(|packed| drop(packed.copy.take()));
+            let compressed = self.pages.values_mut().filter_map(|page| page.compressed.as_mut());
+            compressed.for_each(|compressed| drop(compressed.copy.take()));
         }
-        let next = || self.pages.range(self.packed_before..).next().map(|(&number, _)| number);
+        let next = || self.pages.range(self.compressed_before..).next().map(|(&number, _)| number);
         let Some(number) = self.reopened.pop_first().or_else(|| next().filter(|number| *number < below / PAGE_LEN))
         else {
             return false;
         };
-        self.packed_before = self.packed_before.max(number + 1);
+        self.compressed_before = self.compressed_before.max(number + 1);
         if let Some(page) = self.pages.get_mut(&number) {
-            page.packed = Some(Box::new(Packed { row: pack(&Self::page_row(page)), copy: OnceLock::new() }));
+            page.compressed = Some(Box::new(CompressedPage { row: compress(&Self::page_row(page)), copy: OnceLock::new() }));
             page.slots = Vec::new();
         }
         true
@@ -228,17 +228,17 @@ impl<T: Serialize + DeserializeOwned> Table<T> {
 
     /// How many pages take all their memory.
     #[cfg(test)]
-    pub(crate) fn pages_unpacked(&self) -> usize {
-        self.pages.values().filter(|page| page.packed.as_ref().is_none_or(|it| it.copy.get().is_some())).count()
+    pub(crate) fn pages_uncompressed(&self) -> usize {
+        self.pages.values().filter(|page| page.compressed.as_ref().is_none_or(|it| it.copy.get().is_some())).count()
     }
 
     fn page_row(page: &Page<T>) -> Vec<u8> {
-        if let Some(packed) = &page.packed {
-            return unpack(&packed.row);
+        if let Some(compressed) = &page.compressed {
+            return decompress(&compressed.row);
         }
         let live: Vec<(u8, &T)> =
             page.slots.iter().enumerate().filter_map(|(slot, value)| Some((slot as u8, value.as_ref()?))).collect();
-        row_value_of(&live, 4_096)
+        row_value_with_capacity(&live, 4_096)
     }
 
     /// Writes every page. The key of a page is `table`, `prefix` and its number.

@@ -8,6 +8,9 @@
 use crate::{Money, PaymentId, Timestamp};
 use serde::{Deserialize, Serialize};
 
+#[doc(hidden)]
+pub use crate::compat::transaction::*;
+
 /// The way of money that buyers and the house send by bank transfer.
 pub const BY_TRANSFER: &str = "transfer";
 /// The longest name of a way, in bytes.
@@ -98,7 +101,7 @@ pub enum TransactionState {
 /// What is known of an order's money besides its sums.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
-pub struct Dealings {
+pub struct PaymentHistory {
     /// The oldest first. Attempts that moved no money make room for new ones.
     pub transactions: Vec<Transaction>,
     /// Whether the order was cancelled. Its state no longer shows that once it owes money.
@@ -107,7 +110,7 @@ pub struct Dealings {
     pub awaits_transfer: bool,
 }
 
-impl Dealings {
+impl PaymentHistory {
     /// The transaction with this id.
     pub fn get(&self, id: PaymentId) -> Option<&Transaction> {
         self.transactions.iter().find(|transaction| transaction.id == id)

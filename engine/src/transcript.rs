@@ -39,11 +39,11 @@ fn mark() -> String {
 
 /// One of each refusal, with [`MARK`] in place of its values.
 pub(crate) fn refusals() -> impl Iterator<Item = Refusal> {
-    std::iter::successors(Some(Refusal::RequestIdReused), after)
+    std::iter::successors(Some(Refusal::RequestIdReused), next_refusal)
 }
 
 /// The refusal that comes after this one in the list.
-fn after(refusal: &Refusal) -> Option<Refusal> {
+fn next_refusal(refusal: &Refusal) -> Option<Refusal> {
     match refusal {
         Refusal::RequestIdReused => Some(Refusal::OutOfBounds { field: mark(), reason: mark() }),
         Refusal::OutOfBounds { .. } => Some(Refusal::NoSuchShowtime),
@@ -107,7 +107,7 @@ fn after(refusal: &Refusal) -> Option<Refusal> {
 }
 
 /// Whether an answer is this refusal, with any values in place of the marks.
-pub(crate) fn is_told(answer: &str, refusal: &str) -> bool {
+pub(crate) fn matches_refusal(answer: &str, refusal: &str) -> bool {
     let mark = mark();
     let mut parts = refusal.split(mark.as_str());
     let Some(mut rest) = answer.strip_prefix(parts.next().unwrap_or_default()) else { return false };

@@ -22,6 +22,7 @@
 #![warn(clippy::disallowed_methods, clippy::disallowed_types)]
 
 mod services;
+mod compat;
 pub mod drand;
 mod server;
 mod common;
@@ -33,10 +34,13 @@ mod presence;
 mod routes;
 mod tokens;
 
-pub use server::{Gateway, GatewayError, OldKeys, OrganizerToken, duties, rights, serve};
+pub use server::{Gateway, GatewayError, OldKeys, OrganizerToken, route_permissions, rights, serve};
 pub use common::config::{GatewayConfig, HeavyWork};
 pub use routes::openapi;
 // Release ccc2cee exported `Right` and `Who` in a module named `rights`, too.
-pub use vestibule_api::rights::{self, Duty, Right, Scope, Scopes, Who};
-pub use vestibule_notifications::{Mailbox, OwnHosts};
+pub use vestibule_api::rights::{self, RoutePermission, Right, Scope, Scopes, Who};
+pub use vestibule_notifications::{Mailbox, PrivateHostAllowlist};
 pub use vestibule_payments::direct::{Charge, ChargeError, NoPayments, PaymentProvider, Refund, RefundError, Sandbox};
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

@@ -283,7 +283,7 @@ impl StartError {
     }
 
     /// Whether a later attempt may succeed: the disk is full or slow at the moment.
-    pub(crate) fn may_pass(&self) -> bool {
+    pub(crate) fn is_transient(&self) -> bool {
         match self {
             Self::CheckpointUnread(error) => {
                 matches!(error.kind(), io::ErrorKind::StorageFull | io::ErrorKind::TimedOut)

@@ -13,9 +13,9 @@ use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_engine::{Millis, Timestamp};
 
 /// How long a lease lasts, and so how long the groups of a relay that has died wait for the next.
-pub(crate) const LEASE: Duration = Duration::from_secs(15);
+pub(crate) const LEASE_DURATION: Duration = Duration::from_secs(15);
 /// The pause after the cluster gave no answer.
-pub(crate) const PAUSE: Duration = Duration::from_secs(1);
+pub(crate) const RETRY_DELAY: Duration = Duration::from_secs(1);
 
 pub(crate) struct Context {
     pub(crate) cluster: ClusterCalls,
@@ -27,14 +27,14 @@ pub(crate) struct Context {
     /// How many leases this relay has.
     pub(crate) leases: AtomicU32,
     /// When the log last said of each sink that it fails.
-    pub(crate) complaints: Mutex<BTreeMap<String, Instant>>,
+    pub(crate) failure_logged_at: Mutex<BTreeMap<String, Instant>>,
     /// Set when the relay is to stop.
     pub(crate) stop: watch::Sender<bool>,
 }
 
 impl Context {
     /// The time of day after this pause, give or take a tenth: what has failed together does not come back together.
-    pub(crate) fn about(&self, pause: Duration) -> Timestamp {
+    pub(crate) fn jittered_deadline(&self, pause: Duration) -> Timestamp {
         let millis = pause.as_millis() as u64;
         self.clock.now() + Millis(millis - millis / 10 + self.ids.draw() as u64 % (millis / 5 + 1))
     }
@@ -46,8 +46,8 @@ impl Context {
     }
 
     /// Whether the log may say that a sink fails: once a minute, however many deliveries wait for it.
-    pub(crate) fn may_complain(&self, sink: &str) -> bool {
-        let mut all = self.complaints.lock();
+    pub(crate) fn should_log_failure(&self, sink: &str) -> bool {
+        let mut all = self.failure_logged_at.lock();
         let may = all.get(sink).is_none_or(|last| last.elapsed() >= Duration::from_secs(60));
         all.extend(may.then(|| (sink.to_owned(), Instant::now())));
         may

@@ -3,15 +3,15 @@
 use futures::future::BoxFuture;
 use std::time::Duration;
 use vestibule_cluster::CallError;
-use vestibule_engine::{EventRecord, GroupId, Lane, Parcel};
+use vestibule_engine::{EventRecord, GroupId, Lane, OutboxMessage};
 
 /// Delivers the events of one sink, from all groups. Order, repetition and dead letters are the relay's business.
-pub trait Courier: Send + Sync + 'static {
+pub trait Deliverer: Send + Sync + 'static {
     /// The name of its sink, the same in every relay of a cluster.
     fn sink(&self) -> &str;
 
     /// How it wants to be used.
-    fn manner(&self) -> Manner;
+    fn manner(&self) -> DeliveryOptions;
 
     /// Where an event goes: lanes, each with the part of the event that it gets. After an error it is asked again.
     fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>>;
@@ -27,7 +27,7 @@ pub trait Courier: Send + Sync + 'static {
 
 /// How a courier wants to be used.
 #[derive(Debug, Clone, Copy)]
-pub struct Manner {
+pub struct DeliveryOptions {
     /// The most deliveries of one call.
     pub batch: usize,
     /// The most calls at once for one receiver and group.
@@ -39,12 +39,12 @@ pub struct Manner {
     pub pause: fn(u32) -> Option<Duration>,
 }
 
-impl Manner {
+impl DeliveryOptions {
     /// For a server of the operator's: it is tried often, so that little is late once it is back, and for three days.
-    pub const OWN: Self = Self { batch: 1, at_once: 4, is_shared: false, pause: own_pause };
+    pub const OWN: Self = Self { batch: 1, at_once: 4, is_shared: false, pause: operator_backoff };
 }
 
-fn own_pause(failures: u32) -> Option<Duration> {
+fn operator_backoff(failures: u32) -> Option<Duration> {
     const LONGEST: u64 = 5 * 60;
     let is_over = u64::from(failures) * LONGEST > 3 * 24 * 60 * 60;
     (!is_over).then(|| Duration::from_secs((15 << failures.min(5)).min(LONGEST)))
@@ -56,7 +56,7 @@ pub struct Delivery {
     /// `{history}-{sequence}`, and `-{part}` where an event has parts.
     pub id: String,
     /// What is delivered.
-    pub parcel: Parcel,
+    pub parcel: OutboxMessage,
 }
 
 /// How far a call has come.
@@ -101,20 +101,20 @@ impl From<CallError> for Failure {
     }
 }
 
-impl From<vestibule_notifications::LetterError> for Failure {
-    fn from(error: vestibule_notifications::LetterError) -> Self {
+impl From<vestibule_notifications::ComposeError> for Failure {
+    fn from(error: vestibule_notifications::ComposeError) -> Self {
         match error {
-            vestibule_notifications::LetterError::Cluster(error) => error.into(),
+            vestibule_notifications::ComposeError::Cluster(error) => error.into(),
             error => Self::Final(error.to_string()),
         }
     }
 }
 
 /// Words of a receiver as a group stores them: one line, and short.
-pub(crate) fn shortened(words: &str) -> String {
+pub(crate) fn truncate_response(words: &str) -> String {
     let mut short = String::new();
     for letter in words.chars().map(|letter| if letter.is_control() { ' ' } else { letter }) {
-        if short.len() + letter.len_utf8() > vestibule_engine::SAID_LEN_MAX {
+        if short.len() + letter.len_utf8() > vestibule_engine::RESPONSE_TEXT_LEN_MAX {
             break;
         }
         short.push(letter);

@@ -20,6 +20,7 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
 mod context;
+mod compat;
 mod deliverer;
 mod deliverers;
 mod consumer;
@@ -28,7 +29,10 @@ mod relay;
 mod settings;
 mod start_times;
 
-pub use deliverer::{Courier, Delivery, Failure, Manner, Sent};
-pub use deliverers::{Bounces, Outlet};
+pub use deliverer::{Deliverer, Delivery, Failure, DeliveryOptions, Sent};
+pub use deliverers::{Bounces, EmailTransport};
 pub use relay::{PARK_AFTER, Relay, calls};
 pub use settings::{Outlets, Settings, SettingsError};
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

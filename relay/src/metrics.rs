@@ -32,7 +32,7 @@ impl Metrics {
         all
     }
 
-    pub(crate) fn sent(&self, sink: &str, count: usize, has_failed: bool) {
+    pub(crate) fn record_sent(&self, sink: &str, count: usize, has_failed: bool) {
         add(&self.delivered, sink, count);
         add(&self.failures, sink, has_failed.into());
     }
@@ -46,7 +46,7 @@ impl Metrics {
     }
 
     /// All of it as OpenMetrics. `sinks` are those of all groups that have answered.
-    pub(crate) fn text(&self, sinks: &[SinkView], now: Timestamp, leases: u32, silent: usize) -> String {
+    pub(crate) fn render(&self, sinks: &[SinkView], now: Timestamp, leases: u32, silent: usize) -> String {
         let mut registry = Registry::with_prefix("vestibule_relay");
         registry.register("delivered", "Deliveries that have arrived", self.delivered.clone());
         registry.register("failures", "Tries that have failed", self.failures.clone());

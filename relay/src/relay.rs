@@ -1,10 +1,10 @@
 //! The relay as the outside sees it.
 
-use crate::context::{Context, PAUSE};
-use crate::deliverer::Courier;
-use crate::consumer::{Post, stand_by};
+use crate::context::{Context, RETRY_DELAY};
+use crate::deliverer::Deliverer;
+use crate::consumer::{GroupSink, serve_sink};
 use crate::metrics::Metrics;
-use crate::start_times::tell_starts;
+use crate::start_times::sync_start_times;
 use futures::future::{BoxFuture, join_all};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -19,12 +19,12 @@ use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, SinksView};
 /// How long a lane may fail before it is parked, unless the settings say otherwise.
 pub const PARK_AFTER: Duration = Duration::from_secs(60);
 /// How often the directory is asked whether there are more groups.
-const GROUPS_AGAIN: Duration = Duration::from_secs(10);
+const GROUP_POLL_INTERVAL: Duration = Duration::from_secs(10);
 
 /// One relay. It keeps nothing that matters: any number run side by side, and any of them may die.
 pub struct Relay {
     context: Arc<Context>,
-    couriers: Vec<Arc<dyn Courier>>,
+    deliverers: Vec<Arc<dyn Deliverer>>,
     /// How many shard groups it knows of.
     groups: AtomicU32,
 }
@@ -40,10 +40,10 @@ impl Relay {
         cluster: ClusterCalls,
         clock: Arc<dyn Clock>,
         ids: Arc<dyn IdSource>,
-        couriers: Vec<Arc<dyn Courier>>,
+        deliverers: Vec<Arc<dyn Deliverer>>,
         park_after: Duration,
     ) -> Self {
-        let metrics = Metrics::new(couriers.iter().map(|courier| courier.sink()));
+        let metrics = Metrics::new(deliverers.iter().map(|deliverer| deliverer.sink()));
         let (leases, stop) = (AtomicU32::new(0), watch::Sender::new(false));
         let context = Arc::new(Context {
             cluster,
@@ -52,61 +52,61 @@ impl Relay {
             metrics,
             park_after,
             leases,
-            complaints: Default::default(),
+            failure_logged_at: Default::default(),
             stop,
         });
-        Self { context, couriers, groups: AtomicU32::new(0) }
+        Self { context, deliverers, groups: AtomicU32::new(0) }
     }
 
     /// Serves all sinks of all groups until `stop`. Then it lets sends end for some seconds, and gives its leases back.
     pub async fn run(&self, stop: impl Future<Output = ()>) {
-        let mut posts = JoinSet::new();
+        let mut consumers = JoinSet::new();
         tokio::select! {
             biased;
             () = stop => {}
-            () = self.work(&mut posts) => {}
+            () = self.work(&mut consumers) => {}
         }
         self.context.stop.send_replace(true);
-        while posts.join_next().await.is_some() {}
+        while consumers.join_next().await.is_some() {}
     }
 
     /// An `async fn` is compiled in the crate that awaits it. Behind this box, that is this crate.
-    fn work<'a>(&'a self, posts: &'a mut JoinSet<()>) -> BoxFuture<'a, ()> {
+    fn work<'a>(&'a self, consumers: &'a mut JoinSet<()>) -> BoxFuture<'a, ()> {
         Box::pin(async move {
             tokio::select! {
                 biased;
-                () = self.find_groups(posts) => {}
-                () = tell_starts(Arc::clone(&self.context)) => {}
+                () = self.find_groups(consumers) => {}
+                () = sync_start_times(Arc::clone(&self.context)) => {}
             }
         })
     }
 
-    async fn find_groups(&self, posts: &mut JoinSet<()>) {
+    async fn find_groups(&self, consumers: &mut JoinSet<()>) {
         loop {
             let answer = self.context.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::AppliedMin(0)).await;
             let count = if let Ok(DirectoryAnswer::Groups(groups)) = answer { groups.len() as u32 } else { 0 };
             for group in (self.groups.fetch_max(count, Ordering::Relaxed) + 1..=count).map(GroupId) {
-                for courier in &self.couriers {
-                    posts.spawn(stand_by(Post {
+                for deliverer in &self.deliverers {
+                    consumers.spawn(serve_sink(GroupSink {
                         context: Arc::clone(&self.context),
-                        courier: Arc::clone(courier),
+                        deliverer: Arc::clone(deliverer),
                         group,
                     }));
                 }
             }
-            sleep(if count == 0 { PAUSE } else { GROUPS_AGAIN }).await;
+            sleep(if count == 0 { RETRY_DELAY } else { GROUP_POLL_INTERVAL }).await;
         }
     }
 
     /// The names of its sinks.
     pub fn sinks(&self) -> Vec<&str> {
-        self.couriers.iter().map(|courier| courier.sink()).collect()
+        self.deliverers.iter().map(|deliverer| deliverer.sink()).collect()
     }
 
     /// Whether every group keeps its events for all sinks of this relay.
     pub async fn is_ready(&self) -> bool {
         let has_all =
-            |view: &SinksView| self.couriers.iter().all(|it| view.sinks.iter().any(|sink| sink.sink == it.sink()));
+            |view: &SinksView| self.deliverers.iter().all(|it| view.sinks.iter().any(|sink| sink.sink == it.sink()));
         let views = self.views().await;
         !views.is_empty() && views.iter().all(|view| view.as_ref().is_some_and(has_all))
     }
@@ -116,7 +116,7 @@ impl Relay {
         let (views, context) = (self.views().await, &self.context);
         let silent = views.iter().filter(|view| view.is_none()).count();
         let sinks: Vec<_> = views.into_iter().flatten().flat_map(|view| view.sinks).collect();
-        context.metrics.text(&sinks, context.clock.now(), context.leases.load(Ordering::Relaxed), silent)
+        context.metrics.render(&sinks, context.clock.now(), context.leases.load(Ordering::Relaxed), silent)
     }
 
     async fn views(&self) -> Vec<Option<SinksView>> {

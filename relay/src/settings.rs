@@ -1,14 +1,14 @@
 //! The file that says where a relay sends: see `docs/operations/relay.md`. It has passwords, so no error quotes it.
 
-use crate::deliverer::Courier;
-use crate::deliverers::{Bounces, BrokerCourier, MailCourier, Outlet, TextCourier, TextSettings, Way, WebhookCourier};
+use crate::deliverer::Deliverer;
+use crate::deliverers::{Bounces, BrokerDeliverer, MailDeliverer, EmailTransport, TextDeliverer, TextSettings, TextChannel, WebhookDeliverer};
 use crate::relay::PARK_AFTER;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_brokers::{Broker, BrokerSettings};
-use vestibule_notifications::{Mailbox, OwnHosts, Writer};
+use vestibule_notifications::{Mailbox, PrivateHostAllowlist, Composer};
 use vestibule_mail::{ImapSettings, Inbox, Smtp, SmtpSettings};
 use vestibule_outbound::Outbound;
 
@@ -41,22 +41,22 @@ pub struct SettingsError {
 /// What settings have asked for. None of it has connected to anything yet.
 pub struct Outlets {
     /// For a [`Relay`](crate::Relay).
-    pub couriers: Vec<Arc<dyn Courier>>,
+    pub couriers: Vec<Arc<dyn Deliverer>>,
     /// The same.
     pub park_after: Duration,
     /// To be run beside it.
     pub bounces: Option<Bounces>,
 }
 
-fn wrong<E: ToString>(place: &str) -> impl Fn(E) -> SettingsError {
+fn invalid_setting<E: ToString>(place: &str) -> impl Fn(E) -> SettingsError {
     move |problem| SettingsError { place: place.to_owned(), problem: problem.to_string() }
 }
 
-fn seconds(place: &str, given: Option<u32>, usual: Duration) -> Result<Duration, SettingsError> {
+fn parse_seconds(place: &str, given: Option<u32>, usual: Duration) -> Result<Duration, SettingsError> {
     match given {
         None => Ok(usual),
         Some(seconds @ 1..=3_600) => Ok(Duration::from_secs(seconds.into())),
-        Some(_) => Err(wrong(place)("it is not between 1 and 3600")),
+        Some(_) => Err(invalid_setting(place)("it is not between 1 and 3600")),
     }
 }
 
@@ -88,45 +88,45 @@ impl Settings {
     /// Checks them, and makes what they ask for. Without a mail server, mail goes to `mailbox`, if there is one.
     pub fn outlets(
         self,
-        writer: &Arc<Writer>,
-        own_hosts: OwnHosts,
+        composer: &Arc<Composer>,
+        own_hosts: PrivateHostAllowlist,
         mailbox: Option<Arc<Mailbox>>,
     ) -> Result<Outlets, SettingsError> {
         let outbound = Outbound::new();
-        let webhooks = WebhookCourier { writer: Arc::clone(writer), outbound: outbound.clone(), own_hosts };
-        let mut couriers: Vec<Arc<dyn Courier>> = vec![Arc::new(webhooks)];
-        let server = self.mail.as_ref().map(Smtp::new).transpose().map_err(wrong("[mail]"))?;
-        let outlet = server.map(|smtp| Outlet::Server(Arc::new(smtp))).or(mailbox.map(Outlet::Mailbox));
-        couriers.extend(outlet.iter().flat_map(|outlet| MailCourier::all(writer, outlet)));
-        for (place, way, settings) in [("[sms]", Way::Sms, self.sms), ("[push]", Way::Push, self.push)] {
+        let webhooks = WebhookDeliverer { composer: Arc::clone(composer), outbound: outbound.clone(), own_hosts };
+        let mut deliverers: Vec<Arc<dyn Deliverer>> = vec![Arc::new(webhooks)];
+        let server = self.mail.as_ref().map(Smtp::new).transpose().map_err(invalid_setting("[mail]"))?;
+        let transport = server.map(|smtp| EmailTransport::Server(Arc::new(smtp))).or(mailbox.map(EmailTransport::Mailbox));
+        deliverers.extend(transport.iter().flat_map(|transport| MailDeliverer::all(composer, transport)));
+        for (place, channel, settings) in [("[sms]", TextChannel::Sms, self.sms), ("[push]", TextChannel::Push, self.push)] {
             if let Some(settings) = settings {
-                let courier = TextCourier::new(way, settings, Arc::clone(writer), outbound.clone());
-                couriers.push(Arc::new(courier.map_err(wrong(place))?));
+                let deliverer = TextDeliverer::new(channel, settings, Arc::clone(composer), outbound.clone());
+                deliverers.push(Arc::new(deliverer.map_err(invalid_setting(place))?));
             }
         }
-        let type_prefix = self.event_type_prefix.unwrap_or_else(|| reversed_host(&writer.url("/")));
+        let type_prefix = self.event_type_prefix.unwrap_or_else(|| reversed_host(&composer.url("/")));
         if self.brokers.len() > BROKERS_MAX {
-            return Err(wrong("[brokers]")(format!("there are more than {BROKERS_MAX}")));
+            return Err(invalid_setting("[brokers]")(format!("there are more than {BROKERS_MAX}")));
         }
         for (name, settings) in &self.brokers {
             let place = format!("[brokers.{name}]");
             if !(1..=40).contains(&name.len()) || !name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-') {
-                return Err(wrong(&place)("a name has 1 to 40 letters, digits and hyphens"));
+                return Err(invalid_setting(&place)("a name has 1 to 40 letters, digits and hyphens"));
             }
-            let (sink, broker) = (format!("broker:{name}"), Broker::new(settings).map_err(wrong(&place))?);
-            couriers.push(Arc::new(BrokerCourier {
+            let (sink, broker) = (format!("broker:{name}"), Broker::new(settings).map_err(invalid_setting(&place))?);
+            deliverers.push(Arc::new(BrokerDeliverer {
                 sink,
                 broker,
                 type_prefix: type_prefix.clone(),
-                writer: Arc::clone(writer),
+                composer: Arc::clone(composer),
             }));
         }
-        let pause = seconds("bounces_every_seconds", self.bounces_every_seconds, Duration::from_secs(60))?;
-        let inbox = self.bounces.as_ref().map(Inbox::new).transpose().map_err(wrong("[bounces]"))?;
-        let bounces = inbox.map(|inbox| Bounces { inbox, writer: Arc::clone(writer), pause });
+        let poll_interval = parse_seconds("bounces_every_seconds", self.bounces_every_seconds, Duration::from_secs(60))?;
+        let inbox = self.bounces.as_ref().map(Inbox::new).transpose().map_err(invalid_setting("[bounces]"))?;
+        let bounces = inbox.map(|inbox| Bounces { inbox, composer: Arc::clone(composer), poll_interval });
         Ok(Outlets {
-            couriers,
-            park_after: seconds("park_after_seconds", self.park_after_seconds, PARK_AFTER)?,
+            couriers: deliverers,
+            park_after: parse_seconds("park_after_seconds", self.park_after_seconds, PARK_AFTER)?,
             bounces,
         })
     }

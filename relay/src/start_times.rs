@@ -2,7 +2,7 @@
 //!
 //! Every relay does it, without a lease: a shard ignores what it knows already.
 
-use crate::context::{Context, PAUSE};
+use crate::context::{Context, RETRY_DELAY};
 use futures::StreamExt;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -14,53 +14,53 @@ use vestibule_engine::{
 };
 
 /// How often all showtimes are looked at. Changes are heard at once, but a watch can hang.
-const LOOK_AGAIN: Duration = Duration::from_secs(5 * 60);
+const SCAN_INTERVAL: Duration = Duration::from_secs(5 * 60);
 /// The same while a group has not answered.
-const TRY_AGAIN: Duration = Duration::from_secs(5);
+const RETRY_SCAN_INTERVAL: Duration = Duration::from_secs(5);
 /// Showtimes that have begun so long ago are still told: the contacts of their lines have to end.
-const PAST: u64 = 30 * 24 * 60 * 60 * 1_000;
+const LOOKBACK_MILLIS: u64 = 30 * 24 * 60 * 60 * 1_000;
 
-struct Teller {
+struct StartTimeSync {
     context: Arc<Context>,
     /// The versions that shards have.
-    told: BTreeMap<ShowtimeId, u64>,
+    synced: BTreeMap<ShowtimeId, u64>,
     /// The groups that gave no answer in this look.
-    silent: BTreeSet<GroupId>,
+    unreachable: BTreeSet<GroupId>,
 }
 
 /// Never ends.
-pub(crate) async fn tell_starts(context: Arc<Context>) {
-    let mut teller = Teller { context, told: BTreeMap::new(), silent: BTreeSet::new() };
+pub(crate) async fn sync_start_times(context: Arc<Context>) {
+    let mut sync = StartTimeSync { context, synced: BTreeMap::new(), unreachable: BTreeSet::new() };
     loop {
-        if let Ok(sequence) = teller.tell_all().await {
-            let patience = if teller.silent.is_empty() { LOOK_AGAIN } else { TRY_AGAIN };
+        if let Ok(sequence) = sync.sync_all().await {
+            let interval = if sync.unreachable.is_empty() { SCAN_INTERVAL } else { RETRY_SCAN_INTERVAL };
             // Whatever ends it, all are looked at next.
-            let _ = timeout(patience, teller.follow(sequence)).await;
+            let _ = timeout(interval, sync.follow(sequence)).await;
         }
-        sleep(PAUSE).await;
+        sleep(RETRY_DELAY).await;
     }
 }
 
-impl Teller {
+impl StartTimeSync {
     /// Gives the last event of the directory when it began.
-    async fn tell_all(&mut self) -> Result<Sequence, CallError> {
-        let from = Timestamp(self.context.clock.now().0.saturating_sub(PAST));
+    async fn sync_all(&mut self) -> Result<Sequence, CallError> {
+        let from = Timestamp(self.context.clock.now().0.saturating_sub(LOOKBACK_MILLIS));
         let (mut after, mut first, mut current) = (None, None, BTreeMap::new());
-        self.silent.clear();
+        self.unreachable.clear();
         loop {
             let page = self.context.cluster.starts(from, after).await?;
             let sequence = *first.get_or_insert(page.sequence);
             for start in page.starts {
                 // One group that is dead must not keep the others from hearing.
                 let group = start.showtime.group();
-                if !self.silent.contains(&group) && self.tell(&start).await.is_err() {
-                    self.silent.insert(group);
+                if !self.unreachable.contains(&group) && self.sync_one(&start).await.is_err() {
+                    self.unreachable.insert(group);
                 }
-                current.extend(self.told.get_key_value(&start.showtime));
+                current.extend(self.synced.get_key_value(&start.showtime));
             }
             after = page.next;
             if after.is_none() {
-                self.told = current;
+                self.synced = current;
                 return Ok(sequence);
             }
         }
@@ -75,17 +75,17 @@ impl Teller {
             };
             let answer = cluster.ask_directory(&DirectoryQuery::Showtime(showtime), Consistency::Linearizable).await?;
             if let DirectoryAnswer::Showtime(Some(found)) = answer {
-                self.tell(&SetStart { showtime, starts_at: found.starts_at, version: found.version }).await?;
+                self.sync_one(&SetStart { showtime, starts_at: found.starts_at, version: found.version }).await?;
             }
         }
         Ok(())
     }
 
-    async fn tell(&mut self, start: &SetStart) -> Result<(), CallError> {
-        if self.told.get(&start.showtime) < Some(&start.version) {
+    async fn sync_one(&mut self, start: &SetStart) -> Result<(), CallError> {
+        if self.synced.get(&start.showtime) < Some(&start.version) {
             // It is refused only for a showtime that never reached its group, and then there is nothing to tell.
             self.context.cluster.tell_shard(start.showtime.group(), ShardCommand::SetStart(start.clone())).await?;
-            self.told.insert(start.showtime, start.version);
+            self.synced.insert(start.showtime, start.version);
         }
         Ok(())
     }

@@ -13,7 +13,7 @@ use vestibule_sim::{HostResult, Look, Site};
 struct Stall(Rc<RefCell<Option<(u64, Token)>>>, Rc<RefCell<BTreeMap<String, u64>>>);
 
 async fn kiosk(site: Site, Stall(counter, book): Stall) -> HostResult {
-    let (client, showtime) = (site.client(), ShowtimeId(site.house().await.showtimes[0].to_string()));
+    let (client, showtime) = (site.client(), ShowtimeId(site.catalogue().await.showtimes[0].to_string()));
     let wish = HoldRequest::Best { best: BestSeats { quantity: 1, ..BestSeats::default() } };
     let salt = std::env::var("KIOSK_FORGETS").map_or(0, |_| site.dice("salt").number());
     loop {

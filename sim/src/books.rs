@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 use vestibule_engine::{OrderId, PaymentId, PaymentOutcome, Timestamp};
-use vestibule_payments::Notice;
+use vestibule_payments::WebhookEvent;
 
 /// What the provider has decided, and the notices that it has yet to send. Clones share it.
 #[derive(Clone)]
@@ -37,7 +37,7 @@ struct Inner {
     /// The charges by token to tell of, and when.
     notices: Vec<(Duration, Charged)>,
     /// Changes of pages and their refunds that nobody was told of yet.
-    news: Vec<Notice>,
+    news: Vec<WebhookEvent>,
     is_closed: bool,
     counts: BTreeMap<&'static str, u64>,
 }
@@ -102,7 +102,7 @@ impl Books {
     }
 
     /// Lets happen what is due, or all that is planned, and takes the notices of what has changed.
-    pub(crate) fn take_news(&self, all: bool) -> Vec<Notice> {
+    pub(crate) fn take_news(&self, all: bool) -> Vec<WebhookEvent> {
         let (mut inner, until) = (self.lock(), if all { Duration::MAX } else { self.trace.now() });
         self.hear_banks(&mut inner, until);
         self.move_refunds(&mut inner, until);

@@ -153,7 +153,7 @@ impl SimDisk {
     }
 
     /// Cancels all planned failures, delays and the capacity limit.
-    pub fn mend(&self) {
+    pub fn clear_faults(&self) {
         let mut inner = self.lock();
         inner.failures.clear();
         (inner.sync_delay, inner.delay, inner.capacity) = (Duration::ZERO, Duration::ZERO, u64::MAX);

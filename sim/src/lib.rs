@@ -20,6 +20,7 @@
 //! `keys/`, so that a signature depends only on the signed text.
 
 mod books;
+mod compat;
 pub mod checkers;
 mod cli;
 pub mod clock;

@@ -16,7 +16,7 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tonic::transport::server::Connected;
 use tonic::transport::{Channel, Uri};
 use turmoil::net::{TcpListener, TcpStream};
-use vestibule_cluster::tls::Terms;
+use vestibule_cluster::tls::CertificateExpiry;
 use vestibule_engine::Timestamp;
 use vestibule_raft::seams::{Clock, Connector, endpoint};
 
@@ -153,7 +153,7 @@ impl Connector for SimConnector {
         Ok(endpoint("http", address)?.connect_with_connector_lazy(tower::service_fn(connect)))
     }
 
-    fn terms(&self) -> Option<Terms> {
-        Some(Terms { own: self.certificate.as_ref()?.end(), authority: Timestamp(u64::MAX) })
+    fn terms(&self) -> Option<CertificateExpiry> {
+        Some(CertificateExpiry { own: self.certificate.as_ref()?.end(), authority: Timestamp(u64::MAX) })
     }
 }

@@ -28,9 +28,9 @@ const PAUSE: Duration = Duration::from_millis(200);
 /// How many proposals a flood sends at once, how many times, and how long each may take.
 const FLOOD_WIDTH: usize = 100;
 const FLOOD_ROUNDS: usize = 5;
-const FLOOD_PATIENCE: Duration = Duration::from_secs(2);
+const FLOOD_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long a drain may take. The node is activated again afterwards.
-const DRAIN_PATIENCE: Duration = Duration::from_secs(20);
+const DRAIN_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// An order to the operator.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -249,7 +249,7 @@ impl Operator {
         let envelope = Envelope { request: None, command };
         let (mut refused, mut answered) = (0, 0);
         for _ in 0..FLOOD_ROUNDS {
-            let asked = (0..FLOOD_WIDTH).map(|_| cluster.propose::<Shard>(group, &envelope, FLOOD_PATIENCE));
+            let asked = (0..FLOOD_WIDTH).map(|_| cluster.propose::<Shard>(group, &envelope, FLOOD_TIMEOUT));
             for answer in join_all(asked).await {
                 match answer {
                     Err(ProposeError::Overloaded(_)) => refused += 1,
@@ -271,7 +271,7 @@ impl Operator {
             drained => drained,
         });
         record.await;
-        let deadline = Instant::now() + DRAIN_PATIENCE;
+        let deadline = Instant::now() + DRAIN_TIMEOUT;
         while Instant::now() < deadline {
             let overview = admin.overview().await;
             let leads = overview

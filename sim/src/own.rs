@@ -10,7 +10,7 @@ use crate::scenario::Added;
 use crate::trace::Trace;
 use crate::web::net::{HttpConnector, PORT};
 use crate::web::recorder::Recorder;
-use crate::workload::{House, Shop, Stage};
+use crate::workload::{SaleCatalogue, Shop, Stage};
 use futures::future::LocalBoxFuture;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -37,8 +37,8 @@ pub struct Site {
 
 impl Site {
     /// What is on sale, as soon as it is.
-    pub async fn house(&self) -> Arc<House> {
-        self.shop.await_house().await
+    pub async fn catalogue(&self) -> Arc<SaleCatalogue> {
+        self.shop.await_catalogue().await
     }
 
     /// The product's HTTP client, which knows all gateways.

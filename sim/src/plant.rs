@@ -534,14 +534,14 @@ impl Plant {
     }
 
     /// Ends all faults, and starts every machine that belongs to the cluster.
-    pub fn mend_all(&mut self) {
+    pub fn heal_all(&mut self) {
         for id in self.effects.keys().copied().collect::<Vec<_>>() {
             self.end(id);
         }
         for machine in self.machines.values() {
             machine.power.disarm();
-            machine.disk.mend();
-            machine.store.mend();
+            machine.disk.clear_faults();
+            machine.store.clear_faults();
         }
         let lost = self.standing(Standing::Lost);
         for node in self.members().into_iter().chain(lost) {

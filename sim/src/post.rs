@@ -1,6 +1,6 @@
 //! What relays deliver, and to whom: one sink with two receivers.
 
-use vestibule_engine::{Event, EventRecord, GroupId, Lane, Parcel};
+use vestibule_engine::{Event, EventRecord, GroupId, Lane, OutboxMessage};
 
 /// The sink that the relays of a run share.
 pub(crate) const SINK: &str = "post";
@@ -17,7 +17,7 @@ pub struct Arrival {
     /// The id by which the receiver knows a repeat.
     pub id: String,
     /// What has arrived.
-    pub parcel: Parcel,
+    pub parcel: OutboxMessage,
 }
 
 /// Where an event goes. The first receiver wants all events of showtimes, and errands. The second wants nothing of the line.

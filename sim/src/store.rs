@@ -194,7 +194,7 @@ impl SimStore {
     }
 
     /// Cancels all planned failures and delays.
-    pub fn mend(&self) {
+    pub fn clear_faults(&self) {
         let mut inner = self.lock();
         (inner.room, inner.failure, inner.read_failure) = (None, None, None);
         (inner.delay, inner.flush_delay) = (Duration::ZERO, Duration::ZERO);

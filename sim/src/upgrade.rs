@@ -18,7 +18,7 @@ use vestibule_raft::types::NodeId;
 /// How often to check whether a node has caught up.
 const LOOK_INTERVAL: Duration = Duration::from_millis(50);
 /// How long to wait for a restarted node to catch up before the next one's turn.
-const TURN_PATIENCE: Duration = Duration::from_secs(3);
+const TURN_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Upgrades the nodes of a run, one at a time.
 pub struct Upgrades {
@@ -80,7 +80,7 @@ impl Upgrades {
         self.trace.note("world", format!("UPGRADE {} to a version that supports level {to}", host_name(node)));
         self.count(if to == LEVEL_MAX { "forward" } else { "back" });
         plant.machines[&node].installed.set(to);
-        self.turn = Some((node, now + TURN_PATIENCE));
+        self.turn = Some((node, now + TURN_TIMEOUT));
         self.restart(plant);
     }
 

@@ -11,12 +11,15 @@ use vestibule_engine::{
     TicketId, Timestamp, UserId,
 };
 
+#[doc(hidden)]
+pub use crate::compat::visits::*;
+
 /// Stands for the card in [`Deed::Pay`] when the buyer pays on the provider's page.
 pub const ON_PAGE: &str = "on the page";
 
 /// What was asked of a gateway.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Deed {
+pub enum HttpAction {
     /// To become a guest.
     Guest,
     /// To stand in line.
@@ -70,7 +73,7 @@ pub enum Deed {
     Offend(Offence),
 }
 
-impl Deed {
+impl HttpAction {
     /// Its name.
     pub fn name(&self) -> String {
         match self {
@@ -263,7 +266,7 @@ pub struct Visit {
     /// The one gateway that was asked, and its life at the beginning; `None` if any gateway may have answered.
     pub through: Option<(usize, u64)>,
     /// What was asked.
-    pub deed: Deed,
+    pub deed: HttpAction,
     /// When, in simulated time.
     pub at: Duration,
 }

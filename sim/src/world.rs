@@ -33,7 +33,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
-use health::Weather;
+use health::HealthTracker;
 
 /// The stage from whose beginning the times of a scenario count.
 pub(crate) const SALE: &str = "sale";
@@ -81,7 +81,7 @@ pub struct World {
     shop: Shop,
     checkers: Panel,
     timely: Timely,
-    weather: Weather,
+    weather: HealthTracker,
     director: Director,
     complaint: Complaint,
     webhooks: Webhooks,
@@ -131,7 +131,7 @@ impl World {
             relays,
             shop,
             checkers,
-            weather: Weather::default(),
+            weather: HealthTracker::default(),
             director,
             complaint,
             next_comparison: Duration::ZERO,
@@ -148,7 +148,7 @@ impl World {
     /// Plays the run to its end.
     pub fn run(mut self) -> Result<Summary, Failure> {
         self.trace.note("world", "everything starts");
-        self.run_until("everything is on sale", OPENING_MAX, |world| world.shop.house().is_some())?;
+        self.run_until("everything is on sale", OPENING_MAX, |world| world.shop.catalogue().is_some())?;
         self.begin(SALE, "everything is on sale");
         self.shop.set_stage(Stage::Selling);
         self.sell()?;
@@ -162,11 +162,11 @@ impl World {
         self.begin(CLOSING, "no more faults, and buyers finish");
         self.shop.set_stage(Stage::Closing);
         self.weather.health.is_provider_well = true;
-        let patience = self.patience();
-        self.run_until("every group serves, and all buyers have finished", patience, |world| {
+        let timeout = self.timeout();
+        self.run_until("every group serves, and all buyers have finished", timeout, |world| {
             world.plant.gateways.iter().all(|gateway| !gateway.is_busy()) && !world.shop.web.is_busy()
         })?;
-        self.run_until("all replicas are equal", patience, Self::is_still)?;
+        self.run_until("all replicas are equal", timeout, Self::is_still)?;
         self.scan_disks()?;
         self.keep_quiet()?;
         self.inspect_gateways()?;
@@ -245,27 +245,27 @@ impl World {
         let until = self.plant.elapsed() + QUIET;
         // A payment is given up only after a minute, so not every run waits for that.
         let waits_for_money = !self.plan.lull.is_zero();
-        self.run_until("what is due has happened", 2 * self.patience(), |world| {
+        self.run_until("what is due has happened", 2 * self.timeout(), |world| {
             (!waits_for_money || world.timely.refunds.is_done())
                 && world.checkers.due().into_values().all(|due| time_of(due) > until)
         })?;
-        self.run_until("all replicas are equal again", self.patience(), Self::is_still)
+        self.run_until("all replicas are equal again", self.timeout(), Self::is_still)
     }
 
     /// How long the cluster may take to converge: nodes may have to send each other all their data, twice.
-    fn patience(&self) -> Duration {
+    fn timeout(&self) -> Duration {
         let rate = self.options.tuning.snapshot_bytes_per_second;
         self.options.calm_max + Duration::from_secs(2 * self.plant.checkpoint_bytes() as u64 / rate)
     }
 
-    fn run_until(&mut self, what: &str, patience: Duration, is_so: impl Fn(&mut Self) -> bool) -> Result<(), Failure> {
-        let deadline = self.plant.elapsed() + patience;
+    fn run_until(&mut self, what: &str, timeout: Duration, is_so: impl Fn(&mut Self) -> bool) -> Result<(), Failure> {
+        let deadline = self.plant.elapsed() + timeout;
         while !is_so(self) {
             if self.plant.elapsed() >= deadline {
                 let unsettled = self.plant.unsettled().map(|what| format!(": {what}")).unwrap_or_default();
-                return Err(Failure::TooLate(format!("{what} (waited {patience:?}){unsettled}")));
+                return Err(Failure::TooLate(format!("{what} (waited {timeout:?}){unsettled}")));
             }
-            self.faults.mend(&mut self.plant);
+            self.faults.heal_due(&mut self.plant);
             if self.shop.stage() >= Stage::Closing {
                 self.upgrades.act(&self.plant, true);
             }
@@ -333,7 +333,7 @@ impl World {
             scan::look_through(&self.plant.machines[node]).map_err(|what| Violation { checker: "disks", what })?;
         }
         nodes.iter().for_each(|node| self.plant.boot(*node));
-        self.run_until("all replicas are equal after a power cut", self.patience(), Self::is_still)?;
+        self.run_until("all replicas are equal after a power cut", self.timeout(), Self::is_still)?;
         for (group, (index, digest)) in before {
             let (now, state) = &self.summary.states[&group];
             if *now < index || *now == index && *state != digest {
@@ -362,10 +362,10 @@ impl World {
         }
         self.shop.web.set_last_events(last_events);
         self.shop.set_stage(Stage::Still);
-        let patience = self.patience();
-        self.run_until("gateways show all that has happened", patience, |world| world.shop.web.is_inspected())?;
+        let timeout = self.timeout();
+        self.run_until("gateways show all that has happened", timeout, |world| world.shop.web.is_inspected())?;
         // Whatever fell due in the meantime has to reach all replicas as well.
-        self.run_until("all replicas are equal once more", patience, Self::is_still)
+        self.run_until("all replicas are equal once more", timeout, Self::is_still)
     }
 
     /// Waits until relays have nothing left to do, and all replicas are equal.
@@ -374,6 +374,6 @@ impl World {
             return Ok(());
         }
         let is_over = |world: &mut Self| world.relays.are_done(&world.plant, world.groups) && world.is_still();
-        self.run_until("relays have acknowledged every event, and nothing is parked", self.patience(), is_over)
+        self.run_until("relays have acknowledged every event, and nothing is parked", self.timeout(), is_over)
     }
 }

@@ -94,21 +94,21 @@ impl<'de> Deserialize<'de> for Time {
 
 /// Reads a file; `what` is what it should be.
 pub(super) fn read<T: DeserializeOwned>(file: &Path, what: &str) -> anyhow::Result<T> {
-    serde_json::from_str(&text_of(file)?).with_context(|| format!("{} is not {what}", file.display()))
+    serde_json::from_str(&read_text(file)?).with_context(|| format!("{} is not {what}", file.display()))
 }
 
 /// The text of a short file.
-pub(super) fn text_of(file: &Path) -> anyhow::Result<String> {
+pub(super) fn read_text(file: &Path) -> anyhow::Result<String> {
     let context = || format!("cannot read {}", file.display());
     let mut bytes = Vec::new();
     let opened = std::fs::File::open(file).with_context(context)?;
     opened.take(FILE_LEN_MAX + 1).read_to_end(&mut bytes).with_context(context)?;
     anyhow::ensure!(bytes.len() as u64 <= FILE_LEN_MAX, "{} is longer than {FILE_LEN_MAX} bytes", file.display());
-    Ok(text(&bytes))
+    Ok(decode_text(&bytes))
 }
 
 /// Decodes text in any encoding in which browsers and editors save JSON.
-fn text(bytes: &[u8]) -> String {
+fn decode_text(bytes: &[u8]) -> String {
     let units = |bytes: &[u8], read: fn([u8; 2]) -> u16| -> String {
         String::from_utf16_lossy(&bytes.as_chunks().0.iter().map(|&unit| read(unit)).collect::<Vec<_>>())
     };

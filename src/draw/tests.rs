@@ -8,7 +8,7 @@ const DRAW: &str = include_str!("tests/draw.json");
 const RECEIPT: &str = include_str!("tests/receipt.json");
 
 /// The results for both files after a change.
-fn after(change: impl FnOnce(&mut serde_json::Value, &mut serde_json::Value)) -> Vec<Found> {
+fn check_modified(change: impl FnOnce(&mut serde_json::Value, &mut serde_json::Value)) -> Vec<CheckResult> {
     let (mut draw, mut receipt) = (serde_json::from_str(DRAW).unwrap(), serde_json::from_str(RECEIPT).unwrap());
     change(&mut draw, &mut receipt);
     let (draw, receipt): (Draw, Receipt) =
@@ -16,14 +16,14 @@ fn after(change: impl FnOnce(&mut serde_json::Value, &mut serde_json::Value)) ->
     check(&draw, Some(&receipt))
 }
 
-fn wrong(found: &[Found]) -> usize {
-    found.iter().filter(|found| matches!(found, Found::Wrong(_))).count()
+fn count_failures(found: &[CheckResult]) -> usize {
+    found.iter().filter(|found| matches!(found, CheckResult::Failed(_))).count()
 }
 
 #[test]
 fn a_draw_as_it_was_published_holds() {
-    let found = after(|_, _| {});
-    assert!(found.iter().all(|found| matches!(found, Found::Holds(_))), "{found:#?}");
+    let found = check_modified(|_, _| {});
+    assert!(found.iter().all(|found| matches!(found, CheckResult::Passed(_))), "{found:#?}");
     let text: String = found.iter().map(|found| format!("{found}\n")).collect();
     assert!(
         text.contains("Ticket 4 is one of the 5") && text.contains("round 657413 of drand's chain quicknet"),
@@ -35,45 +35,45 @@ fn a_draw_as_it_was_published_holds() {
 fn whatever_was_changed_is_noticed() {
     let other = serde_json::json!("00".repeat(32));
     for member in ["commitment", "secret", "seed", "merkleRoot"] {
-        assert!(wrong(&after(|draw, _| draw[member] = other.clone())) > 0, "{member}");
+        assert!(count_failures(&check_modified(|draw, _| draw[member] = other.clone())) > 0, "{member}");
     }
-    assert!(wrong(&after(|draw, _| draw["entrants"] = 6.into())) > 0, "one more");
-    assert!(wrong(&after(|draw, _| draw["rounds"] = 89.into())) > 0, "fewer rounds");
-    assert!(wrong(&after(|draw, _| draw["beaconPlan"]["round"] = 657_414.into())) > 0, "another round");
-    assert!(wrong(&after(|draw, _| draw["opensAt"] = "2023-09-15T11:00:03Z".into())) > 0, "a round that was known");
-    assert!(wrong(&after(|draw, _| draw["beacon"] = serde_json::Value::Null)) > 0, "no randomness");
+    assert!(count_failures(&check_modified(|draw, _| draw["entrants"] = 6.into())) > 0, "one more");
+    assert!(count_failures(&check_modified(|draw, _| draw["rounds"] = 89.into())) > 0, "fewer rounds");
+    assert!(count_failures(&check_modified(|draw, _| draw["beaconPlan"]["round"] = 657_414.into())) > 0, "another round");
+    assert!(count_failures(&check_modified(|draw, _| draw["opensAt"] = "2023-09-15T11:00:03Z".into())) > 0, "a round that was known");
+    assert!(count_failures(&check_modified(|draw, _| draw["beacon"] = serde_json::Value::Null)) > 0, "no randomness");
     for member in ["subjectHash", "leaf"] {
-        assert!(wrong(&after(|_, receipt| receipt[member] = other.clone())) > 0, "{member}");
+        assert!(count_failures(&check_modified(|_, receipt| receipt[member] = other.clone())) > 0, "{member}");
     }
-    assert!(wrong(&after(|_, receipt| receipt["number"] = 3.into())) > 0, "another ticket");
-    assert!(wrong(&after(|_, receipt| receipt["proof"][0] = other.clone())) > 0, "another path");
-    assert!(wrong(&after(|_, receipt| receipt["place"] = 6.into())) > 0, "another place");
+    assert!(count_failures(&check_modified(|_, receipt| receipt["number"] = 3.into())) > 0, "another ticket");
+    assert!(count_failures(&check_modified(|_, receipt| receipt["proof"][0] = other.clone())) > 0, "another path");
+    assert!(count_failures(&check_modified(|_, receipt| receipt["place"] = 6.into())) > 0, "another place");
 }
 
 #[test]
 fn the_receipt_of_another_draw_says_nothing_against_this_one() {
     let other = serde_json::json!("00".repeat(32));
-    let found = after(|_, receipt| receipt["merkleRoot"] = other.clone());
-    assert_eq!((wrong(&found), found.iter().filter(|found| matches!(found, Found::Foreign(_))).count()), (0, 1));
+    let found = check_modified(|_, receipt| receipt["merkleRoot"] = other.clone());
+    assert_eq!((count_failures(&found), found.iter().filter(|found| matches!(found, CheckResult::OtherDraw(_))).count()), (0, 1));
     let (holds, text) = verdict(&found);
     assert!(!holds && text.starts_with("The receipt is not of this draw"), "{text}");
-    let early = after(|draw, _| {
+    let early = check_modified(|draw, _| {
         for member in ["entrants", "merkleRoot", "secret", "beacon", "seed", "rounds"] {
             draw.as_object_mut().unwrap().remove(member);
         }
     });
-    assert!(wrong(&early) == 0 && !verdict(&early).0, "{early:#?}");
+    assert!(count_failures(&early) == 0 && !verdict(&early).0, "{early:#?}");
     // A receipt without a Merkle root is still checked.
-    assert_eq!(wrong(&after(|_, receipt| drop(receipt.as_object_mut().unwrap().remove("merkleRoot")))), 0);
+    assert_eq!(count_failures(&check_modified(|_, receipt| drop(receipt.as_object_mut().unwrap().remove("merkleRoot")))), 0);
 }
 
 #[test]
 fn what_is_wrong_is_counted() {
-    let verdict = |found: Vec<Found>| verdict(&found);
-    assert!(verdict(after(|_, _| {})).0);
-    let (holds, text) = verdict(after(|draw, _| draw["rounds"] = 89.into()));
+    let verdict = |found: Vec<CheckResult>| verdict(&found);
+    assert!(verdict(check_modified(|_, _| {})).0);
+    let (holds, text) = verdict(check_modified(|draw, _| draw["rounds"] = 89.into()));
     assert!(!holds && text.ends_with("1 of the statements above is wrong."), "{text}");
-    let (holds, text) = verdict(after(|draw, _| {
+    let (holds, text) = verdict(check_modified(|draw, _| {
         draw["rounds"] = 89.into();
         draw["commitment"] = "00".repeat(32).into();
     }));
@@ -82,12 +82,12 @@ fn what_is_wrong_is_counted() {
 
 #[test]
 fn what_the_files_do_not_say_is_not_claimed() {
-    let open = |found: Vec<Found>| {
-        assert_eq!(wrong(&found), 0, "{found:#?}");
-        found.iter().filter(|found| matches!(found, Found::Open(_))).count()
+    let open = |found: Vec<CheckResult>| {
+        assert_eq!(count_failures(&found), 0, "{found:#?}");
+        found.iter().filter(|found| matches!(found, CheckResult::NotChecked(_))).count()
     };
     // Before the randomness is published, the receipt is verified, and nothing is drawn.
-    let before = after(|draw, receipt| {
+    let before = check_modified(|draw, receipt| {
         for member in ["secret", "beacon", "seed", "rounds"] {
             draw.as_object_mut().unwrap().remove(member);
         }
@@ -95,8 +95,8 @@ fn what_the_files_do_not_say_is_not_claimed() {
     });
     assert_eq!(open(before), 1);
     // The format of gateways of the first version.
-    assert_eq!(open(after(|draw, _| draw["beaconPlan"] = serde_json::Value::Null)), 1);
-    assert_eq!(open(after(|draw, _| draw["beaconPlan"]["source"] = "a lottery".into())), 1);
+    assert_eq!(open(check_modified(|draw, _| draw["beaconPlan"] = serde_json::Value::Null)), 1);
+    assert_eq!(open(check_modified(|draw, _| draw["beaconPlan"]["source"] = "a lottery".into())), 1);
     let draw: Draw = serde_json::from_str(DRAW).unwrap();
     assert_eq!(open(check(&draw, None)), 1);
 }

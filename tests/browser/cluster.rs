@@ -3,7 +3,7 @@
 use crate::driver::Driver;
 use crate::driver::ENTER;
 use crate::support::{Cluster, eventually, turn};
-use crate::{DESK, axe, go_to, sign_in};
+use crate::{DESKTOP, axe, go_to, sign_in};
 use serde_json::json;
 
 #[test]
@@ -11,7 +11,7 @@ fn the_cluster_is_watched_and_changed_by_keyboard() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let mut cluster = Cluster::start(4, 1);
-    let window = driver.window(DESK.0, DESK.1);
+    let window = driver.window(DESKTOP.0, DESKTOP.1);
     sign_in(&window, &cluster, &["--admin"]);
     let drain = "button[name=drain][value='4']";
     window.see(drain);

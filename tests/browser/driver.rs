@@ -1,6 +1,6 @@
 //! A real Chromium, driven over WebDriver by the `chromedriver` that comes with it.
 
-use crate::support::{PATIENCE, eventually};
+use crate::support::{TIMEOUT, eventually};
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -78,7 +78,7 @@ impl Driver {
     /// One call. `Err` is the driver's error message.
     fn call(&self, method: &str, path: &str, body: &Value) -> Result<Value, String> {
         let mut stream = TcpStream::connect(("127.0.0.1", self.port)).expect("the driver listens");
-        stream.set_read_timeout(Some(PATIENCE)).expect("a time limit");
+        stream.set_read_timeout(Some(TIMEOUT)).expect("a time limit");
         let body = if method == "POST" { body.to_string() } else { String::new() };
         let head = format!("{method} {path} HTTP/1.1\r\nHost: 127.0.0.1:{}\r\nConnection: close", self.port);
         write!(stream, "{head}\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}", body.len())
@@ -170,7 +170,7 @@ impl Window<'_> {
     #[track_caller]
     pub(crate) fn see(&self, selector: &str) -> String {
         let began = Instant::now();
-        while began.elapsed() < PATIENCE / 4 {
+        while began.elapsed() < TIMEOUT / 4 {
             if let Some(text) = self.text(selector) {
                 return text;
             }

@@ -3,7 +3,7 @@
 use crate::driver::Driver;
 use crate::support::relay::{Relay, mail_table};
 use crate::support::{Cluster, eventually, turn};
-use crate::{DESK, KEPT, axe, choose_on_map};
+use crate::{DESKTOP, HOLD_TIMER, axe, choose_on_map};
 use mail_parser::MessageParser;
 use serde_json::json;
 use vestibule_servers::SmtpServer;
@@ -18,7 +18,7 @@ fn a_buyer_registers_signs_in_with_a_passkey_and_does_the_work_for_a_sale() {
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--method", "passthrough"]);
     let _relay = Relay::start(&cluster, &mail_table(smtp.port()));
-    let window = driver.window(DESK.0, DESK.1);
+    let window = driver.window(DESKTOP.0, DESKTOP.1);
     let device = json!({
         "protocol": "ctap2", "transport": "internal", "hasResidentKey": true, "hasUserVerification": true, "isUserVerified": true,
     });
@@ -59,5 +59,5 @@ fn a_buyer_registers_signs_in_with_a_passkey_and_does_the_work_for_a_sale() {
     window.press("main button.main");
     eventually("the work is done", || window.text(".map canvas"));
     choose_on_map(&window, 1);
-    window.see(KEPT);
+    window.see(HOLD_TIMER);
 }

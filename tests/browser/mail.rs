@@ -3,7 +3,7 @@
 use crate::driver::Driver;
 use crate::support::relay::{Relay, mail_table};
 use crate::support::{Cluster, ask, eventually, files, turn};
-use crate::{DESK, KEPT, PHONE, address, pay, see_tickets};
+use crate::{DESKTOP, HOLD_TIMER, PHONE, address, pay, see_tickets};
 use aws_lc_rs::signature::{ED25519, UnparsedPublicKey};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -26,10 +26,10 @@ fn the_mail_of_a_buyer_has_tickets_that_a_door_accepts() {
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let _relay = Relay::start(&cluster, &mail_table(smtp.port()));
 
-    let laptop = driver.window(DESK.0, DESK.1);
+    let laptop = driver.window(DESKTOP.0, DESKTOP.1);
     laptop.open(&address(&cluster, &showtime));
     laptop.press("#best .row button.button");
-    laptop.see(KEPT);
+    laptop.see(HOLD_TIMER);
     laptop.press(".basket button[form=seats]");
     pay(&laptop, 2);
     let page = laptop.url();

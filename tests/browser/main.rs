@@ -21,11 +21,11 @@ use serde_json::json;
 use support::{Cluster, eventually, group_of, turn};
 
 /// Window sizes: a desktop, and the narrowest phone that is supported.
-const DESK: (u32, u32) = (1280, 800);
+const DESKTOP: (u32, u32) = (1280, 800);
 const PHONE: (u32, u32) = (390, 844);
 
 /// The countdown for held seats.
-const KEPT: &str = ".basket .timer";
+const HOLD_TIMER: &str = ".basket .timer";
 
 /// Pays at once, without a page of the provider.
 const TEST_CARD: &str = "input[value=tok_ok]";
@@ -97,7 +97,7 @@ fn a_buyer_waits_is_called_and_comes_from_the_map_to_the_ticket() {
     let cluster = Cluster::start(1, 1);
     // There is room for one buyer, so the second one waits.
     let showtime = cluster.sell(&cluster.token(), &["--max-active", "1"]);
-    let (first, second) = (driver.window_without_script(PHONE.0, PHONE.1), driver.window(DESK.0, DESK.1));
+    let (first, second) = (driver.window_without_script(PHONE.0, PHONE.1), driver.window(DESKTOP.0, DESKTOP.1));
 
     first.open(&cluster.urls()[0]);
     first.picture("home-phone");
@@ -161,7 +161,7 @@ fn of_two_who_want_one_seat_the_second_is_told() {
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let wanted = "label:has(> input[value='Stalls-C-11'])";
     // What the page without script shows is as old as the page.
-    let (quick, slow) = (driver.window(DESK.0, DESK.1), driver.window_without_script(DESK.0, DESK.1));
+    let (quick, slow) = (driver.window(DESKTOP.0, DESKTOP.1), driver.window_without_script(DESKTOP.0, DESKTOP.1));
     for window in [&quick, &slow] {
         window.open(&address(&cluster, &showtime));
         window.press("#seats details[data-row='C'] summary");
@@ -169,11 +169,11 @@ fn of_two_who_want_one_seat_the_second_is_told() {
     }
     slow.press(wanted);
     quick.press(wanted);
-    quick.see(KEPT);
+    quick.see(HOLD_TIMER);
     slow.press(".basket button[form=seats]");
     slow.see(".notice");
     slow.picture("seat-taken-desk");
-    assert_eq!(slow.text(KEPT), None, "nothing is kept for the second");
+    assert_eq!(slow.text(HOLD_TIMER), None, "nothing is kept for the second");
     quick.press(".basket button[form=seats]");
     pay(&quick, 1);
 }
@@ -184,13 +184,13 @@ fn the_keyboard_alone_buys_a_ticket() {
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     cluster.sell(&cluster.token(), &["--method", "passthrough"]);
-    let window = driver.window(DESK.0, DESK.1);
+    let window = driver.window(DESKTOP.0, DESKTOP.1);
     window.open(&cluster.urls()[0]);
     go_to(&window, "main a[href^='/events/']", ENTER);
     go_to(&window, "main a.button.main", ENTER);
     window.see("#best");
     go_to(&window, "#best .row button.button", ENTER);
-    window.see(KEPT);
+    window.see(HOLD_TIMER);
     go_to(&window, ".basket button[form=seats]", SPACE);
     window.see("form[action$='/order']");
     go_to(&window, "#name", 'A');
@@ -224,7 +224,7 @@ fn a_leader_killed_between_hold_and_payment_costs_no_seat() {
     let window = driver.window(PHONE.0, PHONE.1);
     window.open(&address(&cluster, &showtime));
     window.press("#best .row button.button");
-    window.see(KEPT);
+    window.see(HOLD_TIMER);
     window.press(".basket button[form=seats]");
     window.see("form[action$='/order']");
     cluster.kill_node(cluster.leader(group_of(&showtime)));

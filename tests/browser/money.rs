@@ -3,13 +3,13 @@
 use crate::driver::Driver;
 use crate::driver::Window;
 use crate::support::{Cluster, eventually, turn};
-use crate::{DESK, KEPT, PHONE, address, axe, see_tickets, sign_in};
+use crate::{DESKTOP, HOLD_TIMER, PHONE, address, axe, see_tickets, sign_in};
 
 /// Takes two seats, and fills in the checkout.
 fn check_out(window: &Window<'_>, page: &str, way: &str) {
     window.open(page);
     window.press("#best .row button.button");
-    window.see(KEPT);
+    window.see(HOLD_TIMER);
     window.press(".basket button[form=seats]");
     window.see("form[action$='/order']");
     let checkout = window.url();
@@ -30,7 +30,7 @@ fn one_buyer_pays_on_a_page_and_one_by_transfer_and_the_books_have_both() {
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let (site, page) = (cluster.urls()[0].clone(), address(&cluster, &showtime));
-    let (buyer, office) = (driver.window(PHONE.0, PHONE.1), driver.window(DESK.0, DESK.1));
+    let (buyer, office) = (driver.window(PHONE.0, PHONE.1), driver.window(DESKTOP.0, DESKTOP.1));
 
     check_out(&buyer, &page, "page");
     buyer.see("button[value=bank]");

@@ -2,16 +2,16 @@
 
 use crate::driver::{Driver, ENTER, SPACE};
 use crate::support::{Cluster, eventually, turn};
-use crate::{DESK, KEPT, PHONE, address, axe, go_to, pay, sign_in};
+use crate::{DESKTOP, HOLD_TIMER, PHONE, address, axe, go_to, pay, sign_in};
 
 /// A theatre where somebody has bought two seats.
 fn sold(driver: &Driver) -> (Cluster, String) {
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
-    let buyer = driver.window(DESK.0, DESK.1);
+    let buyer = driver.window(DESKTOP.0, DESKTOP.1);
     buyer.open(&address(&cluster, &showtime));
     buyer.press("#best .row button.button");
-    buyer.see(KEPT);
+    buyer.see(HOLD_TIMER);
     buyer.press(".basket button[form=seats]");
     pay(&buyer, 2);
     (cluster, showtime)
@@ -22,7 +22,7 @@ fn an_order_is_found_and_one_of_its_seats_given_back_by_keyboard() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let (cluster, _) = sold(&driver);
-    let office = driver.window(DESK.0, DESK.1);
+    let office = driver.window(DESKTOP.0, DESKTOP.1);
     sign_in(&office, &cluster, &[]);
     office.see("a[href='/organiser/orders']");
     go_to(&office, "a[href='/organiser/orders']", ENTER);
@@ -62,7 +62,7 @@ fn seats_are_kept_back_by_drawing_and_by_writing() {
     let Some(driver) = Driver::start() else { return };
     let (cluster, showtime) = sold(&driver);
     let path = format!("{}/organiser/showtimes/{showtime}", cluster.urls()[0]);
-    let office = driver.window(DESK.0, DESK.1);
+    let office = driver.window(DESKTOP.0, DESKTOP.1);
     sign_in(&office, &cluster, &[]);
     office.see("a[href='/organiser/orders']");
     office.open(&format!("{path}/seats"));

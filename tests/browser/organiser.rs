@@ -3,7 +3,7 @@
 use crate::driver::Driver;
 use crate::driver::{ENTER, Window};
 use crate::support::{Cluster, eventually, turn};
-use crate::{DESK, PHONE, axe, go_to, sign_in};
+use crate::{DESKTOP, PHONE, axe, go_to, sign_in};
 use std::path::Path;
 
 /// Fills a field whose keys depend on the browser's language, such as a date.
@@ -25,7 +25,7 @@ fn a_sale_is_made_of_a_plan_file_and_its_line_is_paused_while_a_crowd_buys() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
-    let window = driver.window(DESK.0, DESK.1);
+    let window = driver.window(DESKTOP.0, DESKTOP.1);
     sign_in(&window, &cluster, &[]);
     window.press("a[href='/organiser/new']");
     window.write("#title", "The Tempest");

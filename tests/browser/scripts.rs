@@ -1,6 +1,6 @@
 //! Runs the scripts' own tests: `web/tests/browser`.
 
-use crate::DESK;
+use crate::DESKTOP;
 use crate::driver::Driver;
 use axum::Router;
 use axum::extract::Path;
@@ -32,7 +32,7 @@ fn the_scripts_pass_their_own_tests() {
     let listener = runtime.block_on(tokio::net::TcpListener::bind("127.0.0.1:0")).expect("a port is free");
     let address = listener.local_addr().expect("an address");
     runtime.spawn(async move { axum::serve(listener, Router::new().route("/{*path}", get(file))).await });
-    let window = driver.window(DESK.0, DESK.1);
+    let window = driver.window(DESKTOP.0, DESKTOP.1);
     window.open(&format!("http://{address}/tests/browser/index.html"));
     window.see("html[data-result]");
     let result = window.run("return document.documentElement.dataset.result");

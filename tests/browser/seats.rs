@@ -2,7 +2,7 @@
 
 use crate::driver::Driver;
 use crate::support::{Cluster, ask, eventually, turn};
-use crate::{KEPT, address, axe};
+use crate::{HOLD_TIMER, address, axe};
 use serde_json::json;
 
 /// A small laptop.
@@ -38,7 +38,7 @@ fn a_family_with_a_wheelchair_user_chooses_on_a_small_laptop() {
     window.press("#seats details[data-row='A'] summary");
     window.press("label:has(> input[value='Stalls-A-23'])");
     window.press("details[data-row='A'] #need button[value=yes]");
-    window.see(KEPT);
+    window.see(HOLD_TIMER);
     assert!(window.see("#chosen").contains("wheelchair space"));
     window.press("button[value=beside]");
     has(2);
@@ -53,7 +53,7 @@ fn a_family_with_a_wheelchair_user_chooses_on_a_small_laptop() {
     axe::check(&window, "an offer");
     window.press("#offer button[value=swap]");
     has(6);
-    for part in [".basket .total", KEPT, ".basket button.main"] {
+    for part in [".basket .total", HOLD_TIMER, ".basket button.main"] {
         let in_sight = window.run(&format!(
             "const part = document.querySelector('{part}'), box = part.getBoundingClientRect();
              return box.bottom <= innerHeight && part.contains(document.elementFromPoint(box.left + 9, box.bottom - 9))"

@@ -2,7 +2,7 @@
 
 use crate::driver::Driver;
 use crate::support::{PROGRAM, turn};
-use crate::{DESK, axe};
+use crate::{DESKTOP, axe};
 use std::path::Path;
 use std::process::Command;
 
@@ -25,7 +25,7 @@ fn the_page_of_a_run_opens_where_it_broke_and_tells_stories() {
     explain.args(["explain", "--scenario", "it.txt", "--html", "run.html"]).current_dir(folder.path());
     assert!(!explain.output().expect("the simulator runs").status.success(), "ann has tickets");
 
-    let window = driver.window(DESK.0, DESK.1);
+    let window = driver.window(DESKTOP.0, DESKTOP.1);
     window.open(&format!("file://{}", folder.path().join("run.html").display()));
     assert_eq!(window.see("h1"), "Scenario it failed");
     assert!(window.see("#story .broken").contains("`at 3 s: expect ann has no tickets` is not so"));

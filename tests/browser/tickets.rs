@@ -2,7 +2,7 @@
 
 use crate::driver::Driver;
 use crate::support::{Cluster, eventually, turn};
-use crate::{DESK, KEPT, PHONE, address, axe, pay, see_tickets};
+use crate::{DESKTOP, HOLD_TIMER, PHONE, address, axe, pay, see_tickets};
 
 #[test]
 fn tickets_bought_on_a_laptop_open_on_a_phone_without_a_signal() {
@@ -10,10 +10,10 @@ fn tickets_bought_on_a_laptop_open_on_a_phone_without_a_signal() {
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
-    let laptop = driver.window(DESK.0, DESK.1);
+    let laptop = driver.window(DESKTOP.0, DESKTOP.1);
     laptop.open(&address(&cluster, &showtime));
     laptop.press("#best .row button.button");
-    laptop.see(KEPT);
+    laptop.see(HOLD_TIMER);
     laptop.press(".basket button[form=seats]");
     pay(&laptop, 2);
     let link = laptop.see("#link a[href*='/t/']");

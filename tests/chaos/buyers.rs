@@ -1,6 +1,6 @@
 //! Buyers who note everything that they are told, and check all of it when the bad day is over.
 
-use crate::support::{Cluster, PATIENCE, eventually};
+use crate::support::{Cluster, TIMEOUT, eventually};
 use futures::StreamExt;
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
@@ -26,7 +26,7 @@ struct Purchase {
 }
 
 /// What the buyers share.
-struct Stall {
+struct SharedState {
     client: Client,
     showtime: String,
     seats: Vec<String>,
@@ -38,11 +38,11 @@ struct Stall {
     closing: AtomicBool,
 }
 
-impl Stall {
+impl SharedState {
     /// Calls [`insist`], counts the answer, and notes how long it took.
     async fn serve<T, F: Future<Output = Result<T, Error>>>(&self, step: &str, call: impl FnMut() -> F) -> T {
         let asked = Instant::now();
-        let answer = insist(step, call).await;
+        let answer = retry_until_answered(step, call).await;
         let waited = u64::try_from(asked.elapsed().as_millis()).expect("patience is short");
         self.longest_wait_millis.fetch_max(waited, Ordering::SeqCst);
         self.acknowledged.fetch_add(1, Ordering::SeqCst);
@@ -53,7 +53,7 @@ impl Stall {
 /// Buyers at work, on a thread of their own. Each takes seats that nobody else wants, so that every refusal is a fault.
 pub(crate) struct Crowd {
     urls: Vec<String>,
-    stall: Arc<Stall>,
+    stall: Arc<SharedState>,
     thread: JoinHandle<Vec<Purchase>>,
 }
 
@@ -64,8 +64,8 @@ impl Crowd {
         let client = Client::new(cluster.urls(), settings, 5).expect("a client");
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
         let id = showtime.into();
-        let seats = runtime.block_on(insist("look", || client.seats(&id, None))).states;
-        let stall = Arc::new(Stall {
+        let seats = runtime.block_on(retry_until_answered("look", || client.seats(&id, None))).states;
+        let stall = Arc::new(SharedState {
             client,
             showtime: showtime.to_owned(),
             seats: seats.into_keys().collect(),
@@ -90,7 +90,7 @@ impl Crowd {
     }
 
     /// Waits until this many more answers have come.
-    pub(crate) fn goes_on(&self, more: usize) {
+    pub(crate) fn wait_for_responses(&self, more: usize) {
         let target = self.stall.acknowledged.load(Ordering::SeqCst) + more;
         eventually("the crowd is served", || {
             assert!(!self.thread.is_finished(), "the crowd has ended before its time");
@@ -100,13 +100,13 @@ impl Crowd {
 
     /// The longest that any buyer has waited for an answer since this was last asked. Those who wait now are waited for.
     pub(crate) fn take_longest_wait(&self) -> Duration {
-        self.goes_on(4 * BUYERS);
+        self.wait_for_responses(4 * BUYERS);
         Duration::from_millis(self.stall.longest_wait_millis.swap(0, Ordering::SeqCst))
     }
 
     /// Has one more buyer hold one more seat, and returns the hold's id once it is acknowledged.
     pub(crate) fn hold_one(&self) -> String {
-        let Stall { seats, showtime, extra, .. } = &*self.stall;
+        let SharedState { seats, showtime, extra, .. } = &*self.stall;
         let mut extra = extra.lock().expect("no holder of this lock panics");
         let seat = seats.iter().rev().nth(extra.len()).expect("there are enough seats for the test");
         let key = IdempotencyKey::new(format!("extra-{}", extra.len())).expect("a key");
@@ -115,8 +115,8 @@ impl Crowd {
         let (guest, hold) = runtime.block_on(async {
             // Connections belong to the runtime that made them.
             let client = Client::new(&self.urls, Settings::default(), 7).expect("a client");
-            let guest = insist("guest", || client.guest()).await.access_token;
-            let hold = insist("hold", || client.hold(&guest, &showtime, &wish, &key)).await;
+            let guest = retry_until_answered("guest", || client.guest()).await.access_token;
+            let hold = retry_until_answered("hold", || client.hold(&guest, &showtime, &wish, &key)).await;
             (guest, hold)
         });
         let id = hold.hold_id.to_string();
@@ -125,23 +125,23 @@ impl Crowd {
     }
 
     /// Lets all buyers finish their current purchase.
-    pub(crate) fn finish(self) -> Books {
+    pub(crate) fn finish(self) -> Acknowledged {
         self.stall.closing.store(true, Ordering::SeqCst);
         let mut purchases = self.thread.join().expect("no buyer was told anything wrong");
         purchases.append(&mut self.stall.extra.lock().expect("no holder of this lock panics"));
-        Books { purchases, stall: self.stall }
+        Acknowledged { purchases, stall: self.stall }
     }
 }
 
 /// One buyer after another. Of every four, one only holds a seat, one orders it, and two pay.
-async fn buy(stall: Arc<Stall>) -> Vec<Purchase> {
+async fn buy(stall: Arc<SharedState>) -> Vec<Purchase> {
     let mut purchases = Vec::new();
     let client = &stall.client;
     while !stall.closing.load(Ordering::SeqCst) {
         let number = stall.next.fetch_add(1, Ordering::SeqCst);
         let seat = stall.seats.get(number).expect("there are enough seats for the test");
         let key = |step: &str| IdempotencyKey::new(format!("{step}-{number}")).expect("a key");
-        let guest = insist("guest", || client.guest()).await.access_token;
+        let guest = retry_until_answered("guest", || client.guest()).await.access_token;
         let wish = HoldRequest::Seats { seats: vec![seat.clone()] };
         let showtime = stall.showtime.as_str().into();
         let hold_key = key("hold");
@@ -167,13 +167,13 @@ async fn buy(stall: Arc<Stall>) -> Vec<Purchase> {
 }
 
 /// Repeats a call until it is answered. The answer must not be a refusal.
-async fn insist<T, F: Future<Output = Result<T, Error>>>(step: &str, mut call: impl FnMut() -> F) -> T {
-    let deadline = Instant::now() + PATIENCE;
+async fn retry_until_answered<T, F: Future<Output = Result<T, Error>>>(step: &str, mut call: impl FnMut() -> F) -> T {
+    let deadline = Instant::now() + TIMEOUT;
     loop {
         match call().await {
             Ok(answer) => return answer,
             Err(error) if error.is_worth_repeating() || error.is_outcome_unknown() => {
-                assert!(Instant::now() < deadline, "{step}: not within {PATIENCE:?}: {error}");
+                assert!(Instant::now() < deadline, "{step}: not within {TIMEOUT:?}: {error}");
             }
             Err(error) => panic!("{step}: {error}"),
         }
@@ -186,12 +186,12 @@ fn names(seats: &[PricedSeat]) -> Vec<&str> {
 }
 
 /// All purchases that buyers were told of.
-pub(crate) struct Books {
-    stall: Arc<Stall>,
+pub(crate) struct Acknowledged {
+    stall: Arc<SharedState>,
     purchases: Vec<Purchase>,
 }
 
-impl Books {
+impl Acknowledged {
     /// The longest that any buyer waited for an answer, asking again after each refusal and each broken connection.
     pub(crate) fn longest_wait(&self) -> Duration {
         Duration::from_millis(self.stall.longest_wait_millis.load(Ordering::SeqCst))
@@ -223,10 +223,10 @@ impl Books {
             expected.extend(names(&hold.seats).into_iter().map(|seat| (seat.to_owned(), state)));
         }
         let showtime = self.stall.showtime.as_str().into();
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             // A replica that is catching up may answer, so ask again: late data appears, lost data never does.
-            let found = insist("look again", || client.seats(&showtime, None)).await.states;
+            let found = retry_until_answered("look again", || client.seats(&showtime, None)).await.states;
             let wrong = expected.iter().find(|(seat, state)| found.get(*seat) != Some(*state));
             let Some((seat, state)) = wrong else { return };
             assert!(Instant::now() < deadline, "seat {seat} is {:?}, not {state:?}", found.get(seat));
@@ -239,12 +239,12 @@ impl Books {
 async fn find(client: &Client, purchase: &Purchase) {
     let Purchase { guest, hold, order } = purchase;
     let Some((order, is_paid)) = order else {
-        let found = insist("hold again", || client.get_hold(guest, &hold.hold_id)).await;
+        let found = retry_until_answered("hold again", || client.get_hold(guest, &hold.hold_id)).await;
         assert_eq!((&found.hold_id, &found.seats), (&hold.hold_id, &hold.seats));
         return;
     };
     let expected = if *is_paid { OrderState::Completed } else { OrderState::PendingPayment };
-    let found = insist("order again", || client.get_order(guest, &order.order_id)).await;
+    let found = retry_until_answered("order again", || client.get_order(guest, &order.order_id)).await;
     assert_eq!(found.state, expected, "{order:?}");
     assert_eq!(found.seats, hold.seats, "{order:?}");
 }

@@ -2,7 +2,7 @@
 
 use crate::buyers::Crowd;
 use crate::support::{Cluster, Origin, eventually, files, vestibule};
-use crate::{often, turn};
+use crate::{repetitions, turn};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -15,7 +15,7 @@ enum Expected {
     /// The node names the file, and does not start.
     Refused,
     /// Nothing is lost with it: the node starts and catches up.
-    MadeGood,
+    Repaired,
     /// One or the other, depending on the byte.
     Either,
 }
@@ -26,15 +26,15 @@ fn kind(path: &Path) -> (&'static str, Expected) {
     let is_under = |directory: &str| path.starts_with(directory);
     match name {
         "identity" => ("identity", Expected::Refused),
-        "lock" => ("lock", Expected::MadeGood),
+        "lock" => ("lock", Expected::Repaired),
         // It has two slots, of which one suffices.
         "manifest" => ("manifest", Expected::Either),
-        "spare" | "ballast" => ("reserve", Expected::MadeGood),
+        "spare" | "ballast" => ("reserve", Expected::Repaired),
         // It records how recent the data of other nodes is, which they report again.
-        "seen" => ("seen", Expected::MadeGood),
-        _ if name.ends_with(".used") => ("reserve", Expected::MadeGood),
+        "seen" => ("seen", Expected::Repaired),
+        _ if name.ends_with(".used") => ("reserve", Expected::Repaired),
         _ if name.ends_with(".wal") => ("segment", Expected::Refused),
-        _ if is_under("checkpoint") => ("checkpoint", Expected::MadeGood),
+        _ if is_under("checkpoint") => ("checkpoint", Expected::Repaired),
         _ => panic!("{} is of no kind that this test knows", path.display()),
     }
 }
@@ -58,7 +58,7 @@ fn spots(expected: Expected, bytes: &[u8], count: usize) -> Vec<(usize, Expected
 fn spots_of_segment(bytes: &[u8], is_newest: bool) -> Vec<(usize, Expected)> {
     let frames = frames(bytes);
     // In the page of the header there is nothing behind the header.
-    let mut spots = vec![(20, Expected::Refused), (2_048, Expected::MadeGood)];
+    let mut spots = vec![(20, Expected::Refused), (2_048, Expected::Repaired)];
     if let (Some(first), Some(last)) = (frames.first(), frames.last()) {
         // Damage to the very last frame looks like a write that a power cut interrupted.
         let of_last = if is_newest { Expected::Either } else { Expected::Refused };
@@ -139,9 +139,9 @@ fn a_flipped_byte_in_any_file_is_named_or_made_good() {
     cluster.log_nodes("warn");
     (1..=3).for_each(|id| cluster.start_node(id));
     let token = cluster.token();
-    let showtime = cluster.sell_arena(&token, often(12_000, 40_000));
+    let showtime = cluster.sell_arena(&token, repetitions(12_000, 40_000));
     let crowd = Crowd::start(&cluster, &showtime);
-    crowd.goes_on(100);
+    crowd.wait_for_responses(100);
     cluster.wait_until_caught_up(VICTIM);
     cluster.kill_node(VICTIM);
 
@@ -151,7 +151,7 @@ fn a_flipped_byte_in_any_file_is_named_or_made_good() {
         let path = file.strip_prefix(&data).expect("it is below").to_owned();
         let (kind, expected) = kind(&path);
         let (tried, ..) = *seen.entry(kind).or_default();
-        if tried >= often(1, usize::MAX) {
+        if tried >= repetitions(1, usize::MAX) {
             continue;
         }
         for nth in 0.. {
@@ -159,7 +159,7 @@ fn a_flipped_byte_in_any_file_is_named_or_made_good() {
             let Ok(bytes) = std::fs::read(&file) else { break };
             let spots = match kind {
                 "segment" => spots_of_segment(&bytes, file == newest_segment(&data)),
-                _ => spots(expected, &bytes, often(1, 4)),
+                _ => spots(expected, &bytes, repetitions(1, 4)),
             };
             let Some(&(at, expected)) = spots.get(nth) else { break };
             flip(&file, at);
@@ -173,19 +173,19 @@ fn a_flipped_byte_in_any_file_is_named_or_made_good() {
                     let is_named = says.contains(kind);
                     assert!(is_clean || is_named, "byte {at} of {} was made good silently: {says}", path.display());
                     *made_good += 1;
-                    crowd.goes_on(5);
+                    crowd.wait_for_responses(5);
                     cluster.kill_node(VICTIM);
                     clear_aside(&data);
                 }
                 Err(says) => {
-                    assert_ne!(expected, Expected::MadeGood, "byte {at} of {}: {says}", path.display());
+                    assert_ne!(expected, Expected::Repaired, "byte {at} of {}: {says}", path.display());
                     let name = path.file_name().and_then(|name| name.to_str()).expect("text");
                     assert!(says.contains(name), "byte {at} of {}: {says}", path.display());
                     assert!(!is_clean, "byte {at} of {} passes verify-data", path.display());
                     *refused += 1;
                     flip(&file, at);
                     // The other nodes go on without it.
-                    crowd.goes_on(5);
+                    crowd.wait_for_responses(5);
                 }
             }
         }
@@ -211,6 +211,6 @@ fn a_flipped_byte_in_any_file_is_named_or_made_good() {
         let other = if leader == 1 { 3 } else { 1 };
         cluster.kill_node(other);
     }
-    crowd.goes_on(20);
+    crowd.wait_for_responses(20);
     crowd.finish().check(&cluster);
 }

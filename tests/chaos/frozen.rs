@@ -3,7 +3,7 @@
 use crate::buyers::Crowd;
 use crate::session::Session;
 use crate::support::{Cluster, eventually};
-use crate::{group_of, often, turn};
+use crate::{group_of, repetitions, turn};
 use std::time::{Duration, Instant};
 use vestibule_engine::{HoldAnswer, HoldId, ShardAnswer, ShardQuery, codec};
 
@@ -38,12 +38,12 @@ fn a_leader_that_was_frozen_answers_nothing_stale_and_loses_no_write() {
     let _turn = turn();
     let mut cluster = Cluster::start(3, 2);
     let token = cluster.token();
-    let showtime = cluster.sell_arena(&token, often(12_000, 40_000));
+    let showtime = cluster.sell_arena(&token, repetitions(12_000, 40_000));
     let group = group_of(&showtime);
     let crowd = Crowd::start(&cluster, &showtime);
-    let span = Duration::from_secs(often(3, 10) as u64);
-    for _ in 0..often(1, 5) {
-        crowd.goes_on(20);
+    let span = Duration::from_secs(repetitions(3, 10) as u64);
+    for _ in 0..repetitions(1, 5) {
+        crowd.wait_for_responses(20);
         let old = cluster.leader(group);
         let mut session = Session::open(&cluster.node_address(old));
         cluster.node(old).signal("STOP");
@@ -51,7 +51,7 @@ fn a_leader_that_was_frozen_answers_nothing_stale_and_loses_no_write() {
         eventually("another leads", || (cluster.leader(group) != old).then_some(()));
         let hold: HoldId = crowd.hold_one().parse().expect("a hold's id");
         while began.elapsed() < span {
-            crowd.goes_on(10);
+            crowd.wait_for_responses(10);
         }
 
         // Queries that are sent to the frozen node are the first thing that it reads when it goes on.
@@ -65,6 +65,6 @@ fn a_leader_that_was_frozen_answers_nothing_stale_and_loses_no_write() {
         eprintln!("frozen for {span:?}: (answered, refused) {waiting:?} of what waited, {later:?} after");
         cluster.wait_until_caught_up(old);
     }
-    crowd.goes_on(20);
+    crowd.wait_for_responses(20);
     crowd.finish().check(&cluster);
 }

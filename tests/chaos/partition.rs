@@ -2,7 +2,7 @@
 
 use crate::buyers::Crowd;
 use crate::support::{Cluster, ask, eventually, vestibule_in};
-use crate::{group_of, often, run, turn};
+use crate::{group_of, repetitions, run, turn};
 use serde_json::Value;
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
@@ -125,22 +125,22 @@ fn a_gateway_that_does_not_reach_the_leader_sells_on() {
     let namespaces = (1..=NODES).map(|node| network.namespace(node)).collect();
     let mut cluster = Cluster::in_namespaces(namespaces, network.addresses());
     let token = cluster.token();
-    let showtime = cluster.sell_arena(&token, often(12_000, 40_000));
+    let showtime = cluster.sell_arena(&token, repetitions(12_000, 40_000));
     let crowd = Crowd::start(&cluster, &showtime);
-    crowd.goes_on(20);
+    crowd.wait_for_responses(20);
     let leader = cluster.leader(group_of(&showtime));
     network.hide(leader);
     let began = Instant::now();
-    crowd.goes_on(100);
+    crowd.wait_for_responses(100);
     let took = began.elapsed();
     assert!(took < Duration::from_secs(10), "the next hundred answers took {took:?}");
     eventually("the gateway says whom it does not reach", || {
         let ready = ask(cluster.http_address(), "GET /health/ready HTTP/1.1", "");
         ready.contains(&format!("\"unreachedNodes\":[{leader}]")).then_some(())
     });
-    crowd.goes_on(100);
+    crowd.wait_for_responses(100);
     network.show(leader);
-    crowd.goes_on(20);
+    crowd.wait_for_responses(20);
     assert_eq!(cluster.leader(group_of(&showtime)), leader, "it led all the time");
     eprintln!("without the leader in reach, a hundred answers took {took:?}");
     crowd.finish().check(&cluster);
@@ -161,19 +161,19 @@ fn a_minority_refuses_the_majority_goes_on_and_both_meet_again() {
     let namespaces = (1..=NODES).map(|node| network.namespace(node)).collect();
     let mut cluster = Cluster::in_namespaces(namespaces, network.addresses());
     let token = cluster.token();
-    let showtime = cluster.sell_arena(&token, often(12_000, 40_000));
+    let showtime = cluster.sell_arena(&token, repetitions(12_000, 40_000));
     let group = group_of(&showtime);
     let crowd = Crowd::start(&cluster, &showtime);
-    let span = Duration::from_secs(often(3, 10) as u64);
-    for _ in 0..often(1, 5) {
-        crowd.goes_on(20);
+    let span = Duration::from_secs(repetitions(3, 10) as u64);
+    for _ in 0..repetitions(1, 5) {
+        crowd.wait_for_responses(20);
         let alone = cluster.leader(group);
         assert!(takes_commands(&network, &cluster, alone), "it does while it is not alone");
         assert!(answers_questions(&network, &cluster, alone), "it does while it is not alone");
         network.pull(alone);
         let began = Instant::now();
         eventually("another leads", || (cluster.leader(group) != alone).then_some(()));
-        crowd.goes_on(20);
+        crowd.wait_for_responses(20);
         // Both at once, because the node takes a while to refuse.
         let (answers, takes) = std::thread::scope(|scope| {
             let takes = scope.spawn(|| takes_commands(&network, &cluster, alone));
@@ -181,13 +181,13 @@ fn a_minority_refuses_the_majority_goes_on_and_both_meet_again() {
         });
         assert!(!takes && !answers, "without a majority it takes commands: {takes}, answers questions: {answers}");
         while began.elapsed() < span {
-            crowd.goes_on(10);
+            crowd.wait_for_responses(10);
         }
         network.plug(alone);
         cluster.wait_until_caught_up(alone);
         eprintln!("node {alone} was alone for {:?}", began.elapsed());
     }
-    crowd.goes_on(20);
+    crowd.wait_for_responses(20);
     crowd.finish().check(&cluster);
     // End the nodes before their networks are removed.
     (1..=NODES).for_each(|id| cluster.kill_node(id));

@@ -2,7 +2,7 @@
 
 use crate::buyers::Crowd;
 use crate::support::{Cluster, eventually, vestibule};
-use crate::{group_of, often, run, turn};
+use crate::{group_of, repetitions, run, turn};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 
@@ -75,10 +75,10 @@ fn what_was_acknowledged_outlives_a_power_cut_of_all_nodes() {
     let mut cluster = Cluster::with_data_at(3, 2, disk.mount.clone());
     (1..=3).for_each(|id| cluster.start_node(id));
     let token = cluster.token();
-    let showtime = cluster.sell_arena(&token, often(12_000, 40_000));
+    let showtime = cluster.sell_arena(&token, repetitions(12_000, 40_000));
     let crowd = Crowd::start(&cluster, &showtime);
-    for _ in 0..often(2, 15) {
-        crowd.goes_on(60);
+    for _ in 0..repetitions(2, 15) {
+        crowd.wait_for_responses(60);
         let group = group_of(&showtime);
         // So that every node has a checkpoint of the sale to lose. Each writes its own when it finds the time.
         let applied = cluster.applied(group);
@@ -105,7 +105,7 @@ fn what_was_acknowledged_outlives_a_power_cut_of_all_nodes() {
             eprintln!("node {id} has {records:?} records and {rows:?} rows");
         }
         (1..=3).for_each(|id| cluster.start_node(id));
-        crowd.goes_on(20);
+        crowd.wait_for_responses(20);
         (1..=3).for_each(|id| cluster.wait_until_caught_up(id));
     }
     crowd.finish().check(&cluster);

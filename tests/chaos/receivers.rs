@@ -4,8 +4,8 @@
 //! endpoint and the mail server must have, and the healthy endpoint says what all others must have.
 
 use crate::support::relay::{Relay, mail_table};
-use crate::support::{Cluster, PATIENCE, clean_report, eventually};
-use crate::{often, turn};
+use crate::support::{Cluster, TIMEOUT, clean_report, eventually};
+use crate::{repetitions, turn};
 use aws_lc_rs::hmac;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -25,7 +25,7 @@ const LEASE: Duration = Duration::from_secs(15);
 /// The events of each showtime, in the order in which they first arrived.
 type Firsts = BTreeMap<String, Vec<Value>>;
 
-struct Day {
+struct Fixture {
     relays: Vec<Relay>,
     cluster: Cluster,
     admin: String,
@@ -42,17 +42,17 @@ fn receivers_are_killed_slow_wrong_and_full_and_get_everything_in_order() {
     let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a runtime");
     // The client of RabbitMQ needs a runtime when it is dropped.
     let _inside = runtime.enter();
-    let mut day = Day::start();
+    let mut day = Fixture::start();
     let token = day.cluster.token();
     let secrets = [&day.healthy, &day.troubled].map(|endpoint| {
         let added = json!({"url": endpoint.url(), "events": ["*"]});
         text(&day.cluster.call(&token, "POST", "/webhook-endpoints", &added), "secret").to_owned()
     });
     let wanted_from = Instant::now() + Duration::from_secs(1);
-    let showtimes = [(); 2].map(|()| day.cluster.sell_arena(&token, often(1_000, 10_000)));
+    let showtimes = [(); 2].map(|()| day.cluster.sell_arena(&token, repetitions(1_000, 10_000)));
     until("the endpoints get events, which they do a second after they were added", || Instant::now() > wanted_from);
 
-    let (buyers, mut paid, mut killed_at) = ((often(64, 3_000) / 8).to_string(), 0, None);
+    let (buyers, mut paid, mut killed_at) = ((repetitions(64, 3_000) / 8).to_string(), 0, None);
     for (wave, trouble) in Trouble::ALL.into_iter().enumerate() {
         let (begun, before) = (Instant::now(), day.troubled.count());
         let rush = |cluster: &Cluster, index: usize| {
@@ -65,7 +65,7 @@ fn receivers_are_killed_slow_wrong_and_full_and_get_everything_in_order() {
         };
         // The trouble begins in the middle of the first rush, and the second one has it from the start.
         let first = rush(&day.cluster, 0);
-        until("the wave has begun", || day.troubled.count() > before + often(5, 200));
+        until("the wave has begun", || day.troubled.count() > before + repetitions(5, 200));
         if wave == 2 {
             day.relays.sort_by_cached_key(|relay| relay.figure("leases"));
             day.relays.pop().expect("there are two").process.kill();
@@ -110,12 +110,12 @@ fn receivers_are_killed_slow_wrong_and_full_and_get_everything_in_order() {
     }
 }
 
-impl Day {
+impl Fixture {
     fn start() -> Self {
         let runtime = Handle::current();
         let (smtp, brokers) = (runtime.block_on(FakeSmtp::start()), runtime.block_on(AnyBroker::start_all()));
         let [troubled, healthy] = [(); 2].map(|()| runtime.block_on(FakeEndpoint::start()));
-        let cluster = Cluster::start_for_webhooks(often(1, 3));
+        let cluster = Cluster::start_for_webhooks(repetitions(1, 3));
         let tables: String = brokers.iter().map(AnyBroker::table).collect();
         let settings = format!("park_after_seconds = 1\n{}{tables}", mail_table(smtp.port()));
         let relays = vec![Relay::start(&cluster, &settings), Relay::start(&cluster, &settings)];
@@ -277,7 +277,7 @@ fn text<'a>(value: &'a Value, key: &str) -> &'a str {
 
 /// Waits for a condition. It asks seldom, since asking costs the processes time, and thousands of tickets take long to draw.
 fn until(what: &str, mut is_so: impl FnMut() -> bool) {
-    let deadline = Instant::now() + PATIENCE * often(1, 5) as u32;
+    let deadline = Instant::now() + TIMEOUT * repetitions(1, 5) as u32;
     let mut pause = Duration::from_millis(10);
     while !is_so() {
         assert!(Instant::now() < deadline, "waited in vain until {what}");

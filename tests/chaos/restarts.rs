@@ -1,7 +1,7 @@
 //! All nodes are restarted one after the other, as for an upgrade, and nobody notices.
 
 use crate::support::{Cluster, clean_report, eventually};
-use crate::{group_of, often, turn};
+use crate::{group_of, repetitions, turn};
 use std::time::Instant;
 
 #[test]
@@ -10,9 +10,9 @@ fn all_nodes_are_restarted_in_turn_and_no_request_fails() {
     let mut cluster = Cluster::start(3, 2);
     let token = cluster.token();
     // The line sets the pace, so that the rush outlasts the restarts.
-    let rounds = often(1, 5);
+    let rounds = repetitions(1, 5);
     let showtime = cluster.sell(&token, &["--rate-per-minute", "600", "--hold-seconds", "5"]);
-    let buyers = (often(300, 450) * rounds).to_string();
+    let buyers = (repetitions(300, 450) * rounds).to_string();
     let mut rush = cluster.start_rush(&showtime, &buyers, &["--concurrency", "60", "--seed", "51"]);
     let before = cluster.applied(group_of(&showtime));
     eventually("the rush is under way", || (cluster.applied(group_of(&showtime)) > before + 40).then_some(()));

@@ -16,7 +16,7 @@ fn a_node_that_was_rolled_back_is_refused_and_nothing_acknowledged_is_lost() {
     let token = cluster.token();
     let showtime = cluster.sell_arena(&token, 4_000);
     let crowd = Crowd::start(&cluster, &showtime);
-    crowd.goes_on(5);
+    crowd.wait_for_responses(5);
 
     let data = cluster.node_data(VICTIM);
     let snapshot = data.with_extension("snapshot");
@@ -26,10 +26,10 @@ fn a_node_that_was_rolled_back_is_refused_and_nothing_acknowledged_is_lost() {
     run(&["cp", "-a", data, snapshot]).expect("it can be copied");
     cluster.node(VICTIM).signal("CONT");
     cluster.wait_until_caught_up(VICTIM);
-    crowd.goes_on(20);
+    crowd.wait_for_responses(20);
     cluster.stop_node(2);
     // These purchases are on nodes 1 and 3 only.
-    crowd.goes_on(20);
+    crowd.wait_for_responses(20);
 
     cluster.kill_node(VICTIM);
     run(&["rm", "-r", data]).expect("it can be removed");
@@ -41,6 +41,6 @@ fn a_node_that_was_rolled_back_is_refused_and_nothing_acknowledged_is_lost() {
     let log = std::fs::read_to_string(cluster.node_log(VICTIM)).expect("a log");
     assert!(log.contains("the data of node 3 is older than it was"), "{log}");
     cluster.start_node(1);
-    crowd.goes_on(20);
+    crowd.wait_for_responses(20);
     crowd.finish().check(&cluster);
 }

@@ -21,7 +21,7 @@ fn three_nodes_and_two_groups_become_six_and_twelve_while_they_sell() {
 
     let refused = cluster.ctl(&["groups", "12"]).output().expect("the binary runs");
     assert!(String::from_utf8_lossy(&refused.stderr).contains("upgrade all nodes"), "{refused:?}");
-    cluster.go_on_with(Path::new(PROGRAM));
+    cluster.use_program(Path::new(PROGRAM));
     for id in 1..=3 {
         cluster.stop_node(id);
         cluster.start_node(id);

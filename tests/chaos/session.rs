@@ -11,7 +11,7 @@ use vestibule_proto::v1::access_client::AccessClient;
 use vestibule_proto::v1::query::Consistency;
 
 /// How long a node may take to accept a session, or to answer.
-const PATIENCE: Duration = Duration::from_secs(5);
+const TIMEOUT: Duration = Duration::from_secs(5);
 /// Requests that may wait for the network.
 const SESSION_LEN_MAX: usize = 256;
 
@@ -35,7 +35,7 @@ impl Session {
             session.metadata_mut().insert("vestibule-level-max", LEVEL_MAX.into());
             client.session(session).await.expect("the node takes the session").into_inner()
         };
-        let answers = runtime.block_on(async { tokio::time::timeout(PATIENCE, opened).await });
+        let answers = runtime.block_on(async { tokio::time::timeout(TIMEOUT, opened).await });
         Self { answers: answers.expect("the node answers in time"), runtime, requests, sent: 0 }
     }
 
@@ -61,7 +61,7 @@ impl Session {
 
     /// The next answer or refusal to any request; `None` if the node sends nothing more.
     pub(crate) fn next(&mut self) -> Option<Result<Vec<u8>, v1::Failure>> {
-        let message = self.runtime.block_on(async { tokio::time::timeout(PATIENCE, self.answers.message()).await });
+        let message = self.runtime.block_on(async { tokio::time::timeout(TIMEOUT, self.answers.message()).await });
         match message.ok()?.ok()??.body? {
             v1::response::Body::Answer(answer) => Some(Ok(answer.into())),
             v1::response::Body::Failure(failure) => Some(Err(failure)),

@@ -3,7 +3,7 @@
 use crate::buyers::Crowd;
 use crate::session::Session;
 use crate::support::{Cluster, vestibule_with_slow_disk};
-use crate::{group_of, often, turn};
+use crate::{group_of, repetitions, turn};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 use vestibule_engine::{SetQueueMessage, ShardCommand, ShowtimeId};
@@ -73,10 +73,10 @@ fn a_slow_disk_of_one_follower_slows_nobody_and_ends_nobody() {
     cluster.log_nodes("error");
     (1..=3).for_each(|id| cluster.start_node(id));
     let token = cluster.token();
-    let showtime = cluster.sell_arena(&token, often(40_000, 80_000));
+    let showtime = cluster.sell_arena(&token, repetitions(40_000, 80_000));
     let group = group_of(&showtime);
     let crowd = Crowd::start(&cluster, &showtime);
-    crowd.goes_on(50);
+    crowd.wait_for_responses(50);
     let usual = median(&crowd);
 
     let leader = cluster.leader(group);
@@ -94,7 +94,7 @@ fn a_slow_disk_of_one_follower_slows_nobody_and_ends_nobody() {
     assert!(with_slow < usual + DELAY * 2 / 3, "{with_slow:?} with a slow follower, {usual:?} without");
 
     // Longer than anything in the node may wait for its disk.
-    let span = Duration::from_secs(often(45, 150) as u64);
+    let span = Duration::from_secs(repetitions(45, 150) as u64);
     let (is_over, count) = (AtomicBool::new(false), AtomicUsize::new(0));
     std::thread::scope(|scope| {
         // The load ends with this scope, however that is left.
@@ -102,7 +102,7 @@ fn a_slow_disk_of_one_follower_slows_nobody_and_ends_nobody() {
         scope.spawn(|| load(&cluster, &showtime, &is_over, &count));
         let began = Instant::now();
         while began.elapsed() < span {
-            crowd.goes_on(5);
+            crowd.wait_for_responses(5);
         }
     });
     let says = std::fs::read_to_string(cluster.node_log(slow)).unwrap_or_default();
@@ -114,6 +114,6 @@ fn a_slow_disk_of_one_follower_slows_nobody_and_ends_nobody() {
     let ended = Instant::now();
     cluster.wait_until_caught_up(slow);
     eprintln!("the slow node had all of it {:?} later", ended.elapsed());
-    crowd.goes_on(20);
+    crowd.wait_for_responses(20);
     crowd.finish().check(&cluster);
 }

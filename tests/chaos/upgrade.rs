@@ -3,7 +3,7 @@
 
 use crate::buyers::Crowd;
 use crate::support::{
-    Cluster, GROUPS, Origin, PROGRAM, ask, clean_report, eventually, group_of, hex, often, released, turn,
+    Cluster, GROUPS, Origin, PROGRAM, ask, clean_report, eventually, group_of, hex, repetitions, released, turn,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -47,7 +47,7 @@ fn upgrade_from(release: released::Release) {
     let root = tempfile::tempdir().expect("a temporary directory");
     let Some(program) = release.program(root.path()) else { return };
     // Over the rounds, each node is first once and last once. The last one is alone with its version.
-    for round in 0..often(1, 3) {
+    for round in 0..repetitions(1, 3) {
         let node = |number: usize| Part::Node((number + round) % 3 + 1);
         replace_all(&program, &[node(2), Part::Gateway(1), node(0), Part::Gateway(2), node(1)]);
     }
@@ -65,13 +65,13 @@ fn either_version_takes_checkpoints_of_the_other() {
         (1..=3).all(|id| directory(&cluster, id, "purgedIndex") > 0).then_some(())
     });
     // A node that joins gets the directory from its leader.
-    cluster.go_on_with(Path::new(PROGRAM));
+    cluster.use_program(Path::new(PROGRAM));
     joins(&mut cluster);
     cluster.stop_node(1);
     cluster.start_node(1);
     cluster.wait_until_caught_up(1);
     lead(&cluster, 1, "g0");
-    cluster.go_on_with(&program);
+    cluster.use_program(&program);
     joins(&mut cluster);
 }
 
@@ -94,7 +94,7 @@ fn replace_all(released: &Path, order: &[Part]) {
     let new = Path::new(PROGRAM);
     let mut cluster = Cluster::start_version(released, 3, 2, &[]);
     let token = cluster.token();
-    let showtime = cluster.sell_arena(&token, often(8_000, 30_000));
+    let showtime = cluster.sell_arena(&token, repetitions(8_000, 30_000));
     let crowd = Crowd::start(&cluster, &showtime);
     // Other buyers stand in line.
     let with_line = cluster.sell(&token, &["--hold-seconds", "5"]);
@@ -103,9 +103,9 @@ fn replace_all(released: &Path, order: &[Part]) {
         cluster.start_rush(&with_line, "80", &["--concurrency", "40", "--seed", &seed.to_string()])
     };
     let mut rush = start_rush(&cluster, 0);
-    crowd.goes_on(20);
+    crowd.wait_for_responses(20);
 
-    cluster.go_on_with(new);
+    cluster.use_program(new);
     let began = Instant::now();
     for (seed, part) in (1..).zip(order) {
         if !rush.is_running() {
@@ -127,7 +127,7 @@ fn replace_all(released: &Path, order: &[Part]) {
             for showtime in [&showtime, &with_line] {
                 lead(&cluster, leader, &format!("g{}", group_of(showtime)));
             }
-            crowd.goes_on(often(10, 100));
+            crowd.wait_for_responses(repetitions(10, 100));
         }
         eprintln!("{part:?} is new after {:?}", began.elapsed());
     }
@@ -135,7 +135,7 @@ fn replace_all(released: &Path, order: &[Part]) {
     // Tokens of the old version outlast their keys. It also gives operators their key, which the nodes would otherwise do by
     // themselves, perhaps while they are stopped one by one.
     eventually("the keys turn", || cluster.ctl(&["rotate-keys"]).output().ok()?.status.success().then_some(()));
-    crowd.goes_on(20);
+    crowd.wait_for_responses(20);
 
     clean_report(rush.finish());
     let books = crowd.finish();
@@ -152,8 +152,8 @@ fn replace_all(released: &Path, order: &[Part]) {
     assert!(first == second && second == third, "the replicas differ: {first:#?} {second:#?} {third:#?}");
 
     // The old program cannot read this data. It says so, and changes nothing.
-    cluster.go_on_with(released);
-    let says = cluster.start_in_vain(1);
+    cluster.use_program(released);
+    let says = cluster.start_expecting_failure(1);
     assert!(says.contains(&format!("vestibule-data {}", LEVEL_MAX + 1)), "{says}");
     assert!(states(&cluster.node_data(1), 1) == first);
 }

@@ -1,6 +1,6 @@
 //! The relay with real brokers. `just brokers` runs this, since it needs the feature `brokers`.
 
-use crate::metrics::{documented, figures, health};
+use crate::metrics::{documented, scrape_metrics, health};
 use crate::relay::{buy, runtime};
 use crate::support::relay::Relay;
 use crate::support::{Cluster, GROUPS, eventually};
@@ -62,7 +62,7 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
     assert!(all.is_sorted_by(|one, other| one == other), "all brokers get the same");
 
     assert!(health(relay.metrics, "live") && health(relay.metrics, "ready"));
-    let before = figures(relay.metrics);
+    let before = scrape_metrics(relay.metrics);
     assert_eq!(before.of("vestibule_relay_groups_silent"), 0.0);
     assert_eq!(before.of("vestibule_relay_dead_letters{sink=\"webhooks\"}"), 0.0);
     assert_eq!(before.of("vestibule_relay_dropped_total{sink=\"webhooks\"}"), 0.0, "an alarm needs the first rise");

@@ -64,7 +64,7 @@ fn long_damage_is_named_and_what_can_be_made_again_is() {
     let (checkpoint, elsewhere) = (cluster.node_data(2).join("checkpoint"), cluster.node_data(2).join("elsewhere"));
     std::fs::rename(&checkpoint, &elsewhere).expect("it can be renamed");
     std::fs::write(&checkpoint, "not a directory").expect("it can be written");
-    let says = cluster.start_in_vain(2);
+    let says = cluster.start_expecting_failure(2);
     assert!(says.contains("may be good: nothing is touched"), "{says}");
     assert!(!aside.exists() && checkpoint.is_file(), "nothing is touched");
     std::fs::remove_file(&checkpoint).expect("it can be removed");
@@ -76,12 +76,12 @@ fn long_damage_is_named_and_what_can_be_made_again_is() {
     let mut bytes = std::fs::read(&segment).expect("it can be read");
     bytes[4096 + 200] ^= 1;
     std::fs::write(&segment, &bytes).expect("it can be written");
-    let says = cluster.start_in_vain(2);
+    let says = cluster.start_expecting_failure(2);
     assert!(says.contains("damaged in 0000000000000001.wal at byte"), "{says}");
     std::fs::rename(cluster.node_data(2), cluster.node_data(20)).expect("it can be renamed");
     cluster.kill_node(1);
     std::fs::rename(cluster.node_data(1), cluster.node_data(2)).expect("it can be renamed");
-    let says = cluster.start_in_vain(2);
+    let says = cluster.start_expecting_failure(2);
     assert!(says.contains("node 1, not to") && says.contains("node 2"), "{says}");
 }
 

@@ -26,7 +26,7 @@ fn count(cluster: &Cluster, id: usize, level: &str, parts: &[&str]) -> usize {
     says(cluster, id).iter().filter(|line| has(line)).count()
 }
 
-fn hears(cluster: &Cluster, id: usize, level: &str, parts: &[&str]) {
+fn wait_for_log(cluster: &Cluster, id: usize, level: &str, parts: &[&str]) {
     eventually(&format!("node {id} says {parts:?}"), || (count(cluster, id, level, parts) == 1).then_some(()));
 }
 
@@ -47,7 +47,7 @@ fn a_cluster_that_loses_its_majority_says_so_everywhere() {
     let mut cluster = Cluster::start_logging(3, LOG);
     cluster.token();
     cluster.targets();
-    hears(&cluster, 1, "INFO", &["the node is up: it hears 2 of 2 other nodes, and", "groups here have a leader"]);
+    wait_for_log(&cluster, 1, "INFO", &["the node is up: it hears 2 of 2 other nodes, and", "groups here have a leader"]);
     eventually("all is ready", || {
         let all = (1..=3).map(|id| cluster.metrics_address(id)).chain([cluster.http_address()]);
         all.map(readiness).all(|ready| ready.is_ok()).then_some(())
@@ -55,10 +55,10 @@ fn a_cluster_that_loses_its_majority_says_so_everywhere() {
 
     cluster.kill_node(2);
     let (second, third) = (cluster.node_address(2), cluster.node_address(3));
-    hears(&cluster, 1, "WARN", &["node 2", &second, "is lost: the connection is refused"]);
+    wait_for_log(&cluster, 1, "WARN", &["node 2", &second, "is lost: the connection is refused"]);
     cluster.kill_node(3);
-    hears(&cluster, 1, "WARN", &["node 3", &third, "is lost"]);
-    hears(&cluster, 1, "ERROR", &["a majority of the nodes is gone: 1 of 3"]);
+    wait_for_log(&cluster, 1, "WARN", &["node 3", &third, "is lost"]);
+    wait_for_log(&cluster, 1, "ERROR", &["a majority of the nodes is gone: 1 of 3"]);
 
     // `ctl status`, metrics and health checks all report that no group has a leader.
     let output = cluster.ctl(&["status"]).output().expect("the binary runs");
@@ -81,8 +81,8 @@ fn a_cluster_that_loses_its_majority_says_so_everywhere() {
     assert!(reason.contains("not ready: the directory gave no answer in 800 ms"), "{reason}");
 
     cluster.start_node(2);
-    hears(&cluster, 1, "WARN", &["node 2", &second, "is there again"]);
-    hears(&cluster, 1, "WARN", &["a majority of the nodes is there again: 2 of 3"]);
+    wait_for_log(&cluster, 1, "WARN", &["node 2", &second, "is there again"]);
+    wait_for_log(&cluster, 1, "WARN", &["a majority of the nodes is there again: 2 of 3"]);
     // Each message was logged only once.
     for (level, part) in [("WARN", "node 2 at"), ("WARN", "node 3 at"), ("ERROR", "a majority")] {
         assert!(count(&cluster, 1, level, &[part]) <= 2, "{part}: {:?}", says(&cluster, 1));

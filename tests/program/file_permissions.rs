@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The binary, started with a `umask` that gives everybody all rights.
-fn careless(args: &[&str]) -> Command {
+fn with_open_umask(args: &[&str]) -> Command {
     let mut command = Command::new("sh");
     command.args(["-c", "umask 000; exec \"$@\"", "sh", PROGRAM]).args(args).env("VESTIBULE_LOG", "error,openraft=off");
     command
@@ -40,7 +40,7 @@ fn nobody_else_can_read_what_has_keys_in_it() {
     let (data, certs, backup) = (path("demo"), path("certs"), path("monday"));
     let start = || {
         let args = ["demo", "--http", "127.0.0.1:0", "--json", "--nodes", "1", "--groups", "1", "--data", &data];
-        let mut demo = Process::spawn("demo", careless(&args));
+        let mut demo = Process::spawn("demo", with_open_umask(&args));
         let line: Value = serde_json::from_str(&demo.first_line()).expect("one line of JSON");
         (demo, line["nodes"][0]["grpc"].as_str().expect("an address").to_owned())
     };
@@ -55,7 +55,7 @@ fn nobody_else_can_read_what_has_keys_in_it() {
     std::fs::set_permissions(format!("{backup}.draft"), Permissions::from_mode(0o666)).expect("it is ours");
     for args in [vec!["ctl", "backup", "--nodes", &node, "--out", &backup], vec!["ctl", "certs", &certs, "--node", "1"]]
     {
-        let output = careless(&args).output().expect("the binary runs");
+        let output = with_open_umask(&args).output().expect("the binary runs");
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     }
     assert!(all(certs.as_ref()).len() > 4, "an authority and a node, with their keys");

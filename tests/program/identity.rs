@@ -11,7 +11,7 @@ use vestibule_engine::{
     Directory, DirectoryCommand, DirectoryQuery, Envelope, GrantRole, GroupId, Role, RotateTokenKey, StaffQuery, UserId,
 };
 
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 fn printed(cluster: &Cluster, args: &[&str]) -> String {
     eventually("ctl succeeds", || {
@@ -55,15 +55,15 @@ async fn a_gateway_neither_turns_keys_nor_becomes_an_operator() {
         }),
         DirectoryCommand::RotateTokenKey(RotateTokenKey { expected_version: None, add: None, retire: None }),
     ] {
-        let told = nodes.propose::<Directory>(GroupId::DIRECTORY, &Envelope { request: None, command }, PATIENCE).await;
+        let told = nodes.propose::<Directory>(GroupId::DIRECTORY, &Envelope { request: None, command }, TIMEOUT).await;
         assert!(matches!(told, Err(ProposeError::Forbidden(_))), "{told:?}");
     }
     let query = DirectoryQuery::Staff(StaffQuery::OperatorKey);
-    let told = nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, PATIENCE).await;
+    let told = nodes.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
     assert!(told.is_err());
     let query = DirectoryQuery::Staff(StaffQuery::Keys);
     nodes
-        .query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, PATIENCE)
+        .query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT)
         .await
         .expect("the others");
 

@@ -5,7 +5,7 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 
-pub(crate) fn figures(address: SocketAddr) -> Figures {
+pub(crate) fn scrape_metrics(address: SocketAddr) -> MetricSamples {
     let answer = ask(address, "GET /metrics HTTP/1.1", "");
     assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
     assert!(answer.contains("# EOF"), "it is whole");
@@ -16,15 +16,15 @@ pub(crate) fn figures(address: SocketAddr) -> Figures {
     });
     let types = answer.lines().filter_map(|line| line.strip_prefix("# TYPE "));
     let names = types.filter_map(|line| Some(line.split_once(' ')?.0.to_owned()));
-    Figures { samples: samples.collect(), names: names.collect() }
+    MetricSamples { samples: samples.collect(), names: names.collect() }
 }
 
-pub(crate) struct Figures {
+pub(crate) struct MetricSamples {
     samples: BTreeMap<String, f64>,
     pub(crate) names: BTreeSet<String>,
 }
 
-impl Figures {
+impl MetricSamples {
     pub(crate) fn of(&self, sample: &str) -> f64 {
         *self.samples.get(sample).unwrap_or_else(|| panic!("no {sample} among {:?}", self.samples.keys()))
     }
@@ -52,8 +52,8 @@ fn figures_are_documented_and_tell_what_happened() {
     let report = clean_report(cluster.start_rush(&showtime, "80", &["--seed", "51"]).finish());
     assert_eq!(report["buyers"], 80);
 
-    let nodes: Vec<Figures> = (1..=3).map(|id| figures(cluster.metrics_address(id))).collect();
-    let gateway = figures(cluster.http_address());
+    let nodes: Vec<MetricSamples> = (1..=3).map(|id| scrape_metrics(cluster.metrics_address(id))).collect();
+    let gateway = scrape_metrics(cluster.http_address());
     let mut names = gateway.names.clone();
     nodes.iter().for_each(|node| names.extend(node.names.iter().cloned()));
     assert_eq!(names, documented(false), "docs/operations/metrics.md lists other names than the code");

@@ -160,10 +160,10 @@ impl Demo {
         let (staff, member) = (self.ctl_token(&[]), self.invited(name, "door").0);
         let invitation =
             self.post(&staff, "/invitations", &json!({"email": format!("{name}@example.com"), "role": "door"}));
-        let house = self.post(&self.ctl_token(&["--admin"]), "/admin/organisations", &json!({"name": name}));
+        let organisation = self.post(&self.ctl_token(&["--admin"]), "/admin/organisations", &json!({"name": name}));
         json!({
             "member": member["user"]["userId"], "token": member["accessToken"], "invitation": invitation["invitationId"],
-            "key": self.api_key()["keyId"], "organisation": house["organisationId"],
+            "key": self.api_key()["keyId"], "organisation": organisation["organisationId"],
         })
     }
 

@@ -1,6 +1,6 @@
 //! HAProxy with `deploy/haproxy.cfg` before two gateways.
 
-use crate::support::{Cluster, PATIENCE, Process, ask, eventually, free_addresses};
+use crate::support::{Cluster, TIMEOUT, Process, ask, eventually, free_addresses};
 use serde_json::Value;
 use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpStream};
@@ -85,7 +85,7 @@ fn new_guest(address: SocketAddr) -> String {
 /// Sends a request, and leaves the connection open.
 fn open(address: SocketAddr, path: &str, headers: &str) -> TcpStream {
     let mut stream = TcpStream::connect(address).expect("somebody listens");
-    stream.set_read_timeout(Some(PATIENCE)).expect("a time limit");
+    stream.set_read_timeout(Some(TIMEOUT)).expect("a time limit");
     write!(stream, "GET {path} HTTP/1.1\r\nHost: test\r\n{headers}\r\n").expect("it is sent");
     stream
 }

@@ -2,7 +2,7 @@
 //! raised to today's level, and its log replays to the same state.
 
 use crate::support::released::{FIRST, Release, SECOND, THIRD};
-use crate::support::{Cluster, PATIENCE, ask, eventually, hex, vestibule};
+use crate::support::{Cluster, TIMEOUT, ask, eventually, hex, vestibule};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -30,12 +30,12 @@ const ORGANISATION: &str = "Demo House";
 /// A clock that goes on from the day on which the data was stored, so that nothing expires that was still valid when
 /// the API's answers were recorded.
 #[derive(Clone, Copy)]
-struct ThatDay {
+struct RecordingDayClock {
     since: Instant,
     at: Timestamp,
 }
 
-impl Clock for ThatDay {
+impl Clock for RecordingDayClock {
     fn now(&self) -> Timestamp {
         let elapsed = u64::try_from(self.since.elapsed().as_millis()).expect("a test is short");
         Timestamp(self.at.0 + elapsed)
@@ -45,9 +45,9 @@ impl Clock for ThatDay {
 /// The nodes' addresses are part of the data, and other programs may listen there now. So each one is mapped to a new
 /// address.
 #[derive(Clone, Default)]
-struct Moved(BTreeMap<String, SocketAddr>);
+struct RemappingConnector(BTreeMap<String, SocketAddr>);
 
-impl Connector for Moved {
+impl Connector for RemappingConnector {
     fn channel(&self, address: &str) -> io::Result<Channel> {
         let moved = self.0.get(address).ok_or_else(|| io::Error::other(format!("nobody has moved from {address}")))?;
         TcpConnector.channel(&moved.to_string())
@@ -67,13 +67,13 @@ struct World {
 impl World {
     fn start(data: &Path, at: Timestamp) -> Self {
         let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build().expect("a runtime");
-        let clock = Arc::new(ThatDay { since: Instant::now(), at });
+        let clock = Arc::new(RecordingDayClock { since: Instant::now(), at });
         let demo = std::fs::read(data.join("demo.json")).expect("the demo wrote down its nodes");
         let demo: Value = serde_json::from_slice(&demo).expect("JSON");
         let peers: BTreeMap<u64, String> = serde_json::from_value(demo["nodes"].clone()).expect("addresses by number");
         let groups = serde_json::from_value(demo["groups"].clone()).expect("a number");
         let (nodes, http, token) = runtime.block_on(async {
-            let (mut moved, mut listeners) = (Moved::default(), BTreeMap::new());
+            let (mut moved, mut listeners) = (RemappingConnector::default(), BTreeMap::new());
             for (id, address) in &peers {
                 let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
                 moved.0.insert(address.clone(), listener.local_addr().expect("it is bound"));
@@ -103,7 +103,7 @@ impl World {
             let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
             let http = listener.local_addr().expect("it is bound");
             tokio::spawn(serve(listener, gateway.clone(), std::future::pending()));
-            let token = tokio::time::timeout(PATIENCE, async {
+            let token = tokio::time::timeout(TIMEOUT, async {
                 loop {
                     // It asks for as long as a request may take; meanwhile the groups elect their leaders.
                     if let Ok(organiser) = gateway.organizer_token(ORGANISATION).await {
@@ -221,7 +221,7 @@ fn check_data(release: Release) {
         groups.iter().all(has_risen).then_some(())
     });
     check_answers(release, &world);
-    release.said("answers").inspect(|recorded| check_account(recorded, world.http));
+    release.recorded_response("answers").inspect(|recorded| check_account(recorded, world.http));
 
     for (group, stored) in groups {
         let (last, state) = eventually("all nodes have applied the whole log", || {
@@ -274,7 +274,7 @@ fn check_backup(release: Release) {
         let Some((_, parts)) = checks.iter().find(|(ending, _)| path.ends_with(ending)) else { continue };
         let then = without_holds(&then);
         let mut wrong = Vec::new();
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         while Instant::now() < deadline {
             let today = says(cluster.http_address(), &token, &path);
             wrong = parts.map(|part| differences(part, &then[part], &today[part])).concat();
@@ -284,7 +284,7 @@ fn check_backup(release: Release) {
         }
         assert!(wrong.is_empty(), "{path}: {wrong:#?}");
     }
-    release.said("answers").inspect(|recorded| check_account(recorded, cluster.http_address()));
+    release.recorded_response("answers").inspect(|recorded| check_account(recorded, cluster.http_address()));
 }
 
 #[test]

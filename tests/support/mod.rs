@@ -16,7 +16,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 /// Nothing that a test waits for may take longer.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(120);
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Shard groups of a test's cluster.
 pub(crate) const GROUPS: u64 = 4;
@@ -33,7 +33,7 @@ pub(crate) fn turn() -> MutexGuard<'static, ()> {
 
 /// How many times a test repeats its faults: `in_full` times if `VESTIBULE_CHAOS=full`, which `just chaos` sets,
 /// and `usually` times otherwise.
-pub(crate) fn often(usually: usize, in_full: usize) -> usize {
+pub(crate) fn repetitions(usually: usize, in_full: usize) -> usize {
     match std::env::var("VESTIBULE_CHAOS") {
         Ok(how) if how == "full" => in_full,
         Ok(how) => panic!("VESTIBULE_CHAOS is {how:?}; it can be \"full\""),
@@ -125,7 +125,7 @@ impl Process {
 
     /// Waits for its end.
     pub(crate) fn wait(&mut self) -> ExitStatus {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             if let Some(status) = self.child.try_wait().expect("its state can be read") {
                 return status;
@@ -418,7 +418,7 @@ impl Cluster {
     }
 
     /// From now on, nodes and gateways are started with this program.
-    pub(crate) fn go_on_with(&mut self, program: &Path) {
+    pub(crate) fn use_program(&mut self, program: &Path) {
         self.program = program.into();
     }
 
@@ -535,7 +535,7 @@ impl Cluster {
     }
 
     /// Starts a node that must refuse to start. Returns its error output.
-    pub(crate) fn start_in_vain(&self, id: usize) -> String {
+    pub(crate) fn start_expecting_failure(&self, id: usize) -> String {
         let args = self.node_args(id);
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
         let output = vestibule_of(&self.program, &args).output().expect("the binary runs");
@@ -742,7 +742,7 @@ pub(crate) fn files(directory: &Path) -> Vec<PathBuf> {
 /// Sends one HTTP request, and returns the whole answer.
 pub(crate) fn ask(address: SocketAddr, head: &str, body: &str) -> String {
     let mut stream = TcpStream::connect(address).expect("somebody listens");
-    stream.set_read_timeout(Some(PATIENCE)).expect("a time limit");
+    stream.set_read_timeout(Some(TIMEOUT)).expect("a time limit");
     let (len, host) = (body.len(), if head.contains("\r\nHost: ") { "" } else { "\r\nHost: test" });
     write!(stream, "{head}{host}\r\nConnection: close\r\nContent-Length: {len}\r\n\r\n{body}").expect("it is sent");
     let mut answer = String::new();
@@ -783,12 +783,12 @@ pub(crate) fn refusal(args: &[&str]) -> String {
 
 /// Repeats `attempt` until it returns something.
 pub(crate) fn eventually<T>(what: &str, mut attempt: impl FnMut() -> Option<T>) -> T {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     loop {
         if let Some(found) = attempt() {
             return found;
         }
-        assert!(Instant::now() < deadline, "not within {PATIENCE:?}: {what}");
+        assert!(Instant::now() < deadline, "not within {TIMEOUT:?}: {what}");
         std::thread::sleep(Duration::from_millis(50));
     }
 }

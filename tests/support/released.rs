@@ -46,19 +46,19 @@ impl Release {
     }
 
     /// A recorded answer of its API; `None` if that one was not recorded.
-    pub(crate) fn said(self, name: &str) -> Option<Value> {
+    pub(crate) fn recorded_response(self, name: &str) -> Option<Value> {
         let text = std::fs::read(self.file(&format!("{name}.json"))).ok()?;
         Some(serde_json::from_slice(&text).expect("JSON"))
     }
 
     /// The answers that its API gave to the organiser, by path.
     pub(crate) fn answers(self) -> BTreeMap<String, Value> {
-        if let Some(mut answers) = self.said("answers") {
+        if let Some(mut answers) = self.recorded_response("answers") {
             return serde_json::from_value(answers["asOrganiser"].take()).expect("answers by path");
         }
-        let showtime = self.said("showtime").expect("every release recorded that");
+        let showtime = self.recorded_response("showtime").expect("every release recorded that");
         let id = showtime["showtimeId"].as_str().expect("an id");
-        ANSWER_FILES.iter().filter_map(|(name, path)| Some((path.replace("SHOWTIME", id), self.said(name)?))).collect()
+        ANSWER_FILES.iter().filter_map(|(name, path)| Some((path.replace("SHOWTIME", id), self.recorded_response(name)?))).collect()
     }
 
     /// Its OpenAPI document.

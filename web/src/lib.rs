@@ -18,6 +18,7 @@
 //! `cargo run -p vestibule-web --example gallery` shows every page in every state.
 
 mod assets;
+mod compat;
 mod qr;
 mod formats;
 mod language;
@@ -31,11 +32,14 @@ mod plain_text;
 pub use assets::{Asset, asset, asset_paths, assets_url};
 pub use qr::qr_svg;
 pub use formats::minor_digits;
-pub use render::email::render_letter;
+pub use render::email::render_email;
 pub use render::queue_banner::render_turns;
 pub use render::{CONTENT_SECURITY_POLICY, RenderError, render, render_with, word};
 pub use views::{Frame, Language, View};
 pub use plain_text::Words;
+
+#[doc(hidden)]
+pub use crate::compat::root::*;
 
 #[cfg(test)]
 extern crate self as vestibule_web;

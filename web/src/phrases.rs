@@ -16,20 +16,20 @@ struct Files;
 type Pattern = Vec<Piece>;
 
 enum Piece {
-    Words(String),
-    Gap(String),
+    Literal(String),
+    Placeholder(String),
 }
 
 struct Phrase {
     english: Pattern,
-    other: Pattern,
+    translation: Pattern,
 }
 
 static GERMAN: LazyLock<Vec<Phrase>> = LazyLock::new(|| {
     let file = Files::get("de.txt").map(|file| file.data.into_owned()).unwrap_or_default();
     let text = String::from_utf8(file).unwrap_or_default();
     let lines = text.lines().filter_map(|line| line.split_once(" = "));
-    lines.map(|(english, other)| Phrase { english: pattern(english), other: pattern(other) }).collect()
+    lines.map(|(english, other)| Phrase { english: pattern(english), translation: pattern(other) }).collect()
 });
 
 fn pattern(text: &str) -> Pattern {
@@ -38,25 +38,25 @@ fn pattern(text: &str) -> Pattern {
     while let Some((words, (gap, after))) =
         rest.split_once('{').and_then(|(words, rest)| Some((words, rest.split_once('}')?)))
     {
-        pieces.extend((!words.is_empty()).then(|| Piece::Words(words.to_owned())));
-        pieces.push(Piece::Gap(gap.to_owned()));
+        pieces.extend((!words.is_empty()).then(|| Piece::Literal(words.to_owned())));
+        pieces.push(Piece::Placeholder(gap.to_owned()));
         rest = after;
     }
-    pieces.extend((!rest.is_empty()).then(|| Piece::Words(rest.to_owned())));
+    pieces.extend((!rest.is_empty()).then(|| Piece::Literal(rest.to_owned())));
     pieces
 }
 
 /// The values in a message; `None` if it does not match the pattern.
-fn fit<'a>(pattern: &'a [Piece], text: &'a str) -> Option<Vec<(&'a str, &'a str)>> {
+fn match_pattern<'a>(pattern: &'a [Piece], text: &'a str) -> Option<Vec<(&'a str, &'a str)>> {
     match pattern {
         [] => text.is_empty().then(Vec::new),
-        [Piece::Words(words), rest @ ..] => fit(rest, text.strip_prefix(words.as_str())?),
-        [Piece::Gap(name)] => (!text.is_empty()).then(|| vec![(name.as_str(), text)]),
-        [Piece::Gap(name), rest @ ..] => {
-            let [Piece::Words(next), ..] = rest else { return None };
+        [Piece::Literal(words), rest @ ..] => match_pattern(rest, text.strip_prefix(words.as_str())?),
+        [Piece::Placeholder(name)] => (!text.is_empty()).then(|| vec![(name.as_str(), text)]),
+        [Piece::Placeholder(name), rest @ ..] => {
+            let [Piece::Literal(next), ..] = rest else { return None };
             // Tries all positions, since a value may contain the next words too.
             text.match_indices(next.as_str()).filter(|(at, _)| *at > 0).find_map(|(at, _)| {
-                let mut found = fit(rest, &text[at..])?;
+                let mut found = match_pattern(rest, &text[at..])?;
                 found.push((name, &text[..at]));
                 Some(found)
             })
@@ -65,30 +65,30 @@ fn fit<'a>(pattern: &'a [Piece], text: &'a str) -> Option<Vec<(&'a str, &'a str)
 }
 
 /// Translates a message.
-pub(crate) fn say(text: &str, language: Language) -> String {
-    if language == Language::German { german(text, 0).unwrap_or_else(|| text.to_owned()) } else { text.to_owned() }
+pub(crate) fn translate(text: &str, language: Language) -> String {
+    if language == Language::German { to_german(text, 0).unwrap_or_else(|| text.to_owned()) } else { text.to_owned() }
 }
 
 /// `depth`: how many messages contain this one.
-fn german(text: &str, depth: usize) -> Option<String> {
+fn to_german(text: &str, depth: usize) -> Option<String> {
     if depth > 4 {
         return None;
     }
     GERMAN.iter().find_map(|phrase| {
-        let found = fit(&phrase.english, text)?;
-        let mut said = String::new();
-        for piece in &phrase.other {
+        let found = match_pattern(&phrase.english, text)?;
+        let mut translated = String::new();
+        for piece in &phrase.translation {
             match piece {
-                Piece::Words(words) => said.push_str(words),
-                Piece::Gap(name) => {
+                Piece::Literal(words) => translated.push_str(words),
+                Piece::Placeholder(name) => {
                     let (_, value) = found.iter().find(|(other, _)| other == name)?;
-                    let is_said = name.chars().all(|letter| letter.is_ascii_uppercase());
+                    let is_nested = name.chars().all(|letter| letter.is_ascii_uppercase());
                     // If an inner message has no translation, this line does not match.
-                    if is_said { said.push_str(&german(value, depth + 1)?) } else { said.push_str(value) }
+                    if is_nested { translated.push_str(&to_german(value, depth + 1)?) } else { translated.push_str(value) }
                 }
             }
         }
-        Some(said)
+        Some(translated)
     })
 }
 
@@ -106,8 +106,8 @@ mod tests {
             ("nobody has ever said this", "nobody has ever said this"),
             ("", ""),
         ] {
-            assert_eq!(say(english, Language::German), wanted);
-            assert_eq!(say(english, Language::English), english);
+            assert_eq!(translate(english, Language::German), wanted);
+            assert_eq!(translate(english, Language::English), english);
         }
         assert!(GERMAN.len() > 60);
     }

@@ -9,7 +9,7 @@ use crate::{
     Frame, Language, View, assets_url, qr, formats, phrases,
     texts::{TextError, Texts},
     times::{self, Local},
-    views::{Checkout, Details, HoldItem, Moment, PlanStep, Problem, Seats, Stand},
+    views::{Checkout, Details, HoldItem, Moment, PlanStep, Problem, Seats, QueueViewState},
 };
 use fluent_bundle::FluentArgs;
 use minijinja::{
@@ -129,7 +129,7 @@ fn context(view: &View, frame: &Frame, details: &Details) -> Value {
         _ => "/",
     };
     let here = format!("{path}{}", if path.contains('?') { '&' } else { '?' });
-    let renew = (!frame.still).then(|| renewal(view, frame, path)).flatten();
+    let renew = (!frame.still).then(|| auto_refresh(view, frame, path)).flatten();
     let held: &[HoldItem] = match view {
         View::Seats(Seats { hold: Some(hold), .. }) | View::Checkout(Checkout { hold, .. }) => &hold.items,
         _ => &[],
@@ -188,14 +188,14 @@ fn data(view: &View) -> Value {
 }
 
 /// After how many seconds a page reloads without scripts, and which address it loads.
-fn renewal(view: &View, frame: &Frame, path: &str) -> Option<Value> {
+fn auto_refresh(view: &View, frame: &Frame, path: &str) -> Option<Value> {
     let (seconds, path) = match view {
         View::Problem(Problem::PaymentUnknown { order_href, retry_after }) => (Some(*retry_after), order_href.as_str()),
         View::Problem(Problem::TooMany { retry_after } | Problem::Unavailable { retry_after }) => {
             (Some(*retry_after), path)
         }
         View::Line(line) => match line.stand {
-            Stand::Lost { retry_after, .. } => (Some(retry_after), path),
+            QueueViewState::Lost { retry_after, .. } => (Some(retry_after), path),
             _ => (frame.renew_after, path),
         },
         _ => (frame.renew_after, path),
@@ -228,7 +228,7 @@ fn environment(language: Language) -> Result<Environment<'static>, RenderError> 
 }
 
 /// Text in which something stands between backticks, as HTML.
-fn with_code(text: &str) -> String {
+fn render_inline_code(text: &str) -> String {
     text.split('`').enumerate().fold(String::new(), |mut html, (position, part)| {
         let part = HtmlEscape(part);
         // Writing to a string cannot fail.
@@ -266,11 +266,11 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     pages.add_filter("n", move |value: i64| formats::number(value, words.language));
     let words = with(texts);
     pages.add_function("money", move |value: Value| -> Result<String, Error> {
-        let amount = value.get_attr("amount")?.as_i64().ok_or_else(|| wrong("money without an amount"))?;
+        let amount = value.get_attr("amount")?.as_i64().ok_or_else(|| template_error("money without an amount"))?;
         Ok(formats::money(amount, value.get_attr("currency")?.as_str().unwrap_or_default(), words.language))
     });
 
-    pages.add_filter("code", |text: &str| Value::from_safe_string(with_code(text)));
+    pages.add_filter("code", |text: &str| Value::from_safe_string(render_inline_code(text)));
 
     // Whether whoever looks at a page of a house has this scope.
     pages.add_function("may", |state: &State<'_, '_>, scope: &str| -> Result<bool, Error> {
@@ -322,11 +322,11 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
         text.split("\n\n").map(str::trim).filter(|text| !text.is_empty()).map(Value::from).collect::<Value>()
     });
     let language = texts.language;
-    pages.add_function("of_file", move |text: &str| phrases::say(text, language));
+    pages.add_function("of_file", move |text: &str| phrases::translate(text, language));
     pages.add_function("qr", |text: &str, label: Value, is_for_banks: Option<bool>| -> Result<Value, Error> {
         // The standard for banking apps prescribes its level of error correction.
         let level = if is_for_banks == Some(true) { EcLevel::M } else { EcLevel::L };
-        let (size, path) = qr::path(text, level).ok_or_else(|| wrong("a text too long for a code"))?;
+        let (size, path) = qr::path(text, level).ok_or_else(|| template_error("a text too long for a code"))?;
         Ok(Value::from_safe_string(format!(
             r#"<svg class="qr" viewBox="0 0 {size} {size}" role="img" aria-label="{}" shape-rendering="crispEdges"><path fill="currentColor" d="{path}"/></svg>"#,
             if label.is_safe() { label.to_string() } else { HtmlEscape(&label.to_string()).to_string() }
@@ -351,13 +351,13 @@ fn countdown(seconds: u64, args: Kwargs) -> Result<Value, Error> {
 }
 
 fn moment(value: &Value) -> Result<Local, Error> {
-    let millis = value.get_attr("millis")?.as_i64().ok_or_else(|| wrong("a moment without a time"))?;
+    let millis = value.get_attr("millis")?.as_i64().ok_or_else(|| template_error("a moment without a time"))?;
     let zone = value.get_attr("zone")?;
     let zone = (zone.kind() == ValueKind::String).then(|| zone.to_string());
     Ok(Local::new(&Moment { millis, zone }))
 }
 
-fn wrong(what: &'static str) -> Error {
+fn template_error(what: &'static str) -> Error {
     Error::new(ErrorKind::InvalidOperation, what)
 }
 

@@ -5,7 +5,7 @@ use crate::{
     samples::{self, Sample},
     texts::{Texts, used},
     views::{
-        Awaited, ClusterRefusal, EventPage, Fact, OrderState, PlanStep, Randomness, Seats, SoldBy, Stand, Trouble, Undo,
+        Awaited, ClusterRefusal, EventPage, OrderHistoryEvent, OrderState, PlanStep, Randomness, Seats, SoldBy, QueueViewState, ClusterIssue, Undo,
     },
 };
 use std::{io::Write, time::Instant};
@@ -25,10 +25,10 @@ fn between<'a>(page: &'a str, from: &str, to: &str) -> &'a str {
     rest.split_once(to).unwrap_or_else(|| panic!("no {to} after {from}")).0
 }
 
-fn waiting(language: Language, stand: Stand) -> String {
+fn waiting(language: Language, stand: QueueViewState) -> String {
     let mut frame = Frame::new(language, "/showtimes/showtime_13", "key-1");
     frame.renew_after = Some(5);
-    html(&View::Line(samples::line(stand)), &frame)
+    html(&View::Line(samples::queue_page(stand)), &frame)
 }
 
 #[test]
@@ -88,7 +88,7 @@ fn pages_keep_to_the_content_policy() {
     }
 }
 
-const EVIL: &str = "\"'><script>alert(1)</script>&amp; \u{202e}{{ 7919*7919 }} { $seat } عرض</title>";
+const XSS_PAYLOAD: &str = "\"'><script>alert(1)</script>&amp; \u{202e}{{ 7919*7919 }} { $seat } عرض</title>";
 
 /// Puts the same text wherever a text comes from outside.
 fn with_texts(mut view: View, text: &str) -> View {
@@ -106,9 +106,9 @@ fn with_texts(mut view: View, text: &str) -> View {
             (*title, *description, *category) = (
                 other(),
                 format!(
-                    "{EVIL}
+                    "{XSS_PAYLOAD}
 
-{EVIL}"
+{XSS_PAYLOAD}"
                 ),
                 Some(other()),
             );
@@ -180,7 +180,7 @@ fn with_texts(mut view: View, text: &str) -> View {
                 node.figures.iter_mut().for_each(|figures| figures.version = other());
             }
             for trouble in &mut cluster.troubles {
-                if let Trouble::Obstacle { what } = trouble {
+                if let ClusterIssue::Obstacle { what } = trouble {
                     *what = other();
                 }
             }
@@ -201,8 +201,8 @@ fn with_texts(mut view: View, text: &str) -> View {
             (order.name, order.called.value) = (Some(other()), other());
             for happened in &mut order.history {
                 match &mut happened.what {
-                    Fact::Ordered { channel: Some(channel) } => *channel = other(),
-                    Fact::Returned { places } => places.iter_mut().for_each(|place| *place = other()),
+                    OrderHistoryEvent::Ordered { channel: Some(channel) } => *channel = other(),
+                    OrderHistoryEvent::Returned { places } => places.iter_mut().for_each(|place| *place = other()),
                     _ => {}
                 }
             }
@@ -279,15 +279,15 @@ fn with_texts(mut view: View, text: &str) -> View {
             }
         }
         View::Payout(payout) => payout.rows.iter_mut().for_each(|row| row.label = other()),
-        View::Post(page) => post_with_texts(page, text),
-        View::People(page) => people_with_texts(page, text),
+        View::Post(page) => notifications_with_texts(page, text),
+        View::People(page) => identity_with_texts(page, text),
         View::SignIn(_) | View::Problem(_) | View::PaidElsewhere(_) => {}
     }
     view
 }
 
-fn post_with_texts(page: &mut crate::views::PostPage, text: &str) {
-    use crate::views::PostPage::{Contact, Deliveries, Endpoint, Endpoints, Mailbox, Mails, Messages, Wording};
+fn notifications_with_texts(page: &mut crate::views::NotificationsPage, text: &str) {
+    use crate::views::NotificationsPage::{Contact, Deliveries, Endpoint, Endpoints, Mailbox, Mails, Messages, Wording};
     let mut texts: Vec<&mut String> = Vec::new();
     match page {
         Contact { forms, .. } => texts.extend(forms.values.values_mut().chain(forms.saved.values_mut())),
@@ -308,7 +308,7 @@ fn post_with_texts(page: &mut crate::views::PostPage, text: &str) {
     texts.into_iter().for_each(|known| text.clone_into(known));
 }
 
-fn people_with_texts(page: &mut crate::views::PeoplePage, text: &str) {
+fn identity_with_texts(page: &mut crate::views::IdentityPage, text: &str) {
     use crate::views::Topic;
     let typed = page.forms.values.iter_mut().filter(|(name, _)| !["role", "admits", "id"].contains(&name.as_str()));
     let mut texts: Vec<&mut String> = typed.map(|(_, value)| value).collect();
@@ -320,15 +320,15 @@ fn people_with_texts(page: &mut crate::views::PeoplePage, text: &str) {
             );
             lists.extend([&mut it.houses, &mut it.passkeys, &mut it.providers, &mut it.sessions]);
         }
-        Topic::Work { houses } => lists.push(houses),
+        Topic::Work { houses: organisations } => lists.push(organisations),
         Topic::Team { members, invitations, .. } => lists.extend([members, invitations]),
         Topic::Keys { keys, .. } => {
             texts.extend(keys.iter_mut().flat_map(|it| it.bounds.iter_mut().chain([&mut it.name])))
         }
-        Topic::Log { deeds, .. } => {
-            texts.extend(deeds.iter_mut().flat_map(|it| it.detail.iter_mut().chain([&mut it.name])))
+        Topic::Log { deeds: audit_entries, .. } => {
+            texts.extend(audit_entries.iter_mut().flat_map(|it| it.detail.iter_mut().chain([&mut it.name])))
         }
-        Topic::Organisations { houses } => texts.extend(houses.iter_mut().map(|house| &mut house.name)),
+        Topic::Organisations { houses: organisations } => texts.extend(organisations.iter_mut().map(|organisation| &mut organisation.name)),
         _ => {}
     }
     texts.extend(lists.into_iter().flatten().flat_map(|line| [&mut line.name, &mut line.email]));
@@ -370,11 +370,11 @@ fn plan_with_texts(step: &mut PlanStep, text: &str) {
             show.known.iter_mut().for_each(|title| *title = other());
             (show.title, show.category, show.city, show.description) = (other(), other(), other(), other());
         }
-        PlanStep::House(house) => {
-            (house.name, house.city, house.seats, house.rows) = (other(), other(), other(), other());
-            house.venues.iter_mut().for_each(|venue| venue.name = other());
-            house.notes.iter_mut().for_each(|note| (note.place, note.message) = (other(), other()));
-            if let Some(taken) = &mut house.taken {
+        PlanStep::House(organisation) => {
+            (organisation.name, organisation.city, organisation.seats, organisation.rows) = (other(), other(), other(), other());
+            organisation.venues.iter_mut().for_each(|venue| venue.name = other());
+            organisation.notes.iter_mut().for_each(|note| (note.place, note.message) = (other(), other()));
+            if let Some(taken) = &mut organisation.taken {
                 taken.name = other();
                 taken.parts.iter_mut().for_each(|part| part.name = other());
             }
@@ -388,7 +388,7 @@ fn plan_with_texts(step: &mut PlanStep, text: &str) {
         PlanStep::Review(review) => {
             review.title = other();
             review.groups.iter_mut().for_each(|group| group.name = other());
-            review.house.iter_mut().for_each(|house| house.name = other());
+            review.house.iter_mut().for_each(|organisation| organisation.name = other());
             review.missing.iter_mut().flat_map(|gap| &mut gap.name).for_each(|name| *name = other());
         }
     }
@@ -399,7 +399,7 @@ fn texts_of_others_stay_text() {
     let mut seen = 0;
     for language in Language::OFFERED {
         for sample in samples::all(language) {
-            let [plain, evil] = ["plain", EVIL].map(|text| {
+            let [plain, evil] = ["plain", XSS_PAYLOAD].map(|text| {
                 let (view, details) =
                     (with_texts(sample.view.clone(), text), details_with_texts(sample.details.clone(), text));
                 page(&Sample { view, details, ..sample.clone() })
@@ -420,7 +420,7 @@ fn texts_of_others_stay_text() {
 fn counts_have_their_plural_forms() {
     let ahead = |language, ahead| {
         let place = crate::views::Place { place: 842, ahead, called: 842 - ahead, number: None };
-        let page = waiting(language, Stand::Waiting { place, eta_seconds: None, claim_seconds: 120 });
+        let page = waiting(language, QueueViewState::Waiting { place, eta_seconds: None, claim_seconds: 120 });
         let head = between(&page, r#"<h1 data-live="head">"#, "</h1>").to_owned();
         head.replace(r#"<span class="number" data-ahead>"#, "").replace("</span>", "")
     };
@@ -452,7 +452,7 @@ fn a_draw_says_on_which_day_its_list_is_closed() {
 fn without_script_the_line_renews_itself_until_told_not_to() {
     let mut frame = Frame::new(Language::English, "/showtimes/showtime_13?lang=en", "key-1");
     frame.renew_after = Some(5);
-    let view = View::Line(samples::line(samples::waiting()));
+    let view = View::Line(samples::queue_page(samples::waiting()));
     let moving = html(&view, &frame);
     assert!(moving.contains(
         r#"<noscript><meta http-equiv="refresh" content="5;url=/showtimes/showtime_13?lang=en"></noscript>"#
@@ -472,7 +472,7 @@ fn a_path_never_leads_to_another_host() {
     for path in ["//evil.example/", "/\\evil.example", "https://evil.example", "javascript:alert(1)", ""] {
         let mut frame = Frame::new(Language::English, path, "key-1");
         frame.renew_after = Some(5);
-        let page = html(&View::Line(samples::line(samples::waiting())), &frame);
+        let page = html(&View::Line(samples::queue_page(samples::waiting())), &frame);
         assert!(page.contains(r#"content="5;url=/""#) && page.contains(r#"href="/?lang=de""#), "{path}");
         assert!(!page.contains("evil") && !page.contains("javascript:"), "{path}");
     }

@@ -61,14 +61,14 @@ impl Texts {
     /// A message without variables.
     pub(crate) fn fixed(&self, id: &str) -> Option<&Value> {
         #[cfg(test)]
-        used::note(id);
+        used::record(id);
         self.fixed.get(id)
     }
 
     /// A message with its variables.
     pub(crate) fn with(&self, id: &str, args: &FluentArgs<'_>) -> Result<String, TextError> {
         #[cfg(test)]
-        used::note(id);
+        used::record(id);
         self.format(id, Some(args))
     }
 
@@ -102,9 +102,9 @@ impl Texts {
 
     /// A text from outside, escaped, and isolated so that it cannot change the direction of the sentence around it.
     fn isolated(&self, text: &str) -> String {
-        let turns = text.chars().any(|c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{200e}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{fb1d}'..='\u{fefc}' | '\u{10800}'..='\u{1efff}'));
+        let has_bidi = text.chars().any(|c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{200e}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{fb1d}'..='\u{fefc}' | '\u{10800}'..='\u{1efff}'));
         let mut escaped = String::with_capacity(text.len() + 8);
-        let _ = if turns {
+        let _ = if has_bidi {
             write!(escaped, "\u{2068}{}\u{2069}", HtmlEscape(text))
         } else {
             write!(escaped, "{}", HtmlEscape(text))
@@ -158,7 +158,7 @@ pub(crate) mod used {
 
     thread_local!(static IDS: RefCell<BTreeSet<String>> = const { RefCell::new(BTreeSet::new()) });
 
-    pub(super) fn note(id: &str) {
+    pub(super) fn record(id: &str) {
         IDS.with_borrow_mut(|ids| ids.insert(id.to_owned()));
     }
 

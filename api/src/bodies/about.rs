@@ -114,7 +114,7 @@ pub struct SellerInput {
 }
 
 /// Those of the texts that are given.
-fn given<const N: usize>(texts: [(&str, &Option<String>); N]) -> Profile {
+fn build_profile<const N: usize>(texts: [(&str, &Option<String>); N]) -> Profile {
     texts.into_iter().filter_map(|(name, text)| Some((name.to_owned(), text.clone()?))).collect()
 }
 
@@ -122,7 +122,7 @@ impl FactsInput {
     /// As texts by the names of the members. Those that were left out are empty.
     pub fn texts(&self) -> Profile {
         let text = |number: Option<u32>| Some(number.map(|number| number.to_string()).unwrap_or_default());
-        given([
+        build_profile([
             ("lengthMinutes", &text(self.length_minutes)),
             ("intervalMinutes", &text(self.interval_minutes)),
             ("doorsMinutes", &text(self.doors_minutes)),
@@ -135,14 +135,14 @@ impl FactsInput {
 impl VenuePatch {
     /// What it says for the venue's profile, by the names of the members.
     pub fn texts(&self) -> Profile {
-        given([("address", &self.address), ("access", &self.access)])
+        build_profile([("address", &self.address), ("access", &self.access)])
     }
 }
 
 impl SellerInput {
     /// By the names of the members.
     pub fn texts(&self) -> Profile {
-        given([
+        build_profile([
             ("email", &self.email),
             ("phone", &self.phone),
             ("returns", &self.returns),

@@ -5,7 +5,7 @@ use crate::money::{MoneyBody, MoneyInput, Prices};
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use vestibule_engine::Repayment;
+use vestibule_engine::RefundProgress;
 
 /// The body of `POST /showtimes/{id}/cancel`.
 #[derive(Debug, Deserialize, ToSchema)]
@@ -86,8 +86,8 @@ pub struct FailedRefundBody {
 }
 
 impl RepaymentBody {
-    pub fn new(repayment: &Repayment) -> Self {
-        let &Repayment { waiting, under_way, failed, refunded, returned, outstanding, ref failures } = repayment;
+    pub fn new(repayment: &RefundProgress) -> Self {
+        let &RefundProgress { waiting, under_way, failed, refunded, returned, outstanding, ref failures } = repayment;
         let failures = failures.iter().map(|&(id, due)| FailedRefundBody { order_id: id.to_string(), due: due.into() });
         let (returned, outstanding) = (returned.into(), outstanding.into());
         Self { waiting, under_way, failed, refunded, returned, outstanding, failures: failures.collect() }

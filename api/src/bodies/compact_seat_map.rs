@@ -119,10 +119,10 @@ impl<'a> CompactSeatMap<'a> {
             seats: map.seat_count(),
             per_unit: THOUSANDTHS / unit,
             sections: map.sections.iter().map(section).collect(),
-            number: map.seats().map(|seat| plain_number(&seat.number).map_or(0, i64::from)).collect(),
+            number: map.seats().map(|seat| parse_canonical_number(&seat.number).map_or(0, i64::from)).collect(),
             numbers: (0..)
                 .zip(map.seats())
-                .filter(|(_, seat)| plain_number(&seat.number).is_none())
+                .filter(|(_, seat)| parse_canonical_number(&seat.number).is_none())
                 .map(|(id, seat)| (id, seat.number.as_str()))
                 .collect(),
             x: map.seats().map(|seat| scaled(seat.x)).collect(),
@@ -140,7 +140,7 @@ fn section(section: &vestibule_engine::Section) -> CompactSection<'_> {
 }
 
 /// The number, if the text is exactly how it is written: not `012`, nor `12A`.
-fn plain_number(text: &str) -> Option<u32> {
+fn parse_canonical_number(text: &str) -> Option<u32> {
     let number: u32 = text.parse().ok()?;
     (number.to_string() == text && number <= i32::MAX as u32).then_some(number)
 }

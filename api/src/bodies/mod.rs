@@ -32,3 +32,6 @@ pub mod showtimes;
 pub mod teams;
 pub mod venues;
 pub mod webhooks;
+
+#[doc(hidden)]
+pub use crate::compat::bodies::*;

@@ -97,7 +97,7 @@ pub enum State {
 }
 
 impl TransactionBody {
-    pub fn new(transaction: &Transaction, tells_reference: bool) -> Self {
+    pub fn new(transaction: &Transaction, include_reference: bool) -> Self {
         Self {
             payment_id: transaction.id.to_string(),
             kind: match transaction.kind {
@@ -117,7 +117,7 @@ impl TransactionBody {
             amount: transaction.amount.into(),
             begun_at: Time(transaction.begun_at),
             moved_at: transaction.moved_at.map(Time),
-            reference: Some(transaction.reference.clone()).filter(|it| tells_reference && !it.is_empty()),
+            reference: Some(transaction.reference.clone()).filter(|it| include_reference && !it.is_empty()),
         }
     }
 }

@@ -112,9 +112,9 @@ pub struct AvailabilityBody<'a> {
 
 /// Whether a line stands still because nothing is free.
 fn waits_for_seats(view: &ShowtimeView) -> bool {
-    let has_line = matches!(view.sale.method, Method::Draw | Method::Fifo);
+    let has_queue = matches!(view.sale.method, Method::Draw | Method::Fifo);
     let is_free = view.availability.iter().any(|counts| counts.available > 0);
-    has_line && view.state == QueueState::Open && view.joined > view.cursor && !is_free
+    has_queue && view.state == QueueState::Open && view.joined > view.cursor && !is_free
 }
 
 impl<'a> StatusBody<'a> {

@@ -4,6 +4,9 @@ use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+#[doc(hidden)]
+pub use crate::compat::bodies_teams::*;
+
 /// The body of `POST /invitations`.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
@@ -116,7 +119,8 @@ pub struct VouchedBody {
 /// An entry of the audit log.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct DeedBody {
+#[schema(as = DeedBody)]
+pub struct AuditEntryBody {
     pub at: Time,
     /// `member`, `key`, or `operator` for a token or link from `vestibule ctl`.
     pub actor_type: &'static str,
@@ -134,8 +138,9 @@ pub struct DeedBody {
 /// A page of the audit log, the newest first.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct DeedList {
-    pub items: Vec<DeedBody>,
+#[schema(as = DeedList)]
+pub struct AuditEntryList {
+    pub items: Vec<AuditEntryBody>,
     pub next_cursor: Option<String>,
 }
 
@@ -260,7 +265,7 @@ pub enum RoleName {
     Admin,
 }
 
-impl From<RoleName> for vestibule_engine::Rank {
+impl From<RoleName> for vestibule_engine::MemberRole {
     fn from(role: RoleName) -> Self {
         Self::ALL[role as usize]
     }

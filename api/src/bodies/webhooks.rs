@@ -4,6 +4,9 @@ use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+#[doc(hidden)]
+pub use crate::compat::bodies_webhooks::*;
+
 /// The body of `POST /webhook-endpoints`.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -133,8 +136,9 @@ pub struct LaneBody {
 /// Which dead letters are meant, and what is to be done.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct MendInput {
-    pub action: MendAction,
+#[schema(as = MendInput)]
+pub struct DeadLetterActionInput {
+    pub action: DeadLetterActionName,
     /// Without it: all lanes of the sink.
     pub lane_id: Option<String>,
 }
@@ -142,7 +146,8 @@ pub struct MendInput {
 /// `skip` drops only the first of a lane, and retries the rest.
 #[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-pub enum MendAction {
+#[schema(as = MendAction)]
+pub enum DeadLetterActionName {
     Retry,
     Drop,
     Skip,
@@ -150,7 +155,8 @@ pub enum MendAction {
 
 /// What was done.
 #[derive(Debug, Serialize, ToSchema)]
-pub struct MendedBody {
+#[schema(as = MendedBody)]
+pub struct DeadLetterActionBody {
     /// How many lanes were retried, or how many deliveries dropped.
     pub count: u64,
 }

@@ -42,7 +42,7 @@ fn events() -> Vec<Event> {
     ]
 }
 
-fn told(audience: Audience) -> Vec<serde_json::Value> {
+fn published_events(audience: Audience) -> Vec<serde_json::Value> {
     let area = ExtraArea { name: "Standing".to_owned(), capacity: 10, category: "All".to_owned() };
     let map = plan::read(PLAN.as_bytes(), &[area]).expect("a plan").map;
     let (index, showtime) = (SeatIndex::new(&map), Some(ShowtimeId::new(GroupId(1), 1)));
@@ -55,7 +55,7 @@ fn told(audience: Audience) -> Vec<serde_json::Value> {
 }
 
 fn lines(audience: Audience) -> String {
-    told(audience).iter().map(|event| format!("{} {}\n", event["type"], event["data"])).collect()
+    published_events(audience).iter().map(|event| format!("{} {}\n", event["type"], event["data"])).collect()
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn the_envelope_names_the_event_and_its_showtime() {
           "showtimeId": "showtime_0008000000001",
           "type": "queue.opened"
         }"#]]
-    .assert_eq(&serde_json::to_string_pretty(&told(Audience::House)[0]).expect("JSON"));
+    .assert_eq(&serde_json::to_string_pretty(&published_events(Audience::House)[0]).expect("JSON"));
 }
 
 #[test]

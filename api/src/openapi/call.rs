@@ -43,11 +43,11 @@ pub(super) struct Call {
     key: Option<Required>,
     parameters: Vec<Parameter>,
     body: Option<(SchemaOf, &'static str, Required, Value)>,
-    answers: Vec<Answer>,
+    responses: Vec<ResponseSpec>,
     problems: Vec<Code>,
 }
 
-struct Answer {
+struct ResponseSpec {
     status: u16,
     about: &'static str,
     media: &'static str,
@@ -66,7 +66,7 @@ pub(super) fn call(id: &'static str, route: &'static str, summary: &'static str)
         key: None,
         parameters: Vec::new(),
         body: None,
-        answers: Vec::new(),
+        responses: Vec::new(),
         problems: Vec::new(),
     }
 }
@@ -78,23 +78,23 @@ impl Call {
     }
 
     /// It takes an `Idempotency-Key`.
-    pub(super) fn takes_key(self) -> Self {
+    pub(super) fn takes_idempotency_key(self) -> Self {
         Self { key: Some(Required::False), ..self }
     }
 
     /// It is refused without an `Idempotency-Key`.
-    pub(super) fn needs_key(self) -> Self {
+    pub(super) fn requires_idempotency_key(self) -> Self {
         Self { key: Some(Required::True), ..self }
     }
 
     /// It takes a JSON body such as this one.
     pub(super) fn takes<T: ToSchema>(self, example: Value) -> Self {
-        self.takes_as(JSON, Schemas::asked::<T>, example)
+        self.takes_as(JSON, Schemas::request::<T>, example)
     }
 
     /// It takes a JSON body that may be left out.
-    pub(super) fn may_take<T: ToSchema>(self, example: Value) -> Self {
-        Self { body: Some((Schemas::asked::<T>, JSON, Required::False, example)), ..self }
+    pub(super) fn takes_optional<T: ToSchema>(self, example: Value) -> Self {
+        Self { body: Some((Schemas::request::<T>, JSON, Required::False, example)), ..self }
     }
 
     pub(super) fn takes_as(self, media: &'static str, schema: SchemaOf, example: Value) -> Self {
@@ -102,23 +102,23 @@ impl Call {
     }
 
     /// It answers with this JSON.
-    pub(super) fn gives<T: ToSchema>(self, status: u16, about: &'static str) -> Self {
-        self.gives_as(status, JSON, Some(Schemas::answered::<T>), about)
+    pub(super) fn returns<T: ToSchema>(self, status: u16, about: &'static str) -> Self {
+        self.returns_as(status, JSON, Some(Schemas::response::<T>), about)
     }
 
     /// It answers without a body.
-    pub(super) fn gives_nothing(self, status: u16, about: &'static str) -> Self {
-        self.gives_as(status, "", None, about)
+    pub(super) fn returns_empty(self, status: u16, about: &'static str) -> Self {
+        self.returns_as(status, "", None, about)
     }
 
-    pub(super) fn gives_as(
+    pub(super) fn returns_as(
         mut self,
         status: u16,
         media: &'static str,
         schema: Option<SchemaOf>,
         about: &'static str,
     ) -> Self {
-        self.answers.push(Answer { status, about, media, schema });
+        self.responses.push(ResponseSpec { status, about, media, schema });
         self
     }
 
@@ -135,7 +135,7 @@ impl Call {
     /// It can be guarded against a change since something was read.
     pub(super) fn takes_if_match(self) -> Self {
         let about = "The `ETag` that you read. If somebody has changed it since, nothing is done.";
-        self.header("If-Match", about).refuses(&[Code::VersionMismatch, Code::MalformedRequest])
+        self.header("If-Match", about).errors(&[Code::VersionMismatch, Code::MalformedRequest])
     }
 
     fn parameter(
@@ -151,7 +151,7 @@ impl Call {
     }
 
     /// The codes of problems that it has beside those that follow from the rest.
-    pub(super) fn refuses(mut self, codes: &[Code]) -> Self {
+    pub(super) fn errors(mut self, codes: &[Code]) -> Self {
         self.problems.extend(codes);
         self
     }
@@ -179,9 +179,9 @@ impl Call {
             .operation_id(Some(self.id))
             .summary(Some(self.summary))
             .description((!self.about.is_empty()).then_some(self.about))
-            .extensions(Some(ExtensionsBuilder::new().add("x-who", who(right.who)).build()));
-        for name in parts(self.short_path) {
-            let part = part(name, self.short_path);
+            .extensions(Some(ExtensionsBuilder::new().add("x-who", describe_callers(right.who)).build()));
+        for name in path_param_names(self.short_path) {
+            let part = path_param(name, self.short_path);
             let parameter = ParameterBuilder::new().name(name).parameter_in(ParameterIn::Path).required(Required::True);
             let schema = ObjectBuilder::new().schema_type(if part.is_number { Type::Integer } else { Type::String });
             let schema = schema.examples([part.example]);
@@ -205,7 +205,7 @@ impl Call {
             operation = operation.request_body(Some(body.build()));
         }
         let mut responses = BTreeMap::<u16, ResponseBuilder>::new();
-        for answer in self.answers {
+        for answer in self.responses {
             let response =
                 responses.remove(&answer.status).unwrap_or_else(|| ResponseBuilder::new().description(answer.about));
             let response = match answer.schema {
@@ -223,7 +223,7 @@ impl Call {
         for (status, response) in problems::responses(&codes) {
             operation = operation.response(status, response);
         }
-        for scheme in schemes(right.who) {
+        for scheme in security_schemes(right.who) {
             operation = operation.security(SecurityRequirement::new(*scheme, [""; 0]));
         }
         operation.build()
@@ -246,7 +246,7 @@ impl Call {
             Some(Required::False) => codes.extend([Code::InvalidIdempotencyKey, Code::IdempotencyKeyReused]),
             None => {}
         }
-        codes.extend(parts(self.short_path).filter_map(|name| part(name, self.short_path).absent));
+        codes.extend(path_param_names(self.short_path).filter_map(|name| path_param(name, self.short_path).absent));
         if who != Who::Anybody {
             codes.extend([Code::TokenRequired, Code::TokenExpired, Code::InvalidToken, Code::GuestsNotAllowed]);
             codes.extend([Code::SessionOver, Code::OrganisationClosed]);
@@ -268,7 +268,7 @@ impl Call {
 }
 
 /// Who may ask, in words.
-const fn who(who: Who) -> &'static str {
+const fn describe_callers(who: Who) -> &'static str {
     match who {
         Who::Anybody => "Anybody, without a token",
         Who::Owner => "Whoever has a token, for their own things",
@@ -278,7 +278,7 @@ const fn who(who: Who) -> &'static str {
     }
 }
 
-const fn schemes(who: Who) -> &'static [&'static str] {
+const fn security_schemes(who: Who) -> &'static [&'static str] {
     match who {
         Who::Anybody => &[],
         Who::Owner => &[TOKEN, BUYER],
@@ -288,12 +288,12 @@ const fn schemes(who: Who) -> &'static [&'static str] {
 }
 
 /// The names of the parts of a path that stand in braces.
-fn parts(path: &'static str) -> impl Iterator<Item = &'static str> {
+fn path_param_names(path: &'static str) -> impl Iterator<Item = &'static str> {
     path.split('/').filter_map(|part| part.strip_prefix('{')?.strip_suffix('}'))
 }
 
 /// A part of a path.
-struct Part {
+struct PathParam {
     about: &'static str,
     example: Value,
     /// The code of the problem when there is none of this name.
@@ -301,9 +301,9 @@ struct Part {
     is_number: bool,
 }
 
-fn part(name: &str, path: &str) -> Part {
+fn path_param(name: &str, path: &str) -> PathParam {
     let id =
-        |about, example: &str, absent| Part { about, example: example.into(), absent: Some(absent), is_number: false };
+        |about, example: &str, absent| PathParam { about, example: example.into(), absent: Some(absent), is_number: false };
     match name {
         ShowtimeId::PARAM => id("The showtime.", "showtime_0008000000001", ShowtimeId::ABSENT),
         TicketId::PARAM => id("The ticket.", "ticket_00080000000010000000000001", TicketId::ABSENT),
@@ -330,15 +330,15 @@ fn part(name: &str, path: &str) -> Part {
             id("The last part of the `redirectUrl`.", "order_0008000000005-pay_0000000000001", Code::NotFound)
         }
         "channel" => {
-            Part { about: "The name of the channel.", example: json!("press"), absent: None, is_number: false }
+            PathParam { about: "The name of the channel.", example: json!("press"), absent: None, is_number: false }
         }
         _ if path.contains("/groups/") => {
             let about = "The number of the group.";
-            Part { about, example: json!(3), absent: Some(Code::NoSuchGroup), is_number: true }
+            PathParam { about, example: json!(3), absent: Some(Code::NoSuchGroup), is_number: true }
         }
         _ => {
             let about = "The number of the node.";
-            Part { about, example: json!(2), absent: Some(Code::NoSuchNode), is_number: true }
+            PathParam { about, example: json!(2), absent: Some(Code::NoSuchNode), is_number: true }
         }
     }
 }

@@ -18,7 +18,7 @@ pub(super) const GROUPS: &[Group] = &[
     },
     Group { name: "Accounts", about: "With the access token of an account.", calls: accounts },
     Group { name: "Teams", about: "Members, API keys, the audit log, and the end of personal data.", calls: teams },
-    Group { name: "Programs", about: "OAuth 2 and OpenID Connect. A client is an API key.", calls: programs },
+    Group { name: "Programs", about: "OAuth 2 and OpenID Connect. A client is an API key.", calls: oauth },
     Group { name: "Fair places", about: "Who may join a line or, in a sale without one, hold seats.", calls: entry },
     Group { name: "Organisations", about: "The houses of a cluster.", calls: organisations },
 ];
@@ -28,7 +28,7 @@ const PASSWORD: &str = "plums ripen in october";
 const TOKEN: &str = "AAGswN5e7QAAAAAAAAAAAQAAAAAAAAAAAAAAAAAAAAI";
 const FORM: &str = "application/x-www-form-urlencoded";
 /// What a call for a house can answer besides.
-const WORK: [Code; 4] = [Code::SecondFactorRequired, Code::SignInAgain, Code::WrongOrganisation, Code::SessionOver];
+const ORGANISATION_ERRORS: [Code; 4] = [Code::SecondFactorRequired, Code::SignInAgain, Code::WrongOrganisation, Code::SessionOver];
 
 /// An object whose members a standard names.
 fn object(_: &mut Schemas) -> RefOr<Schema> {
@@ -42,40 +42,40 @@ fn sessions() -> Vec<Call> {
     vec![
         call("register", "POST /auth/register", "Makes an account, and mails a link that confirms its address.")
             .about("The answer is the same if the address has an account: then the mail says so. Until it is confirmed, the account may do what a guest may, for 30 days.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<RegisterInput>(json!({"email": EMAIL, "password": PASSWORD, "name": "A. Buyer"}))
-            .gives::<SignedInBody>(201, "Its first session")
-            .refuses(&[Code::OutOfBounds, Code::WeakPassword, Code::NotRelayed, Code::InvalidToken, Code::SessionOver]),
+            .returns::<SignedInBody>(201, "Its first session")
+            .errors(&[Code::OutOfBounds, Code::WeakPassword, Code::NotRelayed, Code::InvalidToken, Code::SessionOver]),
         call("login", "POST /auth/login", "Signs in with a password.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<LoginInput>(json!({"email": EMAIL, "password": PASSWORD}))
-            .gives::<SignedInBody>(200, "The session")
-            .refuses(&[Code::WrongCredentials, Code::TooManyTries, Code::InvalidToken])
-            .refuses(&WORK),
+            .returns::<SignedInBody>(200, "The session")
+            .errors(&[Code::WrongCredentials, Code::TooManyTries, Code::InvalidToken])
+            .errors(&ORGANISATION_ERRORS),
         call("refresh", "POST /auth/refresh", "Exchanges a refresh token for new tokens.")
             .about("A token that was used before ends its session, unless the call has the same `Idempotency-Key` as then. For a house it works for a day after the second factor, and an hour after the last refresh.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<RefreshInput>(json!({"refreshToken": TOKEN}))
-            .gives::<SignedInBody>(200, "The session")
-            .refuses(&WORK),
-        call("logout", "POST /auth/logout", "Ends a session.").takes::<LogoutInput>(json!({"refreshToken": TOKEN})).gives_nothing(204, "It has ended"),
+            .returns::<SignedInBody>(200, "The session")
+            .errors(&ORGANISATION_ERRORS),
+        call("logout", "POST /auth/logout", "Ends a session.").takes::<LogoutInput>(json!({"refreshToken": TOKEN})).returns_empty(204, "It has ended"),
         call("askForLink", "POST /auth/mail", "Mails a link that signs in, or sets a new password.")
             .takes::<MailInput>(json!({"email": EMAIL, "purpose": "signIn"}))
-            .gives_nothing(202, "The same whether or not the address has an account")
-            .refuses(&[Code::OutOfBounds, Code::TooManyTries, Code::NotRelayed]),
+            .returns_empty(202, "The same whether or not the address has an account")
+            .errors(&[Code::OutOfBounds, Code::TooManyTries, Code::NotRelayed]),
         call("loginByLink", "POST /auth/link", "Signs in with a mailed link.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<LinkInput>(json!({"token": TOKEN}))
-            .gives::<SignedInBody>(200, "The session")
-            .refuses(&[Code::NoSuchSignIn, Code::SecondFactorRequired, Code::WrongCredentials, Code::TooManyTries, Code::InvalidToken]),
+            .returns::<SignedInBody>(200, "The session")
+            .errors(&[Code::NoSuchSignIn, Code::SecondFactorRequired, Code::WrongCredentials, Code::TooManyTries, Code::InvalidToken]),
         call("confirmAddress", "POST /auth/confirm", "Confirms the address of a new account.")
             .takes::<ConfirmInput>(json!({"token": TOKEN}))
-            .gives_nothing(204, "It is confirmed")
-            .refuses(&[Code::NoSuchSignIn, Code::WrongCredentials, Code::TooManyTries, Code::AddressTaken, Code::InvalidToken]),
+            .returns_empty(204, "It is confirmed")
+            .errors(&[Code::NoSuchSignIn, Code::WrongCredentials, Code::TooManyTries, Code::AddressTaken, Code::InvalidToken]),
         call("resetPassword", "POST /auth/reset", "Sets a password by a mailed link, and ends all sessions.")
             .takes::<ResetInput>(json!({"token": TOKEN, "password": PASSWORD}))
-            .gives_nothing(204, "It is set")
-            .refuses(&[Code::NoSuchSignIn, Code::WeakPassword, Code::AddressTaken]),
+            .returns_empty(204, "It is set")
+            .errors(&[Code::NoSuchSignIn, Code::WeakPassword, Code::AddressTaken]),
     ]
 }
 
@@ -86,129 +86,129 @@ fn accounts() -> Vec<Call> {
             "DELETE /account",
             "Removes the account. Orders stay with the houses that have sold them.",
         )
-        .gives_nothing(204, "It is gone")
-        .refuses(&[Code::LastAdmin]),
+        .returns_empty(204, "It is gone")
+        .errors(&[Code::LastAdmin]),
         call("setPassword", "POST /account/password", "Sets the password, and ends all other sessions.")
             .takes::<PasswordInput>(json!({"password": PASSWORD}))
-            .gives_nothing(204, "It is set")
-            .refuses(&[Code::WeakPassword, Code::OutOfBounds]),
+            .returns_empty(204, "It is set")
+            .errors(&[Code::WeakPassword, Code::OutOfBounds]),
         call("wantAddress", "POST /account/email", "Mails a link to a new address.")
             .takes::<AddressInput>(json!({"email": EMAIL}))
-            .gives_nothing(202, "The same if another account has the address")
-            .refuses(&[Code::OutOfBounds, Code::TooManyTries, Code::NotRelayed]),
+            .returns_empty(202, "The same if another account has the address")
+            .errors(&[Code::OutOfBounds, Code::TooManyTries, Code::NotRelayed]),
         call(
             "setAuthenticator",
             "POST /account/authenticator",
             "Sets the app that makes the codes of the second factor.",
         )
-        .takes_key()
+        .takes_idempotency_key()
         .takes::<AuthenticatorInput>(json!({"secret": "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ", "code": "287082"}))
-        .gives::<RecoveryBody>(200, "It is set, and this session has two factors")
-        .refuses(&[Code::OutOfBounds]),
+        .returns::<RecoveryBody>(200, "It is set, and this session has two factors")
+        .errors(&[Code::OutOfBounds]),
         call("removeAuthenticator", "DELETE /account/authenticator", "Removes it.")
-            .gives_nothing(204, "It is gone")
-            .refuses(&[Code::OutOfBounds]),
+            .returns_empty(204, "It is gone")
+            .errors(&[Code::OutOfBounds]),
         call("leaveOrganisation", "DELETE /account/memberships/{organisation}", "Ends your membership of a house.")
-            .gives_nothing(204, "It has ended")
-            .refuses(&[Code::LastAdmin]),
+            .returns_empty(204, "It has ended")
+            .errors(&[Code::LastAdmin]),
     ];
     let any = [
-        call("getAccount", "GET /account", "Gives the account.").gives::<UserBody>(200, "The account"),
+        call("getAccount", "GET /account", "Gives the account.").returns::<UserBody>(200, "The account"),
         call("changeAccount", "PATCH /account", "Changes name, language, and which mails are wanted.")
             .takes::<AccountPatch>(json!({"reminders": false}))
-            .gives::<UserBody>(200, "The account")
-            .refuses(&[Code::OutOfBounds]),
+            .returns::<UserBody>(200, "The account")
+            .errors(&[Code::OutOfBounds]),
         call("listOwnOrders", "GET /account/orders", "Lists your orders, and those with your confirmed address.")
-            .gives::<OwnOrderList>(200, "The orders"),
+            .returns::<OwnOrderList>(200, "The orders"),
         call("exportAccount", "GET /account/export", "Gives all that is stored about you.")
-            .gives::<ExportBody>(200, "As a file"),
+            .returns::<ExportBody>(200, "As a file"),
         call("listSessions", "GET /account/sessions", "Lists your sessions.")
-            .gives::<SessionList>(200, "Those that have not ended"),
-        call("endSession", "DELETE /account/sessions/{session}", "Ends a session.").gives_nothing(204, "It has ended"),
+            .returns::<SessionList>(200, "Those that have not ended"),
+        call("endSession", "DELETE /account/sessions/{session}", "Ends a session.").returns_empty(204, "It has ended"),
         call("askForConfirmation", "POST /account/confirmation", "Mails the link again that confirms your address.")
-            .gives_nothing(202, "It is on its way")
-            .refuses(&[Code::OutOfBounds, Code::TooManyTries]),
+            .returns_empty(202, "It is on its way")
+            .errors(&[Code::OutOfBounds, Code::TooManyTries]),
         call("takeAddress", "POST /account/email/confirm", "Takes the new address to which a link was mailed.")
             .takes::<TokenInput>(json!({"token": TOKEN}))
-            .gives::<UserBody>(200, "The account")
-            .refuses(&[Code::NoSuchSignIn, Code::OtherAddress, Code::AddressTaken]),
+            .returns::<UserBody>(200, "The account")
+            .errors(&[Code::NoSuchSignIn, Code::OtherAddress, Code::AddressTaken]),
         call("prove", "POST /account/proof", "Shows again that it is you, for calls that answer `sign_in_again`.")
             .takes::<ProofInput>(json!({"secret": "287082"}))
-            .gives_nothing(204, "It counts for ten minutes")
-            .refuses(&[Code::WrongCredentials, Code::TooManyTries]),
+            .returns_empty(204, "It counts for ten minutes")
+            .errors(&[Code::WrongCredentials, Code::TooManyTries]),
         call("listMemberships", "GET /account/memberships", "Lists the houses for which you work.")
-            .gives::<MembershipList>(200, "The houses"),
+            .returns::<MembershipList>(200, "The houses"),
         call("acceptInvitation", "POST /account/memberships", "Accepts an invitation to your confirmed address.")
             .takes::<TokenInput>(json!({"token": TOKEN}))
-            .gives::<MembershipBody>(201, "The membership")
-            .refuses(&[Code::NoSuchSignIn, Code::OtherAddress, Code::LastAdmin]),
+            .returns::<MembershipBody>(201, "The membership")
+            .errors(&[Code::NoSuchSignIn, Code::OtherAddress, Code::LastAdmin]),
     ];
-    let fresh = fresh.into_iter().map(|call| call.refuses(&[Code::SignInAgain]));
-    any.into_iter().chain(fresh).map(|call| call.refuses(&[Code::WrongRole])).collect()
+    let fresh = fresh.into_iter().map(|call| call.errors(&[Code::SignInAgain]));
+    any.into_iter().chain(fresh).map(|call| call.errors(&[Code::WrongRole])).collect()
 }
 
 fn invitation(id: &'static str, route: &'static str, summary: &'static str) -> Call {
     call(id, route, summary)
         .about("It is for this address, works once and for seven days, and replaces an earlier one.")
-        .takes_key()
+        .takes_idempotency_key()
         .takes::<InvitationInput>(json!({"email": "door@theatre.example", "role": "door"}))
-        .gives::<InvitationBody>(201, "The invitation")
-        .refuses(&[Code::OutOfBounds, Code::AlreadyExists, Code::NotRelayed, Code::NoSuchSignIn])
+        .returns::<InvitationBody>(201, "The invitation")
+        .errors(&[Code::OutOfBounds, Code::AlreadyExists, Code::NotRelayed, Code::NoSuchSignIn])
 }
 
 fn teams() -> Vec<Call> {
     vec![
         call("listMembers", "GET /members", "Lists the members, and who is invited.")
-            .gives::<TeamBody>(200, "The team"),
+            .returns::<TeamBody>(200, "The team"),
         invitation("invite", "POST /invitations", "Invites somebody by mail."),
         call("withdrawInvitation", "DELETE /invitations/{invitation}", "Withdraws an invitation.")
-            .gives_nothing(204, "Its link opens nothing"),
+            .returns_empty(204, "Its link opens nothing"),
         call("changeMember", "PATCH /members/{member}", "Gives a member another role.")
             .takes::<MemberPatch>(json!({"role": "finance"}))
-            .gives_nothing(204, "They have it")
-            .refuses(&[Code::LastAdmin]),
+            .returns_empty(204, "They have it")
+            .errors(&[Code::LastAdmin]),
         call("removeMember", "DELETE /members/{member}", "Removes a member.")
-            .gives_nothing(204, "Within five seconds no gateway lets them in")
-            .refuses(&[Code::LastAdmin]),
+            .returns_empty(204, "Within five seconds no gateway lets them in")
+            .errors(&[Code::LastAdmin]),
         call(
             "signMemberOut",
             "DELETE /members/{member}/sessions",
             "Has a member show their second factor again, on every device.",
         )
-        .gives_nothing(204, "They are signed out"),
+        .returns_empty(204, "They are signed out"),
         call("addApiKey", "POST /api-keys", "Makes a key for a program. No key makes keys or members.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<ApiKeyInput>(json!({"name": "Shop", "scopes": ["buyers"], "expiresAt": "2027-06-30T00:00:00Z"}))
-            .gives::<ApiKeyBody>(201, "The key, which is shown only here")
-            .refuses(&[Code::OutOfBounds]),
-        call("listApiKeys", "GET /api-keys", "Lists the keys.").gives::<ApiKeyList>(200, "Those that have not ended"),
-        call("getApiKey", "GET /api-keys/{key}", "Gives a key.").gives::<ApiKeyBody>(200, "All but its text"),
+            .returns::<ApiKeyBody>(201, "The key, which is shown only here")
+            .errors(&[Code::OutOfBounds]),
+        call("listApiKeys", "GET /api-keys", "Lists the keys.").returns::<ApiKeyList>(200, "Those that have not ended"),
+        call("getApiKey", "GET /api-keys/{key}", "Gives a key.").returns::<ApiKeyBody>(200, "All but its text"),
         call("removeApiKey", "DELETE /api-keys/{key}", "Removes a key.")
-            .gives_nothing(204, "Within five seconds it opens nothing"),
+            .returns_empty(204, "Within five seconds it opens nothing"),
         call("listDeeds", "GET /audit-log", "Lists who has changed what.")
             .query("subject", text(), "Only what was done to the order, showtime, event or venue with this id.")
             .query("limit", number(1, 200), "50 by default.")
             .query("cursor", text(), "The `nextCursor` of the page before.")
-            .gives::<DeedList>(200, "A page"),
+            .returns::<AuditEntryList>(200, "A page"),
         call("getRetention", "GET /retention", "Tells when names and addresses leave past orders.")
-            .gives::<RetentionBody>(200, "The setting"),
+            .returns::<RetentionBody>(200, "The setting"),
         call("setRetention", "POST /retention", "Sets that. Seats, sums and payments stay.")
             .takes::<RetentionInput>(json!({"months": 24}))
-            .gives::<RetentionBody>(200, "The setting")
-            .refuses(&[Code::OutOfBounds]),
+            .returns::<RetentionBody>(200, "The setting")
+            .errors(&[Code::OutOfBounds]),
         call("erase", "POST /erasures", "Takes name and address out of all your orders from one address, now.")
             .takes::<AddressInput>(json!({"email": EMAIL}))
-            .gives::<ErasedBody>(200, "What was done")
-            .refuses(&[Code::OutOfBounds]),
+            .returns::<ErasedBody>(200, "What was done")
+            .errors(&[Code::OutOfBounds]),
     ]
 }
 
-fn programs() -> Vec<Call> {
+fn oauth() -> Vec<Call> {
     let authorize = |id, route| {
         call(id, route, "Begins the code flow, with PKCE, by which somebody signs in to a program.")
             .about("It takes the parameters of OpenID Connect. The key needs the scope `openid`, and the `redirect_uri` letter by letter.")
-            .gives_nothing(303, "To the page that asks them, or back with an `error`")
-            .refuses(&[Code::UnauthorizedClient, Code::MalformedRequest])
+            .returns_empty(303, "To the page that asks them, or back with an `error`")
+            .errors(&[Code::UnauthorizedClient, Code::MalformedRequest])
     };
     vec![
         authorize("authorize", "GET /auth/authorize"),
@@ -220,61 +220,61 @@ fn programs() -> Vec<Call> {
         )
         .about("Id and secret stand in the form, or in a header for Basic.")
         .takes_as(FORM, object, json!({"grant_type": "client_credentials"}))
-        .gives_as(200, "application/json", Some(object), "As RFC 6749 says")
-        .refuses(&[Code::InvalidClient, Code::InvalidGrant, Code::InvalidScope, Code::UnsupportedGrantType]),
+        .returns_as(200, "application/json", Some(object), "As RFC 6749 says")
+        .errors(&[Code::InvalidClient, Code::InvalidGrant, Code::InvalidScope, Code::UnsupportedGrantType]),
         call(
             "getUserInfo",
             "GET /auth/userinfo",
             "Tells whom the access token of an `authorization_code` is about. It opens nothing else.",
         )
-        .gives_as(200, "application/json", Some(object), "As OpenID Connect says")
-        .refuses(&[Code::InvalidToken]),
+        .returns_as(200, "application/json", Some(object), "As OpenID Connect says")
+        .errors(&[Code::InvalidToken]),
         call("vouch", "POST /buyers", "Vouches for a buyer of your own shop. It needs a key with the scope `buyers`.")
             .takes::<VouchInput>(json!({"subject": "customer-4711"}))
-            .gives::<VouchedBody>(201, "The buyer")
-            .refuses(&[Code::OutOfBounds, Code::NoSuchShowtime]),
+            .returns::<VouchedBody>(201, "The buyer")
+            .errors(&[Code::OutOfBounds, Code::NoSuchShowtime]),
     ]
 }
 
 fn entry() -> Vec<Call> {
     vec![
-        call("getEntry", "GET /showtimes/{showtime}/entry", "Tells who may take part.").gives::<EntryBody>(200, "What is asked"),
+        call("getEntry", "GET /showtimes/{showtime}/entry", "Tells who may take part.").returns::<EntryBody>(200, "What is asked"),
         call("changeEntry", "PATCH /showtimes/{showtime}/entry", "Sets that. Who has a place keeps it.")
             .takes::<EntryInput>(json!({"admits": "confirmed"}))
-            .gives::<EntryBody>(200, "What is asked")
-            .refuses(&[Code::OutOfBounds]),
+            .returns::<EntryBody>(200, "What is asked")
+            .errors(&[Code::OutOfBounds]),
         call("passEntry", "POST /showtimes/{showtime}/entry", "Shows an invitation code or work, before joining.")
             .about("Each code, address and sign-in lets one person in. Accounts and vouched buyers need this call only for a code or work.")
-            .may_take::<PassInput>(json!({"code": "7Q2M-X9AB-CDEF"}))
-            .gives_nothing(204, "You may take part")
-            .refuses(&[Code::NotEligible, Code::NoSuchInvitationCode, Code::AlreadyUsed]),
-        call("getChallenge", "GET /showtimes/{showtime}/challenge", "Gives the work that you have to do, by version 2 of ALTCHA.").gives_as(200, "application/json", Some(object), "It counts for 30 minutes"),
+            .takes_optional::<PassInput>(json!({"code": "7Q2M-X9AB-CDEF"}))
+            .returns_empty(204, "You may take part")
+            .errors(&[Code::NotEligible, Code::NoSuchInvitationCode, Code::AlreadyUsed]),
+        call("getChallenge", "GET /showtimes/{showtime}/challenge", "Gives the work that you have to do, by version 2 of ALTCHA.").returns_as(200, "application/json", Some(object), "It counts for 30 minutes"),
         call("addInvitationCodes", "POST /showtimes/{showtime}/invitation-codes", "Adds invitation codes, 200,000 in all.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<CodesInput>(json!({"count": 100}))
-            .gives::<CodesBody>(201, "The codes")
-            .refuses(&[Code::OutOfBounds]),
-        call("countInvitationCodes", "GET /showtimes/{showtime}/invitation-codes", "Counts them.").gives::<CodesBody>(200, "Without the codes"),
+            .returns::<CodesBody>(201, "The codes")
+            .errors(&[Code::OutOfBounds]),
+        call("countInvitationCodes", "GET /showtimes/{showtime}/invitation-codes", "Counts them.").returns::<CodesBody>(200, "Without the codes"),
     ]
 }
 
 fn organisations() -> Vec<Call> {
     vec![
         call("listOrganisations", "GET /admin/organisations", "Lists the organisations.")
-            .gives::<OrganisationList>(200, "All of them"),
+            .returns::<OrganisationList>(200, "All of them"),
         call("addOrganisation", "POST /admin/organisations", "Makes an organisation, unless one has the name.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<OrganisationInput>(json!({"name": "Theatre Royal"}))
-            .gives::<OrganisationBody>(201, "The organisation")
-            .refuses(&[Code::OutOfBounds]),
+            .returns::<OrganisationBody>(201, "The organisation")
+            .errors(&[Code::OutOfBounds]),
         call(
             "changeOrganisation",
             "PATCH /admin/organisations/{organisation}",
             "Renames, closes or reopens one. One with a show to come is not closed.",
         )
         .takes::<OrganisationPatch>(json!({"name": "New Theatre Royal"}))
-        .gives::<OrganisationBody>(200, "The organisation")
-        .refuses(&[Code::OutOfBounds, Code::InUse]),
+        .returns::<OrganisationBody>(200, "The organisation")
+        .errors(&[Code::OutOfBounds, Code::InUse]),
         invitation(
             "inviteTo",
             "POST /admin/organisations/{organisation}/invitations",
@@ -282,7 +282,7 @@ fn organisations() -> Vec<Call> {
         ),
         call("signAccountOut", "POST /admin/sign-outs", "Ends all sessions of the account with an address.")
             .takes::<AddressInput>(json!({"email": EMAIL}))
-            .gives_nothing(204, "They have ended")
-            .refuses(&[Code::OutOfBounds, Code::NoSuchUser]),
+            .returns_empty(204, "They have ended")
+            .errors(&[Code::OutOfBounds, Code::NoSuchUser]),
     ]
 }

@@ -21,26 +21,26 @@ pub(super) const GROUPS: &[Group] = &[
 fn tokens() -> Vec<Call> {
     vec![
         call("becomeGuest", "POST /auth/guest", "Gives a new guest an access token.")
-            .gives::<GuestToken>(201, "The token")
+            .returns::<GuestToken>(201, "The token")
             .about("With the same random UUID as `Idempotency-Key` it is the same guest: keep that key as secret as the token.")
-.refuses(&[Code::GuestsNotAllowed, Code::InvalidIdempotencyKey]),
+.errors(&[Code::GuestsNotAllowed, Code::InvalidIdempotencyKey]),
 call("renewGuest", "POST /auth/guest/renew", "Gives the same guest a new token, before the old one ends.")
-.gives::<GuestToken>(200, "The token").refuses(&[Code::WrongRole]),
+.returns::<GuestToken>(200, "The token").errors(&[Code::WrongRole]),
         call("getTokenKeys", "GET /.well-known/jwks.json", "Gives the public keys that tokens are checked with.")
-            .gives::<KeySet>(200, "A JSON Web Key Set"),
+            .returns::<KeySet>(200, "A JSON Web Key Set"),
         call(
             "getPassKeys",
             "GET /.well-known/pass-keys.json",
             "Gives the public keys that the codes of passes are checked with.",
         )
         .about("Keys are never changed or removed, so doors can keep them.")
-        .gives::<KeySet>(200, "A JSON Web Key Set. `kid` is the number of the key in the codes"),
+        .returns::<KeySet>(200, "A JSON Web Key Set. `kid` is the number of the key in the codes"),
         call(
             "getIssuer",
             "GET /.well-known/openid-configuration",
             "Says who issues tokens, as OpenID Connect Discovery wants it.",
         )
-        .gives::<AnyObject>(200, "The issuer"),
+        .returns::<AnyObject>(200, "The issuer"),
     ]
 }
 
@@ -48,59 +48,59 @@ fn cluster() -> Vec<Call> {
     const NODES: &[Code] = &[Code::NoWayToNodes, Code::OnlyOperators, Code::NotDone];
     let forced = |call: Call| {
         call.query("force", flag(), "Even if fewer active nodes are left than a group needs. Default `false`.")
-            .refuses(&[Code::TooFewNodes])
+            .errors(&[Code::TooFewNodes])
     };
     vec![
         call("getCluster", "GET /admin/cluster", "Shows the nodes and groups, and what is wrong with them.")
-            .gives::<ClusterBody>(200, "The cluster")
-            .refuses(NODES),
+            .returns::<ClusterBody>(200, "The cluster")
+            .errors(NODES),
         call(
             "addNode",
             "POST /admin/nodes",
             "Registers a node. `POST /api/v1/admin/rebalance` then moves groups to it.",
         )
         .takes::<NodeInput>(json!({"id": 4, "address": "node4.internal:7000"}))
-        .gives::<WantedNode>(201, "The node")
-        .refuses(NODES)
-        .refuses(&[Code::AlreadyExists, Code::OutOfBounds]),
+        .returns::<WantedNode>(201, "The node")
+        .errors(NODES)
+        .errors(&[Code::AlreadyExists, Code::OutOfBounds]),
         forced(call("removeNode", "DELETE /admin/nodes/{id}", "Moves all groups away from a node, then removes it."))
-            .gives::<WantedNode>(200, "What is wanted of the node now")
-            .refuses(NODES)
-            .refuses(&[Code::InUse]),
+            .returns::<WantedNode>(200, "What is wanted of the node now")
+            .errors(NODES)
+            .errors(&[Code::InUse]),
         forced(call("drainNode", "POST /admin/nodes/{id}/drain", "Moves all groups away from a node, which stays."))
-            .gives::<WantedNode>(200, "What is wanted of the node now")
-            .refuses(NODES),
+            .returns::<WantedNode>(200, "What is wanted of the node now")
+            .errors(NODES),
         call("activateNode", "DELETE /admin/nodes/{id}/drain", "Lets a node take groups again.")
-            .gives::<WantedNode>(200, "What is wanted of the node now")
-            .refuses(NODES),
+            .returns::<WantedNode>(200, "What is wanted of the node now")
+            .errors(NODES),
         call("rebalance", "POST /admin/rebalance", "Spreads the groups evenly over the active nodes.")
-            .gives::<RebalancedBody>(200, "What moves")
-            .refuses(NODES)
-            .refuses(&[Code::VersionMismatch]),
+            .returns::<RebalancedBody>(200, "What moves")
+            .errors(NODES)
+            .errors(&[Code::VersionMismatch]),
         call("transferLeader", "POST /admin/groups/{id}/transfer", "Has another node lead a group.")
             .takes::<TransferInput>(json!({"to": 2}))
-            .gives::<TransferredBody>(200, "Who leads the group now")
-            .refuses(NODES)
-            .refuses(&[Code::NoSuchNode]),
+            .returns::<TransferredBody>(200, "Who leads the group now")
+            .errors(NODES)
+            .errors(&[Code::NoSuchNode]),
     ]
 }
 
 fn health() -> Vec<Call> {
     vec![
-        call("isLive", "GET /health/live", "Answers as long as the process runs.").gives::<HealthBody>(200, "It runs"),
+        call("isLive", "GET /health/live", "Answers as long as the process runs.").returns::<HealthBody>(200, "It runs"),
         call("isReady", "GET /health/ready", "Tells whether gateway and directory can serve.")
-            .gives::<HealthBody>(200, "It can")
-            .refuses(&[Code::NotReady]),
+            .returns::<HealthBody>(200, "It can")
+            .errors(&[Code::NotReady]),
         call("isServing", "GET /health/serving", "Tells a proxy whether to send buyers to this gateway.")
             .about("It fails only where another gateway may do better: this one has no token keys yet, or reaches no node.")
-            .gives::<HealthBody>(200, "It serves")
-            .refuses(&[Code::NotReady]),
+            .returns::<HealthBody>(200, "It serves")
+            .errors(&[Code::NotReady]),
         call("getMetrics", "GET /metrics", "Gives the metrics in the text format of OpenMetrics, for Prometheus.")
-            .gives_as(200, "application/openmetrics-text", Some(file), "The metrics"),
+            .returns_as(200, "application/openmetrics-text", Some(file), "The metrics"),
         call("getDescription", "GET /openapi.json", "Gives this description of all calls as an OpenAPI 3.1 document.")
             .about("The page `/api/docs` shows it to people.")
             .header("If-None-Match", "The `ETag` that you have: 304 if it is still the same.")
-            .gives::<AnyObject>(200, "The document")
-            .gives_nothing(304, "You have it already"),
+            .returns::<AnyObject>(200, "The document")
+            .returns_empty(304, "You have it already"),
     ]
 }

@@ -29,12 +29,12 @@ pub(super) const GROUPS: &[Group] = &[
     Group {
         name: "Steering a line",
         about: "Open, pause and close a line, and talk to those who wait.",
-        calls: steering,
+        calls: queue_control,
     },
     Group {
         name: "Seats kept back",
         about: "Keep seats from the sale, or for those who have a code.",
-        calls: kept_back,
+        calls: blocked_seats,
     },
     Group { name: "Box office", about: "Find orders, change them, and give money back.", calls: box_office },
     Group { name: "Reports", about: "What was sold, and who comes.", calls: reports },
@@ -45,10 +45,10 @@ fn venues() -> Vec<Call> {
         call("listVenues", "GET /venues", "Lists the venues of your organisation.")
             .query("limit", number(0, u32::MAX), "The most items to return. Without it, or with 0, all are returned.")
             .query("cursor", text(), "The `nextCursor` of the page before.")
-            .gives::<VenueList<'_>>(200, "The venues"),
+            .returns::<VenueList<'_>>(200, "The venues"),
         call("createVenue", "POST /venues", "Makes a venue of a seating plan.")
             .about("The body can have 16 MiB.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<VenueInput>(json!({
                 "name": "Theatre Royal", "city": "London", "country": "GB", "timeZone": "Europe/London",
                 "plan": {
@@ -62,35 +62,35 @@ fn venues() -> Vec<Call> {
                     }]}],
                 },
             }))
-            .gives::<MadeVenue<'_>>(201, "The venue")
-            .refuses(&[Code::InvalidPlan, Code::UnknownTimeZone, Code::OutOfBounds]),
+            .returns::<MadeVenue<'_>>(201, "The venue")
+            .errors(&[Code::InvalidPlan, Code::UnknownTimeZone, Code::OutOfBounds]),
         call("previewVenue", "POST /venues/preview", "Shows what would become of a seating plan or a seat list.")
             .about("Nothing is stored. The file itself is the body: JSON, CSV or XLSX. `plan` of the answer is what `POST /api/v1/venues` takes.")
             .query("answers", text(), "Answers to the `questions` about this file, such as `1:sell,2:wheelchair`.")
             .takes_as("application/octet-stream", file, Value::Null)
-            .gives::<Preview<'_>>(200, "What was understood")
-            .refuses(&[Code::NotAFile, Code::InvalidPlan, Code::OutOfBounds]),
+            .returns::<Preview<'_>>(200, "What was understood")
+            .errors(&[Code::NotAFile, Code::InvalidPlan, Code::OutOfBounds]),
     ]
 }
 
 fn events() -> Vec<Call> {
     vec![
         call("createEvent", "POST /events", "Makes an event.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<EventInput>(json!({"title": "Hamlet", "category": "Theatre", "city": "London"}))
-            .gives::<MadeEvent>(201, "The event")
-            .refuses(&[Code::OutOfBounds]),
+            .returns::<MadeEvent>(201, "The event")
+            .errors(&[Code::OutOfBounds]),
         call("changeEvent", "PATCH /events/{event}", "Changes any part of an event.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes_if_match()
             .takes::<EventPatch>(json!({"description": "With one interval."}))
-            .gives::<EventBody<'_>>(200, "The event as it is now")
-            .refuses(&[Code::OutOfBounds]),
+            .returns::<EventBody<'_>>(200, "The event as it is now")
+            .errors(&[Code::OutOfBounds]),
         call("deleteEvent", "DELETE /events/{event}", "Deletes an event that has no showtimes.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes_if_match()
-            .gives_nothing(204, "It is gone")
-            .refuses(&[Code::InUse]),
+            .returns_empty(204, "It is gone")
+            .errors(&[Code::InUse]),
     ]
 }
 
@@ -109,7 +109,7 @@ fn showtimes() -> Vec<Call> {
                 "A draft can lack anything until it is published. The same event at the same moment in the same venue is refused \
                  until you name the other showtime in `replaces` or `alongside`.",
             )
-            .takes_key()
+            .takes_idempotency_key()
             .takes_as(
                 JSON,
                 showtime_or_draft,
@@ -119,68 +119,68 @@ fn showtimes() -> Vec<Call> {
                     "sale": {"method": "draw", "opensAt": "2027-01-11T09:00:00Z"},
                 }),
             )
-            .gives::<MadeShowtime>(201, "The showtime")
-            .refuses(SALE)
-            .refuses(&[Code::VenueTaken, Code::NoSuchShowtime]),
+            .returns::<MadeShowtime>(201, "The showtime")
+            .errors(SALE)
+            .errors(&[Code::VenueTaken, Code::NoSuchShowtime]),
         call("listDrafts", "GET /drafts", "Lists the showtimes that the house plans.")
             .query("limit", number(0, u32::MAX), "The most items to return. Without it, or with 0, all are returned.")
             .query("cursor", text(), "The `nextCursor` of the page before.")
-            .gives::<DraftList>(200, "The drafts"),
+            .returns::<DraftList>(200, "The drafts"),
         call("changeDraft", "PATCH /showtimes/{showtime}", "Changes any part of a draft.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes_if_match()
             .takes::<DraftInput>(json!({"startsAt": ["2027-03-13T19:30:00Z", "2027-03-14T19:30:00Z"]}))
-            .gives::<DraftBody>(200, "The draft as it is now")
-            .refuses(SALE)
-            .refuses(&[Code::AlreadyOnSale]),
+            .returns::<DraftBody>(200, "The draft as it is now")
+            .errors(SALE)
+            .errors(&[Code::AlreadyOnSale]),
         call("discardDraft", "DELETE /showtimes/{showtime}", "Throws a draft away.")
-            .takes_key()
-            .gives_nothing(204, "It is gone")
-            .refuses(&[Code::AlreadyOnSale]),
+            .takes_idempotency_key()
+            .returns_empty(204, "It is gone")
+            .errors(&[Code::AlreadyOnSale]),
         call("publishDraft", "POST /showtimes/{showtime}/publish", "Puts a draft on sale.")
             .about("A draft with several dates becomes one showtime for each.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes_if_match()
-            .may_take::<PublishInput>(json!({"replaces": ["showtime_0008000000001"]}))
-            .gives::<ShowtimeBody>(200, "The first showtime")
-            .refuses(SALE)
-            .refuses(&[Code::DraftIncomplete, Code::AlreadyOnSale, Code::VenueTaken, Code::OpeningPassed]),
+            .takes_optional::<PublishInput>(json!({"replaces": ["showtime_0008000000001"]}))
+            .returns::<ShowtimeBody>(200, "The first showtime")
+            .errors(SALE)
+            .errors(&[Code::DraftIncomplete, Code::AlreadyOnSale, Code::VenueTaken, Code::OpeningPassed]),
         call("copyShowtime", "POST /showtimes/{showtime}/copy", "Plans the same again at other times.")
 .about("What the original keeps back when the copy is published is kept back there too.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<CopyInput>(json!({"startsAt": "2027-03-20T19:30:00Z"}))
-            .gives::<MadeShowtime>(201, "The draft")
-            .refuses(SALE),
+            .returns::<MadeShowtime>(201, "The draft")
+            .errors(SALE),
         call("getOwnGroup", "GET /showtimes/{showtime}/group", "Tells whether a showtime has a group of the cluster for itself.")
-            .gives::<OwnGroupBody>(200, "Its group"),
+            .returns::<OwnGroupBody>(200, "Its group"),
         call("chooseOwnGroup", "POST /showtimes/{showtime}/group", "Gives a showtime a group for itself, or takes that back.")
             .about(
                 "If another group is emptier, the showtime moves there and gets a new id: its old page leads to the new one, and \
                  access codes have to be made anew. It moves only while nobody has joined its line, or holds or has ordered a seat. \
                  If the answer is lost, repeat the call with the same key: until then its sale may be closed.",
             )
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<OwnGroupInput>(json!({"own": true}))
-            .gives::<OwnGroupBody>(200, "Its group")
-            .refuses(&[Code::CannotMove, Code::Replaced]),
+            .returns::<OwnGroupBody>(200, "Its group")
+            .errors(&[Code::CannotMove, Code::Replaced]),
         call("changeSale", "PATCH /showtimes/{showtime}/sale", "Changes any part of how a showtime is sold.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes_if_match()
             .takes::<SaleInput>(json!({"holdSeconds": 600, "admission": {"ratePerMinute": 300}}))
-            .gives::<SaleBody>(200, "All settings as they are now")
-            .refuses(&[Code::OutOfBounds, Code::WrongQueueState]),
+            .returns::<SaleBody>(200, "All settings as they are now")
+            .errors(&[Code::OutOfBounds, Code::WrongQueueState]),
     ]
 }
 
 fn showtime_or_draft(schemas: &mut Schemas) -> RefOr<Schema> {
-    let (on_sale, draft) = (schemas.asked::<ShowtimeInput>(), schemas.asked::<DraftInput>());
+    let (on_sale, draft) = (schemas.request::<ShowtimeInput>(), schemas.request::<DraftInput>());
     // Whoever plans with everything in place sends what both take.
     AnyOfBuilder::new().item(on_sale).item(draft).into()
 }
 
-fn steering() -> Vec<Call> {
-    let steer = |id, route, summary| {
-        call(id, route, summary).takes_key().gives::<StatusBody<'_>>(200, "The line as it is now").refuses(&[
+fn queue_control() -> Vec<Call> {
+    let control = |id, route, summary| {
+        call(id, route, summary).takes_idempotency_key().returns::<StatusBody<'_>>(200, "The line as it is now").errors(&[
             Code::WrongQueueState,
             Code::ShowtimeCanceled,
             Code::NoLine,
@@ -191,58 +191,58 @@ fn steering() -> Vec<Call> {
         ])
     };
     vec![
-        steer("openLine", "POST /showtimes/{showtime}/queue/open", "Opens a line now: buyers are called.")
+        control("openLine", "POST /showtimes/{showtime}/queue/open", "Opens a line now: buyers are called.")
             .about("A draw that was announced for later is moved to now. Its status and its proof say from when.")
-            .refuses(&[Code::DrawAnnounced]),
-        steer("pauseLine", "POST /showtimes/{showtime}/queue/pause", "Calls nobody for a while. Those inside go on."),
-        steer("resumeLine", "POST /showtimes/{showtime}/queue/resume", "Calls buyers again after a pause."),
-        steer(
+            .errors(&[Code::DrawAnnounced]),
+        control("pauseLine", "POST /showtimes/{showtime}/queue/pause", "Calls nobody for a while. Those inside go on."),
+        control("resumeLine", "POST /showtimes/{showtime}/queue/resume", "Calls buyers again after a pause."),
+        control(
             "closeLine",
             "POST /showtimes/{showtime}/queue/close",
             "Ends the sale. What is held can still be bought.",
         ),
-        steer(
+        control(
             "awaitOpening",
             "POST /showtimes/{showtime}/queue/wait",
             "Has a line that was opened early wait for its time again.",
         ),
-        steer("setMessage", "POST /showtimes/{showtime}/queue/message", "Tells everybody in line something.")
+        control("setMessage", "POST /showtimes/{showtime}/queue/message", "Tells everybody in line something.")
             .takes::<MessageInput>(json!({"text": "Doors open at seven."})),
-        steer(
+        control(
             "recordRandomness",
             "POST /showtimes/{showtime}/queue/beacon",
             "Brings a draw the public randomness that it waits for.",
         )
         .about("Gateways do this by themselves for rounds of drand, where they are told where to fetch them.")
         .takes::<BeaconInput>(json!({"round": 34120622, "randomness": "b0a1"}))
-        .refuses(&[Code::WrongBeacon, Code::AlreadyExists]),
+        .errors(&[Code::WrongBeacon, Code::AlreadyExists]),
     ]
 }
 
-fn kept_back() -> Vec<Call> {
+fn blocked_seats() -> Vec<Call> {
     let release = |id, route, summary| {
         call(id, route, summary)
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<UnblockInput>(json!({"seats": ["Stalls-A-1"]}))
-            .gives::<SeatsNamed>(200, "The seats")
-            .refuses(&[Code::NoSuchSeat, Code::OutOfBounds, Code::SeatsUnavailable])
+            .returns::<SeatsNamed>(200, "The seats")
+            .errors(&[Code::NoSuchSeat, Code::OutOfBounds, Code::SeatsUnavailable])
     };
     vec![
         call("listAreas", "GET /showtimes/{showtime}/areas", "Lists the areas for standing, with their places.")
-            .gives::<AreaList>(200, "The areas"),
+            .returns::<AreaList>(200, "The areas"),
         call("changeArea", "PATCH /showtimes/{showtime}/areas", "Changes the places of an area, or keeps some back.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<AreaChange>(json!({"area": "Standing", "capacity": 2800, "keptBack": 100}))
-            .gives::<AreaList>(200, "The areas as they are now")
-            .refuses(&[Code::NoSuchArea, Code::OutOfBounds]),
+            .returns::<AreaList>(200, "The areas as they are now")
+            .errors(&[Code::NoSuchArea, Code::OutOfBounds]),
         call("listBlocks", "GET /showtimes/{showtime}/blocks", "Lists the seats that are kept back, by reason.")
-            .gives::<BlockList<'_>>(200, "The seats"),
+            .returns::<BlockList<'_>>(200, "The seats"),
         call("blockSeats", "POST /showtimes/{showtime}/blocks", "Keeps seats back, all or none.")
             .about("With a `channel`, those who have a code for it can hold them.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<BlockInput>(json!({"seats": ["Stalls-A-1", "Stalls-A-2"], "reason": "Press", "channel": "press"}))
-            .gives::<SeatsNamed>(200, "The seats")
-            .refuses(&[Code::NoSuchSeat, Code::SeatsUnavailable, Code::OutOfBounds]),
+            .returns::<SeatsNamed>(200, "The seats")
+            .errors(&[Code::NoSuchSeat, Code::SeatsUnavailable, Code::OutOfBounds]),
         release("releaseSeats", "POST /showtimes/{showtime}/blocks/release", "Puts seats that were kept back on sale."),
         release(
             "unblockSeats",
@@ -255,9 +255,9 @@ fn kept_back() -> Vec<Call> {
             "Makes a code for the seats of a channel.",
         )
         .about("Nothing is stored: the same request gets the same code again.")
-        .may_take::<CodeInput>(json!({"expiresAt": "2027-03-01T12:00:00Z"}))
-        .gives::<CodeBody>(201, "The code")
-        .refuses(&[Code::OutOfBounds]),
+        .takes_optional::<CodeInput>(json!({"expiresAt": "2027-03-01T12:00:00Z"}))
+        .returns::<CodeBody>(201, "The code")
+        .errors(&[Code::OutOfBounds]),
     ]
 }
 
@@ -269,25 +269,25 @@ fn box_office() -> Vec<Call> {
             .query("state", OrderStates::schema(), "Only orders in this state.")
             .query("limit", number(1, 1_000), "How many at most. Default 100.")
             .query("cursor", text(), "The `nextCursor` of the page before.")
-            .gives::<OrderList>(200, "A page of orders")
-            .refuses(&[Code::NoSuchShowtime]),
+            .returns::<OrderList>(200, "A page of orders")
+            .errors(&[Code::NoSuchShowtime]),
         call("changeOrder", "PATCH /orders/{order}", "Sends the tickets of an order elsewhere, or changes the buyer's name.")
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<OrderChange>(json!({"email": "ann@example.org"}))
-            .gives::<OrderBody>(200, "The order as it is now")
-            .refuses(&[Code::OutOfBounds, Code::WrongOrderState]),
+            .returns::<OrderBody>(200, "The order as it is now")
+            .errors(&[Code::OutOfBounds, Code::WrongOrderState]),
         call("linkOrder", "POST /orders/{order}/link", "Makes a link that opens the tickets of an order on any device.")
-            .gives::<LinkBody>(200, "The link")
-            .refuses(&[Code::WrongOrderState]),
+            .returns::<LinkBody>(200, "The link")
+            .errors(&[Code::WrongOrderState]),
         call("refundOrder", "POST /orders/{order}/refunds", "Gives money back, for a whole order or a part of it.")
             .about(
                 "Name `seats`, `places` or an `amount`, or none of them for the whole order. `refunded` grows once the money has \
                  gone back.",
             )
-            .takes_key()
+            .takes_idempotency_key()
             .takes::<RefundInput>(json!({"seats": ["Stalls-C-12"], "reason": "Ill"}))
-            .gives::<RefundedBody>(202, "The order. The money is on its way")
-            .refuses(&[Code::OutOfBounds, Code::WrongOrderState, Code::MoreThanDue, Code::NotInOrder, Code::NoSuchSeat, Code::NoSuchArea, Code::SeatNamedTwice]),
+            .returns::<RefundedBody>(202, "The order. The money is on its way")
+            .errors(&[Code::OutOfBounds, Code::WrongOrderState, Code::MoreThanDue, Code::NotInOrder, Code::NoSuchSeat, Code::NoSuchArea, Code::SeatNamedTwice]),
     ]
 }
 
@@ -295,8 +295,8 @@ fn reports() -> Vec<Call> {
     let formats = || one_of(&["json", "csv", "xlsx"]);
     let table = |call: Call| {
         call.query("format", formats(), "As a file for a spreadsheet. Default `json`.")
-            .gives_as(200, "text/csv", Some(file), "")
-            .gives_as(200, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", Some(file), "")
+            .returns_as(200, "text/csv", Some(file), "")
+            .returns_as(200, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", Some(file), "")
     };
     vec![
         call(
@@ -304,29 +304,29 @@ fn reports() -> Vec<Call> {
             "GET /showtimes/{showtime}/report",
             "Gives the figures of a sale: seats, money and the line.",
         )
-        .gives::<SaleReport<'_>>(200, "The figures"),
+        .returns::<SaleReport<'_>>(200, "The figures"),
         table(
             call(
                 "getFigures",
                 "GET /showtimes/{showtime}/figures",
                 "Tells how far buyers got, where they gave up, and how fast a showtime sold.",
             )
-            .gives::<FiguresBody>(200, "The figures")
-            .refuses(&[Code::Upgrading]),
+            .returns::<FiguresBody>(200, "The figures")
+            .errors(&[Code::Upgrading]),
         ),
         table(
             call("compareFigures", "GET /figures", "Gives the figures of several showtimes side by side.")
                 .query("showtimeIds", text(), "Up to 20 ids, with commas between them. Default: the next 20 showtimes.")
-                .gives::<FiguresList>(200, "The figures of each")
-                .refuses(&[Code::OutOfBounds, Code::NoSuchShowtime, Code::Upgrading]),
+                .returns::<FiguresList>(200, "The figures of each")
+                .errors(&[Code::OutOfBounds, Code::NoSuchShowtime, Code::Upgrading]),
         ),
         table(
             call("getSales", "GET /showtimes/{showtime}/sales", "Lists what was sold by day, channel and category.")
-                .gives::<SalesBody<'_>>(200, "What was sold"),
+                .returns::<SalesBody<'_>>(200, "What was sold"),
         ),
         table(
             call("listGuests", "GET /showtimes/{showtime}/guests", "Lists who comes, by last name.")
-                .gives::<GuestList<'_>>(200, "Who comes"),
+                .returns::<GuestList<'_>>(200, "Who comes"),
         ),
     ]
 }

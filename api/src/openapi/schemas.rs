@@ -14,8 +14,8 @@ use utoipa::{PartialSchema, ToSchema};
 #[derive(Default)]
 pub(super) struct Schemas {
     found: BTreeMap<String, RefOr<Schema>>,
-    asked: BTreeSet<String>,
-    answered: BTreeSet<String>,
+    request: BTreeSet<String>,
+    response: BTreeSet<String>,
     /// Names that two types have.
     pub(super) clashes: BTreeSet<String>,
 }
@@ -23,13 +23,13 @@ pub(super) struct Schemas {
 const BASE: &str = "#/components/schemas/";
 
 /// The name without what only tells our own types apart.
-fn public(name: &str) -> &str {
+fn public_name(name: &str) -> &str {
     name.strip_suffix("Body").unwrap_or(name)
 }
 
 /// What points to a schema of the document.
 pub(super) fn public_ref(name: &str) -> Ref {
-    Ref::from_schema_name(public(name))
+    Ref::from_schema_name(public_name(name))
 }
 
 /// The name that a reference points to.
@@ -39,16 +39,16 @@ pub fn name_of(to: &Ref) -> &str {
 
 impl Schemas {
     /// The body of a request.
-    pub(super) fn asked<T: ToSchema>(&mut self) -> RefOr<Schema> {
+    pub(super) fn request<T: ToSchema>(&mut self) -> RefOr<Schema> {
         let to = self.add::<T>();
-        self.asked.insert(name_of(&to).to_owned());
+        self.request.insert(name_of(&to).to_owned());
         to.into()
     }
 
     /// The body of an answer.
-    pub(super) fn answered<T: ToSchema>(&mut self) -> RefOr<Schema> {
+    pub(super) fn response<T: ToSchema>(&mut self) -> RefOr<Schema> {
         let to = self.add::<T>();
-        self.answered.insert(name_of(&to).to_owned());
+        self.response.insert(name_of(&to).to_owned());
         to.into()
     }
 
@@ -56,12 +56,12 @@ impl Schemas {
         let mut found = vec![(T::name().into_owned(), T::schema())];
         T::schemas(&mut found);
         for (name, mut schema) in found {
-            each(&mut schema, &mut |part| {
+            visit_mut(&mut schema, &mut |part| {
                 if let RefOr::Ref(to) = part {
                     to.ref_location = public_ref(name_of(to)).ref_location;
                 }
             });
-            let name = public(&name).to_owned();
+            let name = public_name(&name).to_owned();
             if self.found.get(&name).is_some_and(|known| *known != schema) {
                 self.clashes.insert(name.clone());
             }
@@ -72,29 +72,29 @@ impl Schemas {
 
     /// All that the document needs.
     pub(super) fn finish(mut self) -> BTreeMap<String, RefOr<Schema>> {
-        self.answered::<ProblemBody>();
+        self.response::<ProblemBody>();
         // Problems have members that depend on the code.
         if let Some(RefOr::T(Schema::Object(problem))) = self.found.get_mut("Problem") {
             problem.additional_properties = Some(Box::new(AdditionalProperties::FreeForm(true)));
         }
-        let Self { mut found, asked, answered, .. } = self;
+        let Self { mut found, request: asked, response: answered, .. } = self;
         let simple: BTreeMap<_, _> = found
             .iter()
             .filter(|(_, schema)| is_simple(schema))
             .map(|(name, schema)| (name.clone(), schema.clone()))
             .collect();
         for schema in found.values_mut() {
-            each(schema, &mut |part| put_in_place(part, &simple));
+            visit_mut(schema, &mut |part| inline_simple(part, &simple));
         }
-        for name in reached(&found, &answered) {
+        for name in reachable_from(&found, &answered) {
             if let Some(schema) = found.get_mut(&name) {
-                each(schema, &mut require_nullable);
+                visit_mut(schema, &mut require_nullable);
             }
         }
         let parts = found.clone();
-        found.values_mut().for_each(|schema| join(schema, &parts));
+        found.values_mut().for_each(|schema| merge_all_of(schema, &parts));
         share_descriptions(&mut found);
-        let needed = reached(&found, &asked.union(&answered).cloned().collect());
+        let needed = reachable_from(&found, &asked.union(&answered).cloned().collect());
         found.retain(|name, _| needed.contains(name));
         found
     }
@@ -112,22 +112,22 @@ impl PartialSchema for AnyObject {
 impl ToSchema for AnyObject {}
 
 /// Does something with each part of a schema, the inner ones first.
-fn each(schema: &mut RefOr<Schema>, change: &mut dyn FnMut(&mut RefOr<Schema>)) {
+fn visit_mut(schema: &mut RefOr<Schema>, change: &mut dyn FnMut(&mut RefOr<Schema>)) {
     match schema {
         RefOr::T(Schema::Object(object)) => {
-            object.properties.values_mut().for_each(|member| each(member, change));
+            object.properties.values_mut().for_each(|member| visit_mut(member, change));
             object.property_names = None;
             if let Some(AdditionalProperties::RefOr(member)) = object.additional_properties.as_deref_mut() {
-                each(member, change);
+                visit_mut(member, change);
             }
         }
         RefOr::T(Schema::Array(array)) => {
             if let ArrayItems::RefOrSchema(item) = &mut array.items {
-                each(item, change);
+                visit_mut(item, change);
             }
         }
-        RefOr::T(Schema::OneOf(either)) => either.items.iter_mut().for_each(|item| each(item, change)),
-        RefOr::T(Schema::AllOf(all)) => all.items.iter_mut().for_each(|item| each(item, change)),
+        RefOr::T(Schema::OneOf(either)) => either.items.iter_mut().for_each(|item| visit_mut(item, change)),
+        RefOr::T(Schema::AllOf(all)) => all.items.iter_mut().for_each(|item| visit_mut(item, change)),
         _ => {}
     }
     change(schema);
@@ -145,7 +145,7 @@ fn is_simple(schema: &RefOr<Schema>) -> bool {
 }
 
 /// Puts a simple schema where something points to it.
-fn put_in_place(part: &mut RefOr<Schema>, simple: &BTreeMap<String, RefOr<Schema>>) {
+fn inline_simple(part: &mut RefOr<Schema>, simple: &BTreeMap<String, RefOr<Schema>>) {
     if let RefOr::Ref(to) = part
         && let Some(found) = simple.get(name_of(to))
     {
@@ -198,7 +198,7 @@ fn require_nullable(part: &mut RefOr<Schema>) {
 }
 
 /// Makes one object of a body and those that are written into it.
-fn join(schema: &mut RefOr<Schema>, parts: &BTreeMap<String, RefOr<Schema>>) {
+fn merge_all_of(schema: &mut RefOr<Schema>, parts: &BTreeMap<String, RefOr<Schema>>) {
     let RefOr::T(Schema::AllOf(all)) = schema else { return };
     let mut joined = Object::new();
     joined.description = all.description.clone();
@@ -211,7 +211,7 @@ fn join(schema: &mut RefOr<Schema>, parts: &BTreeMap<String, RefOr<Schema>>) {
             item => (item, false),
         };
         let mut item = if let RefOr::Ref(to) = item { parts.get(name_of(to)).unwrap_or(item) } else { item }.clone();
-        join(&mut item, parts);
+        merge_all_of(&mut item, parts);
         if let RefOr::T(Schema::Object(part)) = item {
             joined.properties.extend(part.properties);
             if !is_optional {
@@ -232,7 +232,7 @@ fn share_descriptions(found: &mut BTreeMap<String, RefOr<Schema>>) {
                 if let Some(about) = input.properties.get(name).and_then(description)
                     && description(member).is_none()
                 {
-                    describe(member, about);
+                    set_description(member, about);
                 }
             }
         }
@@ -251,22 +251,22 @@ pub fn description(schema: &RefOr<Schema>) -> Option<&str> {
     about.map(String::as_str).filter(|about| !about.is_empty())
 }
 
-fn describe(schema: &mut RefOr<Schema>, about: &str) {
+fn set_description(schema: &mut RefOr<Schema>, about: &str) {
     match schema {
         RefOr::Ref(to) => to.description = about.to_owned(),
         RefOr::T(Schema::Object(object)) => object.description = Some(about.to_owned()),
         RefOr::T(Schema::Array(array)) => array.description = Some(about.to_owned()),
-        RefOr::T(Schema::OneOf(either)) => either.items.iter_mut().rev().take(1).for_each(|item| describe(item, about)),
+        RefOr::T(Schema::OneOf(either)) => either.items.iter_mut().rev().take(1).for_each(|item| set_description(item, about)),
         _ => {}
     }
 }
 
 /// The names that these ones lead to, and they themselves.
-fn reached(found: &BTreeMap<String, RefOr<Schema>>, from: &BTreeSet<String>) -> BTreeSet<String> {
+fn reachable_from(found: &BTreeMap<String, RefOr<Schema>>, from: &BTreeSet<String>) -> BTreeSet<String> {
     let (mut reached, mut next) = (BTreeSet::new(), from.iter().cloned().collect::<Vec<_>>());
     while let Some(name) = next.pop() {
         let Some(schema) = found.get(&name).filter(|_| !reached.contains(&name)) else { continue };
-        each(&mut schema.clone(), &mut |part| {
+        visit_mut(&mut schema.clone(), &mut |part| {
             if let RefOr::Ref(to) = part {
                 next.push(name_of(to).to_owned());
             }

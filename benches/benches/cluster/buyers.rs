@@ -10,7 +10,7 @@ use vestibule_engine::*;
 const ROWS: usize = 200;
 const ACROSS: usize = 100;
 /// How long a request may take, elections included.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A layout with one category.
 pub(crate) fn layout() -> Arc<SeatMap> {
@@ -53,7 +53,7 @@ pub(crate) async fn open_showtime(cluster: &dyn Cluster, group: GroupId) -> Show
     let showtime = ShowtimeId::new(group, NEXT.fetch_add(1, Ordering::Relaxed));
     let command = ShardCommand::CreateShowtime(create(showtime, layout()));
     let envelope = Envelope { request: Some(next_request()), command };
-    let (reply, _) = cluster.propose::<Shard>(group, &envelope, PATIENCE).await.expect("the group answers");
+    let (reply, _) = cluster.propose::<Shard>(group, &envelope, TIMEOUT).await.expect("the group answers");
     reply.result.expect("the showtime is new");
     showtime
 }
@@ -105,7 +105,7 @@ impl Buyer {
     async fn ask(&self, command: ShardCommand) -> Result<(Outcome, Duration), ProposeError> {
         let begun = Instant::now();
         let envelope = Envelope { request: Some(next_request()), command };
-        let (reply, _) = self.cluster.propose::<Shard>(self.showtime.group(), &envelope, PATIENCE).await?;
+        let (reply, _) = self.cluster.propose::<Shard>(self.showtime.group(), &envelope, TIMEOUT).await?;
         let outcome = reply.result.unwrap_or_else(|refusal| panic!("nobody else wants the seat: {refusal}"));
         Ok((outcome, begun.elapsed()))
     }

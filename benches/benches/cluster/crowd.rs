@@ -3,7 +3,7 @@
 use crate::buyers::next_request;
 use crate::gateway::{Gateway, OnSale};
 use crate::http::{Answer, Proxy, Request};
-use crate::processes::PATIENCE;
+use crate::processes::TIMEOUT;
 use crate::{millis, quantile};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -54,9 +54,9 @@ impl Crowd {
         loop {
             let asked = self.proxies[by % self.proxies.len()].ask(request);
             let answer =
-                tokio::time::timeout_at(due + PATIENCE, asked).await.ok().and_then(Result::ok).unwrap_or_default();
+                tokio::time::timeout_at(due + TIMEOUT, asked).await.ok().and_then(Result::ok).unwrap_or_default();
             let is_answered = !matches!(answer.status, 0 | 503);
-            let is_last = is_answered || due.elapsed() >= PATIENCE;
+            let is_last = is_answered || due.elapsed() >= TIMEOUT;
             self.note(step, answer.status, is_last.then(|| due.elapsed()));
             if is_last {
                 return is_answered.then_some(answer);

@@ -1,7 +1,7 @@
 //! A gateway as a process of its own, and something on sale there.
 
 use crate::peers::servers::free_address;
-use crate::processes::{Nodes, PATIENCE, memory, target_directory};
+use crate::processes::{Nodes, TIMEOUT, memory, target_directory};
 use serde_json::Value;
 use std::fs;
 use std::net::SocketAddr;
@@ -42,7 +42,7 @@ impl Gateway {
         command.env_remove("VESTIBULE_LOG").stderr(log);
         let process = command.stdout(Stdio::null()).spawn().expect("the binary starts");
         let gateway = Self { process, address };
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         while gateway.ask("GET", "/health/ready", "", "").await.is_none_or(|(status, _)| status != 200) {
             assert!(Instant::now() < deadline, "the gateway is not ready");
             tokio::time::sleep(Duration::from_millis(50)).await;
@@ -116,7 +116,7 @@ impl OnSale {
         let showtime: ShowtimeId = sold["showtimeId"].as_str().and_then(|id| id.parse().ok()).expect("an id");
 
         let (cluster, query): (Arc<dyn Cluster>, _) = (nodes.client(), ShardQuery::SeatMap(showtime));
-        let asked = cluster.query::<Shard>(showtime.group(), &query, Consistency::Linearizable, PATIENCE).await;
+        let asked = cluster.query::<Shard>(showtime.group(), &query, Consistency::Linearizable, TIMEOUT).await;
         let Ok((ShardAnswer::SeatMap(Some(map)), _)) = asked else { panic!("it has no seats") };
         let index = SeatIndex::new(&map);
         let plain =

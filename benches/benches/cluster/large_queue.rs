@@ -7,7 +7,7 @@
 
 use crate::buyers::{Buyer, layout, next_request, open_showtime};
 use crate::millis;
-use crate::processes::{PATIENCE, cpu_time, directory, disk_use};
+use crate::processes::{TIMEOUT, cpu_time, directory, disk_use};
 use clap::Args;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -85,7 +85,7 @@ async fn start(directory: &Path, config: NodeConfig) -> (Running, Times) {
 async fn place_count(cluster: &GrpcCluster) -> u64 {
     let cluster: &dyn Cluster = cluster;
     let asked =
-        cluster.query::<Shard>(GROUP, &ShardQuery::Showtime(AWAITED), Consistency::Linearizable, PATIENCE).await;
+        cluster.query::<Shard>(GROUP, &ShardQuery::Showtime(AWAITED), Consistency::Linearizable, TIMEOUT).await;
     match asked.expect("the group answers").0 {
         ShardAnswer::Showtime(Some(view)) => view.joined,
         other => panic!("the showtime is answered by {other:?}"),
@@ -273,7 +273,7 @@ async fn stream(root: &Path, running: &Running, cluster: &Arc<GrpcCluster>, args
     let config = NodeConfig::joining(2, CLUSTER, address().await, vec![own.clone()]);
     let (other, _) = start(&root.join("node2"), config).await;
     let sent = || buckets(&running.node, "vestibule_node_snapshot_send_seconds").last().map_or(0, |(_, count)| *count);
-    let deadline = Instant::now() + 2 * PATIENCE;
+    let deadline = Instant::now() + 2 * TIMEOUT;
     let before_sent = sent();
     // The directory is sent as log entries, so this snapshot is that of the large group.
     while sent() == before_sent {
@@ -315,7 +315,7 @@ async fn measure(args: &Sizes, is_remembered: bool) {
     });
     let envelope = Envelope { request: Some(next_request()), command };
     let ask: &dyn Cluster = &*cluster;
-    let created = ask.propose::<Shard>(GROUP, &envelope, PATIENCE).await.expect("the group answers");
+    let created = ask.propose::<Shard>(GROUP, &envelope, TIMEOUT).await.expect("the group answers");
     created.0.result.expect("the showtime is new");
     drop(cluster);
     running.node.shutdown().await.expect("it stops cleanly");

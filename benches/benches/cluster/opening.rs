@@ -4,7 +4,7 @@
 
 use crate::crowd::{Crowd, HEADING, Person};
 use crate::gateway::{Gateway, OnSale};
-use crate::processes::{Nodes, PATIENCE};
+use crate::processes::{Nodes, TIMEOUT};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use clap::Args;
@@ -67,7 +67,7 @@ pub(crate) async fn run(args: &Sizes) {
 async fn places(cluster: &dyn Cluster, sale: &OnSale, people: &[Person]) -> usize {
     let place = async |person: &Person| {
         let query = ShardQuery::TicketOf { showtime: sale.showtime, user: user_of(person)? };
-        let asked = cluster.query::<Shard>(sale.showtime.group(), &query, Consistency::Linearizable, PATIENCE).await;
+        let asked = cluster.query::<Shard>(sale.showtime.group(), &query, Consistency::Linearizable, TIMEOUT).await;
         let (ShardAnswer::Ticket(ticket), _) = asked.expect("an answer") else { return None };
         ticket.map(|ticket| ticket.number)
     };

@@ -14,7 +14,7 @@ use vestibule_proto::v1::GroupStatus;
 use vestibule_raft::seams::TcpConnector;
 
 /// How long anything may take that is waited for.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(120);
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(120);
 /// Nodes of the usual cluster, and voters of a group.
 pub(crate) const NODES: usize = 3;
 
@@ -160,7 +160,7 @@ impl Nodes {
 
     /// The node that reports itself as the leader of a group.
     pub(crate) async fn leader(&self, client: &GrpcCluster, group: GroupId) -> usize {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             for (id, address) in (1..).zip(&self.addresses) {
                 let Ok(status) = client.status(&address.to_string(), Duration::from_secs(1)).await else { continue };
@@ -187,7 +187,7 @@ impl Nodes {
         // With more nodes than voters, their shares differ by a few.
         let share = self.groups as usize * NODES / self.processes.len();
         let share_min = if self.processes.len() > NODES { share.saturating_sub(NODES) } else { share };
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         loop {
             let mut settled = true;
             for (address, _) in self.addresses.iter().zip(&self.processes).filter(|(_, process)| process.is_some()) {

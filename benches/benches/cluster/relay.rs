@@ -5,7 +5,7 @@
 
 use crate::gateway::{Gateway, OnSale, printed};
 use crate::peers::servers::free_address;
-use crate::processes::{Nodes, PATIENCE, cpu_time, get};
+use crate::processes::{Nodes, TIMEOUT, cpu_time, get};
 use crate::{millis, quantile};
 use clap::Args;
 use serde_json::{Value, json};
@@ -152,7 +152,7 @@ async fn sell(args: &Sizes, kind: Kind, seed: u32, turn: Duration, brokers: &mut
 /// Retries dead letters until nothing waits.
 async fn drain(nodes: &Nodes, gateway: &Gateway) {
     let token = printed(nodes.command().args(["ctl", "token", "--admin", "--nodes", &nodes.addresses()]));
-    let deadline = Instant::now() + 5 * PATIENCE;
+    let deadline = Instant::now() + 5 * TIMEOUT;
     loop {
         let (_, view) = gateway.ask("GET", "/api/v1/admin/sinks", &token, "").await.expect("an answer");
         let view: Value = serde_json::from_str(&view).expect("JSON");
@@ -196,7 +196,7 @@ impl Relay {
         command.envs(binary.get_envs().filter_map(|(name, value)| Some((name, value?))));
         command.args(["relay", "--nodes", &nodes.addresses(), "--public-url", "https://tickets.example"]);
         command.args(["--webhook-hosts", "127.0.0.1", "--metrics", &metrics.to_string(), "--relay"]).arg(file);
-        let (mut relay, deadline) = (Self(command.spawn().expect("the binary starts")), Instant::now() + PATIENCE);
+        let (mut relay, deadline) = (Self(command.spawn().expect("the binary starts")), Instant::now() + TIMEOUT);
         while !get(metrics, "/health/ready").is_ok_and(|answer| answer.starts_with("HTTP/1.1 200")) {
             if relay.0.try_wait().expect("its state can be read").is_some() {
                 return None;

@@ -2,7 +2,7 @@
 
 use crate::buyers::next_request;
 use crate::gateway::{Gateway, OnSale};
-use crate::processes::{Nodes, PATIENCE};
+use crate::processes::{Nodes, TIMEOUT};
 use crate::{millis, quantile};
 use clap::Args;
 use futures::future::join_all;
@@ -39,7 +39,7 @@ const NOWHERE: &str = "nowhere";
 
 async fn tell(cluster: &dyn Cluster, command: DirectoryCommand) -> Outcome {
     let envelope = Envelope { request: Some(next_request()), command };
-    let reply = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, PATIENCE).await;
+    let reply = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
     reply.expect("the directory answers").0.result.expect("it is granted")
 }
 
@@ -81,7 +81,7 @@ async fn search(searched: Searched, gateway: &Gateway, cluster: &dyn Cluster) {
         Searched::Nodes => {
             let text = Some(format!("evening {NOWHERE}"));
             let query = DirectoryQuery::Events(EventFilter { text, ..EventFilter::default() });
-            let asked = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::AppliedMin(0), PATIENCE);
+            let asked = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::AppliedMin(0), TIMEOUT);
             asked.await.expect("an answer");
         }
     }

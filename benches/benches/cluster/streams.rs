@@ -2,7 +2,7 @@
 //! takes until all readers know of a change, compared with the change itself.
 
 use crate::gateway::{Gateway, OnSale};
-use crate::processes::{Nodes, PATIENCE, cpu_time};
+use crate::processes::{Nodes, TIMEOUT, cpu_time};
 use crate::{millis, quantile};
 use clap::Args;
 use futures::StreamExt;
@@ -119,7 +119,7 @@ async fn tell(gateway: &Gateway, showtime: &str, open: Vec<Open>, args: &Sizes) 
 async fn hear_of_change(reader: &mut WebSocketStream<TcpStream>) {
     loop {
         let message =
-            tokio::time::timeout(PATIENCE, reader.next()).await.expect("it is told").expect("the stream is open");
+            tokio::time::timeout(TIMEOUT, reader.next()).await.expect("it is told").expect("the stream is open");
         // A message without changes only keeps the stream alive.
         if let Message::Text(text) = message.expect("it is whole")
             && !text.contains(r#""changes":{}"#)

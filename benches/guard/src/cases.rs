@@ -66,7 +66,7 @@ async fn hold(sale: &Sale, buyers: &[Buyer]) -> Result<()> {
     for (number, answer) in count(sale, HOLD, requests).await?.iter().enumerate() {
         let hold = answer.json(StatusCode::CREATED)?;
         let has_both = seats(number).iter().enumerate().all(|(at, seat)| hold["seats"][at]["id"] == *seat);
-        answer.demand(has_both, "a hold of the two seats")?;
+        answer.require(has_both, "a hold of the two seats")?;
     }
     Ok(())
 }
@@ -78,7 +78,7 @@ async fn join(sale: &Sale, showtime: &str, buyers: &[Buyer]) -> Result<()> {
     for (answer, place) in count(sale, JOIN, requests.collect::<Result<_>>()?).await?.iter().zip(2..) {
         let ticket = answer.json(StatusCode::CREATED)?;
         let waits = ticket["state"] == "waiting" && ticket["place"] == place && ticket["ticketToken"].is_string();
-        answer.demand(waits, "a ticket that waits at the next place")?;
+        answer.require(waits, "a ticket that waits at the next place")?;
     }
     Ok(())
 }
@@ -88,7 +88,7 @@ async fn status(sale: &Sale, showtime: &str) -> Result<()> {
     let path = format!("/api/v1/showtimes/{showtime}/queue");
     let requests = (0..UNCOUNTED + STATUS.counted).map(|_| Ok(Request::get(&path).body(Body::empty())?));
     for answer in count(sale, STATUS, requests.collect::<Result<_>>()?).await? {
-        answer.demand(answer.json(StatusCode::OK)?["joined"] == BUYERS + 1, "a status that counts everybody")?;
+        answer.require(answer.json(StatusCode::OK)?["joined"] == BUYERS + 1, "a status that counts everybody")?;
     }
     Ok(())
 }
@@ -108,7 +108,7 @@ async fn page(sale: &Sale, showtime: &str, buyers: &[Buyer]) -> Result<()> {
     let requests = buyers.iter().map(request).collect::<Result<_>>()?;
     for (answer, place) in count(sale, PAGE, requests).await?.iter().zip(2..) {
         let facts = format!(r#"data-stand="waiting" data-place="{place}""#);
-        answer.demand(answer.text(StatusCode::OK)?.contains(&facts), "the waiting page with the buyer's place")?;
+        answer.require(answer.text(StatusCode::OK)?.contains(&facts), "the waiting page with the buyer's place")?;
     }
     Ok(())
 }

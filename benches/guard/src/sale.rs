@@ -107,7 +107,7 @@ impl Sale {
 impl Answer {
     /// The body, if the answer has this status.
     pub(crate) fn text(&self, status: StatusCode) -> Result<&str> {
-        self.demand(self.status == status, status.as_str())?;
+        self.require(self.status == status, status.as_str())?;
         Ok(std::str::from_utf8(&self.body)?)
     }
 
@@ -117,7 +117,7 @@ impl Answer {
     }
 
     /// Fails unless the answer is what was `expected`: an error is cheap, and would pass for a gain.
-    pub(crate) fn demand(&self, is_so: bool, expected: &str) -> Result<()> {
+    pub(crate) fn require(&self, is_so: bool, expected: &str) -> Result<()> {
         if is_so {
             return Ok(());
         }

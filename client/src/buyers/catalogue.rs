@@ -13,52 +13,52 @@ use serde_json::Value;
 impl<C: Connector> Client<C> {
     /// The catalogue.
     pub async fn events(&self, filter: &EventFilter) -> Result<Page, Error> {
-        self.ask(events_call(filter, None)).await
+        self.fetch_json(events_call(filter, None)).await
     }
 
     /// The catalogue, in a chosen order and with a type for its events.
     pub async fn search_events(&self, search: &EventSearch) -> Result<List<Event>, Error> {
-        self.ask(events_call(&search.filter, search.next_first.then_some("next"))).await
+        self.fetch_json(events_call(&search.filter, search.next_first.then_some("next"))).await
     }
 
     /// One event.
     pub async fn event(&self, event: &EventId) -> Result<Value, Error> {
-        self.ask(Call::get(segments!["events", event])).await
+        self.fetch_json(Call::get(segments!["events", event])).await
     }
 
     /// The same as [`event`](Self::event), with a type for all that the API says.
     pub async fn event_details(&self, event: &EventId) -> Result<EventDetails, Error> {
-        self.ask(Call::get(segments!["events", event])).await
+        self.fetch_json(Call::get(segments!["events", event])).await
     }
 
     /// One showtime.
     pub async fn showtime(&self, showtime: &ShowtimeId) -> Result<Value, Error> {
-        self.ask(Call::get(segments!["showtimes", showtime])).await
+        self.fetch_json(Call::get(segments!["showtimes", showtime])).await
     }
 
     /// The same as [`showtime`](Self::showtime), with a type for all that the API says.
     pub async fn showtime_details(&self, showtime: &ShowtimeId) -> Result<Showtime, Error> {
-        self.ask(Call::get(segments!["showtimes", showtime])).await
+        self.fetch_json(Call::get(segments!["showtimes", showtime])).await
     }
 
     /// The layout of a venue.
     pub async fn seat_map(&self, token: &Token, venue: &VenueId) -> Result<Value, Error> {
-        self.ask(Call::get(segments!["venues", venue, "seatmap"]).token(token)).await
+        self.fetch_json(Call::get(segments!["venues", venue, "seatmap"]).token(token)).await
     }
 
     /// The same as [`seat_map`](Self::seat_map), with a type for all that the API says.
     pub async fn seat_map_details(&self, venue: &VenueId) -> Result<SeatMap, Error> {
-        self.ask(Call::get(segments!["venues", venue, "seatmap"])).await
+        self.fetch_json(Call::get(segments!["venues", venue, "seatmap"])).await
     }
 
     /// All seats, or those that changed since a sequence.
     pub async fn seats(&self, showtime: &ShowtimeId, since: Option<u64>) -> Result<Seats, Error> {
-        self.ask(seats_call(showtime, since)).await
+        self.fetch_json(seats_call(showtime, since)).await
     }
 
     /// All seats, or those that changed since [`SeatsDetails::next_since`] of an earlier response.
     pub async fn seats_details(&self, showtime: &ShowtimeId, since: Option<&str>) -> Result<SeatsDetails, Error> {
-        self.ask(Call::get(segments!["showtimes", showtime, "seats"]).query("since", since)).await
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "seats"]).query("since", since)).await
     }
 
     /// The same as [`seats`](Self::seats), but not parsed: for callers that ask often and read only a part.

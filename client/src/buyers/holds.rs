@@ -16,7 +16,7 @@ impl<C: Connector> Client<C> {
         request: &HoldRequest,
         key: &IdempotencyKey,
     ) -> Result<Hold, Error> {
-        self.ask(Call::post(segments!["showtimes", showtime, "holds"]).token(token).key(key).json(request)).await
+        self.fetch_json(Call::post(segments!["showtimes", showtime, "holds"]).token(token).key(key).json(request)).await
     }
 
     /// The same as [`hold`](Self::hold), also for the seats of a channel and for wheelchair spaces.
@@ -27,22 +27,22 @@ impl<C: Connector> Client<C> {
         choice: &HoldChoice,
         key: &IdempotencyKey,
     ) -> Result<HoldDetails, Error> {
-        self.ask(Call::post(segments!["showtimes", showtime, "holds"]).token(token).key(key).json(choice)).await
+        self.fetch_json(Call::post(segments!["showtimes", showtime, "holds"]).token(token).key(key).json(choice)).await
     }
 
     /// A live hold.
     pub async fn get_hold(&self, token: &Token, hold: &HoldId) -> Result<Hold, Error> {
-        self.ask(Call::get(segments!["holds", hold]).token(token)).await
+        self.fetch_json(Call::get(segments!["holds", hold]).token(token)).await
     }
 
     /// The same as [`get_hold`](Self::get_hold), with a type for all that the API says.
     pub async fn hold_details(&self, token: &Token, hold: &HoldId) -> Result<HoldDetails, Error> {
-        self.ask(Call::get(segments!["holds", hold]).token(token)).await
+        self.fetch_json(Call::get(segments!["holds", hold]).token(token)).await
     }
 
     /// Extends a hold.
     pub async fn extend_hold(&self, token: &Token, hold: &HoldId, key: &IdempotencyKey) -> Result<Hold, Error> {
-        self.ask(Call::post(segments!["holds", hold, "extend"]).token(token).key(key)).await
+        self.fetch_json(Call::post(segments!["holds", hold, "extend"]).token(token).key(key)).await
     }
 
     /// Adds seats to a hold and removes others, all or nothing. The ones to remove are given by name, or as places of
@@ -56,7 +56,7 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<Hold, Error> {
         let body = json!({"add": add, "remove": remove});
-        self.ask(Call::new(Method::PATCH, segments!["holds", hold]).token(token).key(key).json(&body)).await
+        self.fetch_json(Call::new(Method::PATCH, segments!["holds", hold]).token(token).key(key).json(&body)).await
     }
 
     /// The same as [`change_hold`](Self::change_hold), also for the seats of a channel and for wheelchair spaces.
@@ -69,11 +69,11 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<HoldDetails, Error> {
         let body = json!({"add": add, "remove": remove});
-        self.ask(Call::new(Method::PATCH, segments!["holds", hold]).token(token).key(key).json(&body)).await
+        self.fetch_json(Call::new(Method::PATCH, segments!["holds", hold]).token(token).key(key).json(&body)).await
     }
 
     /// Releases a hold.
     pub async fn release_hold(&self, token: &Token, hold: &HoldId) -> Result<(), Error> {
-        self.tell(Call::new(Method::DELETE, segments!["holds", hold]).token(token)).await
+        self.send_no_content(Call::new(Method::DELETE, segments!["holds", hold]).token(token)).await
     }
 }

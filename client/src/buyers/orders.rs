@@ -21,7 +21,7 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<Order, Error> {
         let body = json!({"holdId": hold, "email": email});
-        self.ask(Call::post("/orders").token(access).key(key).json(&body)).await
+        self.fetch_json(Call::post("/orders").token(access).key(key).json(&body)).await
     }
 
     /// The same as [`order`](Self::order), with the buyer's name.
@@ -31,17 +31,17 @@ impl<C: Connector> Client<C> {
         order: &NewOrder,
         key: &IdempotencyKey,
     ) -> Result<OrderDetails, Error> {
-        self.ask(Call::post("/orders").token(access).key(key).json(order)).await
+        self.fetch_json(Call::post("/orders").token(access).key(key).json(order)).await
     }
 
     /// An order as it is now.
     pub async fn get_order(&self, access: &Token, order: &OrderId) -> Result<Order, Error> {
-        self.ask(Call::get(segments!["orders", order]).token(access)).await
+        self.fetch_json(Call::get(segments!["orders", order]).token(access)).await
     }
 
     /// The same as [`get_order`](Self::get_order), with a type for all that the API says.
     pub async fn order_details(&self, access: &Token, order: &OrderId) -> Result<OrderDetails, Error> {
-        self.ask(Call::get(segments!["orders", order]).token(access)).await
+        self.fetch_json(Call::get(segments!["orders", order]).token(access)).await
     }
 
     /// The passes of a paid order, one for each seat or place: with them buyers enter the venue.
@@ -50,13 +50,13 @@ impl<C: Connector> Client<C> {
         struct Passes {
             items: Vec<Pass>,
         }
-        let passes: Passes = self.ask(Call::get(segments!["orders", order, "passes"]).token(access)).await?;
+        let passes: Passes = self.fetch_json(Call::get(segments!["orders", order, "passes"]).token(access)).await?;
         Ok(passes.items)
     }
 
     /// The same as [`passes`](Self::passes), with a type for all that the API says.
     pub async fn passes_details(&self, access: &Token, order: &OrderId) -> Result<Vec<PassDetails>, Error> {
-        let list: List<_> = self.ask(Call::get(segments!["orders", order, "passes"]).token(access)).await?;
+        let list: List<_> = self.fetch_json(Call::get(segments!["orders", order, "passes"]).token(access)).await?;
         Ok(list.items)
     }
 
@@ -73,7 +73,7 @@ impl<C: Connector> Client<C> {
 
     /// Cancels an order that is not paid.
     pub async fn cancel_order(&self, access: &Token, order: &OrderId, key: &IdempotencyKey) -> Result<Order, Error> {
-        self.ask(Call::post(segments!["orders", order, "cancel"]).token(access).key(key)).await
+        self.fetch_json(Call::post(segments!["orders", order, "cancel"]).token(access).key(key)).await
     }
 
     /// Pays an order with a card that the payment provider knows as `card`.
@@ -84,7 +84,7 @@ impl<C: Connector> Client<C> {
         card: &str,
         key: &IdempotencyKey,
     ) -> Result<Payment, Error> {
-        self.ask(pay_call(access, order, card, key)).await
+        self.fetch_json(pay_call(access, order, card, key)).await
     }
 
     /// The same as [`pay`](Self::pay), with a type for all that the API says.
@@ -95,7 +95,7 @@ impl<C: Connector> Client<C> {
         card: &str,
         key: &IdempotencyKey,
     ) -> Result<PaymentDetails, Error> {
-        self.ask(pay_call(access, order, card, key)).await
+        self.fetch_json(pay_call(access, order, card, key)).await
     }
 }
 

@@ -34,13 +34,13 @@ impl<C: Connector> Client<C> {
 
     /// The payments, refunds and disputes of an order, for its buyer or an organiser.
     pub async fn transactions(&self, token: &Token, order: &OrderId) -> Result<Transactions, Error> {
-        self.ask(Call::get(segments!["orders", order, "transactions"]).token(token)).await
+        self.fetch_json(Call::get(segments!["orders", order, "transactions"]).token(token)).await
     }
 
     /// Does what a buyer does on the page of the sandbox. The first choice counts; later ones tell how the payment stands.
     /// `reference` is from [`sandbox_reference`](crate::PaymentUnderWay::sandbox_reference).
     pub async fn play_sandbox(&self, reference: &str, choice: &SandboxChoice) -> Result<SandboxPayment, Error> {
-        self.ask(Call::post(segments!["sandbox", "payments", reference]).json(choice)).await
+        self.fetch_json(Call::post(segments!["sandbox", "payments", reference]).json(choice)).await
     }
 
     async fn pay_by(

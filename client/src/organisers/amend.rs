@@ -21,7 +21,7 @@ impl<C: Connector> Client<C> {
         start: &NewStart,
         key: &IdempotencyKey,
     ) -> Result<Showtime, Error> {
-        self.ask(Call::post(segments!["showtimes", showtime, "move"]).token(token).key(key).json(start)).await
+        self.fetch_json(Call::post(segments!["showtimes", showtime, "move"]).token(token).key(key).json(start)).await
     }
 
     /// Changes the prices of these categories. Holds and orders that exist keep theirs.
@@ -33,7 +33,7 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<Showtime, Error> {
         let call = Call::new(Method::PATCH, segments!["showtimes", showtime, "prices"]);
-        self.ask(call.token(token).key(key).json(&json!({ "prices": prices }))).await
+        self.fetch_json(call.token(token).key(key).json(&json!({ "prices": prices }))).await
     }
 
     /// Calls a showtime off, for good. Everybody is refunded, and reads the reason.
@@ -45,12 +45,12 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<Repayment, Error> {
         let call = Call::post(segments!["showtimes", showtime, "cancel"]);
-        self.ask(call.token(token).key(key).json(&json!({ "reason": reason }))).await
+        self.fetch_json(call.token(token).key(key).json(&json!({ "reason": reason }))).await
     }
 
     /// How far the buyers of a showtime have got their money back.
     pub async fn repayment(&self, token: &Token, showtime: &ShowtimeId) -> Result<Repayment, Error> {
-        self.ask(Call::get(segments!["showtimes", showtime, "repayment"]).token(token)).await
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "repayment"]).token(token)).await
     }
 
     /// Sets all facts of an event.
@@ -61,7 +61,7 @@ impl<C: Connector> Client<C> {
         facts: &Facts,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.tell(Call::post(segments!["events", event, "facts"]).token(token).key(key).json(facts)).await
+        self.send_no_content(Call::post(segments!["events", event, "facts"]).token(token).key(key).json(facts)).await
     }
 
     /// Gives an event the picture in a JPEG, PNG or WebP file.
@@ -72,12 +72,12 @@ impl<C: Connector> Client<C> {
         file: Bytes,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.tell(Call::post(segments!["events", event, "picture"]).token(token).key(key).file(file)).await
+        self.send_no_content(Call::post(segments!["events", event, "picture"]).token(token).key(key).file(file)).await
     }
 
     /// Takes the picture of an event away.
     pub async fn remove_picture(&self, token: &Token, event: &EventId, key: &IdempotencyKey) -> Result<(), Error> {
-        self.tell(Call::new(Method::DELETE, segments!["events", event, "picture"]).token(token).key(key)).await
+        self.send_no_content(Call::new(Method::DELETE, segments!["events", event, "picture"]).token(token).key(key)).await
     }
 
     /// Changes any part of a venue but its seats.
@@ -88,22 +88,22 @@ impl<C: Connector> Client<C> {
         change: &VenueChange,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.tell(Call::new(Method::PATCH, segments!["venues", venue]).token(token).key(key).json(change)).await
+        self.send_no_content(Call::new(Method::PATCH, segments!["venues", venue]).token(token).key(key).json(change)).await
     }
 
     /// Changes how buyers reach the organisation, and its terms.
     pub async fn change_seller(&self, token: &Token, change: &SellerChange, key: &IdempotencyKey) -> Result<(), Error> {
-        self.tell(Call::new(Method::PATCH, "/seller").token(token).key(key).json(change)).await
+        self.send_no_content(Call::new(Method::PATCH, "/seller").token(token).key(key).json(change)).await
     }
 
     /// What buyers are told of an event. It needs no token.
     pub async fn about(&self, event: &EventId) -> Result<About, Error> {
-        self.ask(Call::get(segments!["events", event, "about"])).await
+        self.fetch_json(Call::get(segments!["events", event, "about"])).await
     }
 
     /// The short link to the tickets of an order. Its buyer may ask too.
     pub async fn short_link(&self, token: &Token, order: &OrderId) -> Result<ShortLink, Error> {
-        self.ask(Call::get(segments!["orders", order, "short-link"]).token(token)).await
+        self.fetch_json(Call::get(segments!["orders", order, "short-link"]).token(token)).await
     }
 
     /// Replaces that link: the old one opens nothing any more.
@@ -113,6 +113,6 @@ impl<C: Connector> Client<C> {
         order: &OrderId,
         key: &IdempotencyKey,
     ) -> Result<ShortLink, Error> {
-        self.ask(Call::post(segments!["orders", order, "short-link"]).token(token).key(key)).await
+        self.fetch_json(Call::post(segments!["orders", order, "short-link"]).token(token).key(key)).await
     }
 }

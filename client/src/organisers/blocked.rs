@@ -15,7 +15,7 @@ use time::OffsetDateTime;
 impl<C: Connector> Client<C> {
     /// The seats that are kept back, by reason.
     pub async fn blocks(&self, token: &Token, showtime: &ShowtimeId) -> Result<Vec<Block>, Error> {
-        let list: List<_> = self.ask(Call::get(segments!["showtimes", showtime, "blocks"]).token(token)).await?;
+        let list: List<_> = self.fetch_json(Call::get(segments!["showtimes", showtime, "blocks"]).token(token)).await?;
         Ok(list.items)
     }
 
@@ -29,24 +29,24 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<Value, Error> {
         let body = json!({"seats": seats, "reason": reason});
-        self.ask(Call::post(segments!["showtimes", showtime, "blocks"]).token(token).key(key).json(&body)).await
+        self.fetch_json(Call::post(segments!["showtimes", showtime, "blocks"]).token(token).key(key).json(&body)).await
     }
 
     /// The same as [`block_seats`](Self::block_seats), also for a channel.
-    pub async fn keep_back(
+    pub async fn create_block(
         &self,
         token: &Token,
         showtime: &ShowtimeId,
         block: &NewBlock,
         key: &IdempotencyKey,
     ) -> Result<ChangedSeats, Error> {
-        self.ask(Call::post(segments!["showtimes", showtime, "blocks"]).token(token).key(key).json(block)).await
+        self.fetch_json(Call::post(segments!["showtimes", showtime, "blocks"]).token(token).key(key).json(block)).await
     }
 
     /// Puts blocked seats on sale again.
     pub async fn unblock_seats(&self, token: &Token, showtime: &ShowtimeId, seats: &[String]) -> Result<Value, Error> {
         let call = Call::new(Method::DELETE, segments!["showtimes", showtime, "blocks"]);
-        self.ask(call.token(token).json(&json!({"seats": seats}))).await
+        self.fetch_json(call.token(token).json(&json!({"seats": seats}))).await
     }
 
     /// The same as [`unblock_seats`](Self::unblock_seats), and works behind proxies that drop the body of a `DELETE`.
@@ -58,7 +58,7 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<ChangedSeats, Error> {
         let path = segments!["showtimes", showtime, "blocks", "release"];
-        self.ask(Call::post(path).token(token).key(key).json(&json!({"seats": seats}))).await
+        self.fetch_json(Call::post(path).token(token).key(key).json(&json!({"seats": seats}))).await
     }
 
     /// Makes a code for the seats of a channel. Without `expires_at` it expires when the show begins.
@@ -76,12 +76,12 @@ impl<C: Connector> Client<C> {
             expires_at: Option<OffsetDateTime>,
         }
         let path = segments!["showtimes", showtime, "channels", channel, "codes"];
-        self.ask(Call::post(path).token(token).json(&Body { expires_at })).await
+        self.fetch_json(Call::post(path).token(token).json(&Body { expires_at })).await
     }
 
     /// The areas of a showtime, with their places.
     pub async fn areas(&self, token: &Token, showtime: &ShowtimeId) -> Result<Vec<AreaPlaces>, Error> {
-        let list: List<_> = self.ask(Call::get(segments!["showtimes", showtime, "areas"]).token(token)).await?;
+        let list: List<_> = self.fetch_json(Call::get(segments!["showtimes", showtime, "areas"]).token(token)).await?;
         Ok(list.items)
     }
 
@@ -94,7 +94,7 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<Vec<AreaPlaces>, Error> {
         let call = Call::new(Method::PATCH, segments!["showtimes", showtime, "areas"]);
-        let list: List<_> = self.ask(call.token(token).key(key).json(change)).await?;
+        let list: List<_> = self.fetch_json(call.token(token).key(key).json(change)).await?;
         Ok(list.items)
     }
 }

@@ -20,7 +20,7 @@ impl<C: Connector> Client<C> {
             .query("showtimeId", filter.showtime_id.as_ref().map(|id| id.0.as_str()))
             .query("q", filter.q.as_deref())
             .query("state", state.as_str());
-        self.ask(call.page(filter.limit, filter.cursor.as_deref())).await
+        self.fetch_json(call.page(filter.limit, filter.cursor.as_deref())).await
     }
 
     /// Changes the address of an order, or the buyer's name.
@@ -31,12 +31,12 @@ impl<C: Connector> Client<C> {
         change: &OrderChange,
         key: &IdempotencyKey,
     ) -> Result<OrderDetails, Error> {
-        self.ask(Call::new(Method::PATCH, segments!["orders", order]).token(token).key(key).json(change)).await
+        self.fetch_json(Call::new(Method::PATCH, segments!["orders", order]).token(token).key(key).json(change)).await
     }
 
     /// Makes a link that opens the passes of an order on any device.
     pub async fn link_order(&self, token: &Token, order: &OrderId) -> Result<Link, Error> {
-        self.ask(Call::post(segments!["orders", order, "link"]).token(token)).await
+        self.fetch_json(Call::post(segments!["orders", order, "link"]).token(token)).await
     }
 
     /// Refunds an order, or some seats of it.
@@ -52,7 +52,7 @@ impl<C: Connector> Client<C> {
             Some(seats) => json!({"seats": seats, "reason": reason}),
             None => json!({"reason": reason}),
         };
-        self.ask(Call::post(segments!["orders", order, "refunds"]).token(token).key(key).json(&body)).await
+        self.fetch_json(Call::post(segments!["orders", order, "refunds"]).token(token).key(key).json(&body)).await
     }
 
     /// Refunds a part of an order, or any amount. With `keep_seats` the buyer keeps the seats.
@@ -75,7 +75,7 @@ impl<C: Connector> Client<C> {
             reason: &'a str,
         }
         let body = Body { part, keep_seats, reason };
-        self.ask(Call::post(segments!["orders", order, "refunds"]).token(token).key(key).json(&body)).await
+        self.fetch_json(Call::post(segments!["orders", order, "refunds"]).token(token).key(key).json(&body)).await
     }
 
     /// Refunds an order or a part of it, and says who sends the money.
@@ -86,6 +86,6 @@ impl<C: Connector> Client<C> {
         refund: &NewRefund,
         key: &IdempotencyKey,
     ) -> Result<Refund, Error> {
-        self.ask(Call::post(segments!["orders", order, "refunds"]).token(token).key(key).json(refund)).await
+        self.fetch_json(Call::post(segments!["orders", order, "refunds"]).token(token).key(key).json(refund)).await
     }
 }

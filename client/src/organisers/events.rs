@@ -13,11 +13,11 @@ impl<C: Connector> Client<C> {
     pub async fn create_event(&self, token: &Token, event: &NewEvent, key: &IdempotencyKey) -> Result<EventId, Error> {
         #[derive(Deserialize)]
         #[serde(rename_all = "camelCase")]
-        struct Made {
+        struct Created {
             event_id: EventId,
         }
-        let made: Made = self.ask(Call::post("/events").token(token).key(key).json(event)).await?;
-        Ok(made.event_id)
+        let created: Created = self.fetch_json(Call::post("/events").token(token).key(key).json(event)).await?;
+        Ok(created.event_id)
     }
 
     /// The same as [`create_event`](Self::create_event), and returns the version as well.
@@ -27,12 +27,12 @@ impl<C: Connector> Client<C> {
         event: &NewEvent,
         key: &IdempotencyKey,
     ) -> Result<EventVersion, Error> {
-        self.ask(Call::post("/events").token(token).key(key).json(event)).await
+        self.fetch_json(Call::post("/events").token(token).key(key).json(event)).await
     }
 
     /// Changes parts of an event.
     pub async fn update_event(&self, token: &Token, event: &EventId, change: &Value) -> Result<Value, Error> {
-        self.ask(Call::new(Method::PATCH, segments!["events", event]).token(token).json(change)).await
+        self.fetch_json(Call::new(Method::PATCH, segments!["events", event]).token(token).json(change)).await
     }
 
     /// Changes parts of an event. With `version`, nothing is done if it has changed since.
@@ -44,7 +44,7 @@ impl<C: Connector> Client<C> {
         version: Option<u64>,
         key: &IdempotencyKey,
     ) -> Result<Event, Error> {
-        self.ask(
+        self.fetch_json(
             Call::new(Method::PATCH, segments!["events", event]).token(token).key(key).version(version).json(change),
         )
         .await
@@ -52,7 +52,7 @@ impl<C: Connector> Client<C> {
 
     /// Deletes an event.
     pub async fn delete_event(&self, token: &Token, event: &EventId) -> Result<(), Error> {
-        self.tell(Call::new(Method::DELETE, segments!["events", event]).token(token)).await
+        self.send_no_content(Call::new(Method::DELETE, segments!["events", event]).token(token)).await
     }
 
     /// Deletes an event that has no showtimes. With `version`, nothing is done if it has changed since.
@@ -63,6 +63,6 @@ impl<C: Connector> Client<C> {
         version: Option<u64>,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.tell(Call::new(Method::DELETE, segments!["events", event]).token(token).key(key).version(version)).await
+        self.send_no_content(Call::new(Method::DELETE, segments!["events", event]).token(token).key(key).version(version)).await
     }
 }

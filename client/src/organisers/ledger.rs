@@ -9,7 +9,7 @@ use bytes::Bytes;
 impl<C: Connector> Client<C> {
     /// All money of the organisation that moved in a span of days.
     pub async fn ledger(&self, token: &Token, filter: &LedgerFilter) -> Result<Ledger, Error> {
-        self.ask(filtered(Call::get("/ledger"), filter).token(token)).await
+        self.fetch_json(filtered(Call::get("/ledger"), filter).token(token)).await
     }
 
     /// The same as [`ledger`](Self::ledger), as a file for a spreadsheet.
@@ -20,7 +20,7 @@ impl<C: Connector> Client<C> {
     /// Compares a payout list of Stripe or Mollie (CSV) with the ledger, and changes nothing. Any other file is refused
     /// with `unreadable_file`.
     pub async fn compare_payout(&self, token: &Token, file: Bytes) -> Result<Payout, Error> {
-        self.ask(Call::post("/payouts").token(token).file(file)).await
+        self.fetch_json(Call::post("/payouts").token(token).file(file)).await
     }
 }
 

@@ -12,12 +12,12 @@ use serde_json::json;
 impl<C: Connector> Client<C> {
     /// The words and the colour of the organisation's mails.
     pub async fn mails(&self, token: &Token) -> Result<Mails, Error> {
-        self.ask(Call::get("/mails").token(token)).await
+        self.fetch_json(Call::get("/mails").token(token)).await
     }
 
     /// Sets the colour of mails and tickets, such as `#7a1f3d`.
     pub async fn set_colour(&self, token: &Token, colour: &str, key: &IdempotencyKey) -> Result<(), Error> {
-        self.tell(Call::new(Method::PATCH, "/mails").token(token).key(key).json(&json!({"colour": colour}))).await
+        self.send_no_content(Call::new(Method::PATCH, "/mails").token(token).key(key).json(&json!({"colour": colour}))).await
     }
 
     /// Sets the subject and the opening of a mail. [`mails`](Self::mails) lists the kinds and languages.
@@ -29,7 +29,7 @@ impl<C: Connector> Client<C> {
         wording: &NewWording,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.tell(Call::post(segments!["mails", kind, language]).token(token).key(key).json(wording)).await
+        self.send_no_content(Call::post(segments!["mails", kind, language]).token(token).key(key).json(wording)).await
     }
 
     /// Goes back to the usual words.
@@ -40,7 +40,7 @@ impl<C: Connector> Client<C> {
         language: &str,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.tell(Call::new(Method::DELETE, segments!["mails", kind, language]).token(token).key(key)).await
+        self.send_no_content(Call::new(Method::DELETE, segments!["mails", kind, language]).token(token).key(key)).await
     }
 
     /// Sends a mail with sample facts to an address, up to 30 an hour.
@@ -53,12 +53,12 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
         let call = Call::post(segments!["mails", kind, language, "test"]);
-        self.tell(call.token(token).key(key).json(&json!({"email": email}))).await
+        self.send_no_content(call.token(token).key(key).json(&json!({"email": email}))).await
     }
 
     /// The messages to the ticket holders of a showtime, the oldest first.
     pub async fn messages(&self, token: &Token, showtime: &ShowtimeId) -> Result<Vec<HolderMessage>, Error> {
-        let list: List<_> = self.ask(Call::get(segments!["showtimes", showtime, "messages"]).token(token)).await?;
+        let list: List<_> = self.fetch_json(Call::get(segments!["showtimes", showtime, "messages"]).token(token)).await?;
         Ok(list.items)
     }
 
@@ -70,17 +70,17 @@ impl<C: Connector> Client<C> {
         wording: &NewWording,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.tell(Call::post(segments!["showtimes", showtime, "messages"]).token(token).key(key).json(wording)).await
+        self.send_no_content(Call::post(segments!["showtimes", showtime, "messages"]).token(token).key(key).json(wording)).await
     }
 
     /// Sends the tickets of a paid order again.
     pub async fn resend_tickets(&self, token: &Token, order: &OrderId, key: &IdempotencyKey) -> Result<(), Error> {
-        self.tell(Call::post(segments!["orders", order, "resend"]).token(token).key(key)).await
+        self.send_no_content(Call::post(segments!["orders", order, "resend"]).token(token).key(key)).await
     }
 
     /// The mails of an order that have not arrived, the oldest first.
     pub async fn bounces(&self, token: &Token, order: &OrderId) -> Result<Vec<Bounce>, Error> {
-        let list: List<_> = self.ask(Call::get(segments!["orders", order, "bounces"]).token(token)).await?;
+        let list: List<_> = self.fetch_json(Call::get(segments!["orders", order, "bounces"]).token(token)).await?;
         Ok(list.items)
     }
 }

@@ -21,7 +21,7 @@ impl<C: Connector> Client<C> {
             QueueOrder::Open => "open",
             QueueOrder::Close => "close",
         };
-        self.ask(Call::post(segments!["showtimes", showtime, "queue", word]).token(token).key(key)).await
+        self.fetch_json(Call::post(segments!["showtimes", showtime, "queue", word]).token(token).key(key)).await
     }
 
     /// Has a line that was opened early wait for its time again.
@@ -31,7 +31,7 @@ impl<C: Connector> Client<C> {
         showtime: &ShowtimeId,
         key: &IdempotencyKey,
     ) -> Result<QueueDetails, Error> {
-        self.ask(Call::post(segments!["showtimes", showtime, "queue", "wait"]).token(token).key(key)).await
+        self.fetch_json(Call::post(segments!["showtimes", showtime, "queue", "wait"]).token(token).key(key)).await
     }
 
     /// Shows a message to everybody in line.
@@ -43,7 +43,7 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<QueueStatus, Error> {
         let path = segments!["showtimes", showtime, "queue", "message"];
-        self.ask(Call::post(path).token(token).key(key).json(&json!({"text": text}))).await
+        self.fetch_json(Call::post(path).token(token).key(key).json(&json!({"text": text}))).await
     }
 
     /// Takes the message of a line away.
@@ -54,7 +54,7 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<QueueDetails, Error> {
         let path = segments!["showtimes", showtime, "queue", "message"];
-        self.ask(Call::post(path).token(token).key(key).json(&json!({"text": null}))).await
+        self.fetch_json(Call::post(path).token(token).key(key).json(&json!({"text": null}))).await
     }
 
     /// Records the public randomness for which the line waits. For drand it is the signature of the round, followed by
@@ -70,6 +70,6 @@ impl<C: Connector> Client<C> {
         let path = segments!["showtimes", showtime, "queue", "beacon"];
         let hex: String = randomness.iter().map(|byte| format!("{byte:02x}")).collect();
         let body = json!({"round": round, "randomness": hex});
-        self.ask(Call::post(path).token(token).key(key).json(&body)).await
+        self.fetch_json(Call::post(path).token(token).key(key).json(&body)).await
     }
 }

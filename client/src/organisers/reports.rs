@@ -12,17 +12,17 @@ use serde_json::Value;
 impl<C: Connector> Client<C> {
     /// Counts and revenue of a showtime.
     pub async fn report(&self, token: &Token, showtime: &ShowtimeId) -> Result<Value, Error> {
-        self.ask(Call::get(segments!["showtimes", showtime, "report"]).token(token)).await
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "report"]).token(token)).await
     }
 
     /// The same as [`report`](Self::report), with a type for all that the API says.
     pub async fn report_details(&self, token: &Token, showtime: &ShowtimeId) -> Result<Report, Error> {
-        self.ask(Call::get(segments!["showtimes", showtime, "report"]).token(token)).await
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "report"]).token(token)).await
     }
 
     /// What was sold, by day, channel and category.
     pub async fn sales(&self, token: &Token, showtime: &ShowtimeId) -> Result<SalesReport, Error> {
-        self.ask(Call::get(segments!["showtimes", showtime, "sales"]).token(token)).await
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "sales"]).token(token)).await
     }
 
     /// The same as [`sales`](Self::sales), as a file for a spreadsheet.
@@ -32,7 +32,7 @@ impl<C: Connector> Client<C> {
 
     /// How far buyers got, where they gave up, and how fast a showtime sold.
     pub async fn showtime_figures(&self, token: &Token, showtime: &ShowtimeId) -> Result<ShowtimeFigures, Error> {
-        self.ask(Call::get(segments!["showtimes", showtime, "figures"]).token(token)).await
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "figures"]).token(token)).await
     }
 
     /// The same as [`showtime_figures`](Self::showtime_figures), as a file for a spreadsheet.
@@ -47,7 +47,7 @@ impl<C: Connector> Client<C> {
 
     /// The [`showtime_figures`](Self::showtime_figures) of up to 20 showtimes. Without any: those of the next 20.
     pub async fn compare_figures(&self, token: &Token, showtimes: &[ShowtimeId]) -> Result<FiguresList, Error> {
-        self.ask(Call::get(segments!["figures"]).query("showtimeIds", Some(&listed(showtimes))).token(token)).await
+        self.fetch_json(Call::get(segments!["figures"]).query("showtimeIds", Some(&join_ids(showtimes))).token(token)).await
     }
 
     /// The same as [`compare_figures`](Self::compare_figures), as a file for a spreadsheet.
@@ -57,13 +57,13 @@ impl<C: Connector> Client<C> {
         showtimes: &[ShowtimeId],
         format: FileFormat,
     ) -> Result<Bytes, Error> {
-        let call = file_call(segments!["figures"], format).query("showtimeIds", Some(&listed(showtimes)));
+        let call = file_call(segments!["figures"], format).query("showtimeIds", Some(&join_ids(showtimes)));
         Ok(self.send(call.token(token)).await?.body)
     }
 
     /// Who comes, by last name.
     pub async fn guests(&self, token: &Token, showtime: &ShowtimeId) -> Result<GuestList, Error> {
-        self.ask(Call::get(segments!["showtimes", showtime, "guests"]).token(token)).await
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "guests"]).token(token)).await
     }
 
     /// The same as [`guests`](Self::guests), as a file for a spreadsheet.
@@ -72,7 +72,7 @@ impl<C: Connector> Client<C> {
     }
 }
 
-fn listed(showtimes: &[ShowtimeId]) -> String {
+fn join_ids(showtimes: &[ShowtimeId]) -> String {
     showtimes.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
 }
 

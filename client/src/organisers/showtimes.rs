@@ -20,7 +20,7 @@ impl<C: Connector> Client<C> {
         showtime: &NewShowtime,
         key: &IdempotencyKey,
     ) -> Result<NewShowtimeAnswer, Error> {
-        self.ask(Call::post("/showtimes").token(token).key(key).json(showtime)).await
+        self.fetch_json(Call::post("/showtimes").token(token).key(key).json(showtime)).await
     }
 
     /// Puts a showtime on sale in a venue that has others at that time.
@@ -38,7 +38,7 @@ impl<C: Connector> Client<C> {
             #[serde(flatten)]
             others: &'a OtherShowtimes,
         }
-        self.ask(Call::post("/showtimes").token(token).key(key).json(&Among { showtime, others })).await
+        self.fetch_json(Call::post("/showtimes").token(token).key(key).json(&Among { showtime, others })).await
     }
 
     /// The same as [`create_showtime`](Self::create_showtime), with all settings of a sale.
@@ -48,12 +48,12 @@ impl<C: Connector> Client<C> {
         showtime: &ShowtimeRequest,
         key: &IdempotencyKey,
     ) -> Result<MadeShowtime, Error> {
-        self.ask(Call::post("/showtimes").token(token).key(key).json(showtime)).await
+        self.fetch_json(Call::post("/showtimes").token(token).key(key).json(showtime)).await
     }
 
     /// Changes settings of a sale, and returns all of them.
     pub async fn update_sale(&self, token: &Token, showtime: &ShowtimeId, change: &Sale) -> Result<Sale, Error> {
-        self.ask(Call::new(Method::PATCH, segments!["showtimes", showtime, "sale"]).token(token).json(change)).await
+        self.fetch_json(Call::new(Method::PATCH, segments!["showtimes", showtime, "sale"]).token(token).json(change)).await
     }
 
     /// Changes any settings of a sale, and returns all of them. `version` is for drafts: nothing is done if the draft
@@ -67,7 +67,7 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<SaleSettings, Error> {
         let call = Call::new(Method::PATCH, segments!["showtimes", showtime, "sale"]);
-        self.ask(call.token(token).key(key).version(version).json(change)).await
+        self.fetch_json(call.token(token).key(key).version(version).json(change)).await
     }
 
     /// Plans a showtime. It may lack anything until it is published.
@@ -83,18 +83,18 @@ impl<C: Connector> Client<C> {
             #[serde(flatten)]
             parts: &'a DraftChange,
         }
-        self.ask(Call::post("/showtimes").token(token).key(key).json(&Body { draft: true, parts })).await
+        self.fetch_json(Call::post("/showtimes").token(token).key(key).json(&Body { draft: true, parts })).await
     }
 
     /// The drafts of the organisation. Without `limit`, all of them.
     pub async fn drafts(&self, token: &Token, limit: Option<u32>, cursor: Option<&str>) -> Result<List<Draft>, Error> {
-        self.ask(Call::get("/drafts").token(token).page(limit, cursor)).await
+        self.fetch_json(Call::get("/drafts").token(token).page(limit, cursor)).await
     }
 
     /// One draft. Once it is published, this gives [`Error::Malformed`]: use
     /// [`showtime_details`](Self::showtime_details).
     pub async fn draft(&self, token: &Token, showtime: &ShowtimeId) -> Result<Draft, Error> {
-        self.ask(Call::get(segments!["showtimes", showtime]).token(token)).await
+        self.fetch_json(Call::get(segments!["showtimes", showtime]).token(token)).await
     }
 
     /// Changes parts of a draft. With `version`, nothing is done if it has changed since.
@@ -107,12 +107,12 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<Draft, Error> {
         let call = Call::new(Method::PATCH, segments!["showtimes", showtime]);
-        self.ask(call.token(token).key(key).version(version).json(change)).await
+        self.fetch_json(call.token(token).key(key).version(version).json(change)).await
     }
 
     /// Deletes a draft.
     pub async fn discard_draft(&self, token: &Token, showtime: &ShowtimeId, key: &IdempotencyKey) -> Result<(), Error> {
-        self.tell(Call::new(Method::DELETE, segments!["showtimes", showtime]).token(token).key(key)).await
+        self.send_no_content(Call::new(Method::DELETE, segments!["showtimes", showtime]).token(token).key(key)).await
     }
 
     /// Puts a draft on sale, one showtime for each of its dates, and returns the first. With `version`, nothing is done
@@ -126,7 +126,7 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<Showtime, Error> {
         let path = segments!["showtimes", showtime, "publish"];
-        self.ask(Call::post(path).token(token).key(key).version(version).json(how)).await
+        self.fetch_json(Call::post(path).token(token).key(key).version(version).json(how)).await
     }
 
     /// Makes a draft of the same showtime at other times.
@@ -144,12 +144,12 @@ impl<C: Connector> Client<C> {
             starts_at: &'a [OffsetDateTime],
         }
         let path = segments!["showtimes", showtime, "copy"];
-        self.ask(Call::post(path).token(token).key(key).json(&Body { starts_at })).await
+        self.fetch_json(Call::post(path).token(token).key(key).json(&Body { starts_at })).await
     }
 
     /// Whether a showtime has a group of the cluster for itself.
     pub async fn own_group(&self, token: &Token, showtime: &ShowtimeId) -> Result<OwnGroup, Error> {
-        self.ask(Call::get(segments!["showtimes", showtime, "group"]).token(token)).await
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "group"]).token(token)).await
     }
 
     /// Gives a showtime a group for itself, or takes that back. If it moves for that, it gets a new id. One that buyers
@@ -162,6 +162,6 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<OwnGroup, Error> {
         let body = serde_json::json!({ "own": own });
-        self.ask(Call::post(segments!["showtimes", showtime, "group"]).token(token).key(key).json(&body)).await
+        self.fetch_json(Call::post(segments!["showtimes", showtime, "group"]).token(token).key(key).json(&body)).await
     }
 }

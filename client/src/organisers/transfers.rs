@@ -13,7 +13,7 @@ use http::Method;
 impl<C: Connector> Client<C> {
     /// Whether a sale takes bank transfers.
     pub async fn transfer_terms(&self, token: &Token, showtime: &ShowtimeId) -> Result<TransferTerms, Error> {
-        self.ask(Call::get(segments!["showtimes", showtime, "transfer"]).token(token)).await
+        self.fetch_json(Call::get(segments!["showtimes", showtime, "transfer"]).token(token)).await
     }
 
     /// Lets buyers pay by bank transfer. The seller needs an account first: see [`change_seller`](Self::change_seller).
@@ -24,7 +24,7 @@ impl<C: Connector> Client<C> {
         offer: &TransferOffer,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.tell(Call::post(segments!["showtimes", showtime, "transfer"]).token(token).key(key).json(offer)).await
+        self.send_no_content(Call::post(segments!["showtimes", showtime, "transfer"]).token(token).key(key).json(offer)).await
     }
 
     /// Offers no more transfers. Orders that wait for one keep their deadline.
@@ -34,7 +34,7 @@ impl<C: Connector> Client<C> {
         showtime: &ShowtimeId,
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
-        self.tell(Call::new(Method::DELETE, segments!["showtimes", showtime, "transfer"]).token(token).key(key)).await
+        self.send_no_content(Call::new(Method::DELETE, segments!["showtimes", showtime, "transfer"]).token(token).key(key)).await
     }
 
     /// Books a transfer that has arrived. Parts add up, and what is too much is owed to the buyer.
@@ -45,13 +45,13 @@ impl<C: Connector> Client<C> {
         transfer: &ArrivedTransfer,
         key: &IdempotencyKey,
     ) -> Result<OrderDetails, Error> {
-        self.ask(Call::post(segments!["orders", order, "transfers"]).token(token).key(key).json(transfer)).await
+        self.fetch_json(Call::post(segments!["orders", order, "transfers"]).token(token).key(key).json(transfer)).await
     }
 
     /// Books the transfers in a bank statement (CAMT.053, MT940 or CSV), each line once. `currency` is for a table that
     /// names none; by default it is EUR. Any other file is refused with `unreadable_file`.
     pub async fn load_statement(&self, token: &Token, file: Bytes, currency: Option<&str>) -> Result<Statement, Error> {
-        self.ask(Call::post("/statements").query("currency", currency).token(token).file(file)).await
+        self.fetch_json(Call::post("/statements").query("currency", currency).token(token).file(file)).await
     }
 
     /// Books money that the house has paid back itself.
@@ -62,6 +62,6 @@ impl<C: Connector> Client<C> {
         refund: &OwnRefund,
         key: &IdempotencyKey,
     ) -> Result<OrderDetails, Error> {
-        self.ask(Call::post(segments!["orders", order, "own-refunds"]).token(token).key(key).json(refund)).await
+        self.fetch_json(Call::post(segments!["orders", order, "own-refunds"]).token(token).key(key).json(refund)).await
     }
 }

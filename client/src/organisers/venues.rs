@@ -17,7 +17,7 @@ impl<C: Connector> Client<C> {
         limit: Option<u32>,
         cursor: Option<&str>,
     ) -> Result<List<ListedVenue>, Error> {
-        self.ask(Call::get("/venues").token(token).page(limit, cursor)).await
+        self.fetch_json(Call::get("/venues").token(token).page(limit, cursor)).await
     }
 
     /// Makes a venue from a seating plan.
@@ -27,7 +27,7 @@ impl<C: Connector> Client<C> {
         venue: &NewVenue<'_>,
         key: &IdempotencyKey,
     ) -> Result<Venue, Error> {
-        self.ask(Call::post("/venues").token(token).key(key).json(venue)).await
+        self.fetch_json(Call::post("/venues").token(token).key(key).json(venue)).await
     }
 
     /// The same, with the IANA name of the venue's time zone, such as `Europe/Vienna`.
@@ -38,7 +38,7 @@ impl<C: Connector> Client<C> {
         time_zone: &str,
         key: &IdempotencyKey,
     ) -> Result<Venue, Error> {
-        self.ask(Call::post("/venues").token(token).key(key).json(&InZone { venue, time_zone: Some(time_zone) })).await
+        self.fetch_json(Call::post("/venues").token(token).key(key).json(&VenueWithTimeZone { venue, time_zone: Some(time_zone) })).await
     }
 
     /// The same as [`create_venue_in_zone`](Self::create_venue_in_zone), with a type for all that the API says, such as
@@ -50,13 +50,13 @@ impl<C: Connector> Client<C> {
         time_zone: Option<&str>,
         key: &IdempotencyKey,
     ) -> Result<VenueDetails, Error> {
-        self.ask(Call::post("/venues").token(token).key(key).json(&InZone { venue, time_zone })).await
+        self.fetch_json(Call::post("/venues").token(token).key(key).json(&VenueWithTimeZone { venue, time_zone })).await
     }
 
     /// Shows what would be made from a file: a seating plan, or a seat list as CSV or XLSX. Nothing is stored. The
     /// result has the plan for [`create_venue`](Self::create_venue).
     pub async fn preview_venue(&self, token: &Token, file: impl Into<Bytes>) -> Result<VenuePreview, Error> {
-        self.ask(Call::post("/venues/preview").token(token).file(file.into())).await
+        self.fetch_json(Call::post("/venues/preview").token(token).file(file.into())).await
     }
 
     /// The same as [`preview_venue`](Self::preview_venue), with the questions about the file. `answers` answers those
@@ -69,13 +69,13 @@ impl<C: Connector> Client<C> {
     ) -> Result<PreviewDetails, Error> {
         let answers: Vec<_> = answers.iter().map(|(number, answer)| format!("{number}:{answer}")).collect();
         let answers = (!answers.is_empty()).then(|| answers.join(","));
-        self.ask(Call::post("/venues/preview").query("answers", answers.as_deref()).token(token).file(file)).await
+        self.fetch_json(Call::post("/venues/preview").query("answers", answers.as_deref()).token(token).file(file)).await
     }
 }
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct InZone<'a> {
+struct VenueWithTimeZone<'a> {
     #[serde(flatten)]
     venue: &'a NewVenue<'a>,
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -18,18 +18,18 @@ impl<C: Connector> Client<C> {
         endpoint: &NewEndpoint,
         key: &IdempotencyKey,
     ) -> Result<Endpoint, Error> {
-        self.ask(Call::post("/webhook-endpoints").token(token).key(key).json(endpoint)).await
+        self.fetch_json(Call::post("/webhook-endpoints").token(token).key(key).json(endpoint)).await
     }
 
     /// The endpoints of the organisation, the oldest first.
     pub async fn endpoints(&self, token: &Token) -> Result<Vec<Endpoint>, Error> {
-        let list: List<_> = self.ask(Call::get("/webhook-endpoints").token(token)).await?;
+        let list: List<_> = self.fetch_json(Call::get("/webhook-endpoints").token(token)).await?;
         Ok(list.items)
     }
 
     /// An endpoint as it is now.
     pub async fn endpoint(&self, token: &Token, endpoint: &EndpointId) -> Result<Endpoint, Error> {
-        self.ask(Call::get(segments!["webhook-endpoints", endpoint]).token(token)).await
+        self.fetch_json(Call::get(segments!["webhook-endpoints", endpoint]).token(token)).await
     }
 
     /// Changes an endpoint. If it is on, what waits for it is tried at once. So an empty change is a retry.
@@ -39,12 +39,12 @@ impl<C: Connector> Client<C> {
         endpoint: &EndpointId,
         change: &EndpointChange,
     ) -> Result<Endpoint, Error> {
-        self.ask(Call::new(Method::PATCH, segments!["webhook-endpoints", endpoint]).token(token).json(change)).await
+        self.fetch_json(Call::new(Method::PATCH, segments!["webhook-endpoints", endpoint]).token(token).json(change)).await
     }
 
     /// Removes an endpoint, with all that waits for it.
     pub async fn remove_endpoint(&self, token: &Token, endpoint: &EndpointId) -> Result<(), Error> {
-        self.tell(Call::new(Method::DELETE, segments!["webhook-endpoints", endpoint]).token(token)).await
+        self.send_no_content(Call::new(Method::DELETE, segments!["webhook-endpoints", endpoint]).token(token)).await
     }
 
     /// Gives an endpoint a new secret. The last one signs too for a day, unless `end_former` ends it now.
@@ -56,7 +56,7 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<Endpoint, Error> {
         let call = Call::post(segments!["webhook-endpoints", endpoint, "secret"]);
-        self.ask(call.token(token).key(key).json(&json!({"endFormer": end_former}))).await
+        self.fetch_json(call.token(token).key(key).json(&json!({"endFormer": end_former}))).await
     }
 
     /// Sends an event of the type `webhooks.test`, once. With `None` there is no result yet: it will be among the
@@ -74,7 +74,7 @@ impl<C: Connector> Client<C> {
 
     /// What was sent to an endpoint lately.
     pub async fn deliveries(&self, token: &Token, endpoint: &EndpointId) -> Result<Deliveries, Error> {
-        self.ask(Call::get(segments!["webhook-endpoints", endpoint, "deliveries"]).token(token)).await
+        self.fetch_json(Call::get(segments!["webhook-endpoints", endpoint, "deliveries"]).token(token)).await
     }
 
     /// Sends one of those again, under the id that it had.
@@ -86,6 +86,6 @@ impl<C: Connector> Client<C> {
         key: &IdempotencyKey,
     ) -> Result<(), Error> {
         let path = segments!["webhook-endpoints", endpoint, "deliveries", delivery, "replay"];
-        self.tell(Call::post(path).token(token).key(key)).await
+        self.send_no_content(Call::post(path).token(token).key(key)).await
     }
 }

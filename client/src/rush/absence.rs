@@ -1,7 +1,7 @@
 //! Buyers who leave before they hold a seat, and those who come late.
 
 use super::Percent;
-use super::script::Dice;
+use super::script::BuyerRng;
 
 /// The shares of buyers, 0 to 1, who are not there when it matters. By default everybody is.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
@@ -41,26 +41,26 @@ impl AbsenceArgs {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Absence {
     /// Leaves at this point without a word.
-    Gone(Point),
+    Gone(DropoutPoint),
     /// Gives up the place at this point.
-    Leaves(Point),
+    Leaves(DropoutPoint),
     /// Is away from the call until it is over.
     Late,
 }
 
 /// How far a buyer comes who does not stay.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Point {
-    InLine,
+pub(super) enum DropoutPoint {
+    Queued,
     Called,
-    Inside,
+    Admitted,
 }
 
 impl Absences {
     /// How a buyer is absent, if it is: `dice` are for this alone. Without a line, everybody is inside at once.
-    pub(super) fn draw(&self, mut dice: Dice, has_line: bool) -> Option<Absence> {
-        let roll = dice.roll();
-        let point = [Point::InLine, Point::Called, Point::Inside][if has_line { dice.below(3) } else { 2 }];
+    pub(super) fn draw(&self, mut rng: BuyerRng, has_queue: bool) -> Option<Absence> {
+        let roll = rng.roll();
+        let point = [DropoutPoint::Queued, DropoutPoint::Called, DropoutPoint::Admitted][if has_queue { rng.below(3) } else { 2 }];
         match roll {
             roll if roll < self.gone => Some(Absence::Gone(point)),
             roll if roll < self.gone + self.leave => Some(Absence::Leaves(point)),

@@ -93,7 +93,7 @@ impl RushArgs {
         let options = self.options();
         let client = Client::new(&self.urls, options.client_settings(), options.seed)?;
         let progress = if self.json { ProgressBar::hidden() } else { progress_bar(self.buyers) };
-        let settling = if redirects.is_on() { SETTLE_MAX } else { Duration::ZERO };
+        let settling = if redirects.is_enabled() { SETTLE_MAX } else { Duration::ZERO };
         let limit = options.time_limit + settling + options.wait_expiry + RECONCILE_MAX;
         match tokio::time::timeout(limit, run_with_redirects(client, options, absences, redirects, progress)).await {
             Ok(report) => Ok(report?),

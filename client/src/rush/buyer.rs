@@ -1,9 +1,9 @@
 //! One buyer, from joining to the end.
 
-use super::absence::{Absence, Point};
-use super::record::{Claim, HoldEnd, HoldRecord, Join, OrderRecord, Probe, Return, Vanished};
+use super::absence::{Absence, DropoutPoint};
+use super::record::{Claim, HoldEnd, HoldRecord, Join, OrderRecord, Probe, Rejoin, Vanished};
 use super::report::{Outcome, Step};
-use super::script::{Dice, Ending, Script};
+use super::script::{BuyerRng, Ending, Script};
 use super::{Rush, final_checks, lock, payment_page};
 use crate::client::Connector;
 use crate::{
@@ -18,11 +18,11 @@ const CONFLICTS_MAX: u32 = 40;
 const POLL_MIN: Duration = Duration::from_millis(200);
 const POLL_MAX: Duration = Duration::from_secs(90);
 /// The pause before a buyer looks again when no seat was free.
-const SCARCE_PAUSE: Duration = Duration::from_secs(1);
+const NO_SEATS_PAUSE: Duration = Duration::from_secs(1);
 /// How many buyers try to hold seats while they wait in line.
 const QUEUE_JUMPERS: u32 = 10;
 /// How often a buyer joins again after missing the call.
-const RETURNS_MAX: u32 = 3;
+const REJOINS_MAX: u32 = 3;
 /// How long after the end of its call a late buyer comes back.
 const LATE_BY: Duration = Duration::from_secs(1);
 /// Cards of the sandbox.
@@ -46,10 +46,10 @@ impl From<Outcome> for Stop {
 pub(super) async fn run<C: Connector>(rush: Arc<Rush<C>>, number: u32) -> Outcome {
     let options = &rush.options;
     let mut script = Script::draw(options.seed, number, options.abandon, options.decline);
-    let client = rush.client.reseeded(script.dice.seed());
-    let absence = rush.absences.draw(Dice::of_absence(options.seed, number), rush.has_line);
+    let client = rush.client.reseeded(script.rng.seed());
+    let absence = rush.absences.draw(BuyerRng::for_absence(options.seed, number), rush.has_queue);
     let mut buyer = Buyer { rush: &rush, client, script, absence, number, access: Token::new(""), ticket: None };
-    match buyer.go().await {
+    match buyer.run_script().await {
         Ok(outcome) | Err(Stop::At(outcome)) => outcome,
         Err(Stop::Failed(step, error)) => {
             rush.record().unexpected(format!("buyer {number}, {step}: {error}"));
@@ -69,17 +69,17 @@ pub(super) struct Buyer<'a, C> {
 }
 
 impl<C: Connector> Buyer<'_, C> {
-    async fn go(&mut self) -> Result<Outcome, Stop> {
-        let (guest, ..) = self.rush.insist(Step::Guest, || self.client.guest()).await;
+    async fn run_script(&mut self) -> Result<Outcome, Stop> {
+        let (guest, ..) = self.rush.step_with_retry(Step::Guest, || self.client.guest()).await;
         self.access = guest.map_err(|error| Stop::Failed("guest", error))?.access_token;
-        let token = if self.rush.has_line { self.stand_in_line().await? } else { self.access.clone() };
-        self.may_leave(Point::Inside).await?;
+        let token = if self.rush.has_queue { self.wait_for_admission().await? } else { self.access.clone() };
+        self.maybe_drop_out(DropoutPoint::Admitted).await?;
         let (hold, record) = self.find_seats(&token).await?;
         self.finish(hold, record).await
     }
 
     /// Ends here if this buyer comes no further than to this point.
-    async fn may_leave(&mut self, point: Point) -> Result<(), Stop> {
+    async fn maybe_drop_out(&mut self, point: DropoutPoint) -> Result<(), Stop> {
         match self.absence {
             Some(Absence::Gone(at)) if at == point => Err(Outcome::Gone.into()),
             Some(Absence::Leaves(at)) if at == point => {
@@ -91,9 +91,9 @@ impl<C: Connector> Buyer<'_, C> {
     }
 
     /// Joins, polls at the pace that the server sets, and claims. Returns the admission token.
-    async fn stand_in_line(&mut self) -> Result<Token, Stop> {
+    async fn wait_for_admission(&mut self) -> Result<Token, Stop> {
         let showtime = &self.rush.options.showtime;
-        let (ticket, sent, acked) = self.rush.insist(Step::Join, || self.client.join(&self.access, showtime)).await;
+        let (ticket, sent, acked) = self.rush.step_with_retry(Step::Join, || self.client.join(&self.access, showtime)).await;
         let ticket = ticket.map_err(|error| Stop::Failed("join", error))?;
         let join = {
             let mut record = self.rush.record();
@@ -101,7 +101,7 @@ impl<C: Connector> Buyer<'_, C> {
             record.joins.len() - 1
         };
         self.ticket = Some(ticket.clone());
-        self.may_leave(Point::InLine).await?;
+        self.maybe_drop_out(DropoutPoint::Queued).await?;
         let mut ticket = ticket;
         let mut jumped = false;
         // Since the last return.
@@ -116,10 +116,10 @@ impl<C: Connector> Buyer<'_, C> {
                     }
                 }
                 TicketState::Called | TicketState::Shopping => {
-                    self.may_leave(Point::Called).await?;
+                    self.maybe_drop_out(DropoutPoint::Called).await?;
                     let (claim, _, acked) = self
                         .rush
-                        .insist(Step::Claim, || self.client.claim(&self.access, showtime, &ticket.ticket_id))
+                        .step_with_retry(Step::Claim, || self.client.claim(&self.access, showtime, &ticket.ticket_id))
                         .await;
                     match claim {
                         Ok(admission) => {
@@ -135,9 +135,9 @@ impl<C: Connector> Buyer<'_, C> {
                         Err(error) => return Err(Stop::Failed("claim", error)),
                     }
                 }
-                TicketState::Expired if returns < RETURNS_MAX => {
+                TicketState::Expired if returns < REJOINS_MAX => {
                     returns += 1;
-                    (ticket, back) = self.come_back(&ticket).await?;
+                    (ticket, back) = self.rejoin(&ticket).await?;
                     if ticket.state == TicketState::Called {
                         continue;
                     }
@@ -145,7 +145,7 @@ impl<C: Connector> Buyer<'_, C> {
                 TicketState::Waiting | TicketState::Prequeue | TicketState::Unknown => {}
                 TicketState::Done | TicketState::Left | TicketState::Expired => return Err(Outcome::Missed.into()),
             }
-            if self.rush.is_hopeless() {
+            if self.rush.is_sold_out() {
                 self.leave().await?;
                 return Err(Outcome::SoldOut.into());
             }
@@ -153,25 +153,25 @@ impl<C: Connector> Buyer<'_, C> {
                 jumped = true;
                 self.try_to_jump_the_queue(&ticket).await;
             }
-            let told = Duration::try_from_secs_f64(ticket.poll_after_seconds.unwrap_or(1.0)).unwrap_or(POLL_MAX);
-            let jitter = 0.9 + 0.2 * self.script.dice.roll();
-            if !self.rush.pause(told.clamp(POLL_MIN, POLL_MAX).mul_f64(jitter)).await {
+            let interval = Duration::try_from_secs_f64(ticket.poll_after_seconds.unwrap_or(1.0)).unwrap_or(POLL_MAX);
+            let jitter = 0.9 + 0.2 * self.script.rng.roll();
+            if !self.rush.pause(interval.clamp(POLL_MIN, POLL_MAX).mul_f64(jitter)).await {
                 self.leave().await?;
                 return Err(Outcome::Unfinished.into());
             }
             let (polled, asked, _) =
-                self.rush.insist(Step::Poll, || self.client.ticket(&self.access, showtime, &ticket.ticket_id)).await;
+                self.rush.step_with_retry(Step::Poll, || self.client.ticket(&self.access, showtime, &ticket.ticket_id)).await;
             let now = match polled {
                 Ok(now) => now,
                 Err(error) if status_of(&error) == Some(410) => return Err(Outcome::Missed.into()),
                 Err(error) => return Err(Stop::Failed("poll", error)),
             };
-            self.note_moved(&ticket, &now);
+            self.record_if_moved(&ticket, &now);
             {
                 let mut record = self.rush.record();
                 // The cursor has passed the place of somebody who came back.
                 if back.is_none() {
-                    record.note_ahead(&now, asked, self.rush.options.staleness_max);
+                    record.check_implied_cursor(&now, asked, self.rush.options.staleness_max);
                 }
                 record.joins[join].place = now.place;
                 if now.state == TicketState::Waiting {
@@ -186,21 +186,21 @@ impl<C: Connector> Buyer<'_, C> {
     }
 
     /// Joins again after missing the call. Returns the ticket, which must be the old one, and the position of the record.
-    async fn come_back(&mut self, ticket: &Ticket) -> Result<(Ticket, Option<usize>), Stop> {
+    async fn rejoin(&mut self, ticket: &Ticket) -> Result<(Ticket, Option<usize>), Stop> {
         let showtime = &self.rush.options.showtime;
         self.rush.record().rejoins += 1;
-        let (now, _, acked) = self.rush.insist(Step::Join, || self.client.join(&self.access, showtime)).await;
+        let (now, _, acked) = self.rush.step_with_retry(Step::Join, || self.client.join(&self.access, showtime)).await;
         let now = now.map_err(|error| Stop::Failed("join again", error))?;
-        self.note_moved(ticket, &now);
+        self.record_if_moved(ticket, &now);
         self.ticket = Some(now.clone());
         let mut record = self.rush.record();
-        record.returns.push(Return { number: now.number, acked, waited_until: None });
+        record.returns.push(Rejoin { number: now.number, acked, waited_until: None });
         let back = record.returns.len() - 1;
         Ok((now, Some(back)))
     }
 
     /// Records a ticket that has another number, or another place than it had.
-    fn note_moved(&self, ticket: &Ticket, now: &Ticket) {
+    fn record_if_moved(&self, ticket: &Ticket, now: &Ticket) {
         if now.number != ticket.number || (ticket.place.is_some() && now.place != ticket.place) {
             let before = format!("number {} place {:?}", ticket.number, ticket.place);
             let after = format!("number {} place {:?}", now.number, now.place);
@@ -211,7 +211,7 @@ impl<C: Connector> Buyer<'_, C> {
     /// A waiting buyer tries to hold a seat with every token it has. All attempts must be refused.
     async fn try_to_jump_the_queue(&mut self, ticket: &Ticket) {
         let showtime = &self.rush.options.showtime;
-        let seats = self.rush.stock().pick(&mut self.script.dice, 1);
+        let seats = self.rush.stock().pick(&mut self.script.rng, 1);
         if seats.is_empty() {
             return;
         }
@@ -224,12 +224,12 @@ impl<C: Connector> Buyer<'_, C> {
             let request = HoldRequest::Seats { seats: seats.clone() };
             let key = self.client.new_key();
             let (answer, ..) =
-                self.rush.insist(Step::Probe, || self.client.hold(&token, showtime, &request, &key)).await;
-            self.note_probe(with, answer);
+                self.rush.step_with_retry(Step::Probe, || self.client.hold(&token, showtime, &request, &key)).await;
+            self.record_probe(with, answer);
         }
     }
 
-    fn note_probe(&self, with: &'static str, answer: Result<Hold, Error>) {
+    fn record_probe(&self, with: &'static str, answer: Result<Hold, Error>) {
         let refused = match answer {
             Ok(hold) => Err(hold.hold_id),
             Err(Error::Refused(problem)) if matches!(problem.status, 401 | 403) => Ok(problem.code),
@@ -247,20 +247,20 @@ impl<C: Connector> Buyer<'_, C> {
         let mut conflicts = 0;
         loop {
             let since = self.rush.stock().sequence();
-            let (answer, ..) = self.rush.insist(Step::Look, || self.client.seats_bytes(showtime, Some(since))).await;
-            self.rush.record().looks += 1;
+            let (answer, ..) = self.rush.step_with_retry(Step::Look, || self.client.seats_bytes(showtime, Some(since))).await;
+            self.rush.record().seat_reads += 1;
             let answer = answer.map_err(|error| Stop::Failed("look", error))?;
             let seats = {
                 let mut stock = self.rush.stock();
                 stock.apply(&answer).map_err(|error| Stop::Failed("look", error))?;
-                stock.pick(&mut self.script.dice, party)
+                stock.pick(&mut self.script.rng, party)
             };
             if seats.is_empty() {
-                if self.rush.is_hopeless() {
+                if self.rush.is_sold_out() {
                     self.leave().await?;
                     return Err(Outcome::SoldOut.into());
                 }
-                if !self.rush.pause(SCARCE_PAUSE.mul_f64(0.5 + self.script.dice.roll())).await {
+                if !self.rush.pause(NO_SEATS_PAUSE.mul_f64(0.5 + self.script.rng.roll())).await {
                     self.leave().await?;
                     return Err(Outcome::Unfinished.into());
                 }
@@ -269,7 +269,7 @@ impl<C: Connector> Buyer<'_, C> {
             let key = self.client.new_key();
             let request = HoldRequest::Seats { seats: seats.clone() };
             let (answer, sent, acked) =
-                self.rush.insist(Step::Hold, || self.client.hold(token, showtime, &request, &key)).await;
+                self.rush.step_with_retry(Step::Hold, || self.client.hold(token, showtime, &request, &key)).await;
             match answer {
                 Ok(hold) => {
                     let given = hold.seats.iter().map(|seat| seat.id.clone()).collect();
@@ -286,12 +286,12 @@ impl<C: Connector> Buyer<'_, C> {
                     return Ok((hold, record.holds.len() - 1));
                 }
                 Err(Error::Refused(problem)) if problem.code == "need_not_stated" => {
-                    self.rush.stock().note_kept(&problem.seats());
+                    self.rush.stock().skip_accessible(&problem.seats());
                     conflicts += 1;
                 }
                 Err(Error::Refused(problem)) if problem.code == "seats_unavailable" => {
                     self.rush.record().conflicts += 1;
-                    self.rush.stock().note_unavailable(&problem.seats());
+                    self.rush.stock().skip_unavailable(&problem.seats());
                     conflicts += 1;
                 }
                 // The sale limits how many seats, or which: try fewer, or others.
@@ -330,10 +330,10 @@ impl<C: Connector> Buyer<'_, C> {
             }
             Ending::Release => {
                 let (answer, asked, _) =
-                    self.rush.insist(Step::Release, || self.client.release_hold(&self.access, &hold.hold_id)).await;
+                    self.rush.step_with_retry(Step::Release, || self.client.release_hold(&self.access, &hold.hold_id)).await;
                 // If the hold is gone, it expired before, and others may have had the seats since.
-                let end = if answer.is_ok() { HoldEnd::GivenBack { asked } } else { HoldEnd::RanOut };
-                let answer = answer.or_else(|error| gone_is_fine(error, "release"));
+                let end = if answer.is_ok() { HoldEnd::Released { asked } } else { HoldEnd::Expired };
+                let answer = answer.or_else(|error| ignore_gone(error, "release"));
                 self.record_end(record, answer, end)?;
                 self.leave().await?;
                 return Ok(Outcome::Released);
@@ -344,36 +344,36 @@ impl<C: Connector> Buyer<'_, C> {
         let email = format!("buyer-{}@example.org", self.number);
         let key = self.client.new_key();
         let (order, ..) =
-            self.rush.insist(Step::Order, || self.client.order(&self.access, &hold.hold_id, &email, &key)).await;
+            self.rush.step_with_retry(Step::Order, || self.client.order(&self.access, &hold.hold_id, &email, &key)).await;
         let order = match order {
             Err(error) if status_of(&error) == Some(410) => {
-                self.end_hold(record, HoldEnd::RanOut);
+                self.end_hold(record, HoldEnd::Expired);
                 return Ok(Outcome::HoldRanOut);
             }
             order => self.record_end(record, order.map_err(|error| Stop::Failed("order", error)), HoldEnd::Left)?,
         };
 
-        if let Some(manner) = self.rush.redirects.draw(Dice::of_redirect(self.rush.options.seed, self.number)) {
-            return payment_page::visit(self, &order, manner, record).await;
+        if let Some(behaviour) = self.rush.redirects.draw(BuyerRng::for_redirect(self.rush.options.seed, self.number)) {
+            return payment_page::visit(self, &order, behaviour, record).await;
         }
         match self.script.ending {
             Ending::DeclinedThenPay => {
                 let status = self.pay(&order, DECLINED_CARD, record).await?;
                 if status != PaymentStatus::Failed {
-                    return Err(self.surprise("a declined card", status));
+                    return Err(self.unexpected_status("a declined card", status));
                 }
-                self.pay_well(hold, order, record).await?;
+                self.pay_with_good_card(hold, order, record).await?;
                 Ok(Outcome::BoughtAfterDecline)
             }
             Ending::DeclinedThenCancel => {
                 let status = self.pay(&order, DECLINED_CARD, record).await?;
                 if status != PaymentStatus::Failed {
-                    return Err(self.surprise("a declined card", status));
+                    return Err(self.unexpected_status("a declined card", status));
                 }
                 self.cancel(&order, record).await
             }
             _ => {
-                self.pay_well(hold, order, record).await?;
+                self.pay_with_good_card(hold, order, record).await?;
                 Ok(Outcome::Bought)
             }
         }
@@ -383,18 +383,18 @@ impl<C: Connector> Buyer<'_, C> {
     pub(super) async fn cancel(&mut self, order: &Order, record: usize) -> Result<Outcome, Stop> {
         let key = self.client.new_key();
         let (answer, asked, _) =
-            self.rush.insist(Step::Cancel, || self.client.cancel_order(&self.access, &order.order_id, &key)).await;
+            self.rush.step_with_retry(Step::Cancel, || self.client.cancel_order(&self.access, &order.order_id, &key)).await;
         let answer = answer.map_err(|error| Stop::Failed("cancel", error));
-        self.record_end(record, answer, HoldEnd::GivenBack { asked })?;
+        self.record_end(record, answer, HoldEnd::Released { asked })?;
         self.leave().await?;
         Ok(Outcome::Canceled)
     }
 
     /// Pays with a good card, and records the order as paid.
-    async fn pay_well(&mut self, hold: Hold, order: Order, record: usize) -> Result<(), Stop> {
+    async fn pay_with_good_card(&mut self, hold: Hold, order: Order, record: usize) -> Result<(), Stop> {
         let status = self.pay(&order, GOOD_CARD, record).await?;
         if status != PaymentStatus::Succeeded {
-            return Err(self.surprise("a good card", status));
+            return Err(self.unexpected_status("a good card", status));
         }
         let mut facts = self.rush.record();
         facts.holds[record].end = HoldEnd::Paid;
@@ -411,17 +411,17 @@ impl<C: Connector> Buyer<'_, C> {
     async fn pay(&mut self, order: &Order, card: &str, record: usize) -> Result<PaymentStatus, Stop> {
         let key: IdempotencyKey = self.client.new_key();
         let (answer, ..) =
-            self.rush.insist(Step::Pay, || self.client.pay(&self.access, &order.order_id, card, &key)).await;
+            self.rush.step_with_retry(Step::Pay, || self.client.pay(&self.access, &order.order_id, card, &key)).await;
         match answer {
             Ok(payment) => Ok(payment.status),
             Err(error) => {
                 // The order shows whether it was paid in time.
                 let (order, ..) =
-                    self.rush.insist(Step::Check, || self.client.get_order(&self.access, &order.order_id)).await;
+                    self.rush.step_with_retry(Step::Check, || self.client.get_order(&self.access, &order.order_id)).await;
                 match order.map(|order| order.state) {
                     Ok(OrderState::Completed) => Ok(PaymentStatus::Succeeded),
                     Ok(OrderState::Expired | OrderState::Canceled) => {
-                        self.end_hold(record, HoldEnd::RanOut);
+                        self.end_hold(record, HoldEnd::Expired);
                         Err(Outcome::HoldRanOut.into())
                     }
                     _ => self.record_end(record, Err(Stop::Failed("pay", error)), HoldEnd::Left),
@@ -430,7 +430,7 @@ impl<C: Connector> Buyer<'_, C> {
         }
     }
 
-    pub(super) fn surprise(&self, with: &'static str, status: PaymentStatus) -> Stop {
+    pub(super) fn unexpected_status(&self, with: &'static str, status: PaymentStatus) -> Stop {
         let reason = format!("a payment with {with} came back as {status:?}");
         Stop::Failed("pay", Error::Malformed { status: 200, reason })
     }
@@ -456,13 +456,13 @@ impl<C: Connector> Buyer<'_, C> {
         let Some(ticket) = self.ticket.take() else { return Ok(()) };
         let showtime = &self.rush.options.showtime;
         let (answer, ..) =
-            self.rush.insist(Step::Leave, || self.client.leave(&self.access, showtime, &ticket.ticket_id)).await;
-        answer.or_else(|error| gone_is_fine(error, "leave"))
+            self.rush.step_with_retry(Step::Leave, || self.client.leave(&self.access, showtime, &ticket.ticket_id)).await;
+        answer.or_else(|error| ignore_gone(error, "leave"))
     }
 }
 
 /// After a lost response, or too late, the server answers that it is gone. That is fine.
-fn gone_is_fine(error: Error, step: &'static str) -> Result<(), Stop> {
+fn ignore_gone(error: Error, step: &'static str) -> Result<(), Stop> {
     match status_of(&error) {
         Some(404 | 409 | 410) => Ok(()),
         _ => Err(Stop::Failed(step, error)),
@@ -474,16 +474,16 @@ fn status_of(error: &Error) -> Option<u16> {
 }
 
 /// Tries to hold seats with tokens that were never admitted, before the first buyer comes. It must be refused.
-pub(super) async fn probe_the_door<C: Connector>(rush: &Rush<C>) -> Result<(), Error> {
-    if !rush.has_line {
+pub(super) async fn probe_admission_control<C: Connector>(rush: &Rush<C>) -> Result<(), Error> {
+    if !rush.has_queue {
         return Ok(());
     }
     let mut script = Script::draw(rush.options.seed, u32::MAX, 0.0, 0.0);
-    let client = rush.client.reseeded(script.dice.seed());
+    let client = rush.client.reseeded(script.rng.seed());
     let access = client.guest().await?.access_token;
     let buyer = Buyer { rush, client, number: u32::MAX, access: access.clone(), ticket: None, script, absence: None };
-    let mut dice = Script::draw(rush.options.seed, u32::MAX, 0.0, 0.0).dice;
-    let seats = rush.stock().pick(&mut dice, 1);
+    let mut rng = Script::draw(rush.options.seed, u32::MAX, 0.0, 0.0).rng;
+    let seats = rush.stock().pick(&mut rng, 1);
     if seats.is_empty() {
         return Ok(());
     }
@@ -494,8 +494,8 @@ pub(super) async fn probe_the_door<C: Connector>(rush: &Rush<C>) -> Result<(), E
         let request = HoldRequest::Seats { seats: seats.clone() };
         let key = buyer.client.new_key();
         let showtime = &rush.options.showtime;
-        let (answer, ..) = rush.insist(Step::Probe, || buyer.client.hold(&token, showtime, &request, &key)).await;
-        buyer.note_probe(with, answer);
+        let (answer, ..) = rush.step_with_retry(Step::Probe, || buyer.client.hold(&token, showtime, &request, &key)).await;
+        buyer.record_probe(with, answer);
     }
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! After the last buyer: waits until abandoned holds have expired, then reads all seats and orders again.
 
-use super::reconcile::{Books, reconcile};
+use super::reconcile::{CheckInput, reconcile};
 use super::record::{FoundOrder, HoldEnd, Record, Vanished};
 use super::report::{RushReport, Step};
 use super::{Rush, lock, settling, stock};
@@ -16,13 +16,13 @@ use tokio::time::{Instant, sleep};
 /// that something is due.
 const EXPIRY_MARGIN: Duration = Duration::from_secs(5);
 /// The pause between two final checks, while gateways may still have old data.
-const FINAL_LOOK_PAUSE: Duration = Duration::from_millis(500);
+const RECHECK_PAUSE: Duration = Duration::from_millis(500);
 
 /// Waits until the holds of vanished buyers are gone, as long as the options allow.
 pub(super) async fn wait_for_expiry<C: Connector>(rush: &Rush<C>) {
     let give_up = Instant::now() + rush.options.wait_expiry;
     loop {
-        look_after_vanished(rush).await;
+        poll_abandoned_holds(rush).await;
         let (count, next) = next_to_expire(&rush.record());
         let Some(next) = next else { return };
         let wait = Duration::try_from(next - now()).unwrap_or_default().max(Duration::from_millis(300));
@@ -35,7 +35,7 @@ pub(super) async fn wait_for_expiry<C: Connector>(rush: &Rush<C>) {
 }
 
 /// Reads every abandoned hold that should have expired.
-async fn look_after_vanished<C: Connector>(rush: &Rush<C>) {
+async fn poll_abandoned_holds<C: Connector>(rush: &Rush<C>) {
     let due: Vec<(usize, HoldId, Vanished)> = {
         let record = rush.record();
         let due = vanished(&record).filter(|(_, vanished)| !vanished.gone && vanished.expires_at <= now());
@@ -44,11 +44,11 @@ async fn look_after_vanished<C: Connector>(rush: &Rush<C>) {
     };
     let answers = stream::iter(due).map(|(position, hold, vanished)| async move {
         let (gone, is_there) = if let Some(order) = &vanished.order {
-            let (answer, ..) = rush.insist(Step::Check, || rush.client.get_order(&vanished.access, order)).await;
+            let (answer, ..) = rush.step_with_retry(Step::Check, || rush.client.get_order(&vanished.access, order)).await;
             let is_open = answer.ok().map(|order| order.state == OrderState::PendingPayment);
             (is_open == Some(false), is_open == Some(true))
         } else {
-            let (answer, ..) = rush.insist(Step::Check, || rush.client.get_hold(&vanished.access, &hold)).await;
+            let (answer, ..) = rush.step_with_retry(Step::Check, || rush.client.get_hold(&vanished.access, &hold)).await;
             (matches!(&answer, Err(Error::Refused(problem)) if matches!(problem.status, 404 | 410)), answer.is_ok())
         };
         let overdue = is_there && now() > vanished.expires_at + EXPIRY_MARGIN;
@@ -78,46 +78,46 @@ fn vanished(record: &Record) -> impl Iterator<Item = (usize, &Vanished)> {
 }
 
 /// Reads every paid order and every seat, and checks everything.
-pub(super) async fn close_the_books<C: Connector>(rush: &Rush<C>, buying: Duration) -> RushReport {
+pub(super) async fn run_final_checks<C: Connector>(rush: &Rush<C>, buying: Duration) -> RushReport {
     let elapsed = rush.started.elapsed();
     rush.progress.set_message("checking the results");
-    look_at_orders(rush).await;
-    let patience = Instant::now() + rush.options.staleness_max;
+    fetch_paid_orders(rush).await;
+    let deadline = Instant::now() + rush.options.staleness_max;
     loop {
-        let last_time = Instant::now() >= patience;
+        let last_time = Instant::now() >= deadline;
         let mut record = rush.record().clone();
-        let last = match last_look(rush).await {
+        let last = match fetch_final_snapshot(rush).await {
             Ok(last) => last,
             Err(error) => {
                 record.unexpected(format!("the last look: {error}"));
-                LastLook::default()
+                FinalSnapshot::default()
             }
         };
-        let accounts = settling::look_at_accounts(rush).await;
+        let accounts = settling::fetch_ledger_snapshot(rush).await;
         let lacks_accounts = accounts.as_ref().is_err_and(Error::is_worth_repeating);
         let accounts = accounts.unwrap_or_else(|error| {
             record.unexpected(format!("the ledger: {error}"));
             None
         });
-        let books = Books {
+        let input = CheckInput {
             fifo: rush.fifo,
-            has_line: rush.has_line,
-            has_redirects: rush.redirects.is_on(),
+            has_queue: rush.has_queue,
+            has_redirects: rush.redirects.is_enabled(),
             not_alone: rush.options.not_alone,
             staleness_max: rush.options.staleness_max,
             record,
             last,
             accounts,
         };
-        let (checks, violations) = reconcile(&books);
-        let may_pass = !books.last.complete || lacks_accounts || violations.iter().any(|violation| violation.may_pass);
+        let (checks, violations) = reconcile(&input);
+        let may_pass = !input.last.complete || lacks_accounts || violations.iter().any(|violation| violation.may_pass);
         if !may_pass || last_time {
-            let (outcomes, steps) = (lock(&rush.outcomes).clone(), lock(&rush.steps).figures());
+            let (outcomes, steps) = (lock(&rush.outcomes).clone(), lock(&rush.steps).stats());
             let http = rush.client.figures();
             return RushReport::new(
                 &rush.options,
                 [buying, elapsed],
-                &books,
+                &input,
                 http,
                 outcomes,
                 steps,
@@ -125,13 +125,13 @@ pub(super) async fn close_the_books<C: Connector>(rush: &Rush<C>, buying: Durati
                 violations,
             );
         }
-        sleep(FINAL_LOOK_PAUSE).await;
+        sleep(RECHECK_PAUSE).await;
     }
 }
 
 /// What the public API says after the rush.
 #[derive(Debug, Clone)]
-pub(super) struct LastLook {
+pub(super) struct FinalSnapshot {
     /// Whether it could be read.
     pub(super) complete: bool,
     pub(super) states: BTreeMap<String, SeatState>,
@@ -139,24 +139,24 @@ pub(super) struct LastLook {
     pub(super) counts: Option<Counts>,
     pub(super) cursor: u64,
     /// The seats according to the changes alone, if that is known for the same sequence.
-    pub(super) followed: Option<BTreeMap<String, SeatState>>,
+    pub(super) from_deltas: Option<BTreeMap<String, SeatState>>,
     pub(super) now: OffsetDateTime,
 }
 
-impl Default for LastLook {
+impl Default for FinalSnapshot {
     fn default() -> Self {
         Self {
             complete: false,
             states: BTreeMap::new(),
             counts: None,
             cursor: 0,
-            followed: None,
+            from_deltas: None,
             now: OffsetDateTime::UNIX_EPOCH,
         }
     }
 }
 
-async fn last_look<C: Connector>(rush: &Rush<C>) -> Result<LastLook, Error> {
+async fn fetch_final_snapshot<C: Connector>(rush: &Rush<C>) -> Result<FinalSnapshot, Error> {
     let showtime = &rush.options.showtime;
     let since = rush.stock().sequence();
     let changes = rush.client.seats_bytes(showtime, Some(since)).await?;
@@ -170,13 +170,13 @@ async fn last_look<C: Connector>(rush: &Rush<C>) -> Result<LastLook, Error> {
         let stock = rush.stock();
         (stock.sequence() == sequence).then(|| stock.states())
     };
-    Ok(LastLook { complete: true, states, counts, cursor: status.cursor, followed, now: now() })
+    Ok(FinalSnapshot { complete: true, states, counts, cursor: status.cursor, from_deltas: followed, now: now() })
 }
 
-async fn look_at_orders<C: Connector>(rush: &Rush<C>) {
+async fn fetch_paid_orders<C: Connector>(rush: &Rush<C>) {
     let orders: Vec<_> = rush.record().orders.iter().map(|paid| (paid.order.clone(), paid.access.clone())).collect();
     let answers = stream::iter(orders.into_iter().enumerate()).map(|(position, (order, access))| async move {
-        let (answer, ..) = rush.insist(Step::Check, || rush.client.get_order(&access, &order)).await;
+        let (answer, ..) = rush.step_with_retry(Step::Check, || rush.client.get_order(&access, &order)).await;
         let found = answer
             .map(|order| {
                 let has_money =

@@ -43,14 +43,17 @@ mod stock;
 pub use absence::{AbsenceArgs, Absences};
 pub use args::{Percent, RushArgs};
 pub use redirect::{RedirectArgs, Redirects};
-pub use redirect_report::{RedirectFigures, RedirectReport};
-pub use report::{Check, Outcome, RushReport, SeatFigures, Step, StepFigures, Violation};
+pub use redirect_report::{RedirectStats, RedirectReport};
+pub use report::{Check, Outcome, RushReport, SeatStats, Step, StepStats, Violation};
+
+#[doc(hidden)]
+pub use crate::compat::rush::*;
 
 use crate::client::Connector;
 use crate::{Client, Error, Settings, ShowtimeId};
 use indicatif::{ProgressBar, ProgressStyle};
 use record::Record;
-use report::Steps;
+use report::StepLatencies;
 use std::collections::BTreeMap;
 use std::future::Future;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -61,7 +64,7 @@ use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep};
 
 /// The pause between two looks at the seats before the first buyer comes.
-const LOOK_BEFORE_PAUSE: Duration = Duration::from_secs(1);
+const INITIAL_SNAPSHOT_PAUSE: Duration = Duration::from_secs(1);
 /// The pause after a call that failed with all its retries. It doubles up to the maximum.
 const RETRY_PAUSE_MIN: Duration = Duration::from_millis(500);
 const RETRY_PAUSE_MAX: Duration = Duration::from_secs(4);
@@ -163,10 +166,10 @@ pub async fn run_with_redirects<C: Connector>(
 ) -> Result<RedirectReport, Error> {
     let rush = Rush::start(client, options, absences, redirects, progress).await?;
     // A wrong token shows before anything is bought.
-    settling::look_at_accounts(&rush).await?;
-    buyer::probe_the_door(&rush).await?;
+    settling::fetch_ledger_snapshot(&rush).await?;
+    buyer::probe_admission_control(&rush).await?;
     let monitor = tokio::spawn(monitor::watch(rush.clone()));
-    rush.let_buyers_in().await;
+    rush.run_buyers().await;
     let buying = rush.started.elapsed();
     settling::settle(&rush).await;
     final_checks::wait_for_expiry(&rush).await;
@@ -174,9 +177,9 @@ pub async fn run_with_redirects<C: Connector>(
     if let Err(panic) = monitor.await {
         rush.record().unexpected(format!("the monitor failed: {panic}"));
     }
-    let report = final_checks::close_the_books(&rush, buying).await;
+    let report = final_checks::run_final_checks(&rush, buying).await;
     rush.progress.finish_and_clear();
-    let redirects = rush.redirects.is_on().then(|| RedirectFigures::new(&rush.record().visits));
+    let redirects = rush.redirects.is_enabled().then(|| RedirectStats::new(&rush.record().visits));
     Ok(RedirectReport { rush: report, redirects })
 }
 
@@ -189,13 +192,13 @@ struct Rush<C> {
     progress: ProgressBar,
     started: Instant,
     /// Whether the sale has a line.
-    has_line: bool,
+    has_queue: bool,
     /// Whether places in line follow the order of joining.
     fifo: bool,
-    gate: Semaphore,
+    request_slots: Semaphore,
     stock: Mutex<Stock>,
     record: Mutex<Record>,
-    steps: Mutex<Steps>,
+    steps: Mutex<StepLatencies>,
     outcomes: Mutex<BTreeMap<Outcome, u64>>,
     /// True once the time limit is reached: waiting buyers stop.
     closing: watch::Sender<bool>,
@@ -213,12 +216,12 @@ impl<C: Connector> Rush<C> {
         progress: ProgressBar,
     ) -> Result<Arc<Self>, Error> {
         let status = client.queue_status(&options.showtime).await?;
-        let stock = Self::look_before(&client, &options).await?;
+        let stock = Self::fetch_initial_seats(&client, &options).await?;
         let record = Record { before: stock.states(), ..Record::default() };
         Ok(Arc::new(Self {
-            has_line: status.method != "passthrough",
+            has_queue: status.method != "passthrough",
             fifo: status.method == "fifo",
-            gate: Semaphore::new(options.concurrency.max(1) as usize),
+            request_slots: Semaphore::new(options.concurrency.max(1) as usize),
             client,
             options,
             absences,
@@ -227,7 +230,7 @@ impl<C: Connector> Rush<C> {
             started: Instant::now(),
             stock: Mutex::new(stock),
             record: Mutex::new(record),
-            steps: Mutex::new(Steps::default()),
+            steps: Mutex::new(StepLatencies::default()),
             outcomes: Mutex::new(BTreeMap::new()),
             closing: watch::Sender::new(false),
             stop: watch::Sender::new(false),
@@ -235,11 +238,11 @@ impl<C: Connector> Rush<C> {
     }
 
     /// Reads the seats until two responses are equal: a recent sale may not show yet.
-    async fn look_before(client: &Client<C>, options: &RushOptions) -> Result<Stock, Error> {
+    async fn fetch_initial_seats(client: &Client<C>, options: &RushOptions) -> Result<Stock, Error> {
         let mut stock = Stock::new(&client.seats_bytes(&options.showtime, None).await?)?;
-        let patience = Instant::now() + options.staleness_max;
-        while Instant::now() < patience {
-            sleep(LOOK_BEFORE_PAUSE.min(options.staleness_max)).await;
+        let deadline = Instant::now() + options.staleness_max;
+        while Instant::now() < deadline {
+            sleep(INITIAL_SNAPSHOT_PAUSE.min(options.staleness_max)).await;
             let again = Stock::new(&client.seats_bytes(&options.showtime, None).await?)?;
             let same = again.states() == stock.states();
             stock = again;
@@ -251,7 +254,7 @@ impl<C: Connector> Rush<C> {
     }
 
     /// Runs all buyers to their end, or to the time limit.
-    async fn let_buyers_in(self: &Arc<Self>) {
+    async fn run_buyers(self: &Arc<Self>) {
         let mut buyers = JoinSet::new();
         for number in 0..self.options.buyers {
             buyers.spawn(buyer::run(self.clone(), number));
@@ -286,7 +289,7 @@ impl<C: Connector> Rush<C> {
     /// received.
     async fn step<T>(&self, step: Step, call: impl Future<Output = T>) -> (T, Instant, Instant) {
         // The semaphore is never closed.
-        let slot = self.gate.acquire().await;
+        let slot = self.request_slots.acquire().await;
         let sent = Instant::now();
         let answer = call.await;
         let acked = Instant::now();
@@ -297,7 +300,7 @@ impl<C: Connector> Rush<C> {
 
     /// Like [`step`](Self::step), but retries while no gateway answers, with growing pauses and never sooner than a
     /// gateway asks for. The time counts from the first attempt.
-    async fn insist<T, F>(&self, step: Step, mut call: impl FnMut() -> F) -> (Result<T, Error>, Instant, Instant)
+    async fn step_with_retry<T, F>(&self, step: Step, mut call: impl FnMut() -> F) -> (Result<T, Error>, Instant, Instant)
     where
         F: Future<Output = Result<T, Error>>,
     {
@@ -314,7 +317,7 @@ impl<C: Connector> Rush<C> {
                 break;
             }
             let asked = problem.and_then(|problem| problem.retry_after).unwrap_or_default();
-            sleep(pause.max(asked).mul_f64(1.0 + self.client.roll() / 2.0)).await;
+            sleep(pause.max(asked).mul_f64(1.0 + self.client.random_fraction() / 2.0)).await;
             pause = (pause * 2).min(RETRY_PAUSE_MAX);
             (answer, _, last_acked) = self.step(step, call()).await;
         }
@@ -340,10 +343,10 @@ impl<C: Connector> Rush<C> {
     }
 
     /// Whether waiting for a seat is useless: all are sold, or none has become free for longer than buyers wait.
-    fn is_hopeless(&self) -> bool {
+    fn is_sold_out(&self) -> bool {
         let stock = self.stock();
         let counts = stock.counts();
-        let none_for = stock.none_since().map(|since| since.elapsed());
+        let none_for = stock.empty_since().map(|since| since.elapsed());
         !stock.has_any_left() && (counts.held == 0 || none_for.is_some_and(|span| span >= self.options.wait_expiry))
     }
 }

@@ -35,7 +35,7 @@ async fn sample<C: Connector>(rush: &Rush<C>) {
         super::lock(&rush.steps).add(Step::Status, sent.elapsed());
         {
             let mut record = rush.record();
-            record.note_height(Instant::now(), status.cursor);
+            record.record_cursor(Instant::now(), status.cursor);
             record.samples.push(Sample { sent, sequence: status.sequence, cursor: status.cursor });
         }
         let counts = rush.stock().counts();
@@ -53,7 +53,7 @@ async fn sample<C: Connector>(rush: &Rush<C>) {
     if let Ok(answer) = rush.client.seats_bytes(showtime, Some(since)).await {
         let read = rush.stock().apply(&answer);
         let mut record = rush.record();
-        record.looks += 1;
+        record.seat_reads += 1;
         if let Err(error) = read {
             record.unexpected(format!("the monitor, look: {error}"));
         }

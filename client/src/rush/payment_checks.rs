@@ -1,8 +1,8 @@
 //! Checks the money of a rush by redirect: what the sandbox took, against orders, the ledger and the report.
 
 use super::reconcile::Findings;
-use super::record::Visit;
-use super::settling::Accounts;
+use super::record::PaymentVisit;
+use super::settling::LedgerSnapshot;
 use crate::{LedgerLine, Money, Report};
 use std::collections::BTreeMap;
 
@@ -10,19 +10,19 @@ const PAYMENTS: &[&str] = &["payment"];
 const REFUNDS: &[&str] = &["refund", "bounce"];
 
 /// Runs every check of the money. Those of the ledger have nothing to look at without `accounts`.
-pub(super) fn audit(visits: &[Visit], accounts: Option<&Accounts>, findings: &mut Findings) {
-    ticket_or_back(visits, findings);
-    paid_once(visits, findings);
-    let (looked_at, found) = accounts.map(|accounts| ledger_has_visits(visits, accounts)).unwrap_or_default();
+pub(super) fn check_payments(visits: &[PaymentVisit], accounts: Option<&LedgerSnapshot>, findings: &mut Findings) {
+    check_fulfilled_or_refunded(visits, findings);
+    check_charged_once(visits, findings);
+    let (looked_at, found) = accounts.map(|accounts| check_ledger_matches_charges(visits, accounts)).unwrap_or_default();
     findings.add("the ledger has what was paid on the page", looked_at, true, found);
-    let (looked_at, found) = accounts.map(ledger_is_report).unwrap_or_default();
+    let (looked_at, found) = accounts.map(check_ledger_matches_report).unwrap_or_default();
     findings.add("the ledger adds up to the report", looked_at, true, found);
 }
 
 /// Every payment that the sandbox took has bought tickets, or went back.
-fn ticket_or_back(visits: &[Visit], findings: &mut Findings) {
+fn check_fulfilled_or_refunded(visits: &[PaymentVisit], findings: &mut Findings) {
     let paid = || visits.iter().filter(|visit| !visit.paid.is_empty());
-    let found = paid().filter(|visit| !visit.is_settled()).map(|Visit { order, found, .. }| match found {
+    let found = paid().filter(|visit| !visit.is_settled()).map(|PaymentVisit { order, found, .. }| match found {
         Some(Ok(now)) => {
             format!("{order} is {:?} without tickets: {} taken, {} back", now.state, now.captured, now.refunded)
         }
@@ -33,10 +33,10 @@ fn ticket_or_back(visits: &[Visit], findings: &mut Findings) {
 }
 
 /// The sandbox took at most one payment for an order, and the order has booked no more than that.
-fn paid_once(visits: &[Visit], findings: &mut Findings) {
+fn check_charged_once(visits: &[PaymentVisit], findings: &mut Findings) {
     let mut found = Vec::new();
     for visit in visits {
-        let (order, taken) = (&visit.order, taken(visit));
+        let (order, taken) = (&visit.order, charged_amount(visit));
         if visit.paid.len() > 1 {
             found.push(format!("{order} was paid on {} pages", visit.paid.len()));
         }
@@ -52,21 +52,21 @@ fn paid_once(visits: &[Visit], findings: &mut Findings) {
 }
 
 /// For every order, the ledger has what the sandbox took.
-fn ledger_has_visits(visits: &[Visit], accounts: &Accounts) -> (usize, Vec<String>) {
+fn check_ledger_matches_charges(visits: &[PaymentVisit], accounts: &LedgerSnapshot) -> (usize, Vec<String>) {
     let mut booked = BTreeMap::new();
     for line in accounts.ledger.items.iter().filter(|line| PAYMENTS.contains(&line.kind.as_str())) {
         *booked.entry(&line.order_id).or_insert(0) += line.amount.amount;
     }
     let found = visits.iter().filter_map(|visit| {
-        let (booked, taken) = (booked.get(&visit.order).copied().unwrap_or(0), taken(visit));
+        let (booked, taken) = (booked.get(&visit.order).copied().unwrap_or(0), charged_amount(visit));
         (booked != taken).then(|| format!("the sandbox took {taken} for {}, and the ledger has {booked}", visit.order))
     });
     (visits.len(), found.collect())
 }
 
 /// The lines of the showtime add up to its report, and all lines to the sums of the ledger.
-fn ledger_is_report(accounts: &Accounts) -> (usize, Vec<String>) {
-    let Accounts { ledger, reports } = accounts;
+fn check_ledger_matches_report(accounts: &LedgerSnapshot) -> (usize, Vec<String>) {
+    let LedgerSnapshot { ledger, reports } = accounts;
     let mut found = Vec::new();
     let ours: Vec<_> = ledger.items.iter().filter(|line| line.showtime_id == reports[0].showtime_id).collect();
     let [paid, refunded] = sums_of(&ours, &reports[0].captured);
@@ -97,34 +97,34 @@ fn sums_of(lines: &[&LedgerLine], like: &Money) -> [i64; 2] {
     [sum(PAYMENTS), -sum(REFUNDS)]
 }
 
-fn taken(visit: &Visit) -> i64 {
+fn charged_amount(visit: &PaymentVisit) -> i64 {
     visit.paid.iter().map(|_| visit.total.amount).sum()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::record::FoundMoney;
-    use super::super::redirect::Manner;
+    use super::super::record::OrderPayments;
+    use super::super::redirect::RedirectBehaviour;
     use super::*;
     use crate::{OrderState, SandboxNotices, Token};
     use serde_json::{from_value, json};
 
     /// The checks that fail for an order of 10 that was paid on so many `pages`. The pairs are payments and refunds: as
     /// the order, the ledger and the report have them.
-    fn wrong(pages: usize, has_tickets: bool, [order, ledger, report]: [[i64; 2]; 3]) -> Vec<&'static str> {
+    fn failed_checks(pages: usize, has_tickets: bool, [order, ledger, report]: [[i64; 2]; 3]) -> Vec<&'static str> {
         let euros = |amount: i64| Money { amount, currency: "EUR".to_owned() };
         let [captured, refunded] = order;
-        let visit = Visit {
+        let visit = PaymentVisit {
             order: "order_1".into(),
             access: Token::new("token"),
             total: euros(10),
             hold: 0,
-            manner: Manner { notices: SandboxNotices::AtOnce, pays_later: false, has_two_tabs: true, walk: None },
+            behaviour: RedirectBehaviour { webhooks: SandboxNotices::AtOnce, pays_later: false, has_two_tabs: true, walk: None },
             declined: false,
             walked: None,
             paid: (0..pages).map(|page| page.to_string()).collect(),
-            told_bought: false,
-            found: Some(Ok(FoundMoney { state: OrderState::Unknown, captured, refunded, has_tickets, is_late: false })),
+            saw_completed: false,
+            found: Some(Ok(OrderPayments { state: OrderState::Unknown, captured, refunded, has_tickets, is_late: false })),
         };
         let line = |kind, amount| {
             json!({"at": "2027-03-13T19:30:00Z", "kind": kind, "way": "sandbox", "amount": euros(amount),
@@ -139,20 +139,20 @@ mod tests {
         }))
         .unwrap();
         let mut findings = Findings::default();
-        audit(&[visit], Some(&Accounts { ledger, reports: [report.clone(), report] }), &mut findings);
+        check_payments(&[visit], Some(&LedgerSnapshot { ledger, reports: [report.clone(), report] }), &mut findings);
         findings.violations.into_iter().map(|violation| violation.check).collect()
     }
 
     #[test]
     fn each_check_of_the_money_can_fail() {
         let (none, kept, back) = ([0, 0], [10, 0], [10, 10]);
-        assert_eq!(wrong(0, false, [none; 3]), [""; 0]);
-        assert_eq!(wrong(1, true, [kept; 3]), [""; 0]);
-        assert_eq!(wrong(1, false, [back; 3]), [""; 0]);
-        assert_eq!(wrong(1, false, [kept; 3]), ["a payment has its tickets or went back"]);
-        assert_eq!(wrong(2, true, [[20, 0]; 3]), ["nobody pays twice, or without the page"]);
-        assert_eq!(wrong(0, true, [kept, none, none]), ["nobody pays twice, or without the page"]);
-        assert_eq!(wrong(1, true, [kept, none, none]), ["the ledger has what was paid on the page"]);
-        assert_eq!(wrong(1, false, [back, back, kept]), ["the ledger adds up to the report"]);
+        assert_eq!(failed_checks(0, false, [none; 3]), [""; 0]);
+        assert_eq!(failed_checks(1, true, [kept; 3]), [""; 0]);
+        assert_eq!(failed_checks(1, false, [back; 3]), [""; 0]);
+        assert_eq!(failed_checks(1, false, [kept; 3]), ["a payment has its tickets or went back"]);
+        assert_eq!(failed_checks(2, true, [[20, 0]; 3]), ["nobody pays twice, or without the page"]);
+        assert_eq!(failed_checks(0, true, [kept, none, none]), ["nobody pays twice, or without the page"]);
+        assert_eq!(failed_checks(1, true, [kept, none, none]), ["the ledger has what was paid on the page"]);
+        assert_eq!(failed_checks(1, false, [back, back, kept]), ["the ledger adds up to the report"]);
     }
 }

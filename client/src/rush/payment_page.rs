@@ -9,8 +9,8 @@
 //! The address of the page is never fetched. The sandbox's call on our own gateway stands in for it.
 
 use super::buyer::{Buyer, Stop};
-use super::record::{HoldEnd, Vanished, Visit};
-use super::redirect::{Manner, Walk};
+use super::record::{HoldEnd, Vanished, PaymentVisit};
+use super::redirect::{RedirectBehaviour, Departure};
 use super::report::{Outcome, Step};
 use super::script::Ending;
 use crate::client::Connector;
@@ -20,22 +20,22 @@ use std::time::Duration;
 use time::OffsetDateTime;
 
 /// How often a buyer tries to open a payment.
-const OPENINGS_MAX: u32 = 3;
+const OPEN_ATTEMPTS_MAX: u32 = 3;
 /// The pause of a buyer who is back, and waits for the bank.
 const PENDING_PAUSE: Duration = Duration::from_secs(3);
 
 /// A payment that is open on the page.
-struct Page {
+struct OpenPayment {
     key: IdempotencyKey,
     reference: String,
     pay_by: OffsetDateTime,
 }
 
 /// An order on its way through the page.
-struct Trip<'a, C> {
+struct RedirectFlow<'a, C> {
     buyer: &'a Buyer<'a, C>,
     order: &'a Order,
-    manner: Manner,
+    behaviour: RedirectBehaviour,
     /// The positions of its hold and its visit in the record.
     hold: usize,
     visit: usize,
@@ -45,114 +45,114 @@ struct Trip<'a, C> {
 pub(super) async fn visit<C: Connector>(
     buyer: &mut Buyer<'_, C>,
     order: &Order,
-    manner: Manner,
+    behaviour: RedirectBehaviour,
     hold: usize,
 ) -> Result<Outcome, Stop> {
     let visit = {
         let mut record = buyer.rush.record();
-        record.visits.push(Visit {
+        record.visits.push(PaymentVisit {
             order: order.order_id.clone(),
             access: buyer.access.clone(),
             total: order.total.clone(),
             hold,
-            manner,
+            behaviour,
             declined: false,
             walked: None,
             paid: BTreeSet::new(),
-            told_bought: false,
+            saw_completed: false,
             found: None,
         });
         record.visits.len() - 1
     };
-    let (ending, trip) = (buyer.script.ending, Trip { buyer, order, manner, hold, visit });
+    let (ending, flow) = (buyer.script.ending, RedirectFlow { buyer, order, behaviour, hold, visit });
     if ending == Ending::Pay {
-        return trip.pay(Outcome::Bought).await;
+        return flow.pay(Outcome::Bought).await;
     }
-    trip.be_declined().await?;
+    flow.be_declined().await?;
     if ending == Ending::DeclinedThenPay {
-        return trip.pay(Outcome::BoughtAfterDecline).await;
+        return flow.pay(Outcome::BoughtAfterDecline).await;
     }
     buyer.cancel(order, hold).await
 }
 
-impl<C: Connector> Trip<'_, C> {
+impl<C: Connector> RedirectFlow<'_, C> {
     async fn be_declined(&self) -> Result<(), Stop> {
         let page = self.open().await?;
-        self.play(&page, SandboxAction::Decline).await?;
-        self.note(|visit| visit.declined = true);
-        match self.come_back(&page).await? {
+        self.submit_action(&page, SandboxAction::Decline).await?;
+        self.update_visit(|visit| visit.declined = true);
+        match self.poll_outcome(&page).await? {
             (PaymentStatus::Failed, _) => Ok(()),
-            (status, _) => Err(self.buyer.surprise("a declined card", status)),
+            (status, _) => Err(self.buyer.unexpected_status("a declined card", status)),
         }
     }
 
     async fn pay(&self, bought: Outcome) -> Result<Outcome, Stop> {
         let page = self.open().await?;
-        if self.manner.walk == Some(Walk::BeforePaying) {
-            self.note(|visit| visit.walked = Some(Walk::BeforePaying));
-            self.leave_order(&page);
+        if self.behaviour.walk == Some(Departure::BeforePaying) {
+            self.update_visit(|visit| visit.walked = Some(Departure::BeforePaying));
+            self.abandon_order(&page);
             return Ok(Outcome::Vanished);
         }
-        let second = if self.manner.has_two_tabs { Some(self.open().await?) } else { None };
-        let action = if self.manner.pays_later { SandboxAction::Later } else { SandboxAction::Pay };
+        let second = if self.behaviour.has_two_tabs { Some(self.open().await?) } else { None };
+        let action = if self.behaviour.pays_later { SandboxAction::Later } else { SandboxAction::Pay };
         let mut has_paid = false;
         for tab in second.iter().chain([&page]) {
-            has_paid |= self.play(tab, action).await?;
+            has_paid |= self.submit_action(tab, action).await?;
         }
         // The page is ended shortly before the deadline of the order.
         if !has_paid {
-            self.leave_order(&page);
+            self.abandon_order(&page);
             return Ok(Outcome::HoldRanOut);
         }
-        if self.manner.walk == Some(Walk::AfterPaying) {
-            self.note(|visit| visit.walked = Some(Walk::AfterPaying));
+        if self.behaviour.walk == Some(Departure::AfterPaying) {
+            self.update_visit(|visit| visit.walked = Some(Departure::AfterPaying));
             return Ok(bought);
         }
-        match self.come_back(&page).await? {
+        match self.poll_outcome(&page).await? {
             (PaymentStatus::Succeeded, OrderState::Completed) => {
-                self.note(|visit| visit.told_bought = true);
+                self.update_visit(|visit| visit.saw_completed = true);
                 Ok(bought)
             }
             (PaymentStatus::Succeeded, _) => Ok(Outcome::HoldRanOut),
-            (status, _) => Err(self.buyer.surprise("a good card", status)),
+            (status, _) => Err(self.buyer.unexpected_status("a good card", status)),
         }
     }
 
     /// Opens a payment. One that the gateway had to give up is over at once, and the next has a new key.
-    async fn open(&self) -> Result<Page, Stop> {
-        for _ in 0..OPENINGS_MAX {
+    async fn open(&self) -> Result<OpenPayment, Stop> {
+        for _ in 0..OPEN_ATTEMPTS_MAX {
             let key = self.buyer.client.new_key();
-            let open = match self.ask(&key).await {
+            let open = match self.request_payment(&key).await {
                 Ok(PaymentStage::UnderWay(open)) => open,
                 Ok(PaymentStage::Over(over)) if over.status == PaymentStatus::Failed => continue,
-                Ok(PaymentStage::Over(_)) => return Err(no_page("the order needs no payment")),
+                Ok(PaymentStage::Over(_)) => return Err(open_failed("the order needs no payment")),
                 Err(error) if error.code() == Some("wrong_order_state") => {
-                    self.buyer.end_hold(self.hold, HoldEnd::RanOut);
+                    self.buyer.end_hold(self.hold, HoldEnd::Expired);
                     return Err(Outcome::HoldRanOut.into());
                 }
                 Err(error) => return self.failed("open the page", error),
             };
-            let reference = open.sandbox_reference().ok_or_else(|| no_page("the provider is not the sandbox"))?;
-            return Ok(Page { key, reference: reference.to_owned(), pay_by: open.order.pay_by });
+            let reference = open.sandbox_reference().ok_or_else(|| open_failed("the provider is not the sandbox"))?;
+            return Ok(OpenPayment { key, reference: reference.to_owned(), pay_by: open.order.pay_by });
         }
-        Err(no_page("every payment failed before its page"))
+        Err(open_failed("every payment failed before its page"))
     }
 
     /// Acts on the page. Returns whether the sandbox takes the money, now or later.
-    async fn play(&self, page: &Page, action: SandboxAction) -> Result<bool, Stop> {
+    async fn submit_action(&self, page: &OpenPayment, action: SandboxAction) -> Result<bool, Stop> {
         let Buyer { rush, client, .. } = self.buyer;
-        let choice = SandboxChoice { notices: Some(self.manner.notices), ..SandboxChoice::new(action) };
-        let (answer, ..) = rush.insist(Step::Pay, || client.play_sandbox(&page.reference, &choice)).await;
+        let choice = SandboxChoice { notices: Some(self.behaviour.webhooks), ..SandboxChoice::new(action) };
+        let (answer, ..) = rush.step_with_retry(Step::Pay, || client.play_sandbox(&page.reference, &choice)).await;
         let status = answer.or_else(|error| self.failed("the page", error))?.status;
         let is_paid = matches!(status.as_str(), "paid" | "pending");
-        self.note(|visit| visit.paid.extend(is_paid.then(|| page.reference.clone())));
+        self.update_visit(|visit| visit.paid.extend(is_paid.then(|| page.reference.clone())));
         Ok(is_paid)
     }
 
     /// Asks until the payment is over. Returns how it ended, and the state of the order then.
-    async fn come_back(&self, page: &Page) -> Result<(PaymentStatus, OrderState), Stop> {
+    async fn poll_outcome(&self, page: &OpenPayment) -> Result<(PaymentStatus, OrderState), Stop> {
         loop {
-            match self.ask(&page.key).await.or_else(|error| self.failed("come back", error))? {
+            match self.request_payment(&page.key).await.or_else(|error| self.failed("come back", error))? {
                 PaymentStage::Over(over) => return Ok((over.status, over.order.state)),
                 PaymentStage::UnderWay(_) if self.buyer.rush.pause(PENDING_PAUSE).await => {}
                 PaymentStage::UnderWay(_) => return Err(Outcome::Unfinished.into()),
@@ -160,13 +160,13 @@ impl<C: Connector> Trip<'_, C> {
         }
     }
 
-    async fn ask(&self, key: &IdempotencyKey) -> Result<PaymentStage, Error> {
+    async fn request_payment(&self, key: &IdempotencyKey) -> Result<PaymentStage, Error> {
         let Buyer { rush, client, access, .. } = self.buyer;
-        rush.insist(Step::Pay, || client.pay_by_redirect(access, &self.order.order_id, key)).await.0
+        rush.step_with_retry(Step::Pay, || client.pay_by_redirect(access, &self.order.order_id, key)).await.0
     }
 
     /// Leaves the order to expire.
-    fn leave_order(&self, page: &Page) {
+    fn abandon_order(&self, page: &OpenPayment) {
         let (access, order) = (self.buyer.access.clone(), Some(self.order.order_id.clone()));
         let vanished = Vanished { access, order, expires_at: page.pay_by, gone: false, overdue: false };
         self.buyer.end_hold(self.hold, HoldEnd::Vanished(vanished));
@@ -176,11 +176,11 @@ impl<C: Connector> Trip<'_, C> {
         self.buyer.record_end(self.hold, Err(Stop::Failed(step, error)), HoldEnd::Left)
     }
 
-    fn note(&self, change: impl FnOnce(&mut Visit)) {
+    fn update_visit(&self, change: impl FnOnce(&mut PaymentVisit)) {
         change(&mut self.buyer.rush.record().visits[self.visit]);
     }
 }
 
-fn no_page(reason: &str) -> Stop {
+fn open_failed(reason: &str) -> Stop {
     Stop::Failed("open the page", Error::BadCall(reason.to_owned()))
 }

@@ -1,10 +1,10 @@
 //! Checks whether all recorded responses fit together. A pure function from the record to violations.
 
-use super::payment_checks::audit;
-use super::final_checks::LastLook;
+use super::payment_checks::check_payments;
+use super::final_checks::FinalSnapshot;
 use super::record::{HoldEnd, HoldRecord, OrderRecord, Record};
 use super::report::{Check, Violation};
-use super::settling::Accounts;
+use super::settling::LedgerSnapshot;
 use crate::{OrderState, SeatState};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -14,41 +14,41 @@ use tokio::time::Instant;
 const CLOCK_MARGIN: Duration = Duration::from_secs(5);
 
 /// Everything that is checked.
-pub(super) struct Books {
+pub(super) struct CheckInput {
     pub(super) fifo: bool,
-    pub(super) has_line: bool,
+    pub(super) has_queue: bool,
     pub(super) has_redirects: bool,
     pub(super) not_alone: bool,
     pub(super) staleness_max: Duration,
     pub(super) record: Record,
-    pub(super) last: LastLook,
-    pub(super) accounts: Option<Accounts>,
+    pub(super) last: FinalSnapshot,
+    pub(super) accounts: Option<LedgerSnapshot>,
 }
 
 /// Runs every check.
-pub(super) fn reconcile(books: &Books) -> (Vec<Check>, Vec<Violation>) {
+pub(super) fn reconcile(input: &CheckInput) -> (Vec<Check>, Vec<Violation>) {
     let mut findings = Findings::default();
-    answered(books, &mut findings);
-    if books.has_line {
-        admission(books, &mut findings);
-        join_order(books, &mut findings);
-        places_stay(books, &mut findings);
-        late_are_next(books, &mut findings);
-        cursor_moves_on(books, &mut findings);
+    check_responses(input, &mut findings);
+    if input.has_queue {
+        check_admission(input, &mut findings);
+        check_join_order(input, &mut findings);
+        check_positions_are_stable(input, &mut findings);
+        check_rejoin_priority(input, &mut findings);
+        check_cursor_is_monotonic(input, &mut findings);
     }
-    holds_as_asked(books, &mut findings);
-    one_hold_a_seat(books, &mut findings);
-    orders_have_their_seats(books, &mut findings);
-    one_order_a_seat(books, &mut findings);
-    if books.last.complete {
-        sold_is_paid(books, &mut findings);
-        held_is_known(books, &mut findings);
-        counts_add_up(books, &mut findings);
-        changes_add_up(books, &mut findings);
+    check_holds_match_requests(input, &mut findings);
+    check_one_hold_per_seat(input, &mut findings);
+    check_order_seats(input, &mut findings);
+    check_one_order_per_seat(input, &mut findings);
+    if input.last.complete {
+        check_sold_seats_are_paid(input, &mut findings);
+        check_held_seats_are_known(input, &mut findings);
+        check_seat_counts(input, &mut findings);
+        check_deltas_match_snapshot(input, &mut findings);
     }
-    holds_expire(books, &mut findings);
-    if books.has_redirects {
-        audit(&books.record.visits, books.accounts.as_ref(), &mut findings);
+    check_holds_expire(input, &mut findings);
+    if input.has_redirects {
+        check_payments(&input.record.visits, input.accounts.as_ref(), &mut findings);
     }
     (findings.checks, findings.violations)
 }
@@ -70,8 +70,8 @@ impl Findings {
 }
 
 /// Every request got a documented response.
-fn answered(books: &Books, findings: &mut Findings) {
-    let record = &books.record;
+fn check_responses(input: &CheckInput, findings: &mut Findings) {
+    let record = &input.record;
     let mut found = record.unexpected.clone();
     let more = record.unexpected_count - found.len() as u64;
     if more > 0 {
@@ -87,8 +87,8 @@ fn answered(books: &Books, findings: &mut Findings) {
 }
 
 /// Nobody is admitted without having been called.
-fn admission(books: &Books, findings: &mut Findings) {
-    let record = &books.record;
+fn check_admission(input: &CheckInput, findings: &mut Findings) {
+    let record = &input.record;
     let mut found = Vec::new();
     for probe in &record.probes {
         if let Err(hold) = &probe.refused {
@@ -100,9 +100,9 @@ fn admission(books: &Books, findings: &mut Findings) {
     let mut found = Vec::new();
     for claim in &record.claims {
         // The first sample that must show the claim.
-        let later = record.samples.partition_point(|sample| sample.sent < claim.acked + books.staleness_max);
+        let later = record.samples.partition_point(|sample| sample.sent < claim.acked + input.staleness_max);
         let cursor = record.samples.get(later).map(|sample| sample.cursor);
-        let cursor = cursor.or_else(|| books.last.complete.then_some(books.last.cursor));
+        let cursor = cursor.or_else(|| input.last.complete.then_some(input.last.cursor));
         if cursor.is_some_and(|cursor| claim.place > cursor) {
             found.push(format!(
                 "ticket {} shopped at place {}, but the line had only come to place {}",
@@ -124,7 +124,7 @@ fn admission(books: &Books, findings: &mut Findings) {
     let mut looked_at = 0;
     for join in &record.joins {
         let (Some(place), Some(waited_until)) = (join.place, join.waited_until) else { continue };
-        let before = claims.partition_point(|(acked, _)| *acked + books.staleness_max < waited_until);
+        let before = claims.partition_point(|(acked, _)| *acked + input.staleness_max < waited_until);
         let Some((_, largest)) = before.checked_sub(1).map(|last| claims[last]) else { continue };
         looked_at += 1;
         if largest > place {
@@ -135,8 +135,8 @@ fn admission(books: &Books, findings: &mut Findings) {
 }
 
 /// Numbers follow the order of joining; in a first-come line places follow numbers.
-fn join_order(books: &Books, findings: &mut Findings) {
-    let joins = &books.record.joins;
+fn check_join_order(input: &CheckInput, findings: &mut Findings) {
+    let joins = &input.record.joins;
     let mut found = Vec::new();
     let mut numbers = BTreeSet::new();
     let mut places = BTreeMap::new();
@@ -171,7 +171,7 @@ fn join_order(books: &Books, findings: &mut Findings) {
     }
     findings.add("numbers follow the order of joining", joins.len(), false, found);
 
-    if books.fifo {
+    if input.fifo {
         let by_number: BTreeMap<u64, u64> = joins.iter().filter_map(|join| Some((join.number, join.place?))).collect();
         let in_order: Vec<_> = by_number.iter().collect();
         let found = in_order.windows(2).filter(|pair| pair[0].1 >= pair[1].1).map(|pair| {
@@ -182,14 +182,14 @@ fn join_order(books: &Books, findings: &mut Findings) {
     }
 }
 
-fn places_stay(books: &Books, findings: &mut Findings) {
-    let moved = books.record.moved.clone();
-    findings.add("a ticket keeps its number and place", books.record.joins.len(), false, moved);
+fn check_positions_are_stable(input: &CheckInput, findings: &mut Findings) {
+    let moved = input.record.moved.clone();
+    findings.add("a ticket keeps its number and place", input.record.joins.len(), false, moved);
 }
 
 /// Whoever missed the call and joined again is called before anybody new: until then, the cursor stands still.
-fn late_are_next(books: &Books, findings: &mut Findings) {
-    let Record { returns, samples, .. } = &books.record;
+fn check_rejoin_priority(input: &CheckInput, findings: &mut Findings) {
+    let Record { returns, samples, .. } = &input.record;
     if returns.is_empty() {
         return;
     }
@@ -198,8 +198,8 @@ fn late_are_next(books: &Books, findings: &mut Findings) {
         let Some(waited_until) = back.waited_until else { continue };
         // The first status that surely shows the return, and the last one that is surely from before the call: one is
         // not newer than the request for the next one.
-        let first = samples.partition_point(|sample| sample.sent < back.acked + books.staleness_max);
-        let last = samples.partition_point(|sample| sample.sent + books.staleness_max < waited_until).saturating_sub(2);
+        let first = samples.partition_point(|sample| sample.sent < back.acked + input.staleness_max);
+        let last = samples.partition_point(|sample| sample.sent + input.staleness_max < waited_until).saturating_sub(2);
         if let (Some(first), Some(last)) = (samples.get(first), samples.get(last))
             && first.sent < last.sent
             && first.cursor < last.cursor
@@ -212,8 +212,8 @@ fn late_are_next(books: &Books, findings: &mut Findings) {
 }
 
 /// The cursor never goes back, in the order of the sequences with which it was published.
-fn cursor_moves_on(books: &Books, findings: &mut Findings) {
-    let samples = &books.record.samples;
+fn check_cursor_is_monotonic(input: &CheckInput, findings: &mut Findings) {
+    let samples = &input.record.samples;
     let mut by_sequence: Vec<(u64, u64)> = samples.iter().map(|sample| (sample.sequence, sample.cursor)).collect();
     by_sequence.sort_unstable();
     let mut found = Vec::new();
@@ -229,27 +229,27 @@ fn cursor_moves_on(books: &Books, findings: &mut Findings) {
             found.push(format!("the cursor went from {} back to {}", pair[0].cursor, pair[1].cursor));
         }
     }
-    found.extend(books.record.turned_back.iter().cloned());
-    let looked_at = samples.len() + books.record.told as usize;
+    found.extend(input.record.cursor_regressions.iter().cloned());
+    let looked_at = samples.len() + input.record.cursor_observations as usize;
     findings.add("the cursor never goes back", looked_at, false, found);
 }
 
 /// A hold has the seats that were asked for.
-fn holds_as_asked(books: &Books, findings: &mut Findings) {
-    let holds = books.record.holds.iter().filter(|hold| hold.hold.is_some());
+fn check_holds_match_requests(input: &CheckInput, findings: &mut Findings) {
+    let holds = input.record.holds.iter().filter(|hold| hold.hold.is_some());
     let found = holds.filter(|hold| sorted(&hold.asked) != sorted(&hold.seats)).map(|hold| {
         format!("{} was asked for {} and holds {}", name(hold), hold.asked.join(" "), hold.seats.join(" "))
     });
     let found = found.collect();
-    findings.add("a hold is on the seats asked for", books.record.holds.len(), false, found);
+    findings.add("a hold is on the seats asked for", input.record.holds.len(), false, found);
 }
 
 /// No seat is in two holds at once: from the response to one hold until the request to release it, no other hold of the
 /// same seat was both requested and granted.
-fn one_hold_a_seat(books: &Books, findings: &mut Findings) {
+fn check_one_hold_per_seat(input: &CheckInput, findings: &mut Findings) {
     let mut by_seat: BTreeMap<&str, Vec<&HoldRecord>> = BTreeMap::new();
-    let refunded: BTreeSet<&str> = books.record.orders.iter().flat_map(OrderRecord::refunded_seats).collect();
-    let holds = books.record.holds.iter().filter(|hold| hold.hold.is_some());
+    let refunded: BTreeSet<&str> = input.record.orders.iter().flat_map(OrderRecord::refunded_seats).collect();
+    let holds = input.record.holds.iter().filter(|hold| hold.hold.is_some());
     for hold in holds {
         for seat in &hold.seats {
             by_seat.entry(seat).or_default().push(hold);
@@ -262,8 +262,8 @@ fn one_hold_a_seat(books: &Books, findings: &mut Findings) {
             for second in &holds[position + 1..] {
                 let still_held = match &first.end {
                     HoldEnd::Paid => !refunded.contains(*seat),
-                    HoldEnd::GivenBack { asked } => second.acked < *asked,
-                    HoldEnd::Left | HoldEnd::Vanished(_) | HoldEnd::Unknown | HoldEnd::RanOut => false,
+                    HoldEnd::Released { asked } => second.acked < *asked,
+                    HoldEnd::Left | HoldEnd::Vanished(_) | HoldEnd::Unknown | HoldEnd::Expired => false,
                 };
                 if still_held && second.sent > first.acked {
                     found.push(format!("{seat} was given to {} while {} had it", name(second), name(first)));
@@ -275,14 +275,14 @@ fn one_hold_a_seat(books: &Books, findings: &mut Findings) {
 }
 
 /// Every paid order is found afterwards, completed, with the seats that were held for it.
-fn orders_have_their_seats(books: &Books, findings: &mut Findings) {
+fn check_order_seats(input: &CheckInput, findings: &mut Findings) {
     let mut found = Vec::new();
-    for paid in &books.record.orders {
+    for paid in &input.record.orders {
         let order = &paid.order;
         match &paid.found {
             None => found.push(format!("{order} was not looked at")),
             Some(Err(error)) => found.push(format!("{order} is paid, but: {error}")),
-            Some(Ok(now)) if now.is_refunded && books.not_alone => {
+            Some(Ok(now)) if now.is_refunded && input.not_alone => {
                 if let Some(seat) = now.seats.iter().find(|seat| !paid.seats.contains(seat)) {
                     found.push(format!("{order} is for {}, but has {seat}", paid.seats.join(" ")));
                 }
@@ -299,13 +299,13 @@ fn orders_have_their_seats(books: &Books, findings: &mut Findings) {
             Some(Ok(_)) => {}
         }
     }
-    findings.add("a paid order has its seats", books.record.orders.len(), false, found);
+    findings.add("a paid order has its seats", input.record.orders.len(), false, found);
 }
 
 /// No seat is in two paid orders.
-fn one_order_a_seat(books: &Books, findings: &mut Findings) {
+fn check_one_order_per_seat(input: &CheckInput, findings: &mut Findings) {
     let mut owners: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-    for paid in &books.record.orders {
+    for paid in &input.record.orders {
         let found = paid.found.iter().flatten().flat_map(|found| &found.seats);
         for seat in paid.seats.iter().chain(found).filter(|seat| paid.keeps(seat)) {
             owners.entry(seat).or_default().insert(&paid.order.0);
@@ -321,13 +321,13 @@ fn one_order_a_seat(books: &Books, findings: &mut Findings) {
 }
 
 /// The seats sold during the rush are those in paid orders.
-fn sold_is_paid(books: &Books, findings: &mut Findings) {
-    let record = &books.record;
+fn check_sold_seats_are_paid(input: &CheckInput, findings: &mut Findings) {
+    let record = &input.record;
     let paid: BTreeSet<&str> = record.orders.iter().flat_map(OrderRecord::kept_seats).collect();
     let unknown = seats_of(record, |end| matches!(end, HoldEnd::Unknown));
     let mut found = Vec::new();
     let mut looked_at = 0;
-    for (seat, state) in &books.last.states {
+    for (seat, state) in &input.last.states {
         let before = record.before.get(seat);
         let sold_before = before == Some(&SeatState::Sold);
         let (is_sold, is_paid) = (*state == SeatState::Sold, paid.contains(seat.as_str()));
@@ -338,10 +338,10 @@ fn sold_is_paid(books: &Books, findings: &mut Findings) {
         if is_paid && !is_sold {
             found.push(format!("{seat} is paid, but {state:?}"));
         }
-        if is_paid && sold_before && !books.not_alone {
+        if is_paid && sold_before && !input.not_alone {
             found.push(format!("{seat} was sold before, and is paid again"));
         }
-        if books.not_alone {
+        if input.not_alone {
             continue;
         }
         if is_sold && !is_paid && !sold_before && !unknown.contains(seat.as_str()) {
@@ -353,31 +353,31 @@ fn sold_is_paid(books: &Books, findings: &mut Findings) {
     }
     found.extend(
         paid.iter()
-            .filter(|seat| !books.last.states.contains_key(**seat))
+            .filter(|seat| !input.last.states.contains_key(**seat))
             .map(|seat| format!("{seat} is paid, but there is no such seat")),
     );
     findings.add("sold is what was paid", looked_at, true, found);
 }
 
 /// Every seat that is still held is in a hold that a buyer left behind.
-fn held_is_known(books: &Books, findings: &mut Findings) {
-    if books.not_alone {
+fn check_held_seats_are_known(input: &CheckInput, findings: &mut Findings) {
+    if input.not_alone {
         return;
     }
-    let now = books.last.now;
-    let known = seats_of(&books.record, |end| match end {
+    let now = input.last.now;
+    let known = seats_of(&input.record, |end| match end {
         HoldEnd::Vanished(vanished) => !vanished.gone && !vanished.overdue && vanished.expires_at > now,
         HoldEnd::Unknown => true,
         _ => false,
     });
-    let surely = seats_of(&books.record, |end| match end {
+    let surely = seats_of(&input.record, |end| match end {
         HoldEnd::Vanished(vanished) => !vanished.gone && vanished.expires_at > now + CLOCK_MARGIN,
         _ => false,
     });
     let mut found = Vec::new();
     let mut looked_at = 0;
-    for (seat, state) in &books.last.states {
-        let before = books.record.before.get(seat);
+    for (seat, state) in &input.last.states {
+        let before = input.record.before.get(seat);
         match state {
             SeatState::Held => {
                 looked_at += 1;
@@ -395,13 +395,13 @@ fn held_is_known(books: &Books, findings: &mut Findings) {
             }
         }
     }
-    findings.add("every seat is sold, free, or in a known hold", books.last.states.len().max(looked_at), true, found);
+    findings.add("every seat is sold, free, or in a known hold", input.last.states.len().max(looked_at), true, found);
 }
 
-fn counts_add_up(books: &Books, findings: &mut Findings) {
-    let Some(claimed) = books.last.counts else { return };
+fn check_seat_counts(input: &CheckInput, findings: &mut Findings) {
+    let Some(claimed) = input.last.counts else { return };
     let mut counted = crate::Counts::default();
-    for state in books.last.states.values() {
+    for state in input.last.states.values() {
         match state {
             SeatState::Available => counted.available += 1,
             SeatState::Held => counted.held += 1,
@@ -413,28 +413,28 @@ fn counts_add_up(books: &Books, findings: &mut Findings) {
     if counted != claimed {
         found.push(format!("counted {counted:?}, claimed {claimed:?}"));
     }
-    if books.last.states.len() != books.record.before.len() {
-        found.push(format!("{} seats before, {} after", books.record.before.len(), books.last.states.len()));
+    if input.last.states.len() != input.record.before.len() {
+        found.push(format!("{} seats before, {} after", input.record.before.len(), input.last.states.len()));
     }
-    findings.add("counts are those of the states", books.last.states.len(), true, found);
+    findings.add("counts are those of the states", input.last.states.len(), true, found);
 }
 
 /// Following the changes gives the same seats as reading all of them.
-fn changes_add_up(books: &Books, findings: &mut Findings) {
-    let Some(followed) = &books.last.followed else { return };
-    let differing = books.last.states.iter().filter(|(seat, state)| followed.get(*seat) != Some(state));
+fn check_deltas_match_snapshot(input: &CheckInput, findings: &mut Findings) {
+    let Some(followed) = &input.last.from_deltas else { return };
+    let differing = input.last.states.iter().filter(|(seat, state)| followed.get(*seat) != Some(state));
     let found = differing.map(|(seat, state)| {
         let followed = followed.get(seat).map_or("not there".to_owned(), |state| format!("{state:?}"));
         format!("{seat} is {state:?}, but {followed} by the changes")
     });
-    findings.add("changes add up to the whole", books.last.states.len(), true, found.collect());
+    findings.add("changes add up to the whole", input.last.states.len(), true, found.collect());
 }
 
 /// Holds that were left behind expire at their `expiresAt`.
-fn holds_expire(books: &Books, findings: &mut Findings) {
+fn check_holds_expire(input: &CheckInput, findings: &mut Findings) {
     let mut looked_at = 0;
     let mut found = Vec::new();
-    for hold in &books.record.holds {
+    for hold in &input.record.holds {
         if let HoldEnd::Vanished(vanished) = &hold.end {
             looked_at += usize::from(vanished.gone || vanished.overdue);
             if vanished.overdue {
@@ -467,7 +467,7 @@ mod tests {
     use crate::{Money, OrderId, Token};
 
     /// The checks that fail when a buyer paid for A1 and A2, and the order was then `found` so.
-    fn wrong(not_alone: bool, found: FoundOrder) -> Vec<&'static str> {
+    fn failed_checks(not_alone: bool, found: FoundOrder) -> Vec<&'static str> {
         let seats: Vec<String> = ["A1", "A2"].map(str::to_owned).into();
         let state = |seat: &String| match found.seats.contains(seat) && found.state == OrderState::Completed {
             true => SeatState::Sold,
@@ -482,17 +482,17 @@ mod tests {
             found: Some(Ok(found)),
         };
         let before = seats.into_iter().map(|seat| (seat, SeatState::Available)).collect();
-        let books = Books {
+        let input = CheckInput {
             fifo: true,
-            has_line: false,
+            has_queue: false,
             has_redirects: false,
             not_alone,
             staleness_max: Duration::ZERO,
             record: Record { before, orders: vec![order], ..Record::default() },
-            last: LastLook { complete: true, states, ..LastLook::default() },
+            last: FinalSnapshot { complete: true, states, ..FinalSnapshot::default() },
             accounts: None,
         };
-        reconcile(&books).1.into_iter().map(|violation| violation.check).collect()
+        reconcile(&input).1.into_iter().map(|violation| violation.check).collect()
     }
 
     #[test]
@@ -503,12 +503,12 @@ mod tests {
             is_refunded,
         };
         let (completed, refunded) = (OrderState::Completed, OrderState::Refunded);
-        assert_eq!(wrong(false, found(completed, &["A1", "A2"], false)), [""; 0]);
-        assert_eq!(wrong(true, found(completed, &["A2"], true)), [""; 0], "one seat went back");
-        assert_eq!(wrong(true, found(refunded, &["A1", "A2"], true)), [""; 0], "both went back");
-        assert_eq!(wrong(false, found(completed, &["A2"], true)), ["a paid order has its seats"]);
+        assert_eq!(failed_checks(false, found(completed, &["A1", "A2"], false)), [""; 0]);
+        assert_eq!(failed_checks(true, found(completed, &["A2"], true)), [""; 0], "one seat went back");
+        assert_eq!(failed_checks(true, found(refunded, &["A1", "A2"], true)), [""; 0], "both went back");
+        assert_eq!(failed_checks(false, found(completed, &["A2"], true)), ["a paid order has its seats"]);
         assert_eq!(
-            wrong(true, found(completed, &["A2"], false)),
+            failed_checks(true, found(completed, &["A2"], false)),
             ["a paid order has its seats", "sold is what was paid"],
             "no money went back for A1"
         );

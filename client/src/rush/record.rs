@@ -1,6 +1,6 @@
 //! What the responses during a rush said: only facts, checked later.
 
-use super::redirect::{Manner, Walk};
+use super::redirect::{RedirectBehaviour, Departure};
 use crate::{HoldId, Money, OrderId, OrderState, SeatState, Token};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -14,27 +14,27 @@ pub(super) struct Record {
     pub(super) before: BTreeMap<String, SeatState>,
     pub(super) joins: Vec<Join>,
     pub(super) claims: Vec<Claim>,
-    pub(super) returns: Vec<Return>,
+    pub(super) returns: Vec<Rejoin>,
     /// How often buyers have begun to join again after a missed call.
     pub(super) rejoins: u64,
     pub(super) samples: Vec<Sample>,
     pub(super) probes: Vec<Probe>,
     pub(super) holds: Vec<HoldRecord>,
     pub(super) orders: Vec<OrderRecord>,
-    pub(super) visits: Vec<Visit>,
+    pub(super) visits: Vec<PaymentVisit>,
     /// The largest known cursor of the line over time: each new maximum, and when it was known.
-    pub(super) heights: Vec<(Instant, u64)>,
+    pub(super) cursor_marks: Vec<(Instant, u64)>,
     /// Tickets that were shown a cursor which is far behind an earlier one.
-    pub(super) turned_back: Vec<String>,
+    pub(super) cursor_regressions: Vec<String>,
     /// How many responses to tickets showed the cursor.
-    pub(super) told: u64,
+    pub(super) cursor_observations: u64,
     /// Tickets that changed their number, or their place once they had one.
     pub(super) moved: Vec<String>,
     /// Undocumented responses, and calls that never got one.
     pub(super) unexpected: Vec<String>,
     pub(super) unexpected_count: u64,
     /// How often the seats were read, also by the monitor.
-    pub(super) looks: u64,
+    pub(super) seat_reads: u64,
     /// Refusals because a seat was taken.
     pub(super) conflicts: u64,
 }
@@ -45,27 +45,27 @@ const UNEXPECTED_MAX: usize = 100;
 impl Record {
     /// Compares the cursor of the line with the highest that a ticket's place and the number ahead of it allow. Those who
     /// left make that number smaller, and those who came back larger, so it does not tell the cursor itself.
-    pub(super) fn note_ahead(&mut self, ticket: &crate::Ticket, sent: Instant, staleness_max: Duration) {
+    pub(super) fn check_implied_cursor(&mut self, ticket: &crate::Ticket, sent: Instant, staleness_max: Duration) {
         let (Some(place), Some(ahead)) = (ticket.place, ticket.ahead) else { return };
-        self.told += 1;
+        self.cursor_observations += 1;
         let cursor = (place + self.rejoins).saturating_sub(ahead);
         // With nobody ahead, the cursor may be much further.
         if ahead > 0 {
-            let known = self.heights.partition_point(|(known_at, _)| *known_at + staleness_max < sent);
-            let height = known.checked_sub(1).map_or(0, |last| self.heights[last].1);
-            if cursor < height && self.turned_back.len() < UNEXPECTED_MAX {
+            let known = self.cursor_marks.partition_point(|(known_at, _)| *known_at + staleness_max < sent);
+            let height = known.checked_sub(1).map_or(0, |last| self.cursor_marks[last].1);
+            if cursor < height && self.cursor_regressions.len() < UNEXPECTED_MAX {
                 let ticket = ticket.number;
-                self.turned_back.push(format!("the line was at {height}, and then at {cursor} for ticket {ticket}"));
+                self.cursor_regressions.push(format!("the line was at {height}, and then at {cursor} for ticket {ticket}"));
             }
         }
     }
 
     /// Records the cursor of the line.
-    pub(super) fn note_height(&mut self, known_at: Instant, cursor: u64) {
+    pub(super) fn record_cursor(&mut self, known_at: Instant, cursor: u64) {
         // Responses are recorded a moment after they came: keep the list in order.
-        let known_at = self.heights.last().map_or(known_at, |(last, _)| known_at.max(*last));
-        if self.heights.last().is_none_or(|(_, height)| *height < cursor) {
-            self.heights.push((known_at, cursor));
+        let known_at = self.cursor_marks.last().map_or(known_at, |(last, _)| known_at.max(*last));
+        if self.cursor_marks.last().is_none_or(|(_, height)| *height < cursor) {
+            self.cursor_marks.push((known_at, cursor));
         }
     }
 
@@ -101,7 +101,7 @@ pub(super) struct Claim {
 
 /// Somebody who had missed the call joined again.
 #[derive(Debug, Clone)]
-pub(super) struct Return {
+pub(super) struct Rejoin {
     pub(super) number: u64,
     /// When the response came.
     pub(super) acked: Instant,
@@ -146,7 +146,7 @@ pub(super) enum HoldEnd {
     /// Its buyer stopped: it lasts until it expires.
     Left,
     /// It was released; the time is that of the request.
-    GivenBack { asked: Instant },
+    Released { asked: Instant },
     /// Its seats were paid.
     Paid,
     /// Its buyer vanished on purpose.
@@ -154,7 +154,7 @@ pub(super) enum HoldEnd {
     /// The last request of its buyer got no response: anything may have happened.
     Unknown,
     /// It expired before its buyer was done.
-    RanOut,
+    Expired,
 }
 
 #[derive(Debug, Clone)]
@@ -214,26 +214,26 @@ impl OrderRecord {
 
 /// An order whose buyer went to the provider's page.
 #[derive(Debug, Clone)]
-pub(super) struct Visit {
+pub(super) struct PaymentVisit {
     pub(super) order: OrderId,
     pub(super) access: Token,
     pub(super) total: Money,
     /// The position of its hold in the record.
     pub(super) hold: usize,
-    pub(super) manner: Manner,
+    pub(super) behaviour: RedirectBehaviour,
     pub(super) declined: bool,
-    pub(super) walked: Option<Walk>,
+    pub(super) walked: Option<Departure>,
     /// The references of the payments whose money the sandbox took.
     pub(super) paid: BTreeSet<String>,
     /// Whether the buyer came back, and was told that the order is completed.
-    pub(super) told_bought: bool,
+    pub(super) saw_completed: bool,
     /// What the server says about it afterwards.
-    pub(super) found: Option<Result<FoundMoney, String>>,
+    pub(super) found: Option<Result<OrderPayments, String>>,
 }
 
 /// The money of an order, as the server returned it afterwards. Amounts are in minor units.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct FoundMoney {
+pub(super) struct OrderPayments {
     pub(super) state: OrderState,
     pub(super) captured: i64,
     pub(super) refunded: i64,
@@ -243,20 +243,20 @@ pub(super) struct FoundMoney {
     pub(super) is_late: bool,
 }
 
-impl FoundMoney {
+impl OrderPayments {
     /// Whether money was taken, and all of it is back.
-    pub(super) fn went_back(&self) -> bool {
+    pub(super) fn is_fully_refunded(&self) -> bool {
         self.captured > 0 && self.refunded == self.captured
     }
 }
 
-impl Visit {
-    pub(super) fn money(&self) -> Option<&FoundMoney> {
+impl PaymentVisit {
+    pub(super) fn money(&self) -> Option<&OrderPayments> {
         self.found.as_ref()?.as_ref().ok()
     }
 
     /// Whether nothing more is to come of it.
     pub(super) fn is_settled(&self) -> bool {
-        self.money().is_some_and(|found| self.paid.is_empty() || found.has_tickets || found.went_back())
+        self.money().is_some_and(|found| self.paid.is_empty() || found.has_tickets || found.is_fully_refunded())
     }
 }

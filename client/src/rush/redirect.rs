@@ -1,11 +1,11 @@
 //! Buyers who pay on the provider's page, and what goes wrong there.
 
 use super::Percent;
-use super::script::Dice;
+use super::script::BuyerRng;
 use crate::{SandboxNotices, Token};
 
 /// The share of buyers by redirect who also pay in a second tab.
-const TWO_TABS: f64 = 0.1;
+const TWO_TABS_SHARE: f64 = 0.1;
 
 /// Who pays on the page of the sandbox, and how. All shares are from 0 to 1. By default everybody pays with a token.
 #[derive(Debug, Clone, Default)]
@@ -90,45 +90,45 @@ impl RedirectArgs {
 
 /// How one buyer pays on the page.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Manner {
-    pub(super) notices: SandboxNotices,
+pub(super) struct RedirectBehaviour {
+    pub(super) webhooks: SandboxNotices,
     pub(super) pays_later: bool,
     pub(super) has_two_tabs: bool,
-    pub(super) walk: Option<Walk>,
+    pub(super) walk: Option<Departure>,
 }
 
 /// When a buyer walks away.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Walk {
+pub(super) enum Departure {
     BeforePaying,
     AfterPaying,
 }
 
 impl Redirects {
-    pub(super) fn is_on(&self) -> bool {
+    pub(super) fn is_enabled(&self) -> bool {
         self.share > 0.0
     }
 
     /// How a buyer pays on the page, if it does: `dice` are for this alone.
-    pub(super) fn draw(&self, mut dice: Dice) -> Option<Manner> {
+    pub(super) fn draw(&self, mut rng: BuyerRng) -> Option<RedirectBehaviour> {
         let notices = [
             (self.notices_late, SandboxNotices::Late),
             (self.notices_twice, SandboxNotices::Twice),
             (self.notices_out_of_order, SandboxNotices::OutOfOrder),
             (self.notices_never, SandboxNotices::Never),
         ];
-        let walks = [(self.walk_away, Walk::BeforePaying), (self.never_back, Walk::AfterPaying)];
-        (dice.roll() < self.share).then(|| Manner {
-            notices: one_of(&notices, dice.roll()).unwrap_or(SandboxNotices::AtOnce),
-            pays_later: dice.roll() < self.pay_later,
-            has_two_tabs: dice.roll() < TWO_TABS,
-            walk: one_of(&walks, dice.roll()),
+        let walks = [(self.walk_away, Departure::BeforePaying), (self.never_back, Departure::AfterPaying)];
+        (rng.roll() < self.share).then(|| RedirectBehaviour {
+            webhooks: pick_weighted(&notices, rng.roll()).unwrap_or(SandboxNotices::AtOnce),
+            pays_later: rng.roll() < self.pay_later,
+            has_two_tabs: rng.roll() < TWO_TABS_SHARE,
+            walk: pick_weighted(&walks, rng.roll()),
         })
     }
 }
 
 /// The choice into whose share the roll falls.
-fn one_of<T: Copy>(choices: &[(f64, T)], mut roll: f64) -> Option<T> {
+fn pick_weighted<T: Copy>(choices: &[(f64, T)], mut roll: f64) -> Option<T> {
     choices.iter().find_map(|&(share, choice)| {
         roll -= share;
         (roll < 0.0).then_some(choice)

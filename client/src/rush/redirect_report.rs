@@ -1,8 +1,8 @@
 //! The results of a rush in which buyers may pay on the provider's page.
 
 use super::RushReport;
-use super::record::{FoundMoney, Visit};
-use super::redirect::Walk;
+use super::record::{OrderPayments, PaymentVisit};
+use super::redirect::Departure;
 use crate::SandboxNotices;
 use serde::Serialize;
 use std::fmt;
@@ -16,14 +16,14 @@ pub struct RedirectReport {
     pub rush: RushReport,
     /// What happened on the page; `None` if nobody was to go there.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub redirects: Option<RedirectFigures>,
+    pub redirects: Option<RedirectStats>,
 }
 
 /// What happened on the provider's page, in numbers of orders.
 #[derive(Debug, Clone, Copy, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
-pub struct RedirectFigures {
+pub struct RedirectStats {
     /// Were to be paid on the page.
     pub orders: u64,
     /// Were declined there at first.
@@ -52,40 +52,40 @@ pub struct RedirectFigures {
     pub went_back: u64,
 }
 
-impl RedirectFigures {
-    pub(super) fn new(visits: &[Visit]) -> Self {
-        let count = |is: &dyn Fn(&Visit) -> bool| visits.iter().filter(|visit| is(visit)).count() as u64;
-        let paid = |is: &dyn Fn(&Visit) -> bool| count(&|visit| !visit.paid.is_empty() && is(visit));
-        let notices = |notices| paid(&|visit| visit.manner.notices == notices);
+impl RedirectStats {
+    pub(super) fn new(visits: &[PaymentVisit]) -> Self {
+        let count = |is: &dyn Fn(&PaymentVisit) -> bool| visits.iter().filter(|visit| is(visit)).count() as u64;
+        let paid = |is: &dyn Fn(&PaymentVisit) -> bool| count(&|visit| !visit.paid.is_empty() && is(visit));
+        let notices = |notices| paid(&|visit| visit.behaviour.webhooks == notices);
         Self {
             orders: visits.len() as u64,
             declined: count(&|visit| visit.declined),
-            walked_away: count(&|visit| visit.walked == Some(Walk::BeforePaying)),
+            walked_away: count(&|visit| visit.walked == Some(Departure::BeforePaying)),
             paid: paid(&|_| true),
-            paid_later: paid(&|visit| visit.manner.pays_later),
-            two_tabs: paid(&|visit| visit.manner.has_two_tabs),
-            never_back: paid(&|visit| visit.walked == Some(Walk::AfterPaying)),
+            paid_later: paid(&|visit| visit.behaviour.pays_later),
+            two_tabs: paid(&|visit| visit.behaviour.has_two_tabs),
+            never_back: paid(&|visit| visit.walked == Some(Departure::AfterPaying)),
             notices_late: notices(SandboxNotices::Late),
             notices_twice: notices(SandboxNotices::Twice),
             notices_out_of_order: notices(SandboxNotices::OutOfOrder),
             notices_never: notices(SandboxNotices::Never),
             with_tickets: paid(&|visit| visit.money().is_some_and(|found| found.has_tickets)),
-            went_back: paid(&|visit| visit.money().is_some_and(FoundMoney::went_back)),
+            went_back: paid(&|visit| visit.money().is_some_and(OrderPayments::is_fully_refunded)),
         }
     }
 }
 
 impl fmt::Display for RedirectReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.rush.write_figures(f)?;
-        if let Some(figures) = &self.redirects {
-            writeln!(f, "{figures}")?;
+        self.rush.write_stats(f)?;
+        if let Some(stats) = &self.redirects {
+            writeln!(f, "{stats}")?;
         }
         self.rush.write_checks(f)
     }
 }
 
-impl fmt::Display for RedirectFigures {
+impl fmt::Display for RedirectStats {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let lines = [
             ("orders by redirect", self.orders),

@@ -1,9 +1,9 @@
 //! The results of a rush.
 
 use super::RushOptions;
-use super::reconcile::Books;
+use super::reconcile::CheckInput;
 use super::record::HoldEnd;
-use crate::{Counts, Figures, SeatState};
+use crate::{Counts, ClientStats, SeatState};
 use hdrhistogram::Histogram;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -37,11 +37,11 @@ pub struct RushReport {
     /// What was paid, in minor units by currency.
     pub paid: BTreeMap<String, i64>,
     /// The seats.
-    pub seats: SeatFigures,
+    pub seats: SeatStats,
     /// Requests, retries and errors.
-    pub http: Figures,
+    pub http: ClientStats,
     /// How long each step took.
-    pub steps: BTreeMap<Step, StepFigures>,
+    pub steps: BTreeMap<Step, StepStats>,
     /// The results of all checks.
     pub checks: Vec<Check>,
     /// The first 200 violations.
@@ -56,7 +56,7 @@ const VIOLATIONS_MAX: usize = 200;
 /// The seats before and after.
 #[derive(Debug, Clone, Copy, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct SeatFigures {
+pub struct SeatStats {
     /// Before the first buyer.
     pub before: Counts,
     /// After the rush.
@@ -166,7 +166,7 @@ pub enum Step {
 /// How long a step took, including retries.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct StepFigures {
+pub struct StepStats {
     /// The number of calls.
     pub count: u64,
     /// The median.
@@ -179,9 +179,9 @@ pub struct StepFigures {
 
 /// Measured times by step.
 #[derive(Default)]
-pub(super) struct Steps(BTreeMap<Step, Histogram<u64>>);
+pub(super) struct StepLatencies(BTreeMap<Step, Histogram<u64>>);
 
-impl Steps {
+impl StepLatencies {
     pub(super) fn add(&mut self, step: Step, span: Duration) {
         let histogram = self.0.entry(step).or_insert_with(|| {
             Histogram::new_with_bounds(1, 86_400_000_000, 3)
@@ -190,18 +190,18 @@ impl Steps {
         histogram.saturating_record(u64::try_from(span.as_micros()).unwrap_or(u64::MAX).max(1));
     }
 
-    pub(super) fn figures(&self) -> BTreeMap<Step, StepFigures> {
+    pub(super) fn stats(&self) -> BTreeMap<Step, StepStats> {
         let ms = |micros: u64| micros as f64 / 1_000.0;
-        let figures = self.0.iter().map(|(step, histogram)| {
-            let figures = StepFigures {
+        let stats = self.0.iter().map(|(step, histogram)| {
+            let stats = StepStats {
                 count: histogram.len(),
                 p50_ms: ms(histogram.value_at_quantile(0.5)),
                 p99_ms: ms(histogram.value_at_quantile(0.99)),
                 max_ms: ms(histogram.max()),
             };
-            (*step, figures)
+            (*step, stats)
         });
-        figures.collect()
+        stats.collect()
     }
 }
 
@@ -210,14 +210,14 @@ impl RushReport {
     pub(super) fn new(
         options: &RushOptions,
         [buying, elapsed]: [Duration; 2],
-        books: &Books,
-        http: Figures,
+        input: &CheckInput,
+        http: ClientStats,
         outcomes: BTreeMap<Outcome, u64>,
-        steps: BTreeMap<Step, StepFigures>,
+        steps: BTreeMap<Step, StepStats>,
         checks: Vec<Check>,
         mut violations: Vec<Violation>,
     ) -> Self {
-        let record = &books.record;
+        let record = &input.record;
         let mut paid = BTreeMap::new();
         for order in &record.orders {
             *paid.entry(order.paid.currency.clone()).or_default() += order.paid.amount;
@@ -250,12 +250,12 @@ impl RushReport {
             elapsed_seconds: elapsed.as_secs_f64(),
             outcomes,
             conflicts: record.conflicts,
-            looks: record.looks,
+            looks: record.seat_reads,
             orders_paid: record.orders.len() as u64,
             paid,
-            seats: SeatFigures {
+            seats: SeatStats {
                 before: tally(&record.before),
-                after: tally(&books.last.states),
+                after: tally(&input.last.states),
                 paid: record.orders.iter().map(|order| order.seats.len() as u64).sum(),
                 holds_left_behind: vanished().count() as u64,
                 holds_still_running: vanished().filter(|vanished| !vanished.gone).count() as u64,
@@ -289,13 +289,13 @@ fn tally(states: &BTreeMap<String, SeatState>) -> Counts {
 
 impl fmt::Display for RushReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.write_figures(f)?;
+        self.write_stats(f)?;
         self.write_checks(f)
     }
 }
 
 impl RushReport {
-    pub(super) fn write_figures(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    pub(super) fn write_stats(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { buyers, concurrency, seed, buying_seconds, elapsed_seconds, .. } = self;
         write!(f, "{buyers} buyers, {concurrency} requests at once, seed {seed}: ")?;
         writeln!(f, "{buying_seconds:.1} s, {elapsed_seconds:.1} s until all holds were over")?;
@@ -304,7 +304,7 @@ impl RushReport {
             writeln!(f, "  {:<22}{count:>9}", words(outcome))?;
         }
         writeln!(f)?;
-        let SeatFigures { before, after, paid, holds_left_behind, holds_still_running } = self.seats;
+        let SeatStats { before, after, paid, holds_left_behind, holds_still_running } = self.seats;
         writeln!(f, "  {:<22}{:>9}{:>9}{:>9}{:>9}", "seats", "free", "held", "sold", "blocked")?;
         for (when, counts) in [("before", before), ("after", after)] {
             let Counts { available, held, sold, blocked } = counts;
@@ -314,14 +314,14 @@ impl RushReport {
         writeln!(f, "  {} orders paid for {paid} seats: {}", self.orders_paid, money.join(", "))?;
         writeln!(f, "  {holds_left_behind} holds left behind, {holds_still_running} of them still running")?;
         writeln!(f, "  {} holds refused because a seat was taken", self.conflicts)?;
-        let Figures { attempts, turned_away, unanswered, failovers } = self.http;
+        let ClientStats { attempts, turned_away, unanswered, failovers } = self.http;
         writeln!(
             f,
             "  {attempts} requests, {turned_away} turned away, {unanswered} unanswered, {failovers} changes of gateway"
         )?;
         writeln!(f)?;
         writeln!(f, "  {:<22}{:>9}{:>12}{:>12}{:>12}", "step", "count", "p50 ms", "p99 ms", "max ms")?;
-        for (step, StepFigures { count, p50_ms, p99_ms, max_ms }) in &self.steps {
+        for (step, StepStats { count, p50_ms, p99_ms, max_ms }) in &self.steps {
             let step = words(step);
             writeln!(f, "  {step:<22}{count:>9}{p50_ms:>12.2}{p99_ms:>12.2}{max_ms:>12.2}")?;
         }

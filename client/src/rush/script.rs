@@ -13,7 +13,7 @@ pub(super) struct Script {
     /// What it does when it holds them.
     pub(super) ending: Ending,
     /// For pauses and the choice of seats.
-    pub(super) dice: Dice,
+    pub(super) rng: BuyerRng,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,10 +33,10 @@ pub(super) enum Ending {
 impl Script {
     /// The script of the buyer with this number: always the same for the same seed and shares.
     pub(super) fn draw(seed: u64, buyer: u32, abandon: f64, decline: f64) -> Self {
-        let mut dice = Dice::new(seed, u64::from(buyer));
-        let party = 1 + dice.below(PARTY_MAX as usize);
-        let roll = dice.roll();
-        let first_half = dice.roll() < 0.5;
+        let mut rng = BuyerRng::new(seed, u64::from(buyer));
+        let party = 1 + rng.below(PARTY_MAX as usize);
+        let roll = rng.roll();
+        let first_half = rng.roll() < 0.5;
         let ending = match roll {
             roll if roll < abandon && first_half => Ending::Release,
             roll if roll < abandon => Ending::Vanish,
@@ -44,14 +44,14 @@ impl Script {
             roll if roll < abandon + decline => Ending::DeclinedThenCancel,
             _ => Ending::Pay,
         };
-        Self { party, ending, dice }
+        Self { party, ending, rng }
     }
 }
 
 /// Random numbers of one buyer. Each purpose has its own, so that a new one changes nothing about the others.
-pub(super) struct Dice(ChaCha8Rng);
+pub(super) struct BuyerRng(ChaCha8Rng);
 
-impl Dice {
+impl BuyerRng {
     fn new(seed: u64, stream: u64) -> Self {
         let mut rng = ChaCha8Rng::seed_from_u64(seed);
         rng.set_stream(stream);
@@ -59,12 +59,12 @@ impl Dice {
     }
 
     /// Those that decide whether the buyer with this number stays.
-    pub(super) fn of_absence(seed: u64, buyer: u32) -> Self {
+    pub(super) fn for_absence(seed: u64, buyer: u32) -> Self {
         Self::new(seed, u64::from(buyer) | 1 << 32)
     }
 
     /// Those that decide how the buyer with this number pays.
-    pub(super) fn of_redirect(seed: u64, buyer: u32) -> Self {
+    pub(super) fn for_redirect(seed: u64, buyer: u32) -> Self {
         Self::new(seed, u64::from(buyer) | 2 << 32)
     }
 

@@ -3,7 +3,7 @@
 //! Nothing here makes the gateway ask the provider. It has to find the payments of those who never came back by itself.
 
 use super::Rush;
-use super::record::{FoundMoney, HoldEnd, OrderRecord};
+use super::record::{OrderPayments, HoldEnd, OrderRecord};
 use super::report::Step;
 use crate::client::Connector;
 use crate::{Error, Ledger, LedgerFilter, OrderId, OrderState, PassState, PaymentStatus, Report, Token};
@@ -18,7 +18,7 @@ const SETTLE_PAUSE: Duration = Duration::from_secs(1);
 const FIRST_DAY: &str = "2000-01-01";
 
 /// The ledger of the house, and the report of the showtime just before and after it. Others may be buying.
-pub(super) struct Accounts {
+pub(super) struct LedgerSnapshot {
     pub(super) ledger: Ledger,
     pub(super) reports: [Report; 2],
 }
@@ -27,7 +27,7 @@ pub(super) struct Accounts {
 pub(super) async fn settle<C: Connector>(rush: &Rush<C>) {
     let give_up = Instant::now() + SETTLE_MAX;
     loop {
-        look_at_visits(rush).await;
+        poll_unsettled_orders(rush).await;
         let open = rush.record().visits.iter().filter(|visit| !visit.is_settled()).count();
         if open == 0 || Instant::now() >= give_up {
             break;
@@ -38,8 +38,8 @@ pub(super) async fn settle<C: Connector>(rush: &Rush<C>) {
     let record = &mut *rush.record();
     for visit in record.visits.iter().filter(|visit| !visit.paid.is_empty()) {
         let (hold, found) = (&mut record.holds[visit.hold], visit.money());
-        let is_bought = visit.told_bought || found.is_some_and(|found| found.state == OrderState::Completed);
-        hold.end = if is_bought && !found.is_some_and(|found| found.is_late) { HoldEnd::Paid } else { HoldEnd::RanOut };
+        let is_bought = visit.saw_completed || found.is_some_and(|found| found.state == OrderState::Completed);
+        hold.end = if is_bought && !found.is_some_and(|found| found.is_late) { HoldEnd::Paid } else { HoldEnd::Expired };
         if is_bought {
             let (order, access, paid) = (visit.order.clone(), visit.access.clone(), visit.total.clone());
             record.orders.push(OrderRecord { order, access, seats: hold.seats.clone(), paid, found: None });
@@ -48,33 +48,33 @@ pub(super) async fn settle<C: Connector>(rush: &Rush<C>) {
 }
 
 /// Reads the accounts, if the rush has a token for them.
-pub(super) async fn look_at_accounts<C: Connector>(rush: &Rush<C>) -> Result<Option<Accounts>, Error> {
-    let Some(token) = rush.redirects.organiser.as_ref().filter(|_| rush.redirects.is_on()) else { return Ok(None) };
+pub(super) async fn fetch_ledger_snapshot<C: Connector>(rush: &Rush<C>) -> Result<Option<LedgerSnapshot>, Error> {
+    let Some(token) = rush.redirects.organiser.as_ref().filter(|_| rush.redirects.is_enabled()) else { return Ok(None) };
     let filter = LedgerFilter { from: Some(FIRST_DAY.to_owned()), ..LedgerFilter::default() };
     let before = rush.client.report_details(token, &rush.options.showtime).await?;
     let ledger = rush.client.ledger(token, &filter).await?;
     let after = rush.client.report_details(token, &rush.options.showtime).await?;
-    Ok(Some(Accounts { ledger, reports: [before, after] }))
+    Ok(Some(LedgerSnapshot { ledger, reports: [before, after] }))
 }
 
-async fn look_at_visits<C: Connector>(rush: &Rush<C>) {
+async fn poll_unsettled_orders<C: Connector>(rush: &Rush<C>) {
     let open: Vec<_> = {
         let record = rush.record();
         let open = record.visits.iter().enumerate().filter(|(_, visit)| !visit.is_settled());
         open.map(|(position, visit)| (position, visit.order.clone(), visit.access.clone())).collect()
     };
     let answers = stream::iter(open)
-        .map(|(position, order, access)| async move { (position, money_of(rush, &access, &order).await) });
+        .map(|(position, order, access)| async move { (position, fetch_order_payments(rush, &access, &order).await) });
     let mut answers = answers.buffer_unordered(rush.options.concurrency.max(1) as usize);
     while let Some((position, found)) = answers.next().await {
         rush.record().visits[position].found = Some(found.map_err(|error| error.to_string()));
     }
 }
 
-async fn money_of<C: Connector>(rush: &Rush<C>, access: &Token, id: &OrderId) -> Result<FoundMoney, Error> {
-    let order = rush.insist(Step::Check, || rush.client.order_details(access, id)).await.0?;
+async fn fetch_order_payments<C: Connector>(rush: &Rush<C>, access: &Token, id: &OrderId) -> Result<OrderPayments, Error> {
+    let order = rush.step_with_retry(Step::Check, || rush.client.order_details(access, id)).await.0?;
     let has_tickets = order.state == OrderState::Completed && {
-        let passes = rush.insist(Step::Check, || rush.client.passes_details(access, id)).await.0?;
+        let passes = rush.step_with_retry(Step::Check, || rush.client.passes_details(access, id)).await.0?;
         let is_refunded = order.refunded.amount > 0 || order.refund_due.amount > 0;
         let valid = passes.iter().filter(|pass| pass.state != PassState::Void).count();
         // An organiser may have refunded some of the seats.
@@ -83,5 +83,5 @@ async fn money_of<C: Connector>(rush: &Rush<C>, access: &Token, id: &OrderId) ->
     let mut payments = order.payments.iter().filter(|it| !it.refund && it.status == PaymentStatus::Succeeded);
     let is_late = payments.any(|payment| payment.at >= order.pay_by);
     let (captured, refunded) = (order.captured.amount, order.refunded.amount);
-    Ok(FoundMoney { state: order.state, captured, refunded, has_tickets, is_late })
+    Ok(OrderPayments { state: order.state, captured, refunded, has_tickets, is_late })
 }

@@ -4,7 +4,7 @@
 //! got, and all responses update one shared view. So looking at 20,000 seats costs a request and the few changes, not a
 //! megabyte of JSON.
 
-use super::script::Dice;
+use super::script::BuyerRng;
 use crate::{Counts, Error, SeatState};
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
@@ -24,7 +24,7 @@ pub(super) struct Stock {
     refused: BTreeMap<u32, u64>,
     counts: Counts,
     /// Since when no seat has been free.
-    none_since: Option<Instant>,
+    empty_since: Option<Instant>,
 }
 
 impl Stock {
@@ -42,7 +42,7 @@ impl Stock {
             available: BTreeSet::new(),
             refused: BTreeMap::new(),
             counts: Counts::default(),
-            none_since: None,
+            empty_since: None,
         };
         for (rank, (label, state)) in seats.into_iter().enumerate() {
             let label: Box<str> = label.into();
@@ -56,7 +56,7 @@ impl Stock {
             }
             *stock.count_of(state) += 1;
         }
-        stock.note_scarcity();
+        stock.update_empty_since();
         Ok(stock)
     }
 
@@ -73,7 +73,7 @@ impl Stock {
                 *self.ranks.get(&*label).ok_or_else(|| malformed(format!("seat {label} was not there before")))?;
             self.set(rank, state);
         }
-        self.note_scarcity();
+        self.update_empty_since();
         Ok(())
     }
 
@@ -88,19 +88,19 @@ impl Stock {
     }
 
     /// Since when no seat has been free.
-    pub(super) fn none_since(&self) -> Option<Instant> {
-        self.none_since
+    pub(super) fn empty_since(&self) -> Option<Instant> {
+        self.empty_since
     }
 
     /// These seats were refused as taken. The refusal may be older than the last response, so it does not change their
     /// state: they are not tried again until a newer response.
-    pub(super) fn note_unavailable(&mut self, seats: &[&str]) {
-        self.leave_alone(seats, self.sequence);
+    pub(super) fn skip_unavailable(&mut self, seats: &[&str]) {
+        self.skip_until(seats, self.sequence);
     }
 
     /// These seats were refused because they are reserved for people who need them: they are never tried again.
-    pub(super) fn note_kept(&mut self, seats: &[&str]) {
-        self.leave_alone(seats, u64::MAX);
+    pub(super) fn skip_accessible(&mut self, seats: &[&str]) {
+        self.skip_until(seats, u64::MAX);
     }
 
     /// Whether any seat is free, apart from those that are never tried again.
@@ -108,19 +108,19 @@ impl Stock {
         self.available.iter().any(|rank| self.refused.get(rank) != Some(&u64::MAX))
     }
 
-    fn leave_alone(&mut self, seats: &[&str], until: u64) {
+    fn skip_until(&mut self, seats: &[&str], until: u64) {
         for label in seats {
             if let Some(&rank) = self.ranks.get(*label) {
                 self.refused.insert(rank, until);
             }
         }
-        self.note_scarcity();
+        self.update_empty_since();
     }
 
     /// Chooses up to `party` seats. Popular ones are chosen far more often, so that buyers compete for them.
-    pub(super) fn pick(&self, dice: &mut Dice, party: usize) -> Vec<String> {
-        let wish = (self.labels.len() as f64 * dice.roll().powi(3)) as u32;
-        let around = self.available.range(wish..).chain(self.available.range(..wish));
+    pub(super) fn pick(&self, rng: &mut BuyerRng, party: usize) -> Vec<String> {
+        let preferred_rank = (self.labels.len() as f64 * rng.roll().powi(3)) as u32;
+        let around = self.available.range(preferred_rank..).chain(self.available.range(..preferred_rank));
         around
             .filter(|rank| !self.refused.contains_key(rank))
             .take(party)
@@ -153,22 +153,22 @@ impl Stock {
         }
     }
 
-    fn note_scarcity(&mut self) {
+    fn update_empty_since(&mut self) {
         if self.available.iter().any(|rank| !self.refused.contains_key(rank)) {
-            self.none_since = None;
-        } else if self.none_since.is_none() {
-            self.none_since = Some(Instant::now());
+            self.empty_since = None;
+        } else if self.empty_since.is_none() {
+            self.empty_since = Some(Instant::now());
         }
     }
 }
 
 /// Reads the sequence, counts and states of a response, and whether it has areas.
-pub(super) fn parse(answer: &[u8]) -> Result<SeatsAnswer<'_>, Error> {
+pub(super) fn parse(answer: &[u8]) -> Result<SeatsResponse<'_>, Error> {
     serde_json::from_slice(answer).map_err(|error| malformed(error.to_string()))
 }
 
 #[derive(Deserialize)]
-pub(super) struct SeatsAnswer<'a> {
+pub(super) struct SeatsResponse<'a> {
     pub(super) sequence: u64,
     pub(super) counts: Counts,
     #[serde(borrow, deserialize_with = "pairs")]
@@ -177,7 +177,7 @@ pub(super) struct SeatsAnswer<'a> {
     pub(super) areas: serde_json::Value,
 }
 
-impl SeatsAnswer<'_> {
+impl SeatsResponse<'_> {
     /// Whether places are sold besides seats: `counts` may include them.
     pub(super) fn has_areas(&self) -> bool {
         match &self.areas {
@@ -249,23 +249,23 @@ mod tests {
         assert_eq!((stock.counts().held, stock.sequence()), (1, 7));
         assert!(stock.apply(br#"{"sequence": 8, "counts": {}, "states": {"C-1-1": "held"}}"#).is_err());
 
-        let mut dice = Script::draw(1, 1, 0.0, 0.0).dice;
+        let mut rng = Script::draw(1, 1, 0.0, 0.0).rng;
         for _ in 0..100 {
-            let picked = stock.pick(&mut dice, 5);
+            let picked = stock.pick(&mut rng, 5);
             assert_eq!(picked.len(), 2);
             assert!(picked.iter().all(|label| ["A-1-10", "B-1-1"].contains(&label.as_str())));
         }
-        stock.note_unavailable(&["A-1-10", "B-1-1", "nowhere"]);
-        assert!(stock.none_since().is_some() && stock.pick(&mut dice, 1).is_empty());
+        stock.skip_unavailable(&["A-1-10", "B-1-1", "nowhere"]);
+        assert!(stock.empty_since().is_some() && stock.pick(&mut rng, 1).is_empty());
         // The refusal may have been late, so the state stays.
         assert_eq!(stock.states()["A-1-10"], SeatState::Available);
         stock.apply(br#"{"sequence": 9, "counts": {}, "states": {"B-1-1": "available"}}"#).unwrap();
-        assert!(stock.none_since().is_none());
-        assert_eq!(stock.pick(&mut dice, 5).len(), 2);
+        assert!(stock.empty_since().is_none());
+        assert_eq!(stock.pick(&mut rng, 5).len(), 2);
 
-        stock.note_kept(&["B-1-1"]);
+        stock.skip_accessible(&["B-1-1"]);
         stock.apply(br#"{"sequence": 10, "counts": {}, "states": {"B-1-1": "available"}}"#).unwrap();
-        assert_eq!(stock.pick(&mut dice, 5), ["A-1-10"]);
+        assert_eq!(stock.pick(&mut rng, 5), ["A-1-10"]);
         assert!(stock.has_any_left());
         stock.apply(br#"{"sequence": 11, "counts": {}, "states": {"A-1-10": "sold"}}"#).unwrap();
         assert!(!stock.has_any_left() && stock.counts().available == 1);

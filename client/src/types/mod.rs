@@ -62,3 +62,6 @@ pub use tokens::*;
 pub use transfers::*;
 pub use venues::*;
 pub use webhooks::*;
+
+#[doc(hidden)]
+pub use crate::compat::types::*;

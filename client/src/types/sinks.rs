@@ -67,7 +67,7 @@ pub struct ParkedLane {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
-pub enum Remedy {
+pub enum DeadLetterAction {
     /// They are tried now.
     Retry,
     /// They are never sent.

@@ -10,10 +10,10 @@ use std::time::{Duration, Instant};
 use vestibule_client::{Client, Error, HoldRequest, IdempotencyKey, PassState, Settings, Token};
 
 /// How the server treats a request.
-enum Deed {
+enum MockReply {
     Answer(u16, &'static str),
     /// With `Retry-After`, in seconds.
-    TurnAway(u16, &'static str),
+    RetryAfter(u16, &'static str),
     /// Waits before it answers.
     Stall(Duration),
     /// Breaks off in the middle of the response.
@@ -21,13 +21,13 @@ enum Deed {
 }
 
 struct Server {
-    deeds: Mutex<VecDeque<Deed>>,
+    replies: Mutex<VecDeque<MockReply>>,
     /// Method, path, idempotency key and authorization of each request.
     seen: Mutex<Vec<String>>,
 }
 
-async fn serve(deeds: impl IntoIterator<Item = Deed>) -> (String, Arc<Server>) {
-    let server = Arc::new(Server { deeds: Mutex::new(deeds.into_iter().collect()), seen: Mutex::default() });
+async fn serve(replies: impl IntoIterator<Item = MockReply>) -> (String, Arc<Server>) {
+    let server = Arc::new(Server { replies: Mutex::new(replies.into_iter().collect()), seen: Mutex::default() });
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let url = format!("http://{}", listener.local_addr().unwrap());
     let router = Router::new().fallback(handle).with_state(server.clone());
@@ -40,19 +40,19 @@ async fn handle(State(server): State<Arc<Server>>, request: Request) -> Response
     let header = |name: &str| head.headers.get(name).map_or("-", |value| value.to_str().unwrap()).to_owned();
     let (key, authorization) = (header("idempotency-key"), header("authorization"));
     server.seen.lock().unwrap().push(format!("{} {} {key} {authorization}", head.method, head.uri));
-    let deed = server.deeds.lock().unwrap().pop_front().unwrap_or(Deed::Answer(200, "{}"));
+    let reply = server.replies.lock().unwrap().pop_front().unwrap_or(MockReply::Answer(200, "{}"));
     let status = |status| StatusCode::from_u16(status).unwrap();
-    match deed {
-        Deed::Answer(code, body) => (status(code), body).into_response(),
-        Deed::TurnAway(code, after) => {
+    match reply {
+        MockReply::Answer(code, body) => (status(code), body).into_response(),
+        MockReply::RetryAfter(code, after) => {
             let body = format!(r#"{{"status": {code}, "code": "overloaded", "detail": "later"}}"#);
             (status(code), [("retry-after", after)], body).into_response()
         }
-        Deed::Stall(span) => {
+        MockReply::Stall(span) => {
             tokio::time::sleep(span).await;
             "{}".into_response()
         }
-        Deed::CutOff => {
+        MockReply::CutOff => {
             let half = futures::stream::iter([Ok(bytes::Bytes::from("{")), Err(std::io::Error::other("cut off"))]);
             let body = axum::body::Body::from_stream(half);
             Response::builder().header("content-length", 1_000).body(body).unwrap()
@@ -82,8 +82,8 @@ async fn hold(client: &Client) -> Result<vestibule_client::Hold, Error> {
 
 #[tokio::test]
 async fn a_call_is_repeated_under_its_key_until_it_is_answered() {
-    let deeds = [Deed::TurnAway(503, "0"), Deed::Stall(Duration::from_secs(9)), Deed::CutOff, Deed::Answer(201, HOLD)];
-    let (url, server) = serve(deeds).await;
+    let replies = [MockReply::RetryAfter(503, "0"), MockReply::Stall(Duration::from_secs(9)), MockReply::CutOff, MockReply::Answer(201, HOLD)];
+    let (url, server) = serve(replies).await;
     let client = Client::new([&url], settings(), 1).unwrap();
     let hold = hold(&client).await.unwrap();
     assert_eq!((hold.seats[0].id.as_str(), hold.total.amount), ("A-1-1", 5));
@@ -98,7 +98,7 @@ async fn holds_are_changed_and_passes_read() {
     let passes = r#"{"items": [{"passId": "pass_1", "code": "6BF", "seat": {"id": "A-1-1", "category": "A",
         "price": {"amount": 5, "currency": "EUR"}}, "area": null, "generation": 1, "state": "valid"},
         {"passId": "pass_2", "code": null, "seat": null, "state": "eaten"}]}"#;
-    let (url, server) = serve([Deed::Answer(200, HOLD), Deed::Answer(200, passes)]).await;
+    let (url, server) = serve([MockReply::Answer(200, HOLD), MockReply::Answer(200, passes)]).await;
     let client = Client::new([&url], settings(), 1).unwrap();
     let (token, key) = (Token::new("secret"), IdempotencyKey::new("key-1").unwrap());
     let one = HoldRequest::Seats { seats: vec!["A-1-1".to_owned()] };
@@ -113,7 +113,7 @@ async fn holds_are_changed_and_passes_read() {
 
 #[tokio::test]
 async fn attempts_are_counted_and_an_unknown_outcome_is_called_so() {
-    let (url, server) = serve((0..9).map(|_| Deed::CutOff)).await;
+    let (url, server) = serve((0..9).map(|_| MockReply::CutOff)).await;
     let client = Client::new([&url], settings(), 1).unwrap();
     let error = hold(&client).await.unwrap_err();
     assert!(matches!(&error, Error::OutcomeUnknown { last } if matches!(**last, Error::Lost { .. })), "{error:?}");
@@ -122,15 +122,15 @@ async fn attempts_are_counted_and_an_unknown_outcome_is_called_so() {
 
     // The first attempt may have been carried out, whatever happened to the last one.
     let (url, _) =
-        serve([Deed::CutOff, Deed::TurnAway(503, "0"), Deed::TurnAway(503, "0"), Deed::TurnAway(503, "0")]).await;
+        serve([MockReply::CutOff, MockReply::RetryAfter(503, "0"), MockReply::RetryAfter(503, "0"), MockReply::RetryAfter(503, "0")]).await;
     let error = hold(&Client::new([&url], settings(), 1).unwrap()).await.unwrap_err();
     assert!(matches!(&error, Error::OutcomeUnknown { .. }), "{error:?}");
     // Nothing was carried out if the server refused all attempts.
-    let (url, _) = serve((0..4).map(|_| Deed::TurnAway(503, "0"))).await;
+    let (url, _) = serve((0..4).map(|_| MockReply::RetryAfter(503, "0"))).await;
     let error = hold(&Client::new([&url], settings(), 1).unwrap()).await.unwrap_err();
     assert!(!error.is_outcome_unknown() && error.code() == Some("overloaded"), "{error:?}");
     // A query changes nothing, so its outcome cannot be unknown.
-    let (url, _) = serve((0..4).map(|_| Deed::CutOff)).await;
+    let (url, _) = serve((0..4).map(|_| MockReply::CutOff)).await;
     let error = Client::new([&url], settings(), 1).unwrap().queue_status(&"showtime_1".into()).await.unwrap_err();
     assert!(matches!(error, Error::Lost { .. }), "{error:?}");
 }
@@ -139,7 +139,7 @@ async fn attempts_are_counted_and_an_unknown_outcome_is_called_so() {
 async fn a_refusal_is_final_and_says_everything() {
     let body = r#"{"type": "t", "title": "T", "status": 409, "detail": "taken", "code": "seats_unavailable",
         "requestId": "r1", "seats": ["A-1-1"], "ahead": 7}"#;
-    let (url, server) = serve([Deed::Answer(409, body)]).await;
+    let (url, server) = serve([MockReply::Answer(409, body)]).await;
     let error = hold(&Client::new([&url], settings(), 1).unwrap()).await.unwrap_err();
     let problem = error.problem().unwrap();
     assert_eq!((problem.status, problem.seats(), problem.ahead()), (409, vec!["A-1-1"], Some(7)));
@@ -149,14 +149,14 @@ async fn a_refusal_is_final_and_says_everything() {
 
 #[tokio::test]
 async fn the_server_is_left_alone_as_long_as_it_wishes() {
-    let (url, _) = serve([Deed::TurnAway(429, "1"), Deed::Answer(201, HOLD)]).await;
+    let (url, _) = serve([MockReply::RetryAfter(429, "1"), MockReply::Answer(201, HOLD)]).await;
     let started = Instant::now();
     hold(&Client::new([&url], settings(), 1).unwrap()).await.unwrap();
     let waited = started.elapsed();
     assert!((Duration::from_secs(1)..Duration::from_millis(1_500)).contains(&waited), "{waited:?}");
 
     // Longer than the call may take: the refusal is returned at once, with the requested pause.
-    let (url, server) = serve([Deed::TurnAway(503, "60")]).await;
+    let (url, server) = serve([MockReply::RetryAfter(503, "60")]).await;
     let started = Instant::now();
     let error = hold(&Client::new([&url], settings(), 1).unwrap()).await.unwrap_err();
     assert_eq!(error.problem().unwrap().retry_after, Some(Duration::from_secs(60)));
@@ -166,7 +166,7 @@ async fn the_server_is_left_alone_as_long_as_it_wishes() {
 
 #[tokio::test]
 async fn every_call_ends_by_its_deadline() {
-    let (url, _) = serve((0..9).map(|_| Deed::Stall(Duration::from_secs(60)))).await;
+    let (url, _) = serve((0..9).map(|_| MockReply::Stall(Duration::from_secs(60)))).await;
     let settings = Settings { call_timeout: Duration::from_millis(700), attempts_max: 99, ..settings() };
     let client = Client::new([&url], settings, 1).unwrap();
     let started = Instant::now();
@@ -177,26 +177,26 @@ async fn every_call_ends_by_its_deadline() {
 
 #[tokio::test]
 async fn answers_are_bounded_and_have_to_fit() {
-    let (url, _) = serve([Deed::Answer(200, HOLD)]).await;
+    let (url, _) = serve([MockReply::Answer(200, HOLD)]).await;
     let client = Client::new([&url], Settings { answer_len_max: 50, ..settings() }, 1).unwrap();
     let error = client.get_hold(&Token::new("t"), &"hold_1".into()).await.unwrap_err();
     assert!(matches!(error, Error::TooLarge { limit: 50 }), "{error:?}");
 
     for (status, body) in [(200, "<html>"), (200, "{}"), (404, "<html>")] {
-        let (url, _) = serve([Deed::Answer(status, body)]).await;
+        let (url, _) = serve([MockReply::Answer(status, body)]).await;
         let client = Client::new([&url], settings(), 1).unwrap();
         let error = client.get_hold(&Token::new("t"), &"hold_1".into()).await.unwrap_err();
         assert!(matches!(error, Error::Malformed { .. }), "{error:?}");
     }
     // An overloaded proxy responds with HTML.
-    let (url, _) = serve([Deed::Answer(503, "<html>"), Deed::Answer(200, HOLD)]).await;
+    let (url, _) = serve([MockReply::Answer(503, "<html>"), MockReply::Answer(200, HOLD)]).await;
     let client = Client::new([&url], settings(), 1).unwrap();
     client.get_hold(&Token::new("t"), &"hold_1".into()).await.unwrap();
 }
 
 #[tokio::test]
 async fn the_next_gateway_is_asked_when_one_is_gone() {
-    let (url, server) = serve([Deed::Answer(200, HOLD), Deed::Answer(200, HOLD)]).await;
+    let (url, server) = serve([MockReply::Answer(200, HOLD), MockReply::Answer(200, HOLD)]).await;
     let client = Client::new(["http://127.0.0.1:1", &url], settings(), 1).unwrap();
     for _ in 0..2 {
         client.get_hold(&Token::new("t"), &"hold_1".into()).await.unwrap();

@@ -19,13 +19,13 @@ pub(crate) enum Fault {
     /// Every second hold is made without checking whether its seats are free.
     SellsTwice,
     /// Places do not follow numbers.
-    ShufflesPlaces,
+    ShufflesPositions,
     /// Numbers do not follow the order of joining.
     ShufflesNumbers,
     /// Two tickets get one number.
     RepeatsNumbers,
     /// Any token allows holding seats.
-    LeavesTheDoorOpen,
+    AcceptsAnyToken,
     /// The ticket token allows holding seats.
     TakesTicketTokens,
     /// Tickets far behind in line are called.
@@ -33,7 +33,7 @@ pub(crate) enum Fault {
     /// The cursor sometimes goes back.
     TurnsTheCursorBack,
     /// A ticket's place changes while it waits.
-    MovesPlaces,
+    MovesPositions,
     /// Some paid seats are on sale again.
     ForgetsSales,
     /// Some paid orders are not found.
@@ -51,15 +51,15 @@ pub(crate) enum Fault {
     /// `counts` is off by one.
     Miscounts,
     /// Some payments get status 500.
-    Stumbles,
+    FailsPayments,
     /// A change is missing from `?since=`.
     SwallowsChanges,
     /// The status has a number for its method.
-    AnswersNonsense,
+    SendsMalformedStatus,
     /// Whoever missed the call gets a new place, at the end.
-    LosesPlaces,
+    LosesPositions,
     /// Whoever missed the call and joined again waits while others are called.
-    PassesOverTheLate,
+    SkipsRejoinedBuyers,
 }
 
 /// The venue and the settings of the sale.
@@ -75,9 +75,9 @@ pub(crate) struct Settings {
     /// How long a call can be claimed.
     pub claim_ttl: Duration,
     /// Whoever is silent for so long and holds nothing takes no room.
-    pub silence_max: Duration,
+    pub idle_timeout: Duration,
     /// One in this many requests gets 503 before or after it is carried out, or is cut off. 0 means never.
-    pub trouble_every: u64,
+    pub fail_every: u64,
 }
 
 impl Default for Settings {
@@ -90,20 +90,20 @@ impl Default for Settings {
             active_max: 50,
             hold_ttl: Duration::from_secs(2),
             claim_ttl: Duration::from_secs(600),
-            silence_max: Duration::from_secs(600),
-            trouble_every: 0,
+            idle_timeout: Duration::from_secs(600),
+            fail_every: 0,
         }
     }
 }
 
 /// A running server.
-pub(crate) struct Seller {
+pub(crate) struct FakeGateway {
     pub(crate) url: String,
     world: Arc<Mutex<World>>,
     server: tokio::task::JoinHandle<()>,
 }
 
-impl Seller {
+impl FakeGateway {
     pub(crate) async fn start(settings: Settings) -> Self {
         let world = Arc::new(Mutex::new(World::new(settings)));
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -119,12 +119,12 @@ impl Seller {
     }
 
     /// The greatest length of the line.
-    pub(crate) fn longest_line(&self) -> u64 {
-        self.world.lock().unwrap().longest_line
+    pub(crate) fn peak_queue_len(&self) -> u64 {
+        self.world.lock().unwrap().peak_queue_len
     }
 }
 
-impl Drop for Seller {
+impl Drop for FakeGateway {
     fn drop(&mut self) {
         self.server.abort();
     }
@@ -138,7 +138,7 @@ struct World {
     tickets: Vec<Ticket>,
     by_user: HashMap<u64, usize>,
     cursor: u64,
-    longest_line: u64,
+    peak_queue_len: u64,
     sequence: u64,
     seats: BTreeMap<String, Seat>,
     holds: Vec<Hold>,
@@ -189,7 +189,7 @@ async fn handle(State(world): State<Arc<Mutex<World>>>, request: Request) -> Res
     let (status, value, trouble) = {
         let mut world = world.lock().unwrap();
         world.count += 1;
-        let (every, count) = (world.settings.trouble_every, world.count);
+        let (every, count) = (world.settings.fail_every, world.count);
         let trouble = if every > 0 && count % every == 0 { (count / every) % 3 + 1 } else { 0 };
         if trouble == 1 {
             (503, problem(503, "no_leader"), trouble)
@@ -250,7 +250,7 @@ impl World {
             tickets: Vec::new(),
             by_user: HashMap::new(),
             cursor: 0,
-            longest_line: 0,
+            peak_queue_len: 0,
             sequence: 1,
             seats,
             holds: Vec::new(),
@@ -283,7 +283,7 @@ impl World {
                 self.end(hold, "expired");
             }
         }
-        let Settings { claim_ttl, silence_max, .. } = self.settings;
+        let Settings { claim_ttl, idle_timeout: silence_max, .. } = self.settings;
         let holds = self.holds.iter().filter(|hold| matches!(hold.state, "live" | "ordered"));
         let holders: BTreeSet<u64> = holds.map(|hold| hold.user).collect();
         for ticket in &mut self.tickets {
@@ -305,7 +305,7 @@ impl World {
             self.sequence += 1;
         }
         let (cursor, out_of_turn) = (self.cursor, self.is(Fault::CallsOutOfTurn));
-        let passes_over = self.is(Fault::PassesOverTheLate);
+        let passes_over = self.is(Fault::SkipsRejoinedBuyers);
         for ticket in &mut self.tickets {
             let far_behind = out_of_turn && ticket.number % 17 == 0 && ticket.place > cursor + 30;
             let is_passed_over =
@@ -315,7 +315,7 @@ impl World {
             }
         }
         self.cursor = target;
-        self.longest_line = self.longest_line.max(joined - self.cursor);
+        self.peak_queue_len = self.peak_queue_len.max(joined - self.cursor);
     }
 
     fn end(&mut self, hold: usize, state: &'static str) {
@@ -348,7 +348,7 @@ impl World {
             self.tickets[ticket].heard_at = Instant::now();
         }
         if !keyed {
-            return self.carry_out(method, &parts, query, &token, &body);
+            return self.execute(method, &parts, query, &token, &body);
         }
         let Some(key) = key else { return refuse(400, "idempotency_key_required") };
         let asked = format!("{path} {body}");
@@ -356,12 +356,12 @@ impl World {
         if let Some((before, answer)) = self.answers.get(&name) {
             return if *before == asked { answer.clone() } else { refuse(422, "idempotency_key_reused") };
         }
-        let answer = self.carry_out(method, &parts, query, &token, &body);
+        let answer = self.execute(method, &parts, query, &token, &body);
         self.answers.insert(name, (asked, answer.clone()));
         answer
     }
 
-    fn carry_out(&mut self, method: &Method, parts: &[&str], query: &str, token: &str, body: &Value) -> Answer {
+    fn execute(&mut self, method: &Method, parts: &[&str], query: &str, token: &str, body: &Value) -> Answer {
         let user = token.strip_prefix("access_").and_then(|user| user.parse::<u64>().ok());
         let index = |id: &str| id.rsplit('_').next().and_then(|id| id.parse::<usize>().ok()).unwrap_or(usize::MAX);
         match (method.as_str(), parts) {
@@ -408,7 +408,7 @@ impl World {
             cursor = cursor.saturating_sub(20);
         }
         let available = self.seats.values().filter(|seat| seat.state == "available").count();
-        let method = if self.is(Fault::AnswersNonsense) { json!(7) } else { json!(self.settings.method) };
+        let method = if self.is(Fault::SendsMalformedStatus) { json!(7) } else { json!(self.settings.method) };
         let status = json!({
             "showtimeId": "showtime_1", "state": "open", "method": method, "opensAt": null,
             "entrants": 0, "joined": self.tickets.len(), "cursor": cursor, "active": active, "ratePerMinute": 60_000,
@@ -420,7 +420,7 @@ impl World {
 
     fn join(&mut self, user: u64) -> Answer {
         if let Some(&ticket) = self.by_user.get(&user)
-            && !(self.tickets[ticket].state == "expired" && self.is(Fault::LosesPlaces))
+            && !(self.tickets[ticket].state == "expired" && self.is(Fault::LosesPositions))
         {
             let found = &mut self.tickets[ticket];
             if found.state == "expired" {
@@ -435,7 +435,7 @@ impl World {
             Fault::RepeatsNumbers if ticket % 50 == 49 => place - 1,
             _ => place,
         };
-        let place = if self.is(Fault::ShufflesPlaces) { (ticket as u64 ^ 1) + 1 } else { place };
+        let place = if self.is(Fault::ShufflesPositions) { (ticket as u64 ^ 1) + 1 } else { place };
         let now = Instant::now();
         let state = "waiting";
         self.tickets.push(Ticket {
@@ -458,7 +458,7 @@ impl World {
         let Some(Ticket { number, place, state, polls, called_at, .. }) = self.tickets.get(ticket) else {
             return refuse(404, "no_such_ticket");
         };
-        let place = if self.is(Fault::MovesPlaces) { place + polls % 2 } else { *place };
+        let place = if self.is(Fault::MovesPositions) { place + polls % 2 } else { *place };
         let left = self.settings.claim_ttl.saturating_sub(called_at.elapsed());
         let claim_by = (*state == "called").then(|| time_text(SystemTime::now() + left));
         let ticket = json!({
@@ -506,7 +506,7 @@ impl World {
         let user = match (ticket("admission_"), ticket("line_"), access) {
             (Some(ticket), ..) if self.tickets[ticket].state == "shopping" => self.tickets[ticket].user,
             (Some(_), ..) => return refuse(403, "not_admitted"),
-            (_, _, Some(user)) if !line || self.is(Fault::LeavesTheDoorOpen) => user,
+            (_, _, Some(user)) if !line || self.is(Fault::AcceptsAnyToken) => user,
             (_, Some(ticket), _) if self.is(Fault::TakesTicketTokens) => self.tickets[ticket].user,
             (_, Some(_), _) | (_, _, Some(_)) => return refuse(403, "admission_token_required"),
             _ => return refuse(401, "token_invalid"),
@@ -609,7 +609,7 @@ impl World {
                 self.end(hold, "released");
                 self.show_order(200, order)
             }
-            (["payments"], _) if self.is(Fault::Stumbles) && order % 10 == 2 => refuse(500, "internal"),
+            (["payments"], _) if self.is(Fault::FailsPayments) && order % 10 == 2 => refuse(500, "internal"),
             (["payments"], "pendingPayment") => {
                 let good = body["method"]["token"] == json!("tok_ok");
                 if good || self.is(Fault::SellsUnpaid) {

@@ -1,7 +1,7 @@
 //! The load generator against a correct server, a failing one, and one that violates each rule in turn: every check
 //! must be able to fail.
 
-use crate::fake_gateway::{Fault, Seller, Settings};
+use crate::fake_gateway::{Fault, FakeGateway, Settings};
 use futures::stream::{self, StreamExt};
 use indicatif::ProgressBar;
 use std::collections::BTreeSet;
@@ -24,7 +24,7 @@ fn options(buyers: u32) -> RushOptions {
     }
 }
 
-async fn rush(seller: &Seller, options: RushOptions) -> RushReport {
+async fn rush(seller: &FakeGateway, options: RushOptions) -> RushReport {
     let client = Client::new([&seller.url], options.client_settings(), options.seed).unwrap();
     run(client, options, ProgressBar::hidden()).await.unwrap()
 }
@@ -35,11 +35,11 @@ fn violated(report: &RushReport) -> BTreeSet<&'static str> {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_rush_on_an_honest_seller_leaves_the_books_in_order() {
-    let seller = Seller::start(Settings { seats: 300, ..Settings::default() }).await;
+    let seller = FakeGateway::start(Settings { seats: 300, ..Settings::default() }).await;
     let report = rush(&seller, options(400)).await;
     assert!(report.is_clean(), "{report}");
     // Everybody was in line at once, though only 32 requests were in flight and 50 buyers fit inside.
-    assert!(seller.longest_line() > 200, "{}", seller.longest_line());
+    assert!(seller.peak_queue_len() > 200, "{}", seller.peak_queue_len());
     for check in &report.checks {
         assert!(check.looked_at > 0, "nothing to look at: {report}");
     }
@@ -61,18 +61,18 @@ async fn a_rush_on_an_honest_seller_leaves_the_books_in_order() {
 }
 
 /// A seller whose line moves on without those who have gone, and a crowd of which many do not stay.
-async fn rush_of_the_absent(fault: Fault) -> RushReport {
+async fn rush_with_dropouts(fault: Fault) -> RushReport {
     let (claim_ttl, silence_max) = (Duration::from_secs(1), Duration::from_millis(700));
     let settings = Settings {
         seats: 300,
         active_max: 20,
         calls_per_ms: 0.04,
         claim_ttl,
-        silence_max,
+        idle_timeout: silence_max,
         fault,
         ..Settings::default()
     };
-    let seller = Seller::start(settings).await;
+    let seller = FakeGateway::start(settings).await;
     let options = options(250);
     let mut absences = Absences::default();
     (absences.gone, absences.leave, absences.late) = (0.2, 0.1, 0.1);
@@ -82,7 +82,7 @@ async fn rush_of_the_absent(fault: Fault) -> RushReport {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn some_leave_and_some_come_late() {
-    let report = rush_of_the_absent(Fault::None).await;
+    let report = rush_with_dropouts(Fault::None).await;
     assert!(report.is_clean(), "{report}");
     let share = |outcome| report.outcomes.get(&outcome).copied().unwrap_or(0);
     assert!((30..70).contains(&share(Outcome::Gone)) && (10..45).contains(&share(Outcome::Left)), "{report}");
@@ -94,16 +94,16 @@ async fn some_leave_and_some_come_late() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
 async fn long_a_place_that_a_late_buyer_loses_is_noticed() {
-    let report = rush_of_the_absent(Fault::LosesPlaces).await;
+    let report = rush_with_dropouts(Fault::LosesPositions).await;
     assert!(violated(&report).contains("a ticket keeps its number and place"), "{report}");
-    let report = rush_of_the_absent(Fault::PassesOverTheLate).await;
+    let report = rush_with_dropouts(Fault::SkipsRejoinedBuyers).await;
     assert!(violated(&report).contains("who missed a call is called next"), "{report}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn trouble_on_the_way_breaks_nothing() {
-    let settings = Settings { seats: 200, trouble_every: 7, ..Settings::default() };
-    let seller = Seller::start(settings).await;
+    let settings = Settings { seats: 200, fail_every: 7, ..Settings::default() };
+    let seller = FakeGateway::start(settings).await;
     let report = rush(&seller, options(300)).await;
     assert!(report.is_clean(), "{report}");
     assert!(report.http.turned_away > 50 && report.http.unanswered > 50, "{report}");
@@ -111,7 +111,7 @@ async fn trouble_on_the_way_breaks_nothing() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_sale_without_a_line() {
-    let seller = Seller::start(Settings { method: "passthrough", ..Settings::default() }).await;
+    let seller = FakeGateway::start(Settings { method: "passthrough", ..Settings::default() }).await;
     let report = rush(&seller, options(100)).await;
     assert!(report.is_clean(), "{report}");
     assert!(!seller.requests().contains_key("POST showtimes queue entries"));
@@ -120,7 +120,7 @@ async fn a_sale_without_a_line() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_dead_gateway_is_passed_over() {
-    let seller = Seller::start(Settings::default()).await;
+    let seller = FakeGateway::start(Settings::default()).await;
     let options = options(50);
     let urls = ["http://127.0.0.1:1", &seller.url];
     let client = Client::new(urls, options.client_settings(), 1).unwrap();
@@ -132,7 +132,7 @@ async fn a_dead_gateway_is_passed_over() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn holds_that_outlive_the_rush_are_named_and_are_no_violation() {
     let seller =
-        Seller::start(Settings { seats: 400, hold_ttl: Duration::from_secs(300), ..Settings::default() }).await;
+        FakeGateway::start(Settings { seats: 400, hold_ttl: Duration::from_secs(300), ..Settings::default() }).await;
     let report = rush(&seller, RushOptions { wait_expiry: Duration::ZERO, ..options(100) }).await;
     assert!(report.is_clean(), "{report}");
     assert!(report.seats.holds_still_running > 0 && report.seats.after.held > 0, "{report}");
@@ -140,7 +140,7 @@ async fn holds_that_outlive_the_rush_are_named_and_are_no_violation() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn buyers_still_in_line_at_the_time_limit_are_sent_home() {
-    let seller = Seller::start(Settings { calls_per_ms: 0.02, ..Settings::default() }).await;
+    let seller = FakeGateway::start(Settings { calls_per_ms: 0.02, ..Settings::default() }).await;
     let report = rush(&seller, RushOptions { time_limit: Duration::from_secs(2), ..options(200) }).await;
     assert_eq!(violated(&report), ["every buyer comes to an end"].into(), "{report}");
     assert_eq!(report.outcomes.values().sum::<u64>(), 200);
@@ -149,14 +149,14 @@ async fn buyers_still_in_line_at_the_time_limit_are_sent_home() {
 /// Violations by the server, and the checks that must find them.
 const FAULTS: &[(Fault, &[&str])] = &[
     (Fault::SellsTwice, &["a seat is in one order", "a seat is in one hold at a time"]),
-    (Fault::ShufflesPlaces, &["places follow numbers"]),
+    (Fault::ShufflesPositions, &["places follow numbers"]),
     (Fault::ShufflesNumbers, &["numbers follow the order of joining"]),
     (Fault::RepeatsNumbers, &["every number and place is given once"]),
-    (Fault::LeavesTheDoorOpen, &["seats open to admitted buyers only"]),
+    (Fault::AcceptsAnyToken, &["seats open to admitted buyers only"]),
     (Fault::TakesTicketTokens, &["seats open to admitted buyers only"]),
     (Fault::CallsOutOfTurn, &["who shops was called", "nobody is called before a smaller place"]),
     (Fault::TurnsTheCursorBack, &["the cursor never goes back"]),
-    (Fault::MovesPlaces, &["a ticket keeps its number and place"]),
+    (Fault::MovesPositions, &["a ticket keeps its number and place"]),
     (Fault::ForgetsSales, &["sold is what was paid"]),
     (Fault::ForgetsOrders, &["a paid order has its seats"]),
     (Fault::ShrinksOrders, &["a paid order has its seats"]),
@@ -165,7 +165,7 @@ const FAULTS: &[(Fault, &[&str])] = &[
     (Fault::KeepsReleased, &["every seat is sold, free, or in a known hold"]),
     (Fault::GivesOtherSeats, &["a hold is on the seats asked for"]),
     (Fault::Miscounts, &["counts are those of the states"]),
-    (Fault::Stumbles, &["every call is answered as the contract says"]),
+    (Fault::FailsPayments, &["every call is answered as the contract says"]),
     (Fault::SwallowsChanges, &["changes add up to the whole"]),
 ];
 
@@ -179,7 +179,7 @@ async fn long_every_broken_promise_is_caught() {
         let hold_ttl = Duration::from_secs(1);
         // On a busy machine, a short violation may be over before anybody sees it. Then another crowd is sent.
         for last in [false, false, true] {
-            let seller = Seller::start(Settings { fault, seats, hold_ttl, ..Settings::default() }).await;
+            let seller = FakeGateway::start(Settings { fault, seats, hold_ttl, ..Settings::default() }).await;
             let report = rush(&seller, options(250)).await;
             let violated = violated(&report);
             let missed: Vec<_> = checks.iter().filter(|check| !violated.contains(**check)).collect();
@@ -194,7 +194,7 @@ async fn long_every_broken_promise_is_caught() {
 
 #[tokio::test]
 async fn an_answer_out_of_contract_stops_a_rush_before_it_starts() {
-    let seller = Seller::start(Settings { fault: Fault::AnswersNonsense, ..Settings::default() }).await;
+    let seller = FakeGateway::start(Settings { fault: Fault::SendsMalformedStatus, ..Settings::default() }).await;
     let options = options(1);
     let client = Client::new([&seller.url], options.client_settings(), 1).unwrap();
     let error = run(client, options, ProgressBar::hidden()).await.unwrap_err();
@@ -214,10 +214,10 @@ async fn nobody_there_stops_a_rush_before_it_starts() {
 #[ignore = "takes a minute: just nightly"]
 async fn nightly_ten_thousand_buyers_in_an_arena() {
     let settings = Settings { seats: 20_000, calls_per_ms: 2.0, active_max: 500, ..Settings::default() };
-    let seller = Seller::start(settings).await;
+    let seller = FakeGateway::start(settings).await;
     let options = RushOptions { concurrency: 200, abandon: 0.1, decline: 0.05, ..options(10_000) };
     let report = rush(&seller, RushOptions { staleness_max: Duration::from_secs(3), ..options }).await;
     println!("{report}");
     assert!(report.is_clean());
-    assert!(seller.longest_line() > 5_000, "{}", seller.longest_line());
+    assert!(seller.peak_queue_len() > 5_000, "{}", seller.peak_queue_len());
 }

@@ -2,7 +2,7 @@
 
 use crate::admin::Overview;
 use crate::ids::NodeId;
-use crate::tls::Standing;
+use crate::tls::CertificateStatus;
 use std::collections::BTreeMap;
 use std::fmt;
 use vestibule_engine::{GroupId, NodeRecord, NodeState, PlacementRecord};
@@ -10,20 +10,20 @@ use vestibule_proto::v1::{GroupStatus, MemoryState, StatusResponse};
 
 /// A voter that gives no answer here still counts as alive if the group's leader heard from it within this time, in
 /// milliseconds.
-const HEARD_MAX_MS: u64 = 3_000;
+const CONTACT_AGE_MAX_MS: u64 = 3_000;
 /// Log time that is further ahead of the leader's clock was stamped by a wrong one, in milliseconds.
 const TIME_AHEAD_MAX_MS: u64 = 5_000;
 
 /// A group as its leader reports it.
 #[derive(Debug, Clone, Copy)]
-pub struct Led<'a> {
+pub struct LeaderReport<'a> {
     /// The leader's report.
     pub leader: &'a StatusResponse,
     /// The part of the report about this group.
     pub status: &'a GroupStatus,
 }
 
-impl Led<'_> {
+impl LeaderReport<'_> {
     /// How many entries a member is behind the leader. `None` if the leader does not replicate to it.
     pub fn lag_of(&self, node: NodeId) -> Option<u64> {
         let follower = self.status.followers.iter().find(|follower| follower.node == node)?;
@@ -39,7 +39,7 @@ impl Led<'_> {
 
 /// Something wrong, or not yet as the directory asks for. As text it is a sentence for operators.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Trouble {
+pub enum HealthIssue {
     /// The directory gives no answer, for this reason. So nobody knows which placement is desired.
     SilentDirectory(String),
     /// A node gives no answer.
@@ -87,14 +87,14 @@ pub enum Trouble {
         /// The node.
         node: NodeId,
         /// Whether it has expired, or when it will.
-        standing: Standing,
+        standing: CertificateStatus,
     },
     /// The certificate of the authority that a node trusts has expired or must be renewed.
     Authority {
         /// The node.
         node: NodeId,
         /// Whether it has expired, or when it will.
-        standing: Standing,
+        standing: CertificateStatus,
     },
     /// A node runs short of memory.
     Memory {
@@ -133,11 +133,11 @@ pub enum Trouble {
         /// Whose it is.
         bearer: String,
         /// Whether it has expired, or when it will.
-        standing: Standing,
+        standing: CertificateStatus,
     },
 }
 
-impl fmt::Display for Trouble {
+impl fmt::Display for HealthIssue {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::SilentDirectory(why) => write!(out, "the directory does not answer: {why}"),
@@ -201,10 +201,10 @@ pub fn is_short_of_memory(status: &StatusResponse) -> bool {
 }
 
 /// The memory of a node that runs short of it.
-fn memory_of(report: &StatusResponse) -> Option<Trouble> {
+fn memory_issue(report: &StatusResponse) -> Option<HealthIssue> {
     let (node, state) = (report.node, report.memory());
     let (used, limit) = (report.memory_used_bytes, report.memory_limit_bytes);
-    (state > MemoryState::Enough).then_some(Trouble::Memory { node, state, used, limit })
+    (state > MemoryState::Enough).then_some(HealthIssue::Memory { node, state, used, limit })
 }
 
 impl Overview {
@@ -214,15 +214,15 @@ impl Overview {
     }
 
     /// Each group with its leader's report, if its leader answered and a majority follows it.
-    pub fn led(&self) -> BTreeMap<GroupId, Option<Led<'_>>> {
-        let mut groups: BTreeMap<GroupId, Option<Led<'_>>> =
+    pub fn led(&self) -> BTreeMap<GroupId, Option<LeaderReport<'_>>> {
+        let mut groups: BTreeMap<GroupId, Option<LeaderReport<'_>>> =
             self.placements.keys().map(|group| (*group, None)).collect();
         for leader in self.answers() {
             for status in &leader.groups {
                 let known = groups.entry(GroupId(status.group)).or_default();
                 let is_newer = known.as_ref().is_none_or(|known| known.status.term < status.term);
-                let led = Led { leader, status };
-                if status.leader == leader.node && is_newer && self.is_followed(&led) {
+                let led = LeaderReport { leader, status };
+                if status.leader == leader.node && is_newer && self.has_quorum(&led) {
                     *known = Some(led);
                 }
             }
@@ -236,10 +236,10 @@ impl Overview {
     }
 
     /// A leader that is cut off from the others may not have noticed yet.
-    fn is_followed(&self, led: &Led<'_>) -> bool {
+    fn has_quorum(&self, led: &LeaderReport<'_>) -> bool {
         let is_heard = |voter| {
             let followers = led.status.followers.iter();
-            followers.into_iter().any(|follower| follower.node == voter && follower.silent_ms <= HEARD_MAX_MS)
+            followers.into_iter().any(|follower| follower.node == voter && follower.silent_ms <= CONTACT_AGE_MAX_MS)
         };
         let voters = &led.status.voters;
         let present = voters.iter().filter(|voter| self.is_there(**voter) || is_heard(**voter));
@@ -252,58 +252,58 @@ impl Overview {
     }
 
     /// Where the cluster differs from what the directory asks for.
-    pub fn differences(&self) -> Vec<Trouble> {
+    pub fn differences(&self) -> Vec<HealthIssue> {
         let groups = self.led();
         // A node that gives no answer is not reported as lacking a replica: [`Self::silent`] reports it.
         let lacks = |node: NodeId, group: GroupId| {
             let report = self.answers().find(|report| report.node == node);
             report.is_some_and(|report| report.groups.iter().all(|status| status.group != group.0))
         };
-        let mut differences: Vec<Trouble> = self.silence.iter().cloned().map(Trouble::SilentDirectory).collect();
+        let mut differences: Vec<HealthIssue> = self.silence.iter().cloned().map(HealthIssue::SilentDirectory).collect();
         for (&group, placement) in &self.placements {
             let wanted = voters(placement);
             let led = groups.get(&group).and_then(Option::as_ref);
             let on = led.map(|led| led.status.voters.clone()).unwrap_or_default();
             let lacking: Vec<_> = on.iter().filter(|voter| lacks(**voter, group)).copied().collect();
             match led {
-                None => differences.push(Trouble::NoLeader(group)),
-                Some(led) if led.status.is_joint => differences.push(Trouble::Changing(group)),
-                Some(_) if on != wanted => differences.push(Trouble::Misplaced { group, on, wanted }),
+                None => differences.push(HealthIssue::NoLeader(group)),
+                Some(led) if led.status.is_joint => differences.push(HealthIssue::Changing(group)),
+                Some(_) if on != wanted => differences.push(HealthIssue::Misplaced { group, on, wanted }),
                 Some(_) => {}
             }
-            differences.extend(lacking.into_iter().map(|node| Trouble::Lacking { node, group }));
+            differences.extend(lacking.into_iter().map(|node| HealthIssue::Lacking { node, group }));
         }
-        differences.extend(self.answers().flat_map(|report| report.obstacles.iter().cloned()).map(Trouble::Obstacle));
+        differences.extend(self.answers().flat_map(|report| report.obstacles.iter().cloned()).map(HealthIssue::Obstacle));
         differences
     }
 
     /// Everything else that is wrong. It does not stop the controller, so a command that waits for the controller does
     /// not wait for this.
-    pub fn ailments(&self) -> Vec<Trouble> {
+    pub fn ailments(&self) -> Vec<HealthIssue> {
         let of_node = |report: &StatusResponse| {
             let (node, ahead_ms) = (report.node, report.clock_ahead_ms);
-            let disk = report.disk_full.then_some(Trouble::DiskFull(node));
-            let leapt = report.clock_leap_ms.map(|leap_ms| Trouble::ClockLeapt { node, leap_ms });
-            let clock = report.clock_is_wild.then_some(leapt.unwrap_or(Trouble::ClockOff { node, ahead_ms }));
-            let memory = memory_of(report).filter(|_| is_short_of_memory(report));
+            let disk = report.disk_full.then_some(HealthIssue::DiskFull(node));
+            let leapt = report.clock_leap_ms.map(|leap_ms| HealthIssue::ClockLeapt { node, leap_ms });
+            let clock = report.clock_is_wild.then_some(leapt.unwrap_or(HealthIssue::ClockOff { node, ahead_ms }));
+            let memory = memory_issue(report).filter(|_| is_short_of_memory(report));
             disk.into_iter().chain(clock).chain(memory)
         };
-        let expired = self.certificates().into_iter().filter(|(standing, _)| *standing == Standing::Expired);
+        let expired = self.certificates().into_iter().filter(|(standing, _)| *standing == CertificateStatus::Expired);
         let ahead = self.led().into_iter().filter_map(|(group, led)| {
             let ahead_ms = led.filter(|led| !led.leader.clock_is_wild)?.status.time_ahead_ms;
-            (ahead_ms > TIME_AHEAD_MAX_MS).then_some(Trouble::TimeAhead { group, ahead_ms })
+            (ahead_ms > TIME_AHEAD_MAX_MS).then_some(HealthIssue::TimeAhead { group, ahead_ms })
         });
         self.answers().flat_map(of_node).chain(ahead).chain(expired.map(|(_, trouble)| trouble)).collect()
     }
 
     /// The nodes whose copies do not follow their leaders, or lack something that these had applied `earlier`. It takes
     /// two looks, because under load every copy is a few entries behind.
-    pub fn behind(&self, earlier: &Self) -> Vec<Trouble> {
+    pub fn behind(&self, earlier: &Self) -> Vec<HealthIssue> {
         let (led, led_earlier) = (self.led(), earlier.led());
         let is_behind = |node: NodeId, copy: &GroupStatus| {
             let group = GroupId(copy.group);
             // A group without a leader is a trouble of its own.
-            let Some(Some(Led { status, .. })) = led.get(&group) else { return false };
+            let Some(Some(LeaderReport { status, .. })) = led.get(&group) else { return false };
             let wanted = led_earlier.get(&group).copied().flatten().map_or(*status, |led| led.status).applied_index;
             let is_member = status.voters.contains(&node) || status.learners.contains(&node);
             is_member && (copy.is_late || copy.leader != status.leader || copy.applied_index < wanted)
@@ -311,7 +311,7 @@ impl Overview {
         let of_node = |report: &StatusResponse| {
             let copies = report.groups.iter().filter(|copy| is_behind(report.node, copy));
             let groups: Vec<GroupId> = copies.map(|copy| GroupId(copy.group)).collect();
-            (!groups.is_empty()).then_some(Trouble::Behind { node: report.node, groups })
+            (!groups.is_empty()).then_some(HealthIssue::Behind { node: report.node, groups })
         };
         self.answers().filter_map(of_node).collect()
     }
@@ -327,46 +327,46 @@ impl Overview {
     }
 
     /// Certificates that must be renewed soon and have not expired yet.
-    pub fn ending(&self) -> Vec<Trouble> {
-        let ending = self.certificates().into_iter().filter(|(standing, _)| *standing != Standing::Expired);
+    pub fn ending(&self) -> Vec<HealthIssue> {
+        let ending = self.certificates().into_iter().filter(|(standing, _)| *standing != CertificateStatus::Expired);
         ending.map(|(_, trouble)| trouble).collect()
     }
 
     /// Nodes that run short of memory and refuse nothing yet.
-    pub fn filling(&self) -> Vec<Trouble> {
-        self.answers().filter(|report| report.memory() == MemoryState::Scarce).filter_map(memory_of).collect()
+    pub fn filling(&self) -> Vec<HealthIssue> {
+        self.answers().filter(|report| report.memory() == MemoryState::Scarce).filter_map(memory_issue).collect()
     }
 
     /// All certificates that have expired or must be renewed. Nodes normally trust the same authority, so it is listed
     /// once: for the node where it ends first.
-    fn certificates(&self) -> Vec<(Standing, Trouble)> {
+    fn certificates(&self) -> Vec<(CertificateStatus, HealthIssue)> {
         let own = self.answers().filter_map(|report| {
-            let (node, standing) = (report.node, Standing::of(report.certificate_seconds_left?));
-            Some((standing, Trouble::Certificate { node, standing }))
+            let (node, standing) = (report.node, CertificateStatus::of(report.certificate_seconds_left?));
+            Some((standing, HealthIssue::Certificate { node, standing }))
         });
         let authority = self.answers().filter_map(|report| Some((report.authority_seconds_left?, report.node))).min();
         let authority = authority.map(|(seconds_left, node)| {
-            let standing = Standing::of(seconds_left);
-            (standing, Trouble::Authority { node, standing })
+            let standing = CertificateStatus::of(seconds_left);
+            (standing, HealthIssue::Authority { node, standing })
         });
         let callers = self.caller_certificates().into_iter().map(|(bearer, seconds_left)| {
-            let standing = Standing::of(seconds_left);
-            (standing, Trouble::CallerCertificate { bearer: bearer.to_owned(), standing })
+            let standing = CertificateStatus::of(seconds_left);
+            (standing, HealthIssue::CallerCertificate { bearer: bearer.to_owned(), standing })
         });
-        own.chain(callers).chain(authority).filter(|(standing, _)| *standing != Standing::Good).collect()
+        own.chain(callers).chain(authority).filter(|(standing, _)| *standing != CertificateStatus::Good).collect()
     }
 
     /// Everything that is wrong, except for nodes that give no answer.
-    pub fn faults(&self) -> Vec<Trouble> {
+    pub fn faults(&self) -> Vec<HealthIssue> {
         [self.differences(), self.ailments()].concat()
     }
 
     /// The nodes that give no answer.
-    pub fn silent(&self) -> Vec<Trouble> {
+    pub fn silent(&self) -> Vec<HealthIssue> {
         let silent = |(&node, (address, _)): (&NodeId, &(String, String))| {
             let (_, report) = self.reports.iter().find(|(asked, _)| asked == address)?;
             let why = report.as_ref().err().filter(|_| !self.is_there(node))?.clone();
-            Some(Trouble::SilentNode { node, address: address.clone(), why })
+            Some(HealthIssue::SilentNode { node, address: address.clone(), why })
         };
         self.present().iter().filter_map(silent).collect()
     }
@@ -444,7 +444,7 @@ mod tests {
         }
     }
 
-    fn texts(troubles: Vec<Trouble>) -> Vec<String> {
+    fn texts(troubles: Vec<HealthIssue>) -> Vec<String> {
         troubles.iter().map(ToString::to_string).collect()
     }
 
@@ -551,7 +551,7 @@ mod tests {
         let leader = overview.reports[0].1.as_mut().expect("it answers");
         leader.groups[0].followers.push(heard(200));
         assert!(leads(&overview));
-        overview.reports[0].1.as_mut().expect("it answers").groups[0].followers = vec![heard(HEARD_MAX_MS + 1)];
+        overview.reports[0].1.as_mut().expect("it answers").groups[0].followers = vec![heard(CONTACT_AGE_MAX_MS + 1)];
         assert!(!leads(&overview));
     }
 }

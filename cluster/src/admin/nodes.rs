@@ -16,7 +16,7 @@ pub trait Nodes: Cluster {
     fn addresses(&self) -> Vec<String>;
 
     /// The status of a node and of its groups.
-    fn ask<'a>(&'a self, address: &'a str, patience: Duration) -> BoxFuture<'a, Result<v1::StatusResponse, String>>;
+    fn ask<'a>(&'a self, address: &'a str, timeout: Duration) -> BoxFuture<'a, Result<v1::StatusResponse, String>>;
 
     /// The name of the cluster, as its nodes report it. The node at `except` is not asked.
     fn name<'a>(&'a self, except: &'a str) -> BoxFuture<'a, Result<String, String>>;
@@ -27,11 +27,11 @@ pub trait Nodes: Cluster {
         address: &'a str,
         group: GroupId,
         to: NodeId,
-        patience: Duration,
+        timeout: Duration,
     ) -> BoxFuture<'a, Result<(), String>>;
 }
 
-fn in_words(status: tonic::Status) -> String {
+fn describe_error(status: tonic::Status) -> String {
     Unreached::of(&status).to_string()
 }
 
@@ -40,12 +40,12 @@ impl Nodes for GrpcCluster {
         self.seeds()
     }
 
-    fn ask<'a>(&'a self, address: &'a str, patience: Duration) -> BoxFuture<'a, Result<v1::StatusResponse, String>> {
-        self.status(address, patience).map(|answer| answer.map_err(in_words)).boxed()
+    fn ask<'a>(&'a self, address: &'a str, timeout: Duration) -> BoxFuture<'a, Result<v1::StatusResponse, String>> {
+        self.status(address, timeout).map(|answer| answer.map_err(describe_error)).boxed()
     }
 
     fn name<'a>(&'a self, except: &'a str) -> BoxFuture<'a, Result<String, String>> {
-        async move { self.cluster_name(&[except]).await.map_err(in_words) }.boxed()
+        async move { self.cluster_name(&[except]).await.map_err(describe_error) }.boxed()
     }
 
     fn hand_over<'a>(
@@ -53,8 +53,8 @@ impl Nodes for GrpcCluster {
         address: &'a str,
         group: GroupId,
         to: NodeId,
-        patience: Duration,
+        timeout: Duration,
     ) -> BoxFuture<'a, Result<(), String>> {
-        self.transfer_leader(address, group, to, patience).map(|answer| answer.map_err(in_words)).boxed()
+        self.transfer_leader(address, group, to, timeout).map(|answer| answer.map_err(describe_error)).boxed()
     }
 }

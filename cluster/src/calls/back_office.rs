@@ -10,7 +10,7 @@ impl ClusterCalls {
     /// older version answers, the error is [`CallError::Upgrading`].
     pub async fn demand(&self, showtime: ShowtimeId) -> Result<Option<Box<Demand>>, CallError> {
         let query = ShardQuery::Demand(showtime);
-        match self.ask_newer::<Shard>(showtime.group(), &query, Consistency::Linearizable).await? {
+        match self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await? {
             Some(ShardAnswer::Demand(demand)) => Ok(demand),
             Some(other) => Err(CallError::Bug(format!("the demand is {other:?}"))),
             None => Err(CallError::Upgrading),
@@ -20,7 +20,7 @@ impl ClusterCalls {
     /// What organisers did to an order, the oldest first. A node of an older version does not know the query: then nothing.
     pub async fn order_notes(&self, order: OrderId) -> Result<Vec<OrderNote>, CallError> {
         let query = ShardQuery::OrderNotes(order);
-        match self.ask_newer::<Shard>(order.group(), &query, Consistency::Linearizable).await? {
+        match self.query_if_supported::<Shard>(order.group(), &query, Consistency::Linearizable).await? {
             Some(ShardAnswer::OrderNotes(notes)) => Ok(notes),
             Some(other) => Err(CallError::Bug(format!("the notes of an order are {other:?}"))),
             None => Ok(Vec::new()),

@@ -20,7 +20,7 @@ const PAUSE_MAX: Duration = Duration::from_secs(1);
 
 /// Who has to answer a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Asked {
+pub(super) enum Responder {
     /// Only the leader.
     Leader,
     /// Any replica.
@@ -28,55 +28,55 @@ pub(super) enum Asked {
 }
 
 /// A group, and who of it has to answer.
-pub(super) type Party = (GroupId, Asked);
+pub(super) type BreakerKey = (GroupId, Responder);
 
 /// What is known about the answers of all groups.
-pub(super) struct Silences {
-    heard: Mutex<BTreeMap<Party, Heard>>,
+pub(super) struct CircuitBreaker {
+    heard: Mutex<BTreeMap<BreakerKey, LastResponse>>,
     /// Those that give no answer, and since when.
-    silent: watch::Sender<BTreeMap<Party, Instant>>,
+    silent: watch::Sender<BTreeMap<BreakerKey, Instant>>,
 }
 
 /// The last answer.
 #[derive(Clone, Copy)]
-struct Heard {
+struct LastResponse {
     at: Instant,
     /// The highest log index of all answers.
     index: u64,
 }
 
-impl Default for Silences {
+impl Default for CircuitBreaker {
     fn default() -> Self {
         Self { heard: Mutex::default(), silent: watch::Sender::new(BTreeMap::new()) }
     }
 }
 
-impl Silences {
+impl CircuitBreaker {
     /// For how long there was no answer, if a request that may wait for `patience` would wait in vain.
-    pub(super) fn overdue(&self, party: Party, patience: Duration) -> Option<Duration> {
-        self.silent.borrow().get(&party).map(Instant::elapsed).filter(|silent| *silent >= patience)
+    pub(super) fn overdue(&self, party: BreakerKey, timeout: Duration) -> Option<Duration> {
+        self.silent.borrow().get(&party).map(Instant::elapsed).filter(|silent| *silent >= timeout)
     }
 
     /// Whether there is no answer since exactly `since`.
-    pub(super) fn is_silent_since(&self, party: Party, since: Instant) -> bool {
+    pub(super) fn is_silent_since(&self, party: BreakerKey, since: Instant) -> bool {
         self.silent.borrow().get(&party) == Some(&since)
     }
 
     /// Whether an answer has shown that the group has applied this index.
-    pub(super) fn has_reached(&self, party: Party, index: u64) -> bool {
+    pub(super) fn has_reached(&self, party: BreakerKey, index: u64) -> bool {
         index == 0 || self.heard.lock().get(&party).is_some_and(|heard| heard.index >= index)
     }
 
     /// Notes an answer that includes this log index.
-    pub(super) fn answered(&self, (group, asked): Party, index: u64) {
+    pub(super) fn record_response(&self, (group, asked): BreakerKey, index: u64) {
         // The leader is a replica, too.
-        let parties = [(group, Asked::Replica), (group, Asked::Leader)];
-        let parties = if asked == Asked::Leader { &parties[..] } else { &parties[..1] };
+        let parties = [(group, Responder::Replica), (group, Responder::Leader)];
+        let parties = if asked == Responder::Leader { &parties[..] } else { &parties[..1] };
         let at = Instant::now();
         let mut heard = self.heard.lock();
         for party in parties {
-            let last = heard.entry(*party).or_insert(Heard { at, index });
-            *last = Heard { at, index: last.index.max(index) };
+            let last = heard.entry(*party).or_insert(LastResponse { at, index });
+            *last = LastResponse { at, index: last.index.max(index) };
         }
         drop(heard);
         if self.silent.borrow().is_empty() {
@@ -94,9 +94,9 @@ impl Silences {
 
     /// A request that began at `begun` and could wait for `patience` got no answer. Returns whether that is the first
     /// sign that the group is silent.
-    pub(super) fn unanswered(&self, party: Party, begun: Instant, patience: Duration) -> bool {
+    pub(super) fn record_timeout(&self, party: BreakerKey, begun: Instant, timeout: Duration) -> bool {
         // One that ended early says nothing: somebody may have answered that there is no leader yet.
-        let is_whole = begun.elapsed() >= patience.mul_f64(0.9);
+        let is_whole = begun.elapsed() >= timeout.mul_f64(0.9);
         let was_heard = self.heard.lock().get(&party).is_some_and(|heard| heard.at >= begun);
         if !is_whole || was_heard {
             return false;
@@ -113,7 +113,7 @@ impl Silences {
     }
 
     /// Waits until the group gives no answer.
-    pub(super) async fn begins(&self, party: Party) {
+    pub(super) async fn wait_until_open(&self, party: BreakerKey) {
         // The sender lives as long as `self`.
         let _ = self.silent.subscribe().wait_for(|silent| silent.contains_key(&party)).await;
     }
@@ -126,34 +126,34 @@ impl Silences {
 }
 
 /// Asks a group that is silent since `since` until it answers: one query at a time, however many people wait.
-pub(super) async fn look_for(
-    party: Party,
+pub(super) async fn probe_until_recovered(
+    party: BreakerKey,
     since: Instant,
     cluster: Weak<dyn Cluster>,
-    silences: Weak<Silences>,
-    patience: Duration,
+    breaker: Weak<CircuitBreaker>,
+    timeout: Duration,
 ) {
     let (group, asked) = party;
-    let consistency = if asked == Asked::Leader { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
+    let consistency = if asked == Responder::Leader { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
     let mut pause = PAUSE_MIN;
     loop {
         tokio::time::sleep(pause).await;
         pause = (pause * 2).min(PAUSE_MAX);
-        let (Some(cluster), Some(silences)) = (cluster.upgrade(), silences.upgrade()) else { return };
-        if !silences.is_silent_since(party, since) {
+        let (Some(cluster), Some(breaker)) = (cluster.upgrade(), breaker.upgrade()) else { return };
+        if !breaker.is_silent_since(party, since) {
             return;
         }
         let answer = if group == GroupId::DIRECTORY {
             let query = DirectoryQuery::Groups;
-            cluster.query::<Directory>(group, &query, consistency, patience).await.map(|(_, position)| position.index)
+            cluster.query::<Directory>(group, &query, consistency, timeout).await.map(|(_, position)| position.index)
         } else {
             let query = ShardQuery::History;
-            cluster.query::<Shard>(group, &query, consistency, patience).await.map(|(_, position)| position.index)
+            cluster.query::<Shard>(group, &query, consistency, timeout).await.map(|(_, position)| position.index)
         };
         match answer {
-            Ok(index) => silences.answered(party, index),
+            Ok(index) => breaker.record_response(party, index),
             // A node of an older version does not know the query. But it is there.
-            Err(QueryError::Malformed(_)) => silences.answered(party, 0),
+            Err(QueryError::Malformed(_)) => breaker.record_response(party, 0),
             Err(QueryError::Unavailable(_)) => {}
         }
     }
@@ -164,39 +164,39 @@ mod tests {
     use super::*;
     use tokio::time::advance;
 
-    const PATIENCE: Duration = Duration::from_secs(2);
-    const LEADER: Party = (GroupId(1), Asked::Leader);
-    const REPLICA: Party = (GroupId(1), Asked::Replica);
+    const TIMEOUT: Duration = Duration::from_secs(2);
+    const LEADER: BreakerKey = (GroupId(1), Responder::Leader);
+    const REPLICA: BreakerKey = (GroupId(1), Responder::Replica);
 
     #[tokio::test(start_paused = true)]
     async fn a_group_is_silent_once_a_request_has_waited_in_vain_and_nobody_was_answered() {
-        let silences = Silences::default();
+        let breaker = CircuitBreaker::default();
         let begun = Instant::now();
-        advance(PATIENCE / 2).await;
-        assert!(!silences.unanswered(LEADER, begun, PATIENCE), "it ended early");
-        silences.answered(LEADER, 7);
-        advance(PATIENCE).await;
-        assert!(!silences.unanswered(LEADER, begun, PATIENCE), "another was answered");
+        advance(TIMEOUT / 2).await;
+        assert!(!breaker.record_timeout(LEADER, begun, TIMEOUT), "it ended early");
+        breaker.record_response(LEADER, 7);
+        advance(TIMEOUT).await;
+        assert!(!breaker.record_timeout(LEADER, begun, TIMEOUT), "another was answered");
         let begun = Instant::now();
-        advance(PATIENCE).await;
-        assert!(silences.unanswered(LEADER, begun, PATIENCE) && !silences.unanswered(LEADER, begun, PATIENCE));
-        assert_eq!(silences.overdue(LEADER, PATIENCE), Some(PATIENCE));
-        assert_eq!(silences.overdue(LEADER, 2 * PATIENCE), None, "whoever may wait longer still waits");
-        assert_eq!((silences.overdue(REPLICA, PATIENCE), silences.groups()), (None, 1));
-        silences.answered(LEADER, 7);
-        assert_eq!((silences.overdue(LEADER, PATIENCE), silences.groups()), (None, 0));
+        advance(TIMEOUT).await;
+        assert!(breaker.record_timeout(LEADER, begun, TIMEOUT) && !breaker.record_timeout(LEADER, begun, TIMEOUT));
+        assert_eq!(breaker.overdue(LEADER, TIMEOUT), Some(TIMEOUT));
+        assert_eq!(breaker.overdue(LEADER, 2 * TIMEOUT), None, "whoever may wait longer still waits");
+        assert_eq!((breaker.overdue(REPLICA, TIMEOUT), breaker.groups()), (None, 1));
+        breaker.record_response(LEADER, 7);
+        assert_eq!((breaker.overdue(LEADER, TIMEOUT), breaker.groups()), (None, 0));
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_leader_that_answers_is_a_replica_that_answers() {
-        let silences = Silences::default();
+        let breaker = CircuitBreaker::default();
         let begun = Instant::now();
-        advance(PATIENCE).await;
-        assert!(silences.unanswered(REPLICA, begun, PATIENCE));
-        silences.begins(REPLICA).await;
-        assert!(!silences.has_reached(REPLICA, 1) && silences.has_reached(REPLICA, 0));
-        silences.answered(LEADER, 7);
-        assert!(silences.has_reached(REPLICA, 7) && !silences.has_reached(REPLICA, 8));
-        assert_eq!(silences.overdue(REPLICA, PATIENCE), None);
+        advance(TIMEOUT).await;
+        assert!(breaker.record_timeout(REPLICA, begun, TIMEOUT));
+        breaker.wait_until_open(REPLICA).await;
+        assert!(!breaker.has_reached(REPLICA, 1) && breaker.has_reached(REPLICA, 0));
+        breaker.record_response(LEADER, 7);
+        assert!(breaker.has_reached(REPLICA, 7) && !breaker.has_reached(REPLICA, 8));
+        assert_eq!(breaker.overdue(REPLICA, TIMEOUT), None);
     }
 }

@@ -34,7 +34,7 @@ impl ClusterCalls {
         query: PeopleQuery,
         consistency: Consistency,
     ) -> Result<PeopleAnswer, CallError> {
-        match self.ask_newer::<Shard>(group, &ShardQuery::People(query), consistency).await? {
+        match self.query_if_supported::<Shard>(group, &ShardQuery::People(query), consistency).await? {
             Some(ShardAnswer::People(answer)) => Ok(answer),
             _ => Err(CallError::Upgrading),
         }
@@ -42,7 +42,7 @@ impl ClusterCalls {
 
     /// Asks the directory about people or keys.
     pub async fn ask_staff(&self, query: StaffQuery, consistency: Consistency) -> Result<StaffAnswer, CallError> {
-        match self.ask_newer::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Staff(query), consistency).await? {
+        match self.query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Staff(query), consistency).await? {
             Some(DirectoryAnswer::Staff(answer)) => Ok(answer),
             _ => Err(CallError::Upgrading),
         }
@@ -89,8 +89,8 @@ impl ClusterCalls {
     }
 
     /// A team, as of now.
-    pub async fn team(&self, house: OrganisationId) -> Result<Box<Team>, CallError> {
-        match self.ask_staff(StaffQuery::Team(house), Consistency::Linearizable).await? {
+    pub async fn team(&self, organisation: OrganisationId) -> Result<Box<Team>, CallError> {
+        match self.ask_staff(StaffQuery::Team(organisation), Consistency::Linearizable).await? {
             StaffAnswer::Team(team) => Ok(team),
             _ => Ok(Box::default()),
         }

@@ -4,7 +4,7 @@ use super::error::CallError;
 use super::sender::ClusterCalls;
 use crate::Consistency;
 use vestibule_engine::{
-    Dealings, GroupId, LedgerFilter, LedgerLine, MoneyFilter, MoneyPage, MoneyUnderWay, MoneyView, OrderId, PaymentId,
+    PaymentHistory, GroupId, LedgerFilter, LedgerLine, MoneyFilter, MoneyPage, MoneyUnderWay, MoneyView, OrderId, PaymentId,
     Shard, ShardAnswer, ShardQuery,
 };
 
@@ -15,7 +15,7 @@ impl ClusterCalls {
     /// An order with its transactions, as of now. If a node of an older version answers, the error is
     /// [`CallError::Upgrading`].
     pub async fn money(&self, order: OrderId) -> Result<Option<Box<MoneyView>>, CallError> {
-        match self.ask_newer::<Shard>(order.group(), &ShardQuery::Money(order), Consistency::Linearizable).await? {
+        match self.query_if_supported::<Shard>(order.group(), &ShardQuery::Money(order), Consistency::Linearizable).await? {
             Some(ShardAnswer::Money(view)) => Ok(view),
             _ => Err(CallError::Upgrading),
         }
@@ -30,7 +30,7 @@ impl ClusterCalls {
         consistency: Consistency,
     ) -> Result<MoneyPage, CallError> {
         if let Some(ShardAnswer::MoneyDue(page)) =
-            self.ask_newer::<Shard>(group, &ShardQuery::MoneyDue(filter), consistency).await?
+            self.query_if_supported::<Shard>(group, &ShardQuery::MoneyDue(filter), consistency).await?
         {
             return Ok(page);
         }
@@ -39,7 +39,7 @@ impl ClusterCalls {
         let owing = found.iter().filter(|found| found.refund.is_some()).count() as u64;
         let view = |MoneyUnderWay { order, payment, refund }| MoneyView {
             order,
-            dealings: Dealings::default(),
+            dealings: PaymentHistory::default(),
             payment,
             refund,
         };
@@ -52,7 +52,7 @@ impl ClusterCalls {
         group: GroupId,
         references: Vec<String>,
     ) -> Result<Vec<Option<(OrderId, PaymentId)>>, CallError> {
-        match self.ask_newer::<Shard>(group, &ShardQuery::Referenced(references), Consistency::Linearizable).await? {
+        match self.query_if_supported::<Shard>(group, &ShardQuery::Referenced(references), Consistency::Linearizable).await? {
             Some(ShardAnswer::Referenced(found)) => Ok(found),
             _ => Err(CallError::Upgrading),
         }
@@ -64,7 +64,7 @@ impl ClusterCalls {
         group: GroupId,
         filter: LedgerFilter,
     ) -> Result<(Vec<LedgerLine>, Option<OrderId>), CallError> {
-        match self.ask_newer::<Shard>(group, &ShardQuery::Ledger(filter), Consistency::Linearizable).await? {
+        match self.query_if_supported::<Shard>(group, &ShardQuery::Ledger(filter), Consistency::Linearizable).await? {
             Some(ShardAnswer::Ledger { lines, next }) => Ok((lines, next)),
             _ => Err(CallError::Upgrading),
         }

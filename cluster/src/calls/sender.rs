@@ -1,7 +1,7 @@
 //! Sends commands and queries, and tells apart why they fail.
 
 use super::error::{CallError, Unanswered};
-use super::circuit_breaker::{Asked, Party, Silences, look_for};
+use super::circuit_breaker::{Responder, BreakerKey, CircuitBreaker, probe_until_recovered};
 use crate::admin::AdminError;
 use crate::succession::{Inheritance, inherit};
 use crate::{Cluster, Consistency, NodeReach, Position, ProposeError, QueryError, WatchError};
@@ -19,9 +19,9 @@ use vestibule_engine::{
 pub struct ClusterCalls {
     cluster: Arc<dyn Cluster>,
     counter: Arc<dyn CallCounter>,
-    silences: Arc<Silences>,
-    write_patience: Duration,
-    read_patience: Duration,
+    breaker: Arc<CircuitBreaker>,
+    write_timeout: Duration,
+    read_timeout: Duration,
     /// See [`directory_index`](Self::directory_index).
     directory_index: Arc<AtomicU64>,
     /// See [`account_groups`](Self::account_groups).
@@ -63,11 +63,11 @@ impl ClusterCalls {
     pub fn new(
         cluster: Arc<dyn Cluster>,
         counter: Arc<dyn CallCounter>,
-        write_patience: Duration,
-        read_patience: Duration,
+        write_timeout: Duration,
+        read_timeout: Duration,
     ) -> Self {
         let (silences, directory_index, account_groups) = Default::default();
-        Self { cluster, counter, silences, write_patience, read_patience, directory_index, account_groups }
+        Self { cluster, counter, breaker: silences, write_timeout, read_timeout, directory_index, account_groups }
     }
 
     /// The nodes of the cluster, as they are seen from here.
@@ -77,36 +77,36 @@ impl ClusterCalls {
 
     /// How many groups give no answer.
     pub fn groups_silent(&self) -> usize {
-        self.silences.groups()
+        self.breaker.groups()
     }
 
     /// Whether no replica of a group answers queries.
     pub fn is_silent(&self, group: GroupId) -> bool {
-        self.silences.overdue((group, Asked::Replica), self.read_patience).is_some()
+        self.breaker.overdue((group, Responder::Replica), self.read_timeout).is_some()
     }
 
     /// Waits until no replica of a group answers queries.
     pub async fn falls_silent(&self, group: GroupId) {
-        self.silences.begins((group, Asked::Replica)).await;
+        self.breaker.wait_until_open((group, Responder::Replica)).await;
     }
 
     /// Refuses a request that would wait in vain, since the group has not answered others for as long.
-    fn check_silence(
+    fn check_breaker(
         &self,
-        party: Party,
-        patience: Duration,
+        party: BreakerKey,
+        timeout: Duration,
         error: fn(Unanswered) -> CallError,
     ) -> Result<(), CallError> {
-        let Some(silent) = self.silences.overdue(party, patience) else { return Ok(()) };
+        let Some(silent) = self.breaker.overdue(party, timeout) else { return Ok(()) };
         let why = format!("group {} has given no answer for {} s", party.0, silent.as_secs());
-        Err(self.explained(error(Unanswered { why, silent_for: Some(silent) })))
+        Err(self.with_connection_errors(error(Unanswered { why, silent_for: Some(silent) })))
     }
 
     /// Notes that a request that began at `begun` got no answer.
-    fn note_silence(&self, party: Party, begun: Instant, patience: Duration) {
-        if self.silences.unanswered(party, begun, patience) {
-            let (cluster, silences) = (Arc::downgrade(&self.cluster), Arc::downgrade(&self.silences));
-            tokio::spawn(look_for(party, begun, cluster, silences, self.read_patience));
+    fn record_timeout(&self, party: BreakerKey, begun: Instant, timeout: Duration) {
+        if self.breaker.record_timeout(party, begun, timeout) {
+            let (cluster, silences) = (Arc::downgrade(&self.cluster), Arc::downgrade(&self.breaker));
+            tokio::spawn(probe_until_recovered(party, begun, cluster, silences, self.read_timeout));
         }
     }
 
@@ -133,7 +133,7 @@ impl ClusterCalls {
     }
 
     /// If no node can be reached, the error says so: that explains more than a missing answer.
-    pub(super) fn explained(&self, mut error: CallError) -> CallError {
+    pub(super) fn with_connection_errors(&self, mut error: CallError) -> CallError {
         if let CallError::NoLeader(unanswered) | CallError::Unavailable(unanswered) = &mut error
             && let Some(why) = self.isolation()
         {
@@ -154,25 +154,25 @@ impl ClusterCalls {
         command: M::Command,
     ) -> Result<Applied, CallError> {
         let envelope = Envelope { request, command };
-        let party = (group, Asked::Leader);
-        self.check_silence(party, self.write_patience, CallError::NoLeader)
+        let party = (group, Responder::Leader);
+        self.check_breaker(party, self.write_timeout, CallError::NoLeader)
             .inspect_err(|error| self.counter.proposed(Err(error)))?;
         let begun = Instant::now();
-        let result = match self.cluster.propose::<M>(group, &envelope, self.write_patience).await {
+        let result = match self.cluster.propose::<M>(group, &envelope, self.write_timeout).await {
             Ok((reply, position)) => {
-                self.silences.answered(party, position.index);
+                self.breaker.record_response(party, position.index);
                 Ok(Applied { result: reply.result, replayed: reply.replayed, position })
             }
             Err(error) => {
                 match error {
                     ProposeError::NoLeader(_) | ProposeError::UnknownOutcome(_) => {
-                        self.note_silence(party, begun, self.write_patience);
+                        self.record_timeout(party, begun, self.write_timeout);
                     }
-                    _ => self.silences.answered(party, 0),
+                    _ => self.breaker.record_response(party, 0),
                 }
                 Err(match error {
                     ProposeError::Malformed(_) if M::needs(&envelope.command).group > 1 => CallError::Upgrading,
-                    error => self.explained(CallError::of_command(group, error)),
+                    error => self.with_connection_errors(CallError::of_command(group, error)),
                 })
             }
         };
@@ -205,7 +205,7 @@ impl ClusterCalls {
         query: &M::Query,
         consistency: Consistency,
     ) -> Result<(M::Answer, Position), CallError> {
-        self.query::<M>(group, query, consistency).await?.map_err(|error| self.explained(error.into()))
+        self.query::<M>(group, query, consistency).await?.map_err(|error| self.with_connection_errors(error.into()))
     }
 
     /// Sends a query. Fails at once if nobody has answered such queries for long.
@@ -216,20 +216,20 @@ impl ClusterCalls {
         consistency: Consistency,
     ) -> Result<Result<(M::Answer, Position), QueryError>, CallError> {
         let (asked, index) = match consistency {
-            Consistency::Linearizable => (Asked::Leader, 0),
-            Consistency::AppliedMin(index) => (Asked::Replica, index),
+            Consistency::Linearizable => (Responder::Leader, 0),
+            Consistency::AppliedMin(index) => (Responder::Replica, index),
         };
         let (party, begun) = ((group, asked), Instant::now());
-        self.check_silence(party, self.read_patience, CallError::Unavailable)
+        self.check_breaker(party, self.read_timeout, CallError::Unavailable)
             .inspect_err(|_| self.counter.queried(false))?;
-        let answer = self.cluster.query::<M>(group, query, consistency, self.read_patience).await;
+        let answer = self.cluster.query::<M>(group, query, consistency, self.read_timeout).await;
         self.counter.queried(answer.is_ok());
         match &answer {
-            Ok((_, position)) => self.silences.answered(party, position.index),
-            Err(QueryError::Malformed(_)) => self.silences.answered(party, 0),
+            Ok((_, position)) => self.breaker.record_response(party, position.index),
+            Err(QueryError::Malformed(_)) => self.breaker.record_response(party, 0),
             // A caller may have asked for an index that the group never reached.
-            Err(QueryError::Unavailable(_)) if self.silences.has_reached(party, index) => {
-                self.note_silence(party, begun, self.read_patience);
+            Err(QueryError::Unavailable(_)) if self.breaker.has_reached(party, index) => {
+                self.record_timeout(party, begun, self.read_timeout);
             }
             Err(QueryError::Unavailable(_)) => {}
         }
@@ -237,7 +237,7 @@ impl ClusterCalls {
     }
 
     /// Sends a query that nodes of older versions do not know. `None` if such a node answers.
-    pub(super) async fn ask_newer<M: StateMachine>(
+    pub(super) async fn query_if_supported<M: StateMachine>(
         &self,
         group: GroupId,
         query: &M::Query,
@@ -246,16 +246,16 @@ impl ClusterCalls {
         match self.query::<M>(group, query, consistency).await? {
             Ok((answer, _)) => Ok(Some(answer)),
             Err(QueryError::Malformed(_)) => Ok(None),
-            Err(error) => Err(self.explained(error.into())),
+            Err(error) => Err(self.with_connection_errors(error.into())),
         }
     }
 
     /// Ends the sales that a new showtime replaces, and finds out what it takes over.
     pub async fn inherit(&self, showtime: ShowtimeId) -> Result<Inheritance, CallError> {
-        inherit(&*self.cluster, showtime, self.write_patience).await.map_err(|error| match error {
+        inherit(&*self.cluster, showtime, self.write_timeout).await.map_err(|error| match error {
             AdminError::Refused(refusal) => CallError::Refused { refusal, replayed: false },
-            AdminError::NotProposed(error) => self.explained(CallError::of_command(showtime.group(), error)),
-            AdminError::NotRead(error) => self.explained(error.into()),
+            AdminError::NotProposed(error) => self.with_connection_errors(CallError::of_command(showtime.group(), error)),
+            AdminError::NotRead(error) => self.with_connection_errors(error.into()),
             other => CallError::Bug(format!("taking over a sale gave: {other}")),
         })
     }

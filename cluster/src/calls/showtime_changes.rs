@@ -7,22 +7,22 @@ use crate::Consistency;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_engine::{
-    Billing, Directory, DirectoryAnswer, DirectoryQuery, EventId, GroupId, Level, Money, OrderId, OrganisationId,
-    Particulars, Picture, Profile, ProfileOf, Repayment, SalesView, Shard, ShardAnswer, ShardQuery, ShowtimeId,
+    ShowtimeSchedule, Directory, DirectoryAnswer, DirectoryQuery, EventId, GroupId, Level, Money, OrderId, OrganisationId,
+    ShowtimeTerms, Picture, Profile, ProfileOf, RefundProgress, SalesView, Shard, ShardAnswer, ShardQuery, ShowtimeId,
     Timestamp,
 };
 
 impl ClusterCalls {
     /// When and where a showtime takes place.
-    pub async fn billing(&self, id: ShowtimeId, consistency: Consistency) -> Result<Option<Box<Billing>>, CallError> {
-        let answer = self.ask_newer::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Billing(id), consistency).await?;
+    pub async fn showtime_schedule(&self, id: ShowtimeId, consistency: Consistency) -> Result<Option<Box<ShowtimeSchedule>>, CallError> {
+        let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Billing(id), consistency).await?;
         Ok(if let Some(DirectoryAnswer::Billing(billing)) = answer { billing } else { None })
     }
 
     /// The level of the directory, as far as any replica knows it. Every gateway in use supports it. `None` from a node
     /// that is too old to tell.
     pub async fn level(&self) -> Result<Option<Level>, CallError> {
-        let asked = self.ask_newer::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Level, Consistency::AppliedMin(0));
+        let asked = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Level, Consistency::AppliedMin(0));
         Ok(if let Some(DirectoryAnswer::Level(level)) = asked.await? { Some(level) } else { None })
     }
 
@@ -33,23 +33,23 @@ impl ClusterCalls {
         consistency: Consistency,
     ) -> Result<BTreeMap<ProfileOf, Profile>, CallError> {
         let query = DirectoryQuery::Profiles(wanted);
-        let answer = self.ask_newer::<Directory>(GroupId::DIRECTORY, &query, consistency).await?;
+        let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, consistency).await?;
         Ok(if let Some(DirectoryAnswer::Profiles(profiles)) = answer { profiles } else { BTreeMap::new() })
     }
 
     /// The prices of a showtime over time, and whether it takes place.
-    pub async fn particulars(
+    pub async fn showtime_terms(
         &self,
         id: ShowtimeId,
         consistency: Consistency,
-    ) -> Result<Option<Box<Particulars>>, CallError> {
-        let answer = self.ask_newer::<Shard>(id.group(), &ShardQuery::Particulars(id), consistency).await?;
-        Ok(if let Some(ShardAnswer::Particulars(particulars)) = answer { particulars } else { None })
+    ) -> Result<Option<Box<ShowtimeTerms>>, CallError> {
+        let answer = self.query_if_supported::<Shard>(id.group(), &ShardQuery::Particulars(id), consistency).await?;
+        Ok(if let Some(ShardAnswer::Particulars(terms)) = answer { terms } else { None })
     }
 
     /// How far the buyers of a showtime have got their money back, as of now.
-    pub async fn repayment(&self, id: ShowtimeId) -> Result<Option<Box<Repayment>>, CallError> {
-        match self.ask_newer::<Shard>(id.group(), &ShardQuery::Repayment(id), Consistency::Linearizable).await? {
+    pub async fn repayment(&self, id: ShowtimeId) -> Result<Option<Box<RefundProgress>>, CallError> {
+        match self.query_if_supported::<Shard>(id.group(), &ShardQuery::Repayment(id), Consistency::Linearizable).await? {
             Some(ShardAnswer::Repayment(repayment)) => Ok(repayment),
             _ => Err(CallError::Upgrading),
         }
@@ -62,13 +62,13 @@ impl ClusterCalls {
         days: Vec<Timestamp>,
     ) -> Result<Option<(SalesView, Vec<Money>)>, CallError> {
         let query = ShardQuery::Takings { showtime, days };
-        let answer = self.ask_newer::<Shard>(showtime.group(), &query, Consistency::Linearizable).await?;
+        let answer = self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await?;
         Ok(if let Some(ShardAnswer::Takings(takings)) = answer { takings } else { None })
     }
 
     /// The generation of the link that opens an order, as of now. `None` if there is no such order.
     pub async fn link_generation(&self, order: OrderId) -> Result<Option<u8>, CallError> {
-        match self.ask_newer::<Shard>(order.group(), &ShardQuery::Link(order), Consistency::Linearizable).await? {
+        match self.query_if_supported::<Shard>(order.group(), &ShardQuery::Link(order), Consistency::Linearizable).await? {
             Some(ShardAnswer::Link(generation)) => Ok(generation),
             _ => Ok(Some(0)),
         }
@@ -78,11 +78,11 @@ impl ClusterCalls {
     pub async fn picture(
         &self,
         group: GroupId,
-        house: OrganisationId,
+        organisation: OrganisationId,
         event: EventId,
     ) -> Result<Option<Arc<Picture>>, CallError> {
         let answer =
-            self.ask_newer::<Shard>(group, &ShardQuery::Picture(house, event), Consistency::Linearizable).await?;
+            self.query_if_supported::<Shard>(group, &ShardQuery::Picture(organisation, event), Consistency::Linearizable).await?;
         Ok(if let Some(ShardAnswer::Picture(picture)) = answer { picture } else { None })
     }
 }

@@ -7,7 +7,7 @@ use vestibule_engine::{GroupId, Row};
 use vestibule_proto::v1;
 
 /// How long a node may take to start a backup, and to send each next part.
-pub(crate) const BACKUP_PATIENCE: Duration = Duration::from_secs(60);
+pub(crate) const BACKUP_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The state of one group, streamed from a node.
 pub struct GroupBackup {
@@ -52,7 +52,7 @@ impl GroupBackup {
 }
 
 async fn next_chunk(stream: &mut tonic::Streaming<v1::SnapshotChunk>) -> Result<v1::SnapshotChunk, tonic::Status> {
-    match tokio::time::timeout(BACKUP_PATIENCE, stream.message()).await {
+    match tokio::time::timeout(BACKUP_TIMEOUT, stream.message()).await {
         Ok(Ok(Some(chunk))) => Ok(chunk),
         Ok(Ok(None)) => Err(tonic::Status::unavailable("the node ended the backup too early")),
         Ok(Err(status)) => Err(status),

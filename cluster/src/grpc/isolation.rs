@@ -9,7 +9,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// How long all nodes must be unreachable before it is logged. They may all have been started just now.
-const QUIET_MAX: Duration = Duration::from_secs(3);
+const LOG_DELAY: Duration = Duration::from_secs(3);
 /// How soon it is logged again when the reasons have changed.
 const REPEAT: Duration = Duration::from_secs(60);
 
@@ -35,7 +35,7 @@ impl fmt::Display for Isolation {
 
 /// Since when no node can be reached, and what was logged about it.
 #[derive(Debug, Default)]
-pub(crate) struct Silence {
+pub(crate) struct IsolationLog {
     since: Option<Instant>,
     told: Option<(String, Instant)>,
 }
@@ -43,11 +43,11 @@ pub(crate) struct Silence {
 impl GrpcCluster {
     /// From now on, logs which nodes cannot be reached and which can be again.
     pub fn tell_of_isolation(&self) {
-        self.tells.store(true, Ordering::Relaxed);
+        self.logs_reachability.store(true, Ordering::Relaxed);
     }
 
     /// Logs that no node can be reached, or that one can be again.
-    pub(crate) fn look_over_isolation(&self) {
+    pub(crate) fn log_isolation(&self) {
         let isolation = self.known_isolation();
         let mut silence = lock(&self.silence);
         let Some(isolation) = isolation else {
@@ -58,7 +58,7 @@ impl GrpcCluster {
         };
         let now = Instant::now();
         let since = *silence.since.get_or_insert(now);
-        if !self.tells.load(Ordering::Relaxed) || now.duration_since(since) < QUIET_MAX {
+        if !self.logs_reachability.load(Ordering::Relaxed) || now.duration_since(since) < LOG_DELAY {
             return;
         }
         let text = isolation.to_string();
@@ -86,9 +86,9 @@ mod tests {
         let seeds = vec!["127.0.0.1:1".to_owned(), "127.0.0.1:2".to_owned()];
         let cluster = GrpcCluster::new(seeds.clone(), Arc::new(TcpConnector));
         // The cluster's own task does not run before this test ends, so it asks no node meanwhile.
-        cluster.note_failure(&seeds[0], Unreached::Refused, Instant::now());
+        cluster.record_failure(&seeds[0], Unreached::Refused, Instant::now());
         assert_eq!(cluster.known_isolation(), None);
-        cluster.note_failure(&seeds[1], Unreached::AsksForCertificates, Instant::now());
+        cluster.record_failure(&seeds[1], Unreached::AsksForCertificates, Instant::now());
         let isolation = cluster.known_isolation().expect("nobody answers");
         assert_eq!(
             isolation.without_addresses(),
@@ -96,7 +96,7 @@ mod tests {
         );
         let text = isolation.to_string();
         assert!(text.contains("127.0.0.1:1: the connection is refused") && text.contains("--tls-ca"), "{text}");
-        cluster.note_answer(&seeds[1]);
+        cluster.record_response(&seeds[1]);
         assert_eq!(cluster.known_isolation(), None);
     }
 }

@@ -16,7 +16,7 @@ use vestibule_proto::v1;
 /// How often each node is asked for the list of nodes.
 pub(crate) const MEMBERS_INTERVAL: Duration = Duration::from_secs(5);
 /// How soon a node that gave no answer is asked again. Until it answers, its groups are reached through others.
-const CUT_OFF_RETRY: Duration = Duration::from_secs(1);
+const UNREACHABLE_RETRY: Duration = Duration::from_secs(1);
 /// The same if no node answers. It must be short: while all nodes of a cluster are being replaced, this client must find
 /// a new node before the last that it knows is gone.
 const MEMBERS_RETRY: Duration = Duration::from_millis(200);
@@ -81,7 +81,7 @@ impl GrpcCluster {
 
     /// Updates the known addresses from a node's list of members: adds new ones, and drops those where no node is any
     /// more. Addresses that this client was started with stay until their node is removed.
-    pub(crate) fn note_members(&self, status: &v1::StatusResponse) {
+    pub(crate) fn update_members(&self, status: &v1::StatusResponse) {
         let is_removed = |member: &&v1::Member| member.state == NodeState::Removed.as_str();
         let addresses = |members: Vec<&v1::Member>| members.into_iter().map(|member| member.address.clone()).collect();
         let (gone, present) = status.members.iter().partition::<Vec<_>, _>(is_removed);
@@ -90,7 +90,7 @@ impl GrpcCluster {
         let (gone, present): (BTreeSet<String>, BTreeSet<String>) = (addresses(gone), addresses(present));
         if is_read && self.is_latest(status) {
             let is_kept =
-                |address: &String| present.contains(address) || self.given.contains(address) && !gone.contains(address);
+                |address: &String| present.contains(address) || self.configured_seeds.contains(address) && !gone.contains(address);
             lock(&self.seeds).retain(is_kept);
             lock(&self.sessions).retain(|address, _| is_kept(address));
         }
@@ -126,13 +126,13 @@ impl GrpcCluster {
             let place = place(&seeds) % seeds.len();
             seeds.rotate_left(place);
         }
-        let reached = seeds.iter().position(|seed| !self.is_cut_off(seed)).unwrap_or(0);
+        let reached = seeds.iter().position(|seed| !self.is_unreachable(seed)).unwrap_or(0);
         seeds.into_iter().nth(reached).unwrap_or_default()
     }
 }
 
 /// Asks the nodes for their list of nodes, until the client is dropped.
-pub(crate) async fn follow_members(cluster: Weak<GrpcCluster>) {
+pub(crate) async fn poll_members(cluster: Weak<GrpcCluster>) {
     let mut asked: BTreeMap<String, Instant> = BTreeMap::new();
     loop {
         let Some(known) = cluster.upgrade() else { return };
@@ -140,21 +140,21 @@ pub(crate) async fn follow_members(cluster: Weak<GrpcCluster>) {
         asked.retain(|seed, _| seeds.contains(seed));
         let is_due = |seed: &String| {
             let last = asked.get(seed).map(|at| now.duration_since(*at));
-            last.is_none_or(|last| last >= MEMBERS_INTERVAL) || known.is_cut_off(seed)
+            last.is_none_or(|last| last >= MEMBERS_INTERVAL) || known.is_unreachable(seed)
         };
         let due: Vec<String> = seeds.into_iter().filter(is_due).collect();
         asked.extend(due.iter().map(|seed| (seed.clone(), now)));
         let asking = due.into_iter().map(async |seed| match known.status(&seed, SESSION_TIMEOUT).await {
             Ok(status) => {
-                known.note_status(&seed, &status, now);
-                known.note_members(&status);
+                known.record_status(&seed, &status, now);
+                known.update_members(&status);
             }
-            Err(status) => known.note_failure(&seed, Unreached::of(&status), now),
+            Err(status) => known.record_failure(&seed, Unreached::of(&status), now),
         });
         join_all(asking).await;
-        known.look_over_isolation();
-        known.look_over_nodes();
-        let pause = if known.known_isolation().is_some() { MEMBERS_RETRY } else { CUT_OFF_RETRY };
+        known.log_isolation();
+        known.log_reachability();
+        let pause = if known.known_isolation().is_some() { MEMBERS_RETRY } else { UNREACHABLE_RETRY };
         drop(known);
         tokio::time::sleep(pause).await;
     }

@@ -21,9 +21,9 @@ use crate::wire::{MESSAGE_LEN_MAX, with_level};
 use futures::StreamExt;
 use futures::future::BoxFuture;
 use futures::stream::BoxStream;
-use group_backup::BACKUP_PATIENCE;
-use isolation::Silence;
-use members::follow_members;
+use group_backup::BACKUP_TIMEOUT;
+use isolation::IsolationLog;
+use members::poll_members;
 use reachability::Contact;
 use replica_reads::ReadPoint;
 use session::SESSION_TIMEOUT;
@@ -42,7 +42,7 @@ use vestibule_proto::v1::failure::Kind;
 pub struct GrpcCluster {
     /// The addresses that this client was started with. One may be a DNS name for several nodes, which no node reports
     /// as its own.
-    given: Vec<String>,
+    configured_seeds: Vec<String>,
     /// The known addresses of nodes: the given ones, and those that nodes have reported since.
     seeds: Mutex<Vec<String>>,
     /// Decides in which order this client asks the nodes; 0 keeps the order in which it got to know them.
@@ -56,13 +56,13 @@ pub struct GrpcCluster {
     /// The last group whose leader was found after a search. Wakes other requests that search for it.
     found: watch::Sender<GroupId>,
     /// The replica that answers each group's queries.
-    readings: Mutex<BTreeMap<GroupId, ReadPoint>>,
+    read_points: Mutex<BTreeMap<GroupId, ReadPoint>>,
     turn: AtomicUsize,
     /// The nodes by address, as far as they were asked.
     contacts: Mutex<BTreeMap<String, Contact>>,
-    silence: Mutex<Silence>,
+    silence: Mutex<IsolationLog>,
     /// Whether it logs when nodes cannot be reached.
-    tells: AtomicBool,
+    logs_reachability: AtomicBool,
 }
 
 /// The most sessions, and the most known addresses.
@@ -73,12 +73,12 @@ const ATTEMPT_MAX: Duration = Duration::from_millis(2_000);
 /// node, even if the first gives no answer at all.
 const QUERY_ATTEMPT_MAX: Duration = Duration::from_millis(500);
 /// A node that says nothing for so long, to any request, counts as one that cannot be reached.
-const SILENCE_MIN: Duration = Duration::from_millis(400);
+const UNREACHABLE_AFTER: Duration = Duration::from_millis(400);
 /// Pauses between attempts: doubling from the first to the last.
 const PAUSE_FIRST: Duration = Duration::from_millis(10);
 const PAUSE_LAST: Duration = Duration::from_millis(160);
 /// A pause between attempts is spread over so many different lengths.
-const TURNS: usize = 8;
+const JITTER_STEPS: usize = 8;
 /// How often a node is asked for its status if the connection breaks without a reason.
 const STATUS_ATTEMPTS: u32 = 3;
 
@@ -95,7 +95,7 @@ impl GrpcCluster {
     /// The cluster of the nodes at `seeds` (host and port). Keeps its list of nodes up to date until it is dropped.
     pub fn new(seeds: Vec<String>, connector: Arc<dyn Connector>) -> Arc<Self> {
         let cluster = Arc::new(Self {
-            given: seeds.clone(),
+            configured_seeds: seeds.clone(),
             seeds: Mutex::new(seeds),
             order: AtomicU64::new(0),
             members_as_of: AtomicU64::new(0),
@@ -103,13 +103,13 @@ impl GrpcCluster {
             sessions: Mutex::default(),
             leaders: Mutex::default(),
             found: watch::Sender::new(GroupId::DIRECTORY),
-            readings: Mutex::default(),
+            read_points: Mutex::default(),
             turn: AtomicUsize::new(0),
             contacts: Mutex::default(),
             silence: Mutex::default(),
-            tells: AtomicBool::new(false),
+            logs_reachability: AtomicBool::new(false),
         });
-        tokio::spawn(follow_members(Arc::downgrade(&cluster)));
+        tokio::spawn(poll_members(Arc::downgrade(&cluster)));
         cluster
     }
 
@@ -119,7 +119,7 @@ impl GrpcCluster {
     }
 
     /// The status of a node and of its groups.
-    pub async fn status(&self, address: &str, patience: Duration) -> Result<v1::StatusResponse, tonic::Status> {
+    pub async fn status(&self, address: &str, timeout: Duration) -> Result<v1::StatusResponse, tonic::Status> {
         let channel =
             self.connector.channel(address).map_err(|error| tonic::Status::invalid_argument(error.to_string()))?;
         let mut client = AccessClient::new(channel);
@@ -140,7 +140,7 @@ impl GrpcCluster {
             }
             answer
         };
-        let status = tokio::time::timeout(patience, asked).await;
+        let status = tokio::time::timeout(timeout, asked).await;
         Ok(status.map_err(|_| tonic::Status::deadline_exceeded("the node gave no answer in time"))??.into_inner())
     }
 
@@ -152,7 +152,7 @@ impl GrpcCluster {
                 self.connector.channel(&address).map_err(|error| tonic::Status::invalid_argument(error.to_string()))?;
             let mut client = AccessClient::new(channel).max_decoding_message_size(MESSAGE_LEN_MAX);
             let opened =
-                tokio::time::timeout(BACKUP_PATIENCE, client.backup(with_level(v1::BackupRequest { group: group.0 })))
+                tokio::time::timeout(BACKUP_TIMEOUT, client.backup(with_level(v1::BackupRequest { group: group.0 })))
                     .await;
             match opened {
                 Ok(Ok(stream)) => return GroupBackup::open(group, stream.into_inner()).await,
@@ -181,13 +181,13 @@ impl GrpcCluster {
         address: &str,
         group: GroupId,
         to: u64,
-        patience: Duration,
+        timeout: Duration,
     ) -> Result<(), tonic::Status> {
         let channel =
             self.connector.channel(address).map_err(|error| tonic::Status::invalid_argument(error.to_string()))?;
         let mut client = AccessClient::new(channel);
         let asked = client.transfer_leader(v1::HandOverRequest { group: group.0, to });
-        let answered = tokio::time::timeout(patience, asked).await;
+        let answered = tokio::time::timeout(timeout, asked).await;
         answered.map_err(|_| tonic::Status::deadline_exceeded("the node gave no answer in time"))?.map(drop)
     }
 
@@ -208,7 +208,7 @@ impl GrpcCluster {
         lock(&self.leaders).get(&group).cloned()
     }
 
-    fn note_leader(&self, group: GroupId, address: Option<String>) {
+    fn record_leader(&self, group: GroupId, address: Option<String>) {
         let mut leaders = lock(&self.leaders);
         match address {
             Some(address) => leaders.insert(group, address),
@@ -222,35 +222,35 @@ impl GrpcCluster {
         address: &str,
         group: GroupId,
         body: v1::request::Body,
-        patience: Duration,
+        timeout: Duration,
         forward: bool,
     ) -> Attempt {
         let begun = Instant::now();
         let Some(session) = self.session(address) else {
-            self.note_failure(address, Unreached::Refused, begun);
+            self.record_failure(address, Unreached::Refused, begun);
             return Attempt::NotSent;
         };
         // The node gives up a little earlier than this side, so that its answer arrives in time.
-        let patience_ms = u32::try_from(patience.as_millis()).unwrap_or(u32::MAX);
+        let timeout_ms = u32::try_from(timeout.as_millis()).unwrap_or(u32::MAX);
         let request_id = request_id();
         let body = Some(body);
-        let request = v1::Request { id: 0, group: group.0, patience_ms, request_id, body, forward, sender: None };
-        let answer = session.ask(request, patience + Duration::from_millis(100)).await;
+        let request = v1::Request { id: 0, group: group.0, patience_ms: timeout_ms, request_id, body, forward, sender: None };
+        let answer = session.ask(request, timeout + Duration::from_millis(100)).await;
         match answer {
             Err(SessionError::Full) => Attempt::NotSent,
             Err(SessionError::NotSent) => {
-                self.note_failure(address, Unreached::Closed, begun);
+                self.record_failure(address, Unreached::Closed, begun);
                 Attempt::NotSent
             }
             Err(SessionError::Lost) => {
                 // One that broke off early, or had little time left, says nothing about the node.
-                if begun.elapsed() >= SILENCE_MIN {
-                    self.note_failure(address, Unreached::Silent, begun);
+                if begun.elapsed() >= UNREACHABLE_AFTER {
+                    self.record_failure(address, Unreached::Silent, begun);
                 }
                 Attempt::Lost
             }
             Ok(response) => {
-                self.note_answer(address);
+                self.record_response(address);
                 match response.body {
                     Some(v1::response::Body::Answer(answer)) => {
                         let position = response.position.unwrap_or_default();
@@ -266,13 +266,13 @@ impl GrpcCluster {
     }
 
     /// Sends a request to the group's leader until it is answered, refused for good, or `patience` is over.
-    async fn ask_leader(
+    async fn send_to_leader(
         &self,
         group: GroupId,
         body: v1::request::Body,
-        patience: Duration,
+        timeout: Duration,
     ) -> Result<(Vec<u8>, Position), Unanswered> {
-        let deadline = Instant::now() + patience;
+        let deadline = Instant::now() + timeout;
         let attempt_max = match &body {
             v1::request::Body::Query(_) => QUERY_ATTEMPT_MAX,
             v1::request::Body::Propose(_) => ATTEMPT_MAX,
@@ -291,7 +291,7 @@ impl GrpcCluster {
             }
             let known = self.leader(group);
             // A leader that gives this client no answer may answer the other nodes.
-            let forward = known.as_ref().is_some_and(|leader| self.is_cut_off(leader));
+            let forward = known.as_ref().is_some_and(|leader| self.is_unreachable(leader));
             let address = known.clone().filter(|_| !forward).unwrap_or_else(|| {
                 seed = self.seed_after(&seed);
                 seed.clone()
@@ -299,7 +299,7 @@ impl GrpcCluster {
             match self.attempt(&address, group, body.clone(), left.min(attempt_max), forward).await {
                 Attempt::Answered(answer, position, leader) => {
                     if known.is_none() || forward {
-                        self.note_leader(group, Some(leader.unwrap_or(address)));
+                        self.record_leader(group, Some(leader.unwrap_or(address)));
                     }
                     if has_waited {
                         self.found.send_replace(group);
@@ -315,7 +315,7 @@ impl GrpcCluster {
                     Kind::ShortOfMemory if !lost => return Err(Unanswered::ShortOfMemory(failure.detail)),
                     Kind::NotLeader if !failure.leader_address.is_empty() && failure.leader_address != address => {
                         self.add_seeds([failure.leader_address.clone()]);
-                        self.note_leader(group, Some(failure.leader_address));
+                        self.record_leader(group, Some(failure.leader_address));
                         // Go straight to that leader, but only once: nodes may send us in circles.
                         if pause == PAUSE_FIRST {
                             pause *= 2;
@@ -327,14 +327,14 @@ impl GrpcCluster {
                     Kind::DiskFull => full = true,
                     Kind::UnknownOutcome => {
                         lost = true;
-                        self.note_leader(group, None);
+                        self.record_leader(group, None);
                     }
-                    _ => self.note_leader(group, None),
+                    _ => self.record_leader(group, None),
                 },
-                Attempt::NotSent => self.note_leader(group, None),
+                Attempt::NotSent => self.record_leader(group, None),
                 Attempt::Lost => {
                     lost = true;
-                    self.note_leader(group, None);
+                    self.record_leader(group, None);
                 }
             }
             self.pause(group, pause.min(deadline.saturating_duration_since(Instant::now()))).await;
@@ -347,8 +347,8 @@ impl GrpcCluster {
     /// all that lose a leader lose it at the same moment, and should not search at the same moment too.
     async fn pause(&self, group: GroupId, pause: Duration) {
         let mut found = self.found.subscribe();
-        let turn = self.turn.fetch_add(1, Ordering::Relaxed) % TURNS;
-        let pause = pause / 2 + pause * (turn as u32) / (2 * TURNS as u32);
+        let turn = self.turn.fetch_add(1, Ordering::Relaxed) % JITTER_STEPS;
+        let pause = pause / 2 + pause * (turn as u32) / (2 * JITTER_STEPS as u32);
         let elsewhere = async {
             while found.changed().await.is_ok() {
                 if *found.borrow_and_update() == group {
@@ -381,14 +381,14 @@ impl Cluster for GrpcCluster {
         &self,
         group: GroupId,
         envelope: Vec<u8>,
-        patience: Duration,
+        timeout: Duration,
     ) -> BoxFuture<'_, Result<(Reply, Position), ProposeError>> {
         Box::pin(async move {
             let body = v1::request::Body::Propose(envelope.into());
-            let answered = self.ask_leader(group, body, patience).await;
+            let answered = self.send_to_leader(group, body, timeout).await;
             // Later answers from any replica must include this command.
             let (answer, position) =
-                answered.inspect(|(_, position)| self.note_position(group, *position)).map_err(|unanswered| {
+                answered.inspect(|(_, position)| self.record_position(group, *position)).map_err(|unanswered| {
                     match unanswered {
                         Unanswered::NoLeader => ProposeError::NoLeader(group),
                         Unanswered::Overloaded => ProposeError::Overloaded(group),
@@ -410,7 +410,7 @@ impl Cluster for GrpcCluster {
         group: GroupId,
         query: Vec<u8>,
         consistency: Consistency,
-        patience: Duration,
+        timeout: Duration,
     ) -> BoxFuture<'_, Result<(Vec<u8>, Position), QueryError>> {
         Box::pin(async move {
             let explain = |unanswered| match unanswered {
@@ -423,10 +423,10 @@ impl Cluster for GrpcCluster {
                     let consistency = Some(v1::query::Consistency::Linearizable(true));
                     let body = v1::request::Body::Query(v1::Query { query, consistency });
                     // Later answers from any replica must not be older than this one.
-                    let answered = self.ask_leader(group, body, patience).await;
-                    answered.inspect(|(_, position)| self.note_position(group, *position))
+                    let answered = self.send_to_leader(group, body, timeout).await;
+                    answered.inspect(|(_, position)| self.record_position(group, *position))
                 }
-                Consistency::AppliedMin(index) => self.ask_any(group, query, index, patience).await,
+                Consistency::AppliedMin(index) => self.query_any_replica(group, query, index, timeout).await,
             };
             answered.map_err(explain)
         })

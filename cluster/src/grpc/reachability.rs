@@ -11,7 +11,7 @@ use vestibule_engine::Timestamp;
 use vestibule_proto::v1;
 
 /// How long a node must give no answer before it is logged. It may have been started just now.
-const QUIET_MAX: Duration = Duration::from_secs(3);
+const LOG_DELAY: Duration = Duration::from_secs(3);
 /// An answer that takes longer says too little about a clock.
 const ROUND_TRIP_MAX: Duration = Duration::from_millis(400);
 
@@ -46,12 +46,12 @@ pub(crate) struct Contact {
     /// What its clock showed at a moment.
     clock: Option<(Timestamp, Instant)>,
     /// Whether it was logged that it cannot be reached.
-    told: bool,
+    is_logged: bool,
 }
 
 impl GrpcCluster {
     /// The node at `address` has answered.
-    pub(crate) fn note_answer(&self, address: &str) {
+    pub(crate) fn record_response(&self, address: &str) {
         let mut contacts = lock(&self.contacts);
         if let Some(contact) = contacts.get_mut(address) {
             (contact.heard, contact.failing) = (Some(Instant::now()), None);
@@ -62,8 +62,8 @@ impl GrpcCluster {
     }
 
     /// The same with its status, for which it was asked at `begun`.
-    pub(crate) fn note_status(&self, address: &str, status: &v1::StatusResponse, begun: Instant) {
-        self.note_answer(address);
+    pub(crate) fn record_status(&self, address: &str, status: &v1::StatusResponse, begun: Instant) {
+        self.record_response(address);
         let took = begun.elapsed();
         let mut contacts = lock(&self.contacts);
         for member in &status.members {
@@ -77,7 +77,7 @@ impl GrpcCluster {
     }
 
     /// A call to the node that began at `begun` got no answer.
-    pub(crate) fn note_failure(&self, address: &str, why: Unreached, begun: Instant) {
+    pub(crate) fn record_failure(&self, address: &str, why: Unreached, begun: Instant) {
         let mut contacts = lock(&self.contacts);
         let contact = contacts.entry(address.to_owned()).or_default();
         // An answer since then shows that the node is there.
@@ -92,7 +92,7 @@ impl GrpcCluster {
     }
 
     /// Whether the last calls to the node got no answer.
-    pub(crate) fn is_cut_off(&self, address: &str) -> bool {
+    pub(crate) fn is_unreachable(&self, address: &str) -> bool {
         lock(&self.contacts).get(address).is_some_and(|contact| contact.failing.is_some())
     }
 
@@ -122,25 +122,25 @@ impl GrpcCluster {
     }
 
     /// Forgets nodes that are not known any more, and logs which ones cannot be reached, and which can be again.
-    pub(crate) fn look_over_nodes(&self) {
+    pub(crate) fn log_reachability(&self) {
         let seeds = self.seeds();
         let is_isolated = self.known_isolation().is_some();
         let mut contacts = lock(&self.contacts);
         contacts.retain(|address, _| seeds.contains(address));
-        if !self.tells.load(Ordering::Relaxed) {
+        if !self.logs_reachability.load(Ordering::Relaxed) {
             return;
         }
         for (address, contact) in contacts.iter_mut() {
             match &contact.failing {
-                Some((why, since)) if !contact.told && !is_isolated && since.elapsed() >= QUIET_MAX => {
-                    contact.told = true;
+                Some((why, since)) if !contact.is_logged && !is_isolated && since.elapsed() >= LOG_DELAY => {
+                    contact.is_logged = true;
                     tracing::warn!(
                         "the node at {address} cannot be reached from here: {why}. What it leads is sold through the \
                          other nodes, if they reach it"
                     );
                 }
-                None if contact.told => {
-                    contact.told = false;
+                None if contact.is_logged => {
+                    contact.is_logged = false;
                     tracing::warn!("the node at {address} can be reached again");
                 }
                 _ => {}

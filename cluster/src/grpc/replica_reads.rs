@@ -19,7 +19,7 @@ pub(crate) struct ReadPoint {
 
 impl GrpcCluster {
     pub(super) fn read_point(&self, group: GroupId) -> ReadPoint {
-        lock(&self.readings).entry(group).or_insert_with(|| self.first_read_point()).clone()
+        lock(&self.read_points).entry(group).or_insert_with(|| self.first_read_point()).clone()
     }
 
     fn first_read_point(&self) -> ReadPoint {
@@ -29,7 +29,7 @@ impl GrpcCluster {
     /// Moves on to the next replica after the one at `point` failed, unless another request has done so already.
     pub(super) fn leave_read_point(&self, group: GroupId, point: &ReadPoint) {
         let next = self.seed_after(&point.address);
-        if let Some(current) = lock(&self.readings).get_mut(&group)
+        if let Some(current) = lock(&self.read_points).get_mut(&group)
             && current.address == point.address
         {
             current.address = next;
@@ -37,8 +37,8 @@ impl GrpcCluster {
     }
 
     /// Notes that the group has applied `position`. Later queries are not answered from an older state.
-    pub(crate) fn note_position(&self, group: GroupId, position: Position) {
-        let mut readings = lock(&self.readings);
+    pub(crate) fn record_position(&self, group: GroupId, position: Position) {
+        let mut readings = lock(&self.read_points);
         let current = readings.entry(group).or_insert_with(|| self.first_read_point());
         // Answered entries are committed, so the index alone orders them.
         current.index = current.index.max(position.index);
@@ -46,14 +46,14 @@ impl GrpcCluster {
 
     /// Sends a query to one replica after another, until one answers that has applied enough (see [`ReadPoint`]) or
     /// `patience` is over.
-    pub(super) async fn ask_any(
+    pub(super) async fn query_any_replica(
         &self,
         group: GroupId,
         query: bytes::Bytes,
         applied_min: u64,
-        patience: Duration,
+        timeout: Duration,
     ) -> Result<(Vec<u8>, Position), Unanswered> {
-        let deadline = Instant::now() + patience;
+        let deadline = Instant::now() + timeout;
         let mut tried = 0;
         loop {
             let left = deadline.saturating_duration_since(Instant::now());
@@ -67,7 +67,7 @@ impl GrpcCluster {
             let share = left.min(QUERY_ATTEMPT_MAX);
             match self.attempt(&point.address, group, body, share, false).await {
                 Attempt::Answered(answer, position, _) => {
-                    self.note_position(group, position);
+                    self.record_position(group, position);
                     return Ok((answer, position));
                 }
                 Attempt::Failed(failure) if failure.kind() == Kind::Malformed => {

@@ -44,15 +44,15 @@ impl Session {
     /// A session over this channel.
     pub fn start(channel: Channel) -> Self {
         let (outgoing, queue) = mpsc::channel(SESSION_LEN_MAX);
-        tokio::spawn(keep_session(channel, queue));
+        tokio::spawn(run_session(channel, queue));
         Self { outgoing }
     }
 
     /// Sends a request, and waits for its answer.
-    pub async fn ask(&self, request: v1::Request, patience: Duration) -> Result<v1::Response, SessionError> {
+    pub async fn ask(&self, request: v1::Request, timeout: Duration) -> Result<v1::Response, SessionError> {
         let (answer, answered) = oneshot::channel();
         self.outgoing.try_send(Outgoing { request, answer }).map_err(|_| SessionError::Full)?;
-        match tokio::time::timeout(patience, answered).await {
+        match tokio::time::timeout(timeout, answered).await {
             Ok(Ok(result)) => result,
             Ok(Err(_)) | Err(_) => Err(SessionError::Lost),
         }
@@ -60,7 +60,7 @@ impl Session {
 }
 
 /// Runs the session with one node for as long as a handle to it exists.
-async fn keep_session(channel: Channel, mut queue: mpsc::Receiver<Outgoing>) {
+async fn run_session(channel: Channel, mut queue: mpsc::Receiver<Outgoing>) {
     // Connect only when there is a first request: an address that is never used costs nothing.
     let mut first = queue.recv().await;
     while let Some(outgoing) = first.take() {

@@ -13,9 +13,9 @@ use vestibule_proto::v1::access_server::{Access, AccessServer};
 
 /// A stand-in for a node: it serves the directory and nothing else.
 #[derive(Clone)]
-pub(crate) struct Actor(Arc<Mutex<Part>>);
+pub(crate) struct FakeNode(Arc<Mutex<FakeState>>);
 
-pub(crate) struct Part {
+pub(crate) struct FakeState {
     pub(crate) directory: Directory,
     /// The index of the last applied command.
     pub(crate) index: u64,
@@ -28,10 +28,10 @@ pub(crate) struct Part {
     pub(crate) status: v1::StatusResponse,
 }
 
-impl Actor {
+impl FakeNode {
     /// Starts one that leads. Returns it with its address.
     pub(crate) async fn start() -> (Self, String) {
-        let actor = Self(Arc::new(Mutex::new(Part {
+        let actor = Self(Arc::new(Mutex::new(FakeState {
             directory: Directory::new(GroupId::DIRECTORY),
             index: 0,
             leader: None,
@@ -47,12 +47,12 @@ impl Actor {
     }
 
     /// What it serves, and how it misbehaves.
-    pub(crate) fn part(&self) -> std::sync::MutexGuard<'_, Part> {
+    pub(crate) fn state(&self) -> std::sync::MutexGuard<'_, FakeState> {
         lock(&self.0)
     }
 }
 
-impl Part {
+impl FakeState {
     /// Serves a request: no answer, an answer, or an error that ends the session.
     fn serve(&mut self, request: v1::Request) -> Option<Result<v1::Response, Status>> {
         if self.is_silent {
@@ -95,7 +95,7 @@ impl Part {
 }
 
 #[tonic::async_trait]
-impl Access for Actor {
+impl Access for FakeNode {
     type SessionStream = BoxStream<'static, Result<v1::Response, Status>>;
     type WatchStream = BoxStream<'static, Result<v1::WatchItem, Status>>;
     type BackupStream = BoxStream<'static, Result<v1::SnapshotChunk, Status>>;
@@ -103,7 +103,7 @@ impl Access for Actor {
     async fn session(&self, request: Request<Streaming<v1::Request>>) -> Result<Response<Self::SessionStream>, Status> {
         let actor = self.clone();
         let answers = request.into_inner().filter_map(move |request| {
-            let answer = request.ok().and_then(|request| actor.part().serve(request));
+            let answer = request.ok().and_then(|request| actor.state().serve(request));
             async { answer }
         });
         Ok(Response::new(answers.boxed()))
@@ -114,7 +114,7 @@ impl Access for Actor {
     }
 
     async fn status(&self, _request: Request<v1::StatusRequest>) -> Result<Response<v1::StatusResponse>, Status> {
-        Ok(Response::new(self.part().status.clone()))
+        Ok(Response::new(self.state().status.clone()))
     }
 
     async fn backup(&self, _request: Request<v1::BackupRequest>) -> Result<Response<Self::BackupStream>, Status> {
@@ -131,9 +131,9 @@ impl Access for Actor {
 
 /// Connects to no address, and counts the attempts for each.
 #[derive(Default)]
-struct Deserted(Mutex<BTreeMap<String, usize>>);
+struct FailingConnector(Mutex<BTreeMap<String, usize>>);
 
-impl Connector for Deserted {
+impl Connector for FailingConnector {
     fn channel(&self, address: &str) -> std::io::Result<Channel> {
         *lock(&self.0).entry(address.to_owned()).or_default() += 1;
         Err(std::io::Error::other("no node is there"))
@@ -143,7 +143,7 @@ impl Connector for Deserted {
 /// Seed 1180 of the simulator: all nodes that a gateway knew were replaced before it learned of any other.
 #[tokio::test(start_paused = true)]
 async fn nodes_that_are_gone_do_not_keep_it_from_hearing_of_others() {
-    let connector = Arc::new(Deserted::default());
+    let connector = Arc::new(FailingConnector::default());
     let _cluster = GrpcCluster::new(["a", "b", "c"].map(str::to_owned).to_vec(), connector.clone());
     tokio::time::sleep(MEMBERS_INTERVAL / 2).await;
     let asked = lock(&connector.0).clone();
@@ -154,7 +154,7 @@ async fn nodes_that_are_gone_do_not_keep_it_from_hearing_of_others() {
 #[tokio::test(start_paused = true)]
 async fn every_request_that_looks_for_a_leader_asks_every_node() {
     for requests in 1..=4 {
-        let connector = Arc::new(Deserted::default());
+        let connector = Arc::new(FailingConnector::default());
         let cluster = GrpcCluster::new(["a", "b", "c", "d"].map(str::to_owned).to_vec(), connector.clone());
         let ask = || cluster.propose_bytes(GroupId(1), Vec::new(), Duration::from_secs(1));
         futures::future::join_all((0..requests).map(|_| ask())).await;
@@ -168,7 +168,7 @@ async fn gateways_that_were_started_alike_read_from_different_nodes() {
     let nodes = ["a:1", "b:1", "c:1"].map(str::to_owned);
     let (mut first, mut second) = (BTreeMap::<_, u32>::new(), BTreeMap::<_, u32>::new());
     for draw in 1..=300 {
-        let cluster = GrpcCluster::new(nodes.to_vec(), Arc::new(Deserted::default()));
+        let cluster = GrpcCluster::new(nodes.to_vec(), Arc::new(FailingConnector::default()));
         cluster.shuffle(draw);
         let point = cluster.read_point(GroupId::DIRECTORY);
         // The first one fails, for all of them at the same moment.
@@ -201,30 +201,30 @@ fn members_as_of(applied_index: u64, members: &[(u64, &str, &str)]) -> v1::Statu
 #[tokio::test]
 async fn addresses_at_which_no_node_is_any_more_are_forgotten() {
     let given = ["any:1", "b:1"].map(str::to_owned).to_vec();
-    let cluster = GrpcCluster::new(given, Arc::new(Deserted::default()));
-    cluster.note_members(&members_as_of(5, &[(1, "a:1", "active"), (2, "b:1", "active"), (3, "c:1", "draining")]));
+    let cluster = GrpcCluster::new(given, Arc::new(FailingConnector::default()));
+    cluster.update_members(&members_as_of(5, &[(1, "a:1", "active"), (2, "b:1", "active"), (3, "c:1", "draining")]));
     assert_eq!(cluster.seeds(), ["any:1", "b:1", "a:1", "c:1"]);
     // Node 1 has moved, node 2 was removed. `any:1` was given and may stand for several nodes, so it stays.
     let moved = [(1, "a:2", "active"), (2, "b:1", "removed"), (3, "c:1", "active")];
-    cluster.note_members(&members_as_of(8, &moved));
+    cluster.update_members(&members_as_of(8, &moved));
     assert_eq!(cluster.seeds(), ["any:1", "c:1", "a:2"]);
     // A node that is behind removes nothing, nor does one that has not read the directory.
-    cluster.note_members(&members_as_of(7, &[(1, "a:1", "active")]));
-    cluster.note_members(&members_as_of(9, &[(4, "d:1", "")]));
+    cluster.update_members(&members_as_of(7, &[(1, "a:1", "active")]));
+    cluster.update_members(&members_as_of(9, &[(4, "d:1", "")]));
     assert_eq!(cluster.seeds(), ["any:1", "c:1", "a:2", "a:1", "d:1"]);
     // Addresses that are no longer used make room, however often nodes move.
     for turn in 0..2 * SESSIONS_MAX as u64 {
         let address = format!("a:{}", turn + 3);
-        cluster.note_members(&members_as_of(10 + turn, &[(1, &address, "active"), (3, "c:1", "active")]));
+        cluster.update_members(&members_as_of(10 + turn, &[(1, &address, "active"), (3, "c:1", "active")]));
         assert_eq!(cluster.seeds(), ["any:1", "c:1", &address]);
     }
 }
 
 /// The number of organisations, and the index of the directory that the answer includes.
 async fn organisations(cluster: &GrpcCluster, consistency: Consistency) -> Result<(usize, u64), QueryError> {
-    let (cluster, patience): (&dyn Cluster, _) = (cluster, Duration::from_secs(2));
+    let (cluster, timeout): (&dyn Cluster, _) = (cluster, Duration::from_secs(2));
     let query = DirectoryQuery::Organisations;
-    let (answer, position) = cluster.query::<Directory>(GroupId::DIRECTORY, &query, consistency, patience).await?;
+    let (answer, position) = cluster.query::<Directory>(GroupId::DIRECTORY, &query, consistency, timeout).await?;
     match answer {
         DirectoryAnswer::Organisations(organisations) => Ok((organisations.len(), position.index)),
         other => panic!("{other:?} is no answer to that"),
@@ -233,9 +233,9 @@ async fn organisations(cluster: &GrpcCluster, consistency: Consistency) -> Resul
 
 #[tokio::test]
 async fn whatever_is_read_contains_what_was_done_before() {
-    let (late, late_at) = Actor::start().await;
-    let (_leader, leader_at) = Actor::start().await;
-    late.part().leader = Some(leader_at.clone());
+    let (late, late_at) = FakeNode::start().await;
+    let (_leader, leader_at) = FakeNode::start().await;
+    late.state().leader = Some(leader_at.clone());
     let cluster = GrpcCluster::new(vec![late_at, leader_at], Arc::new(TcpConnector));
     assert_eq!(organisations(&cluster, Consistency::AppliedMin(0)).await, Ok((0, 0)), "the late one is read");
     let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name: "House".to_owned() });
@@ -247,12 +247,12 @@ async fn whatever_is_read_contains_what_was_done_before() {
 
 #[tokio::test]
 async fn a_leader_that_falls_silent_does_not_use_up_the_patience_of_a_query() {
-    let (first, first_at) = Actor::start().await;
-    let (_second, second_at) = Actor::start().await;
+    let (first, first_at) = FakeNode::start().await;
+    let (_second, second_at) = FakeNode::start().await;
     let cluster = GrpcCluster::new(vec![second_at, first_at.clone()], Arc::new(TcpConnector));
-    cluster.note_leader(GroupId::DIRECTORY, Some(first_at));
+    cluster.record_leader(GroupId::DIRECTORY, Some(first_at));
     assert_eq!(organisations(&cluster, Consistency::Linearizable).await, Ok((0, 0)));
     // The query must reach the second node well before its patience of 2 s ends.
-    first.part().is_silent = true;
+    first.state().is_silent = true;
     assert_eq!(organisations(&cluster, Consistency::Linearizable).await, Ok((0, 0)));
 }

@@ -1,7 +1,7 @@
 //! TLS connections in both directions. Each uses the certificates that are current when it is made.
 
 use super::identity::Tls;
-use super::expiry::Terms;
+use super::expiry::CertificateExpiry;
 use crate::ids::NodeId;
 use crate::seams::{CONNECT_TIMEOUT, Connector, endpoint};
 use crate::tls::{NODE, node_name};
@@ -28,21 +28,21 @@ const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(2);
 /// The most handshakes at the same time. Further callers wait.
 const HANDSHAKES_MAX: usize = 1_024;
 /// How long an expired certificate is not logged again.
-const COMPLAINT_INTERVAL: Duration = Duration::from_secs(3_600);
+const EXPIRY_LOG_INTERVAL: Duration = Duration::from_secs(3_600);
 /// The most certificates that are remembered as logged.
-const COMPLAINTS_MAX: usize = 256;
+const LOGGED_CERTIFICATES_MAX: usize = 256;
 
 /// Whose expired certificates were logged, and when. A refused caller retries many times a second.
 #[derive(Debug, Default)]
-pub(crate) struct Complaints(Mutex<BTreeMap<String, Instant>>);
+pub(crate) struct ExpiryLogThrottle(Mutex<BTreeMap<String, Instant>>);
 
-impl Complaints {
+impl ExpiryLogThrottle {
     /// Whether to log this one now.
     fn is_due(&self, whose: &str) -> bool {
         let mut said = self.0.lock().expect("no holder of this lock panics");
         let now = Instant::now();
-        said.retain(|_, at| now.duration_since(*at) < COMPLAINT_INTERVAL);
-        if said.len() >= COMPLAINTS_MAX || said.contains_key(whose) {
+        said.retain(|_, at| now.duration_since(*at) < EXPIRY_LOG_INTERVAL);
+        if said.len() >= LOGGED_CERTIFICATES_MAX || said.contains_key(whose) {
             return false;
         }
         said.insert(whose.to_owned(), now);
@@ -61,18 +61,18 @@ fn expired_at(error: &Error) -> Option<UnixTime> {
 /// Verifies the certificates of callers as rustls does, and logs those that have expired. The callers themselves only
 /// see a closed connection.
 #[derive(Debug)]
-pub(crate) struct Callers {
+pub(crate) struct LoggingClientVerifier {
     verifier: Arc<dyn ClientCertVerifier>,
-    complaints: Arc<Complaints>,
+    log_throttle: Arc<ExpiryLogThrottle>,
 }
 
-impl Callers {
-    pub(crate) fn new(verifier: Arc<dyn ClientCertVerifier>, complaints: Arc<Complaints>) -> Self {
-        Self { verifier, complaints }
+impl LoggingClientVerifier {
+    pub(crate) fn new(verifier: Arc<dyn ClientCertVerifier>, log_throttle: Arc<ExpiryLogThrottle>) -> Self {
+        Self { verifier, log_throttle }
     }
 }
 
-impl ClientCertVerifier for Callers {
+impl ClientCertVerifier for LoggingClientVerifier {
     fn root_hint_subjects(&self) -> &[DistinguishedName] {
         self.verifier.root_hint_subjects()
     }
@@ -90,7 +90,7 @@ impl ClientCertVerifier for Callers {
             && let Ok(certificate) = webpki::EndEntityCert::try_from(own)
         {
             let whose = certificate.valid_dns_names().next().unwrap_or("nobody");
-            if self.complaints.is_due(whose) {
+            if self.log_throttle.is_due(whose) {
                 let seconds_ago = now.as_secs().saturating_sub(end.as_secs());
                 tracing::error!(whose, seconds_ago, "a caller is turned away: its certificate has expired");
             }
@@ -161,14 +161,14 @@ impl TlsConnector {
             .connect_timeout(CONNECT_TIMEOUT + HANDSHAKE_TIMEOUT);
         let connect = move |uri: Uri| {
             let (tls, address, name) = (tls.clone(), address.clone(), name.clone());
-            async move { Ok::<_, io::Error>(TokioIo::new(shake_hands(&tls, uri, &address, &name).await?)) }
+            async move { Ok::<_, io::Error>(TokioIo::new(connect_tls(&tls, uri, &address, &name).await?)) }
         };
         Ok(endpoint.connect_with_connector_lazy(tower::service_fn(connect)))
     }
 }
 
 /// Connects to `uri`, where the other side must prove the name `name`.
-async fn shake_hands(tls: &Tls, uri: Uri, address: &str, name: &str) -> io::Result<client::TlsStream<TcpStream>> {
+async fn connect_tls(tls: &Tls, uri: Uri, address: &str, name: &str) -> io::Result<client::TlsStream<TcpStream>> {
     let mut connector = HttpConnector::new();
     connector.set_nodelay(true);
     connector.set_connect_timeout(Some(CONNECT_TIMEOUT));
@@ -182,7 +182,7 @@ async fn shake_hands(tls: &Tls, uri: Uri, address: &str, name: &str) -> io::Resu
         if cause.and_then(expired_at).is_none() {
             return error;
         }
-        if tls.complaints.is_due(address) {
+        if tls.log_throttle.is_due(address) {
             tracing::error!(address, name, "a node is not connected to: its certificate has expired");
         }
         io::Error::new(error.kind(), format!("the certificate of {name} at {address} has expired"))
@@ -198,7 +198,7 @@ impl Connector for TlsConnector {
         self.connect(address, &node_name(node))
     }
 
-    fn terms(&self) -> Option<Terms> {
+    fn terms(&self) -> Option<CertificateExpiry> {
         Some(self.0.terms())
     }
 }

@@ -6,15 +6,15 @@ use vestibule_engine::Timestamp;
 
 const DAY: Duration = Duration::from_secs(86_400);
 /// Operators are warned this long before a certificate expires.
-const NOTICE: Duration = DAY.saturating_mul(30);
+const WARNING_PERIOD: Duration = DAY.saturating_mul(30);
 /// How often they are warned.
 const REMINDER_INTERVAL: Duration = DAY;
 /// A node steps down this long before its certificate expires.
-const LEAD_MIN: Duration = Duration::from_secs(600);
+const STEP_DOWN_MARGIN: Duration = Duration::from_secs(600);
 
 /// When the certificates of one member expire.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Terms {
+pub struct CertificateExpiry {
     /// Its own certificate, or an intermediate one if that expires earlier.
     pub own: Timestamp,
     /// The certificate of the authority that it trusts.
@@ -29,7 +29,7 @@ pub fn seconds_left(until: Timestamp, now: Timestamp) -> i64 {
 
 /// Whether a certificate has expired or must be renewed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Standing {
+pub enum CertificateStatus {
     /// Nothing has to be done yet.
     Good,
     /// It must be renewed soon.
@@ -41,18 +41,18 @@ pub enum Standing {
     Expired,
 }
 
-impl Standing {
+impl CertificateStatus {
     /// The standing of a certificate that is valid for this many seconds.
     pub fn of(seconds_left: i64) -> Self {
         match seconds_left {
             ..=0 => Self::Expired,
-            _ if seconds_left > NOTICE.as_secs().cast_signed() => Self::Good,
+            _ if seconds_left > WARNING_PERIOD.as_secs().cast_signed() => Self::Good,
             _ => Self::Ending { seconds_left },
         }
     }
 }
 
-impl fmt::Display for Standing {
+impl fmt::Display for CertificateStatus {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let count = |number: i64, unit: &str| format!("{number} {unit}{}", if number == 1 { "" } else { "s" });
         let left = match self {
@@ -72,7 +72,7 @@ impl fmt::Display for Standing {
 /// Whether a node whose certificate is valid for this many seconds should lead no group: new connections to it fail, or
 /// soon will.
 pub fn runs_out(seconds_left: i64) -> bool {
-    seconds_left <= LEAD_MIN.as_secs().cast_signed()
+    seconds_left <= STEP_DOWN_MARGIN.as_secs().cast_signed()
 }
 
 /// Decides when to warn about a certificate: when it is first seen, once a day, and when it has expired.
@@ -83,13 +83,13 @@ pub struct Reminder {
 
 impl Reminder {
     /// What to report now about a certificate that expires at `until`, if anything.
-    pub fn due(&mut self, until: Timestamp, now: Timestamp) -> Option<Standing> {
-        let standing = Standing::of(seconds_left(until, now));
-        if standing == Standing::Good {
+    pub fn due(&mut self, until: Timestamp, now: Timestamp) -> Option<CertificateStatus> {
+        let standing = CertificateStatus::of(seconds_left(until, now));
+        if standing == CertificateStatus::Good {
             self.warned = None;
             return None;
         }
-        let has_expired = standing == Standing::Expired;
+        let has_expired = standing == CertificateStatus::Expired;
         // If the clock was set back, the time since the last warning is unknown. Any large difference counts as a day.
         let is_fresh = |at: Timestamp| now.0.abs_diff(at.0) < REMINDER_INTERVAL.as_millis() as u64;
         if self.warned.is_some_and(|(at, expired)| expired == has_expired && is_fresh(at)) {
@@ -122,7 +122,7 @@ mod tests {
             (0, "has expired"),
             (i64::MIN, "has expired"),
         ] {
-            assert_eq!(Standing::of(seconds_left).to_string(), says, "{seconds_left}");
+            assert_eq!(CertificateStatus::of(seconds_left).to_string(), says, "{seconds_left}");
         }
         assert_eq!(seconds_left(Timestamp(u64::MAX), Timestamp(0)), 18_446_744_073_709_551);
         assert_eq!(seconds_left(days(1), days(2)), -86_400);
@@ -137,14 +137,14 @@ mod tests {
     fn it_is_said_at_first_once_a_day_and_when_it_is_over() {
         let (mut reminder, end) = (Reminder::default(), days(100));
         assert_eq!(reminder.due(end, days(69)), None, "there is time");
-        let ending = |days: i64| Some(Standing::Ending { seconds_left: days * 86_400 });
+        let ending = |days: i64| Some(CertificateStatus::Ending { seconds_left: days * 86_400 });
         assert_eq!(reminder.due(end, days(70)), ending(30));
         assert_eq!(reminder.due(end, Timestamp(days(71).0 - 1)), None, "it was said today");
         assert_eq!(reminder.due(end, days(71)), ending(29));
-        assert_eq!(reminder.due(end, Timestamp(days(100).0 - 2_000)), Some(Standing::Ending { seconds_left: 2 }));
-        assert_eq!(reminder.due(end, end), Some(Standing::Expired), "that is news");
+        assert_eq!(reminder.due(end, Timestamp(days(100).0 - 2_000)), Some(CertificateStatus::Ending { seconds_left: 2 }));
+        assert_eq!(reminder.due(end, end), Some(CertificateStatus::Expired), "that is news");
         assert_eq!(reminder.due(end, Timestamp(end.0 + 1)), None);
-        assert_eq!(reminder.due(end, days(101)), Some(Standing::Expired));
+        assert_eq!(reminder.due(end, days(101)), Some(CertificateStatus::Expired));
         // A new certificate has taken its place, and later nears its end too.
         assert_eq!(reminder.due(days(466), days(101)), None);
         assert_eq!(reminder.due(days(466), days(440)), ending(26));

@@ -1,7 +1,7 @@
 //! The certificates of one member of a cluster. They can be renewed while it runs.
 
-use super::connection::{Callers, Complaints};
-use super::expiry::Terms;
+use super::connection::{LoggingClientVerifier, ExpiryLogThrottle};
+use super::expiry::CertificateExpiry;
 use crate::tls::bears;
 use rustls_pki_types::pem::PemObject;
 use rustls_pki_types::{CertificateDer, PrivateKeyDer, UnixTime};
@@ -42,7 +42,7 @@ pub enum TlsError {
 #[derive(Clone)]
 pub struct Tls {
     current: Arc<RwLock<Arc<Material>>>,
-    pub(crate) complaints: Arc<Complaints>,
+    pub(crate) log_throttle: Arc<ExpiryLogThrottle>,
 }
 
 /// Certificates and key that were read together and match.
@@ -50,7 +50,7 @@ pub(crate) struct Material {
     pem: [Vec<u8>; 3],
     authorities: Vec<CertificateDer<'static>>,
     chain: Vec<CertificateDer<'static>>,
-    terms: Terms,
+    terms: CertificateExpiry,
     pub(crate) server: Arc<ServerConfig>,
     pub(crate) client: Arc<ClientConfig>,
 }
@@ -65,9 +65,9 @@ impl Tls {
     /// Reads PEM files: the authority's certificate, the member's own certificate (followed by intermediate ones, if
     /// any) and its key. They must match.
     pub fn from_pem(authority: &[u8], certificate: &[u8], key: &[u8]) -> Result<Self, TlsError> {
-        let complaints = Arc::default();
-        let material = Material::new([authority, certificate, key], &complaints)?;
-        Ok(Self { current: Arc::new(RwLock::new(Arc::new(material))), complaints })
+        let log_throttle = Arc::default();
+        let material = Material::new([authority, certificate, key], &log_throttle)?;
+        Ok(Self { current: Arc::new(RwLock::new(Arc::new(material))), log_throttle })
     }
 
     pub(crate) fn current(&self) -> Arc<Material> {
@@ -90,7 +90,7 @@ impl Tls {
     }
 
     /// When the certificates expire.
-    pub fn terms(&self) -> Terms {
+    pub fn terms(&self) -> CertificateExpiry {
         self.current().terms
     }
 
@@ -102,7 +102,7 @@ impl Tls {
         if current.pem == [authority, certificate, key] {
             return Ok(false);
         }
-        let next = Material::new([authority, certificate, key], &self.complaints)?;
+        let next = Material::new([authority, certificate, key], &self.log_throttle)?;
         next.check(now)?;
         let own = next.chain.first();
         let is_lost = |name: &String| name.ends_with(".vestibule") && !own.is_some_and(|own| bears(own, name));
@@ -115,16 +115,16 @@ impl Tls {
 }
 
 impl Material {
-    fn new(pem: [&[u8]; 3], complaints: &Arc<Complaints>) -> Result<Self, TlsError> {
+    fn new(pem: [&[u8]; 3], log_throttle: &Arc<ExpiryLogThrottle>) -> Result<Self, TlsError> {
         let authorities = read(pem[0]).map_err(TlsError::Authority)?;
         let chain = read(pem[1]).map_err(TlsError::Certificate)?;
         let unfit = |error: &dyn fmt::Display| TlsError::Identity(error.to_string());
         let key = PrivateKeyDer::from_pem_slice(pem[2]).map_err(|error| unfit(&error))?;
         let ends = |certificates: &[CertificateDer<'_>]| {
-            let ends = certificates.iter().map(end_of_der).collect::<Result<Vec<_>, _>>();
+            let ends = certificates.iter().map(expiry_of_der).collect::<Result<Vec<_>, _>>();
             ends.map_err(|error| error.to_string())
         };
-        let terms = Terms {
+        let terms = CertificateExpiry {
             own: ends(&chain).map_err(TlsError::Certificate)?.into_iter().min().unwrap_or_default(),
             // While an authority is being replaced there are two certificates, and the newer one stays.
             authority: ends(&authorities).map_err(TlsError::Authority)?.into_iter().max().unwrap_or_default(),
@@ -139,7 +139,7 @@ impl Material {
         let server = ServerConfig::builder_with_provider(provider.clone()).with_safe_default_protocol_versions();
         let mut server = server
             .map_err(|error| unfit(&error))?
-            .with_client_cert_verifier(Arc::new(Callers::new(verifier, complaints.clone())))
+            .with_client_cert_verifier(Arc::new(LoggingClientVerifier::new(verifier, log_throttle.clone())))
             .with_single_cert(chain.clone(), key.clone_key())
             .map_err(|error| unfit(&error))?;
         server.alpn_protocols.push(PROTOCOL.to_vec());
@@ -184,13 +184,13 @@ fn verify(
 }
 
 /// When the first certificate in a PEM text expires.
-pub fn end_of(pem: &[u8]) -> Result<Timestamp, TlsError> {
+pub fn certificate_expiry(pem: &[u8]) -> Result<Timestamp, TlsError> {
     let certificates = read(pem).map_err(TlsError::Certificate)?;
-    end_of_der(&certificates[0]).map_err(|error| TlsError::Certificate(error.to_string()))
+    expiry_of_der(&certificates[0]).map_err(|error| TlsError::Certificate(error.to_string()))
 }
 
 /// webpki checks the dates first. So verifying at the end of time fails with the date of expiry.
-fn end_of_der(certificate: &CertificateDer<'_>) -> Result<Timestamp, webpki::Error> {
+fn expiry_of_der(certificate: &CertificateDer<'_>) -> Result<Timestamp, webpki::Error> {
     let certificate = match webpki::EndEntityCert::try_from(certificate) {
         // An authority's certificate may be of X.509 version 1, whose expiry nobody checks.
         Err(webpki::Error::UnsupportedCertVersion) => return Ok(Timestamp(u64::MAX)),

@@ -1,6 +1,6 @@
 //! Metrics about certificates, for nodes and gateways.
 
-use super::expiry::{Terms, seconds_left};
+use super::expiry::{CertificateExpiry, seconds_left};
 use crate::seams::{Clock, Connector};
 use prometheus_client::collector::Collector;
 use prometheus_client::encoding::{DescriptorEncoder, EncodeMetric};
@@ -11,24 +11,24 @@ use std::sync::{Arc, Mutex};
 
 /// Reports how long certificates are still valid. Clones share the list, which may be empty.
 #[derive(Clone)]
-pub struct CertificateFigures {
+pub struct CertificateMetrics {
     clock: Arc<dyn Clock>,
-    of: Arc<Mutex<Vec<Shown>>>,
+    of: Arc<Mutex<Vec<TrackedCertificate>>>,
 }
 
 /// A certificate's name in the metrics, and the connector that uses it.
-struct Shown {
+struct TrackedCertificate {
     name: &'static str,
     connector: Arc<dyn Connector>,
 }
 
-impl fmt::Debug for CertificateFigures {
+impl fmt::Debug for CertificateMetrics {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str("CertificateFigures")
     }
 }
 
-impl CertificateFigures {
+impl CertificateMetrics {
     /// Without certificates yet.
     pub fn new(clock: Arc<dyn Clock>) -> Self {
         Self { clock, of: Arc::default() }
@@ -36,14 +36,14 @@ impl CertificateFigures {
 
     /// Adds the certificate that `connector` uses, under this name.
     pub fn add(&self, name: &'static str, connector: Arc<dyn Connector>) {
-        self.of.lock().expect("no holder of this lock panics").push(Shown { name, connector });
+        self.of.lock().expect("no holder of this lock panics").push(TrackedCertificate { name, connector });
     }
 
     /// The seconds that each certificate is still valid, by name. All connectors trust the same authority.
     fn seconds(&self) -> Vec<(&'static str, i64)> {
         let now = self.clock.now();
         let of = self.of.lock().expect("no holder of this lock panics");
-        let terms: Vec<(&str, Terms)> =
+        let terms: Vec<(&str, CertificateExpiry)> =
             of.iter().filter_map(|shown| Some((shown.name, shown.connector.terms()?))).collect();
         let authority = terms.iter().map(|(_, terms)| ("authority", terms.authority)).take(1);
         let own = terms.iter().map(|(name, terms)| (*name, terms.own));
@@ -51,7 +51,7 @@ impl CertificateFigures {
     }
 }
 
-impl Collector for CertificateFigures {
+impl Collector for CertificateMetrics {
     fn encode(&self, mut encoder: DescriptorEncoder<'_>) -> fmt::Result {
         let help = "Seconds for which a certificate is good";
         let mut metric = encoder.encode_descriptor("certificate_left_seconds", help, None, MetricType::Gauge)?;

@@ -66,7 +66,7 @@ fn directory() -> Directory {
 }
 
 /// Applies all commands that decode. Each comes with its time, its length in two bytes, and as many bytes as that says.
-fn play<M: StateMachine>(group: GroupId, mut machine: M, mut rest: &[u8]) {
+fn apply_commands<M: StateMachine>(group: GroupId, mut machine: M, mut rest: &[u8]) {
     while let Some((head, tail)) = rest.split_at_checked(6) {
         let at = u32::from_le_bytes(head[..4].try_into().expect("four bytes"));
         let len = u16::from_le_bytes([head[4], head[5]]);

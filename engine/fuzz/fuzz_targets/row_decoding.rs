@@ -105,7 +105,7 @@ static DIRECTORY_ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
 });
 
 /// Rows as length of key, length of value (two bytes), key, value.
-fn rows_of(mut rest: &[u8]) -> Vec<Row> {
+fn parse_rows(mut rest: &[u8]) -> Vec<Row> {
     let mut rows = Vec::new();
     while let Some((head, tail)) = rest.split_at_checked(3) {
         let (key, tail) = tail.split_at(usize::from(head[0]).min(tail.len()));
@@ -118,7 +118,7 @@ fn rows_of(mut rest: &[u8]) -> Vec<Row> {
 
 /// The rows of a machine, with one change for each five bytes: what to change, which row, where (two bytes), and the
 /// new value. Past its end a value is cut, and a key grows by one number.
-fn bent(rows: &[Row], data: &[u8]) -> Vec<Row> {
+fn mutate_rows(rows: &[Row], data: &[u8]) -> Vec<Row> {
     let mut rows = rows.to_vec();
     for &[what, row, low, high, byte] in data.as_chunks::<5>().0 {
         let mut row = usize::from(row) % rows.len();
@@ -167,7 +167,7 @@ fuzz_target!(|data: &[u8]| {
     match kind % 4 {
         0 => load::<Shard>(GroupId(1), rows_of(data)),
         1 => load::<Directory>(GroupId::DIRECTORY, rows_of(data)),
-        2 => load::<Shard>(GroupId(1), bent(&SHARD_ROWS, data)),
-        _ => load::<Directory>(GroupId::DIRECTORY, bent(&DIRECTORY_ROWS, data)),
+        2 => load::<Shard>(GroupId(1), mutate_rows(&SHARD_ROWS, data)),
+        _ => load::<Directory>(GroupId::DIRECTORY, mutate_rows(&DIRECTORY_ROWS, data)),
     }
 });

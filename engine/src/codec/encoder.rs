@@ -27,10 +27,10 @@ pub(super) struct Encoder<'a>(pub(super) &'a mut Vec<u8>);
 
 /// The highest number that is encoded as one byte. Larger ones follow one of the marker bytes below.
 const SINGLE_MAX: u8 = 250;
-const LEADS_U16: u8 = 251;
-const LEADS_U32: u8 = 252;
-const LEADS_U64: u8 = 253;
-const LEADS_U128: u8 = 254;
+const MARKER_U16: u8 = 251;
+const MARKER_U32: u8 = 252;
+const MARKER_U64: u8 = 253;
+const MARKER_U128: u8 = 254;
 
 /// Positive numbers become even, negative ones odd.
 macro_rules! zigzag {
@@ -60,11 +60,11 @@ impl Encoder<'_> {
 
     fn put_long(&mut self, value: u64) {
         if value <= u64::from(u16::MAX) {
-            self.put::<2, 3>(LEADS_U16, (value as u16).to_le_bytes());
+            self.put::<2, 3>(MARKER_U16, (value as u16).to_le_bytes());
         } else if value <= u64::from(u32::MAX) {
-            self.put::<4, 5>(LEADS_U32, (value as u32).to_le_bytes());
+            self.put::<4, 5>(MARKER_U32, (value as u32).to_le_bytes());
         } else {
-            self.put::<8, 9>(LEADS_U64, value.to_le_bytes());
+            self.put::<8, 9>(MARKER_U64, value.to_le_bytes());
         }
     }
 
@@ -142,7 +142,7 @@ impl ser::Serializer for &mut Encoder<'_> {
     fn serialize_u128(self, value: u128) -> Result<(), NoEncoding> {
         match u64::try_from(value) {
             Ok(value) => self.put_u64(value),
-            Err(_) => self.put::<16, 17>(LEADS_U128, value.to_le_bytes()),
+            Err(_) => self.put::<16, 17>(MARKER_U128, value.to_le_bytes()),
         }
         Ok(())
     }

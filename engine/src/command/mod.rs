@@ -24,3 +24,6 @@ pub use order::*;
 pub use notifications::*;
 pub use relay::*;
 pub use shard::*;
+
+#[doc(hidden)]
+pub use crate::compat::command::*;

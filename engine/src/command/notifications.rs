@@ -125,7 +125,7 @@ pub struct NoteMailBounce {
 
 /// Something for a relay to do that belongs to no showtime.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Errand {
+pub enum RelayJob {
     /// Sends an organiser one of the mails that buyers get, with sample facts.
     TrialMail {
         /// Which, by its name: 1 to 40 bytes.
@@ -152,7 +152,7 @@ pub struct AskErrand {
     /// For which house.
     pub organisation: OrganisationId,
     /// What.
-    pub errand: Errand,
+    pub errand: RelayJob,
 }
 
 /// The most settings of an organisation.

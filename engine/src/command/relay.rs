@@ -13,9 +13,9 @@ use serde::{Deserialize, Serialize};
 /// The longest lease, in seconds.
 pub const LEASE_SECS_MAX: u32 = 300;
 /// The most parcels that one command parks, reports as delivered, or logs.
-pub const PARCELS_PER_COMMAND_MAX: usize = 1_000;
+pub const MESSAGES_PER_COMMAND_MAX: usize = 1_000;
 /// The most bytes of what a receiver has said.
-pub const SAID_LEN_MAX: usize = 300;
+pub const RESPONSE_TEXT_LEN_MAX: usize = 300;
 
 /// Takes a sink for one relay. Answers [`Outcome::Leased`](crate::Outcome::Leased), or
 /// [`Outcome::Busy`](crate::Outcome::Busy) while another has it.
@@ -49,7 +49,7 @@ pub struct AcknowledgeLeased {
     /// What became of parked lanes. Those that are gone count for nothing.
     pub progress: Vec<LaneProgress>,
     /// For the logs of their receivers, the oldest first.
-    pub tries: Vec<Try>,
+    pub tries: Vec<DeliveryAttempt>,
 }
 
 /// What has to reach one receiver in order.
@@ -65,7 +65,7 @@ pub struct Lane {
 
 /// One thing to deliver.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Parcel {
+pub struct OutboxMessage {
     /// The event.
     pub record: EventRecord,
     /// Tells apart several deliveries that come of one event; otherwise 0.
@@ -73,18 +73,18 @@ pub struct Parcel {
 }
 
 /// The sequence and the part of a parcel. A lane is delivered in this order.
-pub type ParcelId = (Sequence, u64);
+pub type OutboxMessageId = (Sequence, u64);
 
-impl Parcel {
+impl OutboxMessage {
     /// What tells it from others of its lane.
-    pub fn id(&self) -> ParcelId {
+    pub fn id(&self) -> OutboxMessageId {
         (self.record.sequence, self.part)
     }
 }
 
 /// That a lane could not be delivered.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Setback {
+pub struct DeliveryFailure {
     /// When it is tried again. `None`: only when somebody asks for that.
     pub next_at: Option<Timestamp>,
     /// Why, at most [`SAID_LEN_MAX`] bytes.
@@ -97,18 +97,18 @@ pub struct LaneProgress {
     /// Which.
     pub lane: Lane,
     /// These parcels leave it, and its failures are forgotten. A lane without parcels is gone.
-    pub delivered: Vec<ParcelId>,
+    pub delivered: Vec<OutboxMessageId>,
     /// Set if the next one failed.
-    pub setback: Option<Setback>,
+    pub setback: Option<DeliveryFailure>,
 }
 
 /// One attempt to deliver. A group keeps the last ones of each receiver.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Try {
+pub struct DeliveryAttempt {
     /// To whom.
     pub receiver: u64,
     /// What.
-    pub parcel: Parcel,
+    pub parcel: OutboxMessage,
     /// When, by the clock of the relay.
     pub at: Timestamp,
     /// How long it took, in milliseconds.
@@ -138,9 +138,9 @@ pub struct ParkDelivery {
     /// Which lane.
     pub lane: Lane,
     /// At least one.
-    pub parcels: Vec<Parcel>,
+    pub parcels: Vec<OutboxMessage>,
     /// Why. A lane that is parked already keeps what it has.
-    pub setback: Setback,
+    pub setback: DeliveryFailure,
 }
 
 /// Which parked lanes of a sink are meant.
@@ -156,13 +156,13 @@ pub enum Lanes {
 
 /// What people do about parked lanes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Remedy {
+pub enum DeadLetterAction {
     /// They are due now, and their failures are forgotten.
     Retry,
     /// They are gone, with all their parcels.
     Drop,
     /// This parcel is gone, and what waits behind it is due now.
-    Skip(ParcelId),
+    Skip(OutboxMessageId),
 }
 
 /// Retries or drops dead letters. One command changes a bounded number of lanes or parcels, and answers
@@ -174,7 +174,7 @@ pub struct MendLanes {
     /// Which.
     pub lanes: Lanes,
     /// What to do.
-    pub remedy: Remedy,
+    pub remedy: DeadLetterAction,
 }
 
 /// Delivers a parcel again that is in the log of a receiver: it is parked in the lane of its showtime, which is due now.
@@ -185,5 +185,5 @@ pub struct Redeliver {
     /// To whom.
     pub receiver: u64,
     /// Which.
-    pub parcel: ParcelId,
+    pub parcel: OutboxMessageId,
 }

@@ -15,7 +15,7 @@ pub(super) fn scheduled(outcome: &Outcome) -> &[ShowtimeRecord] {
 
 impl Directory {
     /// Remembers the hours of showtimes that were scheduled now.
-    pub(super) fn note_accessible_hours(&mut self, outcome: &Outcome, hours: u32) {
+    pub(super) fn record_accessible_hours(&mut self, outcome: &Outcome, hours: u32) {
         for record in scheduled(outcome) {
             self.accessible_hours.insert(record.showtime, hours);
             self.dirty.insert(Dirty::AccessibleHours(record.showtime));
@@ -23,7 +23,7 @@ impl Directory {
     }
 
     /// Drops the hours of a showtime that is active: its group has them now.
-    pub(super) fn forget_accessible_hours(&mut self, showtime: ShowtimeId) {
+    pub(super) fn remove_accessible_hours(&mut self, showtime: ShowtimeId) {
         if self.accessible_hours.remove(&showtime).is_some() {
             self.dirty.insert(Dirty::AccessibleHours(showtime));
         }

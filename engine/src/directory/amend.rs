@@ -1,16 +1,16 @@
 //! `MoveShowtime` and `ChangeProfile`: another start, and what buyers are told besides names and dates.
 
 use super::rows::Dirty;
-use super::{Directory, check_room};
-use crate::group_state::{Events, check_text, check_typed};
+use super::{Directory, check_capacity};
+use crate::group_state::{Events, check_text, check_user_text};
 use crate::{
-    Billing, ChangeProfile, Event, Move, MoveShowtime, Outcome, PROFILE_TEXT_LEN_MAX, PROFILE_TEXTS_MAX, ProfileOf,
+    ShowtimeSchedule, ChangeProfile, Event, Move, MoveShowtime, Outcome, PROFILE_TEXT_LEN_MAX, PROFILE_TEXTS_MAX, ProfileOf,
     Refusal, ShowtimeId, ShowtimeState,
 };
 
 impl Directory {
     pub(super) fn move_showtime(&mut self, ask: &MoveShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_typed(self.state.rules(), "reason", &ask.reason, 0, 200)?;
+        check_user_text(self.state.rules(), "reason", &ask.reason, 0, 200)?;
         let mut record = self.showtimes.get(&ask.showtime).ok_or(Refusal::NoSuchShowtime)?.clone();
         let is_new = record.starts_at != ask.starts_at;
         let is_taken = || self.overlapping(record.venue, &[ask.starts_at]).any(|other| other.showtime != ask.showtime);
@@ -39,13 +39,13 @@ impl Directory {
     pub(super) fn change_profile(&mut self, ask: &ChangeProfile) -> Result<Outcome, Refusal> {
         for (name, text) in &ask.texts {
             check_text("texts", name, 1, 40)?;
-            check_typed(self.state.rules(), name, text, 0, PROFILE_TEXT_LEN_MAX)?;
+            check_user_text(self.state.rules(), name, text, 0, PROFILE_TEXT_LEN_MAX)?;
         }
-        self.must_have(ask.of)?;
+        self.require_profile_owner(ask.of)?;
         let mut profile = self.profiles.get(&ask.of).cloned().unwrap_or_default();
         profile.extend(ask.texts.clone());
         profile.retain(|_, text| !text.is_empty());
-        check_room("texts of a profile", profile.len(), PROFILE_TEXTS_MAX + 1)?;
+        check_capacity("texts of a profile", profile.len(), PROFILE_TEXTS_MAX + 1)?;
 
         self.profiles.remove(&ask.of);
         self.profiles.extend((!profile.is_empty()).then_some((ask.of, profile)));
@@ -54,7 +54,7 @@ impl Directory {
     }
 
     /// Refuses the profile of something that does not exist.
-    pub(super) fn must_have(&self, of: ProfileOf) -> Result<(), Refusal> {
+    pub(super) fn require_profile_owner(&self, of: ProfileOf) -> Result<(), Refusal> {
         match of {
             ProfileOf::Organisation(id) => self.organisations.get(&id).map(drop).ok_or(Refusal::NoSuchOrganisation),
             ProfileOf::Venue(id) => self.venues.get(&id).map(drop).ok_or(Refusal::NoSuchVenue),
@@ -62,9 +62,9 @@ impl Directory {
         }
     }
 
-    pub(super) fn billing(&self, id: ShowtimeId) -> Option<Billing> {
+    pub(super) fn showtime_schedule(&self, id: ShowtimeId) -> Option<ShowtimeSchedule> {
         let record = self.showtimes.get(&id)?;
         let venue = self.venue_details(record.venue)?;
-        Some(Billing { starts_at: record.starts_at, moved: self.moves.get(&id).cloned(), venue })
+        Some(ShowtimeSchedule { starts_at: record.starts_at, moved: self.moves.get(&id).cloned(), venue })
     }
 }

@@ -1,7 +1,7 @@
 //! What a gateway needs to keep a copy of the catalogue: all events in pages, then what has changed since.
 
 use super::Directory;
-use crate::incremental::{Effort, cost};
+use crate::incremental::{QueryBudget, cost};
 use crate::{CatalogueEvent, CataloguePart, Event, EventDetails, EventEntry, EventId, Sequence, Timestamp, VenueId};
 use std::collections::BTreeSet;
 use std::ops::Bound;
@@ -15,7 +15,7 @@ impl Directory {
     /// The events after this one, as many as one look can take.
     pub(super) fn catalogue_after(&self, after: Option<EventId>) -> CataloguePart {
         let mut part = self.empty_part(self.state.journal.last_sequence());
-        let mut effort = Effort::new(&self.state.bounds);
+        let mut effort = QueryBudget::new(&self.state.bounds);
         for entry in self.events.range((after.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded)) {
             if effort.is_spent() {
                 part.has_more = true;
@@ -34,7 +34,7 @@ impl Directory {
             return None;
         }
         let mut part = self.empty_part(sequence);
-        let mut effort = Effort::new(&self.state.bounds);
+        let mut effort = QueryBudget::new(&self.state.bounds);
         let mut changed = BTreeSet::new();
         for record in records {
             if effort.is_spent() {
@@ -80,7 +80,7 @@ impl Directory {
         }
     }
 
-    fn catalogue_event(&self, entry: &EventEntry, effort: &mut Effort) -> CatalogueEvent {
+    fn catalogue_event(&self, entry: &EventEntry, effort: &mut QueryBudget) -> CatalogueEvent {
         let showtimes = self.index.by_start(entry.event).filter_map(|id| self.showtimes.get(&id));
         let mut starts: Vec<(Timestamp, VenueId)> = showtimes.map(|record| (record.starts_at, record.venue)).collect();
         starts.sort_unstable();
@@ -88,7 +88,7 @@ impl Directory {
         let venues: Vec<_> = venues.into_iter().filter_map(|venue| self.venue_details(venue)).collect();
         let EventDetails { title, description, performers, .. } = &entry.details;
         let len = title.len() + description.len() + performers.iter().map(String::len).sum::<usize>();
-        effort.spend(cost::COPY + len / cost::COPIED + starts.len() + venues.len() * cost::READ);
+        effort.spend(cost::COPY + len / cost::COPY_BYTES_PER_UNIT + starts.len() + venues.len() * cost::READ);
         CatalogueEvent { entry: entry.clone(), starts, venues }
     }
 }

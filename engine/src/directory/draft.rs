@@ -9,9 +9,9 @@
 //! it is not created in its group, and only its organisation sees it. Only a hot one may get another id in the end.
 
 use super::event::check_details;
-use super::overlap::Named;
+use super::overlap::ScheduleOptions;
 use super::rows::Dirty;
-use super::{Directory, check_room, check_version};
+use super::{Directory, check_capacity, check_version};
 use crate::group_state::{Events, check_text};
 use crate::shard::{check_each_price, check_prices};
 use crate::{
@@ -48,7 +48,7 @@ impl Directory {
             Some(draft) => draft.showtime,
             None => {
                 let group = self.choose_groups(None, 1, false)?[0].group;
-                check_room("drafts", self.index.drafts_of(ask.organisation), self.state.bounds.drafts_max)?;
+                check_capacity("drafts", self.index.draft_count(ask.organisation), self.state.bounds.drafts_max)?;
                 ShowtimeId::new(group, self.counters.showtime + 1)
             }
         };
@@ -72,7 +72,7 @@ impl Directory {
     pub(super) fn publish_draft(
         &mut self,
         ask: &PublishDraft,
-        named: Named<'_>,
+        named: ScheduleOptions<'_>,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         if !(1..=DATES_MAX).contains(&ask.dates.len()) {
@@ -92,9 +92,9 @@ impl Directory {
         check_version(ask.expected_version, draft.version)?;
         check_version(ask.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
         let starts: Vec<Timestamp> = ask.dates.iter().map(|date| date.starts_at).collect();
-        self.check_is_free(venue, draft.event, &starts, named)?;
+        self.check_venue_is_free(venue, draft.event, &starts, named)?;
         if new_event.is_some() {
-            check_room("events", self.events.len(), self.state.bounds.events_max)?;
+            check_capacity("events", self.events.len(), self.state.bounds.events_max)?;
         }
         let groups = self.choose_groups(Some(ask.draft), ask.dates.len() - 1, named.is_hot)?;
 
@@ -130,7 +130,7 @@ impl Directory {
                 version: 1,
             };
             self.put_showtime(record.clone());
-            self.keep_chosen(chosen, &record);
+            self.reserve_chosen_group(chosen, &record);
             events.push_group(Event::ShowtimeScheduled { showtime, event });
             showtimes.push(record);
         }

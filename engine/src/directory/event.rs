@@ -1,21 +1,21 @@
 //! `CreateEvent`, `UpdateEvent`, `DeleteEvent`: the catalogue.
 
 use super::rows::Dirty;
-use super::{Directory, check_room, check_version};
-use crate::group_state::{Events, check_typed};
+use super::{Directory, check_capacity, check_version};
+use crate::group_state::{Events, check_user_text};
 use crate::{
     CreateEvent, DeleteEvent, Event, EventDetails, EventEntry, EventId, Outcome, ProfileOf, Refusal, UpdateEvent,
 };
 
 pub(super) fn check_details(rules: crate::Rules, details: &EventDetails) -> Result<(), Refusal> {
-    check_typed(rules, "title", &details.title, 1, 300)?;
-    check_typed(rules, "description", &details.description, 0, 20_000)?;
-    check_typed(rules, "category", &details.category, 0, 100)?;
-    check_typed(rules, "city", &details.city, 0, 200)?;
+    check_user_text(rules, "title", &details.title, 1, 300)?;
+    check_user_text(rules, "description", &details.description, 0, 20_000)?;
+    check_user_text(rules, "category", &details.category, 0, 100)?;
+    check_user_text(rules, "city", &details.city, 0, 200)?;
     if details.performers.len() > 100 {
         return Err(Refusal::out_of_bounds("performers", "more than 100"));
     }
-    details.performers.iter().try_for_each(|performer| check_typed(rules, "performers", performer, 1, 200))
+    details.performers.iter().try_for_each(|performer| check_user_text(rules, "performers", performer, 1, 200))
 }
 
 impl Directory {
@@ -24,7 +24,7 @@ impl Directory {
         if !self.organisations.contains_key(&ask.organisation) {
             return Err(Refusal::NoSuchOrganisation);
         }
-        check_room("events", self.events.len(), self.state.bounds.events_max)?;
+        check_capacity("events", self.events.len(), self.state.bounds.events_max)?;
 
         self.counters.event += 1;
         let event = EventId(self.counters.event);

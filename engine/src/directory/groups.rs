@@ -8,7 +8,7 @@ use super::rows::Dirty;
 use super::{Directory, check_version};
 use crate::group_state::Events;
 use crate::{
-    Company, Event, GroupId, GroupPlan, GroupRecord, KeepGroup, KeptGroup, Outcome, PlanGroups, Refusal, SetGroups,
+    GroupOccupancy, Event, GroupId, GroupPlan, GroupRecord, KeepGroup, GroupReservation, Outcome, PlanGroups, Refusal, SetGroups,
     ShowtimeId, ShowtimeRecord, ShowtimeState,
 };
 use std::cmp::Reverse;
@@ -18,20 +18,20 @@ const GROUPS_MAX: u32 = 1_024;
 
 /// The group of a new showtime.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Chosen {
+pub(super) struct ChosenGroup {
     pub(super) group: GroupId,
     /// Whether it is to be kept for that showtime.
-    pub(super) is_own: bool,
+    pub(super) is_dedicated: bool,
 }
 
 /// A group while groups are chosen.
 struct Candidate {
     group: GroupId,
     /// Showtimes and drafts. Archived showtimes stay in their group, and count for the most that it can have.
-    ever: usize,
+    total: usize,
     /// The same without archived ones.
     load: usize,
-    is_kept: bool,
+    is_reserved: bool,
 }
 
 fn check_count(count: u32, least: u32) -> Result<(), Refusal> {
@@ -73,17 +73,17 @@ impl Directory {
     pub(super) fn keep_group(&mut self, ask: &KeepGroup) -> Result<Outcome, Refusal> {
         let (showtime, group) = (ask.showtime, ask.showtime.group());
         self.showtimes.get(&showtime).ok_or(Refusal::NoSuchShowtime)?;
-        let holder = self.kept_for(group).map(|kept| kept.showtime);
+        let holder = self.group_reservation(group).map(|kept| kept.showtime);
         match (ask.until, holder) {
             (Some(_), Some(other)) if other != showtime => return Err(Refusal::InUse),
-            (Some(_), None) if !self.may_keep_another(&self.candidates()) => {
+            (Some(_), None) if !self.can_reserve_another(&self.candidates()) => {
                 return Err(Refusal::AtCapacity { what: "groups for hot sales".into() });
             }
-            (Some(until), _) => self.kept.insert(group, KeptGroup { showtime, until }),
-            (None, _) if holder == Some(showtime) => self.kept.remove(&group),
+            (Some(until), _) => self.reserved_groups.insert(group, GroupReservation { showtime, until }),
+            (None, _) if holder == Some(showtime) => self.reserved_groups.remove(&group),
             (None, _) => return Ok(Outcome::Done),
         };
-        self.dirty.insert(Dirty::Kept(group));
+        self.dirty.insert(Dirty::ReservedGroup(group));
         Ok(Outcome::Done)
     }
 
@@ -102,18 +102,18 @@ impl Directory {
     }
 
     pub(super) fn group_plan(&self) -> GroupPlan {
-        let kept = self.kept.keys().filter_map(|&group| Some((group, self.kept_for(group)?))).collect();
+        let kept = self.reserved_groups.keys().filter_map(|&group| Some((group, self.group_reservation(group)?))).collect();
         GroupPlan { count: self.group_count, planned: self.last_group(), kept }
     }
 
-    pub(super) fn company(&self, id: ShowtimeId) -> Option<Company> {
+    pub(super) fn group_occupancy(&self, id: ShowtimeId) -> Option<GroupOccupancy> {
         let record = self.showtimes.get(&id)?;
         let is_to_come = record.state != ShowtimeState::Archived && record.starts_at > self.state.now;
         let candidates = self.candidates();
-        Some(Company {
-            others: (self.to_come(id.group()) - usize::from(is_to_come)) as u64,
-            elsewhere: self.emptiest(&candidates, None).map(|at| self.to_come(candidates[at].group) as u64),
-            kept: self.kept_for(id.group()),
+        Some(GroupOccupancy {
+            others: (self.upcoming_count(id.group()) - usize::from(is_to_come)) as u64,
+            elsewhere: self.emptiest(&candidates, None).map(|at| self.upcoming_count(candidates[at].group) as u64),
+            kept: self.group_reservation(id.group()),
         })
     }
 
@@ -124,7 +124,7 @@ impl Directory {
         draft: Option<ShowtimeId>,
         count: usize,
         is_hot: bool,
-    ) -> Result<Vec<Chosen>, Refusal> {
+    ) -> Result<Vec<ChosenGroup>, Refusal> {
         let mut candidates = self.candidates();
         if candidates.is_empty() {
             return Err(Refusal::NoGroups);
@@ -135,84 +135,84 @@ impl Directory {
         let mut choose = |home: Option<GroupId>| {
             let at_home = home.map(|group| group.0 as usize - 1);
             if let Some(at) = at_home {
-                candidates[at].ever -= 1;
+                candidates[at].total -= 1;
                 candidates[at].load -= 1;
             }
             let own = if is_hot { self.emptiest(&candidates, home) } else { None };
             let at = own.or(at_home).or_else(|| self.least_loaded(&candidates));
             let chosen = &mut candidates[at.ok_or(Refusal::AtCapacity { what: "showtimes of all groups".into() })?];
-            chosen.ever += 1;
+            chosen.total += 1;
             chosen.load += 1;
-            chosen.is_kept |= own.is_some();
-            Ok(Chosen { group: chosen.group, is_own: own.is_some() })
+            chosen.is_reserved |= own.is_some();
+            Ok(ChosenGroup { group: chosen.group, is_dedicated: own.is_some() })
         };
         let homes = draft.map(|draft| Some(draft.group())).into_iter().chain((0..count).map(|_| None));
         homes.map(&mut choose).collect()
     }
 
     /// Keeps the group of a new showtime for it, if it was chosen for that.
-    pub(super) fn keep_chosen(&mut self, chosen: Chosen, record: &ShowtimeRecord) {
-        if chosen.is_own {
+    pub(super) fn reserve_chosen_group(&mut self, chosen: ChosenGroup, record: &ShowtimeRecord) {
+        if chosen.is_dedicated {
             let until = KeepGroup::usual_end(self.state.now, record.sale.opens_at, record.starts_at);
-            self.kept.insert(chosen.group, KeptGroup { showtime: record.showtime, until });
-            self.dirty.insert(Dirty::Kept(chosen.group));
+            self.reserved_groups.insert(chosen.group, GroupReservation { showtime: record.showtime, until });
+            self.dirty.insert(Dirty::ReservedGroup(chosen.group));
         }
     }
 
-    fn kept_for(&self, group: GroupId) -> Option<KeptGroup> {
+    fn group_reservation(&self, group: GroupId) -> Option<GroupReservation> {
         let is_on_sale = |id| self.showtimes.get(id).is_some_and(|record| record.state != ShowtimeState::Archived);
-        self.kept.get(&group).filter(|kept| kept.until > self.state.now && is_on_sale(&kept.showtime)).copied()
+        self.reserved_groups.get(&group).filter(|kept| kept.until > self.state.now && is_on_sale(&kept.showtime)).copied()
     }
 
     fn candidates(&self) -> Vec<Candidate> {
         let candidate = |group| {
             let load = self.index.load(group);
             let ever = load.showtimes + load.drafts;
-            Candidate { group, ever, load: ever - load.archived, is_kept: self.kept_for(group).is_some() }
+            Candidate { group, total: ever, load: ever - load.archived, is_reserved: self.group_reservation(group).is_some() }
         };
         (1..=self.group_count).map(GroupId).map(candidate).collect()
     }
 
-    fn may_keep_another(&self, candidates: &[Candidate]) -> bool {
-        2 * (candidates.iter().filter(|candidate| candidate.is_kept).count() + 1) <= candidates.len()
+    fn can_reserve_another(&self, candidates: &[Candidate]) -> bool {
+        2 * (candidates.iter().filter(|candidate| candidate.is_reserved).count() + 1) <= candidates.len()
     }
 
     /// The showtimes of a group that have not begun, and its drafts.
-    fn to_come(&self, group: GroupId) -> usize {
+    fn upcoming_count(&self, group: GroupId) -> usize {
         self.index.starting_after(group, self.state.now) + self.index.load(group).drafts
     }
 
-    fn with_room<'a>(&self, candidates: &'a [Candidate]) -> impl Iterator<Item = (usize, &'a Candidate)> + use<'a> {
+    fn groups_with_capacity<'a>(&self, candidates: &'a [Candidate]) -> impl Iterator<Item = (usize, &'a Candidate)> + use<'a> {
         let max = self.state.bounds.group_showtimes_max;
-        candidates.iter().enumerate().filter(move |(_, candidate)| candidate.ever < max)
+        candidates.iter().enumerate().filter(move |(_, candidate)| candidate.total < max)
     }
 
     /// The group for a hot showtime, if one more can be kept. Its draft is in `home`, and does not count there.
     fn emptiest(&self, candidates: &[Candidate], home: Option<GroupId>) -> Option<usize> {
         let rank = |&(_, candidate): &(usize, &Candidate)| {
             let is_home = Some(candidate.group) == home;
-            (self.to_come(candidate.group) - usize::from(is_home), !is_home, Reverse(candidate.group))
+            (self.upcoming_count(candidate.group) - usize::from(is_home), !is_home, Reverse(candidate.group))
         };
-        let free = self.with_room(candidates).filter(|(_, candidate)| !candidate.is_kept);
-        free.min_by_key(rank).map(|(at, _)| at).filter(|_| self.may_keep_another(candidates))
+        let free = self.groups_with_capacity(candidates).filter(|(_, candidate)| !candidate.is_reserved);
+        free.min_by_key(rank).map(|(at, _)| at).filter(|_| self.can_reserve_another(candidates))
     }
 
     /// The group for any other showtime.
     fn least_loaded(&self, candidates: &[Candidate]) -> Option<usize> {
         let free = self.group_count / self.state.bounds.groups_per_free;
         let last_usual = if self.state.rules().leaves_groups_free { self.group_count - free } else { self.group_count };
-        let rank = |&(at, it): &(usize, &Candidate)| (it.is_kept, it.group.0 > last_usual, it.load, at);
-        self.with_room(candidates).min_by_key(rank).map(|(at, _)| at)
+        let rank = |&(at, it): &(usize, &Candidate)| (it.is_reserved, it.group.0 > last_usual, it.load, at);
+        self.groups_with_capacity(candidates).min_by_key(rank).map(|(at, _)| at)
     }
 
     pub(super) fn audit_groups(&self) -> Result<(), String> {
         if self.groups_planned.is_some_and(|planned| planned <= self.group_count || planned > GROUPS_MAX) {
             return Err("groups are planned that there are, or cannot be".into());
         }
-        let is_theirs = |(group, kept): (&GroupId, &KeptGroup)| {
+        let is_theirs = |(group, kept): (&GroupId, &GroupReservation)| {
             kept.showtime.group() == *group && self.showtimes.contains_key(&kept.showtime)
         };
-        if !self.kept.iter().all(is_theirs) {
+        if !self.reserved_groups.iter().all(is_theirs) {
             return Err("a group is kept for a showtime that it does not have".into());
         }
         match self

@@ -19,13 +19,13 @@ pub(super) struct Index {
     /// The showtimes of each event, by start.
     pub(super) showtimes: BTreeSet<(EventId, Timestamp, ShowtimeId)>,
     /// The drafts of events that exist.
-    more_dates: BTreeSet<(EventId, ShowtimeId)>,
+    drafts_by_event: BTreeSet<(EventId, ShowtimeId)>,
     /// Events that have drafts and no showtime.
     planned: BTreeSet<EventId>,
     pub(super) provisioning: BTreeSet<ShowtimeId>,
     loads: BTreeMap<GroupId, Load>,
     /// The showtimes of each group that are not archived, by start.
-    of_groups: BTreeSet<(GroupId, Timestamp, ShowtimeId)>,
+    showtimes_by_group: BTreeSet<(GroupId, Timestamp, ShowtimeId)>,
 }
 
 /// How many showtimes a group has.
@@ -67,7 +67,7 @@ impl Index {
     /// How many showtimes of a group start after this time.
     pub(super) fn starting_after(&self, group: GroupId, at: Timestamp) -> usize {
         let last = |at| (group, at, ShowtimeId(u64::MAX));
-        self.of_groups.range((Bound::Excluded(last(at)), Bound::Included(last(Timestamp(u64::MAX))))).count()
+        self.showtimes_by_group.range((Bound::Excluded(last(at)), Bound::Included(last(Timestamp(u64::MAX))))).count()
     }
 
     pub(super) fn has_showtimes(&self, event: EventId) -> bool {
@@ -82,7 +82,7 @@ impl Index {
     }
 
     pub(super) fn has_drafts(&self, event: EventId) -> bool {
-        self.more_dates.range((event, ShowtimeId(0))..=(event, ShowtimeId(u64::MAX))).next().is_some()
+        self.drafts_by_event.range((event, ShowtimeId(0))..=(event, ShowtimeId(u64::MAX))).next().is_some()
     }
 
     /// When the showtimes of an event start, in order.
@@ -100,7 +100,7 @@ impl Index {
     }
 
     /// Decides again whether an event is only planned.
-    fn plan(&mut self, event: EventId) {
+    fn update_planned(&mut self, event: EventId) {
         if self.has_drafts(event) && !self.has_showtimes(event) {
             self.planned.insert(event);
         } else {
@@ -109,8 +109,8 @@ impl Index {
     }
 
     /// How many drafts an organisation has.
-    pub(super) fn drafts_of(&self, house: OrganisationId) -> usize {
-        self.drafts.range((house, ShowtimeId(0))..=(house, ShowtimeId(u64::MAX))).count()
+    pub(super) fn draft_count(&self, organisation: OrganisationId) -> usize {
+        self.drafts.range((organisation, ShowtimeId(0))..=(organisation, ShowtimeId(u64::MAX))).count()
     }
 
     fn add_showtime(&mut self, record: &ShowtimeRecord) {
@@ -120,7 +120,7 @@ impl Index {
         load.showtimes += 1;
         load.archived += usize::from(record.state == ShowtimeState::Archived);
         if record.state != ShowtimeState::Archived {
-            self.of_groups.insert((id.group(), record.starts_at, id));
+            self.showtimes_by_group.insert((id.group(), record.starts_at, id));
         }
         if record.state == ShowtimeState::Provisioning {
             self.provisioning.insert(id);
@@ -135,15 +135,15 @@ impl Index {
         load.showtimes -= 1;
         load.archived -= usize::from(record.state == ShowtimeState::Archived);
         self.provisioning.remove(&id);
-        self.of_groups.remove(&(id.group(), record.starts_at, id));
-        self.plan(record.event);
+        self.showtimes_by_group.remove(&(id.group(), record.starts_at, id));
+        self.update_planned(record.event);
     }
 
     fn add_draft(&mut self, draft: &DraftRecord) {
         self.drafts.insert((draft.organisation, draft.showtime));
         if let Some(event) = draft.event {
-            self.more_dates.insert((event, draft.showtime));
-            self.plan(event);
+            self.drafts_by_event.insert((event, draft.showtime));
+            self.update_planned(event);
         }
         self.loads.entry(draft.showtime.group()).or_default().drafts += 1;
     }
@@ -151,8 +151,8 @@ impl Index {
     fn remove_draft(&mut self, draft: &DraftRecord) {
         self.drafts.remove(&(draft.organisation, draft.showtime));
         if let Some(event) = draft.event {
-            self.more_dates.remove(&(event, draft.showtime));
-            self.plan(event);
+            self.drafts_by_event.remove(&(event, draft.showtime));
+            self.update_planned(event);
         }
         let load = self.loads.entry(draft.showtime.group()).or_default();
         load.drafts -= 1;
@@ -167,7 +167,7 @@ impl Directory {
     pub(super) fn put_event(&mut self, entry: EventEntry) {
         self.dirty.insert(Dirty::Event(entry.event));
         self.index.events.insert((entry.organisation, entry.event));
-        self.texts.insert(entry.event, OnceLock::new());
+        self.search_texts.insert(entry.event, OnceLock::new());
         self.events.insert(entry.event, entry);
     }
 
@@ -175,7 +175,7 @@ impl Directory {
         if let Some(entry) = self.events.remove(&id) {
             self.dirty.insert(Dirty::Event(id));
             self.index.events.remove(&(entry.organisation, id));
-            self.texts.remove(&id);
+            self.search_texts.remove(&id);
         }
     }
 
@@ -205,7 +205,7 @@ impl Directory {
     /// Builds the index after loading.
     pub(super) fn build_index(&mut self) {
         self.index = Index::of(self);
-        self.texts = self.events.keys().map(|&id| (id, OnceLock::new())).collect();
+        self.search_texts = self.events.keys().map(|&id| (id, OnceLock::new())).collect();
     }
 
     /// Compares the index with a new one.
@@ -217,7 +217,7 @@ impl Directory {
             let event = self.events.get(id);
             event.is_some_and(|event| text.get().is_none_or(|text| **text == crate::EventText::new(&event.details)))
         };
-        if self.texts.len() != self.events.len() || !self.texts.iter().all(is_right) {
+        if self.search_texts.len() != self.events.len() || !self.search_texts.iter().all(is_right) {
             return Err("the texts for searches do not match the events".into());
         }
         Ok(())

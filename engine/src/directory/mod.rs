@@ -31,17 +31,17 @@ mod venue;
 pub(crate) mod tests;
 
 use crate::bounds::Bounds;
-use crate::group_state::{Events, GroupState, Recalled};
+use crate::group_state::{Events, GroupState, ReplyLookup};
 use crate::row::{RowWriter, digest_rows};
 use crate::{
     DirectoryAnswer, DirectoryCommand, DirectoryQuery, DirtyRows, DraftRecord, Envelope, EventEntry, EventId,
-    EventRecord, EventText, GroupId, Growth, Level, Loader, Look, Move, Needs, NodeNumber, NodeRecord, OrganisationId,
+    EventRecord, EventText, GroupId, Growth, Level, Loader, QueryStep, Move, Needs, NodeNumber, NodeRecord, OrganisationId,
     OrganisationRecord, Outcome, PassKey, PlacementRecord, Planned, Profile, ProfileOf, PutDraft, Refusal, Reply, Row,
     ScheduleShowtime, SeatMap, Sequence, ShowtimeId, ShowtimeRecord, StateMachine, Timestamp, TokenKey, UserId,
     UserRecord, VenueId, VenueRecord, codec,
 };
 use index::Index;
-use overlap::Named;
+use overlap::ScheduleOptions;
 use rows::Dirty;
 use sign_in::SignIn;
 use std::collections::{BTreeMap, BTreeSet};
@@ -56,7 +56,7 @@ pub struct Directory {
     /// How many there are to be, if more.
     groups_planned: Option<u32>,
     /// For which showtime each group was kept last.
-    kept: BTreeMap<GroupId, crate::KeptGroup>,
+    reserved_groups: BTreeMap<GroupId, crate::GroupReservation>,
     /// The showtimes of drafts that went to another group.
     renamed: BTreeMap<ShowtimeId, ShowtimeId>,
     keys: Vec<TokenKey>,
@@ -100,7 +100,7 @@ pub struct Directory {
     /// Derived.
     index: Index,
     /// The texts of the events that were searched. Derived.
-    texts: BTreeMap<EventId, OnceLock<Box<EventText>>>,
+    search_texts: BTreeMap<EventId, OnceLock<Box<EventText>>>,
     dirty: BTreeSet<Dirty>,
 }
 
@@ -163,7 +163,7 @@ impl Directory {
             state: GroupState::new(group, bounds),
             group_count: 0,
             groups_planned: None,
-            kept: BTreeMap::new(),
+            reserved_groups: BTreeMap::new(),
             renamed: BTreeMap::new(),
             keys: Vec::new(),
             keys_version: 0,
@@ -190,22 +190,22 @@ impl Directory {
             settings: BTreeMap::new(),
             roster: Default::default(),
             index: Index::default(),
-            texts: BTreeMap::new(),
+            search_texts: BTreeMap::new(),
             dirty: BTreeSet::new(),
         }
     }
 
     fn apply_one(&mut self, envelope: &Envelope<DirectoryCommand>) -> Reply {
         let command = &envelope.command;
-        let reply = match self.state.recall(envelope.request, |bytes| write_body(command, bytes)) {
-            Recalled::Answered(reply) => reply,
-            Recalled::New(request) => {
+        let reply = match self.state.look_up_reply(envelope.request, |bytes| write_body(command, bytes)) {
+            ReplyLookup::Answered(reply) => reply,
+            ReplyLookup::New(request) => {
                 let result = self.execute(command);
                 self.state.reply(request, result)
             }
         };
-        self.state.forget_requests();
-        self.state.forget_events();
+        self.state.evict_requests();
+        self.state.evict_events();
         reply
     }
 
@@ -230,7 +230,7 @@ impl Directory {
             DirectoryCommand::CreateEvent(ask) => self.create_event(ask, events),
             DirectoryCommand::UpdateEvent(ask) => self.update_event(ask, events),
             DirectoryCommand::DeleteEvent(ask) => self.delete_event(ask, events),
-            DirectoryCommand::ScheduleShowtime(ask) => self.schedule_showtime(ask, Named::default(), events),
+            DirectoryCommand::ScheduleShowtime(ask) => self.schedule_showtime(ask, ScheduleOptions::default(), events),
             DirectoryCommand::ActivateShowtime(ask) => self.activate_showtime(ask, events),
             DirectoryCommand::ArchiveShowtime(ask) => self.archive_showtime(ask, events),
             DirectoryCommand::UpdateOrganisation(ask) => self.update_organisation(ask, events),
@@ -254,7 +254,7 @@ impl Directory {
             DirectoryCommand::PutSignIn(ask) => self.put_sign_in(ask),
             DirectoryCommand::TakeSignIn(ask) => self.take_sign_in(ask),
             DirectoryCommand::PutDraft(ask) => self.put_draft(ask),
-            DirectoryCommand::PublishDraft(ask) => self.publish_draft(ask, Named::default(), events),
+            DirectoryCommand::PublishDraft(ask) => self.publish_draft(ask, ScheduleOptions::default(), events),
             DirectoryCommand::DropDraft(ask) => self.drop_draft(ask),
             DirectoryCommand::ScheduleAccessible(ask) => self.schedule_accessible(ask, events),
             DirectoryCommand::ScheduleOverlapping(ask) => self.schedule_overlapping(ask, events),
@@ -269,7 +269,7 @@ impl Directory {
 }
 
 /// Refuses one more if there are `max` already.
-fn check_room(what: &str, len: usize, max: usize) -> Result<(), Refusal> {
+fn check_capacity(what: &str, len: usize, max: usize) -> Result<(), Refusal> {
     if len < max { Ok(()) } else { Err(Refusal::AtCapacity { what: what.to_owned() }) }
 }
 
@@ -287,12 +287,12 @@ impl StateMachine for Directory {
     type Answer = DirectoryAnswer;
 
     fn new(group: GroupId) -> Self {
-        Self::with_bounds(group, Bounds::PRODUCT)
+        Self::with_bounds(group, Bounds::PRODUCTION)
     }
 
     fn apply(&mut self, at: Timestamp, batch: &[Envelope<DirectoryCommand>]) -> Vec<Reply> {
         self.state.advance(at);
-        self.state.forget_events();
+        self.state.evict_events();
         batch.iter().map(|envelope| self.apply_one(envelope)).collect()
     }
 
@@ -300,8 +300,8 @@ impl StateMachine for Directory {
         self.look(query).finish(self)
     }
 
-    fn look(&self, query: &DirectoryQuery) -> Look<Self> {
-        self.look_for(query)
+    fn look(&self, query: &DirectoryQuery) -> QueryStep<Self> {
+        self.start_query(query)
     }
 
     fn tick() -> DirectoryCommand {
@@ -317,7 +317,7 @@ impl StateMachine for Directory {
     }
 
     fn tidy(&mut self, _before: Timestamp) -> bool {
-        self.state.ledger.shrink();
+        self.state.idempotency.shrink();
         false
     }
 
@@ -346,7 +346,7 @@ impl StateMachine for Directory {
     }
 
     fn loader(group: GroupId) -> impl Loader<Self> + Send + 'static {
-        rows::DirectoryLoader::new(group, Bounds::PRODUCT)
+        rows::DirectoryLoader::new(group, Bounds::PRODUCTION)
     }
 
     fn digest(&self) -> [u8; 32] {
@@ -368,7 +368,7 @@ impl StateMachine for Directory {
 
     fn growth(&self, ask: &Envelope<DirectoryCommand>) -> Option<Growth> {
         // A request that comes again gets its first answer. If a showtime was made of it, it is finished.
-        let is_new = !ask.request.is_some_and(|request| self.state.remembers(request));
+        let is_new = !ask.request.is_some_and(|request| self.state.has_cached_reply(request));
         ask.command.growth().filter(|_| is_new)
     }
 

@@ -1,7 +1,7 @@
 //! `RegisterNode`, `SetNodeState`, `RetireNode`, `SetPlacement`: the nodes, and the desired placement of groups.
 
 use super::rows::Dirty;
-use super::{Directory, check_room, check_version};
+use super::{Directory, check_capacity, check_version};
 use crate::group_state::{Events, check_text};
 use crate::{
     Event, NodeRecord, NodeState, Outcome, PlacementRecord, Refusal, RegisterNode, RetireNode, SetNodeState,
@@ -28,7 +28,7 @@ impl Directory {
             None => (NodeState::Active, 1),
         };
         if before.is_none() {
-            check_room("nodes", self.nodes.len(), self.state.bounds.nodes_max)?;
+            check_capacity("nodes", self.nodes.len(), self.state.bounds.nodes_max)?;
         }
 
         self.nodes.insert(

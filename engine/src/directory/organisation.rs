@@ -1,7 +1,7 @@
 //! `CreateOrganisation` and `UpdateOrganisation`.
 
 use super::rows::Dirty;
-use super::{Directory, check_room, check_version};
+use super::{Directory, check_capacity, check_version};
 use crate::group_state::{Events, check_text};
 use crate::{CreateOrganisation, Event, OrganisationId, OrganisationRecord, Outcome, Refusal, UpdateOrganisation};
 
@@ -12,7 +12,7 @@ impl Directory {
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         check_text("name", &ask.name, 1, 200)?;
-        check_room("organisations", self.organisations.len(), self.state.bounds.organisations_max)?;
+        check_capacity("organisations", self.organisations.len(), self.state.bounds.organisations_max)?;
 
         self.counters.organisation += 1;
         let organisation = OrganisationId(self.counters.organisation);

@@ -29,7 +29,7 @@ const NAMED_MAX: usize = 1_000;
 
 /// The showtimes that a command names: see [`ScheduleOverlapping`].
 #[derive(Debug, Clone, Copy, Default)]
-pub(super) struct Named<'a> {
+pub(super) struct ScheduleOptions<'a> {
     /// Whether all that overlap have to be named.
     is_strict: bool,
     /// Whether the new ones are to have groups for themselves.
@@ -63,12 +63,12 @@ impl Directory {
     }
 
     /// Refuses new showtimes if the venue has others at that time that the caller did not name.
-    pub(super) fn check_is_free(
+    pub(super) fn check_venue_is_free(
         &self,
         venue: &VenueRecord,
         event: Option<EventId>,
         starts: &[Timestamp],
-        named: Named<'_>,
+        named: ScheduleOptions<'_>,
     ) -> Result<(), Refusal> {
         if !self.state.rules().one_show_at_a_time {
             return Ok(());
@@ -89,8 +89,8 @@ impl Directory {
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         check_accessible_hours(ask.hours)?;
-        let outcome = self.schedule_planned(&ask.planned, Named::default(), events)?;
-        self.note_accessible_hours(&outcome, ask.hours);
+        let outcome = self.schedule_planned(&ask.planned, ScheduleOptions::default(), events)?;
+        self.record_accessible_hours(&outcome, ask.hours);
         Ok(outcome)
     }
 
@@ -106,13 +106,13 @@ impl Directory {
             }
         }
         let named =
-            Named { is_strict: ask.names_all, is_hot: ask.is_hot, beside: &ask.beside, replaced: &ask.replaced };
+            ScheduleOptions { is_strict: ask.names_all, is_hot: ask.is_hot, beside: &ask.beside, replaced: &ask.replaced };
         let layout = |record: &ShowtimeRecord| (record.venue, record.seat_map_version);
         let original = ask.original.and_then(|id| Some((id, layout(self.showtimes.get(&id)?))));
         let outcome = self.schedule_planned(&ask.planned, named, events)?;
 
         if let Some(hours) = ask.hours {
-            self.note_accessible_hours(&outcome, hours);
+            self.record_accessible_hours(&outcome, hours);
         }
         for new in scheduled(&outcome) {
             if let Some((original, _)) = original.filter(|(_, same)| *same == layout(new)) {
@@ -129,7 +129,7 @@ impl Directory {
     fn schedule_planned(
         &mut self,
         planned: &Planned,
-        named: Named<'_>,
+        named: ScheduleOptions<'_>,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         match planned {

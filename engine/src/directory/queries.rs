@@ -2,10 +2,10 @@
 
 use super::Directory;
 use super::index::between;
-use crate::incremental::{Effort, cost};
+use crate::incremental::{QueryBudget, cost};
 use crate::{
-    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, EventText, Look, OrganisationId, ShowtimeId,
-    Timestamp, VenueId, Wanted,
+    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, EventText, QueryStep, OrganisationId, ShowtimeId,
+    Timestamp, VenueId, EventMatcher,
 };
 use std::ops::Bound;
 
@@ -18,7 +18,7 @@ const PROFILES_MAX: usize = 200;
 
 /// A search for events that is under way.
 struct EventSearch {
-    wanted: Wanted,
+    wanted: EventMatcher,
     organisation: Option<OrganisationId>,
     /// From when on and before when a showtime has to start, if that matters.
     starts: Option<(Option<Timestamp>, Option<Timestamp>)>,
@@ -32,14 +32,14 @@ struct EventSearch {
 type Items<'a, K, T> = Box<dyn Iterator<Item = (K, T)> + 'a>;
 
 /// Everything after a key.
-fn past<K>(after: Option<K>) -> (Bound<K>, Bound<K>) {
+fn range_after<K>(after: Option<K>) -> (Bound<K>, Bound<K>) {
     (after.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded)
 }
 
 impl Directory {
     /// Begins to answer a query.
-    pub(super) fn look_for(&self, query: &DirectoryQuery) -> Look<Self> {
-        Look::Answer(match query {
+    pub(super) fn start_query(&self, query: &DirectoryQuery) -> QueryStep<Self> {
+        QueryStep::Answer(match query {
             DirectoryQuery::Venue(id) => DirectoryAnswer::Venue(self.venues.get(id).cloned().map(Box::new)),
             DirectoryQuery::Event(id) => DirectoryAnswer::Event(self.events.get(id).cloned().map(Box::new)),
             DirectoryQuery::Events(filter) => return self.find_events(filter),
@@ -64,8 +64,8 @@ impl Directory {
             DirectoryQuery::VenueDetails(id) => DirectoryAnswer::VenueDetails(self.venue_details(*id).map(Box::new)),
             DirectoryQuery::PassKeys => DirectoryAnswer::PassKeys(self.pass_keys.values().cloned().collect()),
             DirectoryQuery::Draft(id) => DirectoryAnswer::Draft(self.drafts.get(id).cloned().map(Box::new)),
-            DirectoryQuery::Drafts(house) => return self.drafts_of(*house),
-            DirectoryQuery::Venues(house) => return self.venues_of(*house),
+            DirectoryQuery::Drafts(organisation) => return self.drafts_of(*organisation),
+            DirectoryQuery::Venues(organisation) => return self.venues_of(*organisation),
             DirectoryQuery::AccessibleHours(id) => {
                 DirectoryAnswer::AccessibleHours(self.accessible_hours.get(id).copied())
             }
@@ -83,9 +83,9 @@ impl Directory {
             &DirectoryQuery::Starts { from, after } => DirectoryAnswer::Starts(self.starts(from, after)),
             DirectoryQuery::Staff(query) => DirectoryAnswer::Staff(self.answer_staff(query)),
             DirectoryQuery::GroupPlan => DirectoryAnswer::GroupPlan(self.group_plan()),
-            DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.company(*id)),
+            DirectoryQuery::Company(id) => DirectoryAnswer::Company(self.group_occupancy(*id)),
             DirectoryQuery::Level => DirectoryAnswer::Level(self.state.level()),
-            DirectoryQuery::Billing(id) => DirectoryAnswer::Billing(self.billing(*id).map(Box::new)),
+            DirectoryQuery::Billing(id) => DirectoryAnswer::Billing(self.showtime_schedule(*id).map(Box::new)),
             DirectoryQuery::Profiles(wanted) => {
                 let found =
                     wanted.iter().take(PROFILES_MAX).filter_map(|of| Some((*of, self.profiles.get(of)?.clone())));
@@ -110,25 +110,25 @@ impl Directory {
         each: usize,
         items: F,
         answer: fn(Vec<T>) -> DirectoryAnswer,
-    ) -> Look<Self>
+    ) -> QueryStep<Self>
     where
         K: Copy + Send + 'static,
         T: Send + 'static,
         F: for<'a> Fn(&'a Self, Option<K>) -> Items<'a, K, T> + Send + 'static,
     {
-        let mut effort = Effort::new(&self.state.bounds);
+        let mut effort = QueryBudget::new(&self.state.bounds);
         for (key, item) in items(self, after) {
             found.push(item);
             after = Some(key);
             effort.spend(each);
             if effort.is_spent() {
-                return Look::More(Box::new(move |directory: &Self| directory.list(after, found, each, items, answer)));
+                return QueryStep::More(Box::new(move |directory: &Self| directory.list(after, found, each, items, answer)));
             }
         }
-        Look::Answer(answer(found))
+        QueryStep::Answer(answer(found))
     }
 
-    fn showtimes_of(&self, event: EventId) -> Look<Self> {
+    fn showtimes_of(&self, event: EventId) -> QueryStep<Self> {
         self.list(
             None::<(Timestamp, ShowtimeId)>,
             Vec::new(),
@@ -143,68 +143,68 @@ impl Directory {
         )
     }
 
-    fn provisioning(&self) -> Look<Self> {
+    fn provisioning(&self) -> QueryStep<Self> {
         self.list(
             None::<ShowtimeId>,
             Vec::new(),
             cost::COPY,
             |directory, after| {
-                let ids = directory.index.provisioning.range(past(after));
+                let ids = directory.index.provisioning.range(range_after(after));
                 Box::new(ids.filter_map(|id| Some((*id, directory.showtimes.get(id)?.clone()))))
             },
             DirectoryAnswer::Showtimes,
         )
     }
 
-    fn drafts_of(&self, house: OrganisationId) -> Look<Self> {
+    fn drafts_of(&self, organisation: OrganisationId) -> QueryStep<Self> {
         self.list(
             None::<ShowtimeId>,
             Vec::new(),
             // Each has a plan of up to 64 KiB.
-            cost::COPY + (64 << 10) / cost::COPIED,
+            cost::COPY + (64 << 10) / cost::COPY_BYTES_PER_UNIT,
             move |directory, after| {
-                let from = after.map_or(Bound::Included((house, ShowtimeId(0))), |id| Bound::Excluded((house, id)));
-                let ids = directory.index.drafts.range((from, Bound::Included((house, ShowtimeId(u64::MAX)))));
+                let from = after.map_or(Bound::Included((organisation, ShowtimeId(0))), |id| Bound::Excluded((organisation, id)));
+                let ids = directory.index.drafts.range((from, Bound::Included((organisation, ShowtimeId(u64::MAX)))));
                 Box::new(ids.filter_map(|(_, id)| Some((*id, directory.drafts.get(id)?.clone()))))
             },
             DirectoryAnswer::Drafts,
         )
     }
 
-    fn venues_of(&self, house: OrganisationId) -> Look<Self> {
+    fn venues_of(&self, organisation: OrganisationId) -> QueryStep<Self> {
         self.list(
             None::<VenueId>,
             Vec::new(),
             cost::COPY,
             move |directory, after| {
-                let from = after.map_or(Bound::Included((house, VenueId(0))), |id| Bound::Excluded((house, id)));
-                let ids = directory.index.venues.range((from, Bound::Included((house, VenueId(u64::MAX)))));
+                let from = after.map_or(Bound::Included((organisation, VenueId(0))), |id| Bound::Excluded((organisation, id)));
+                let ids = directory.index.venues.range((from, Bound::Included((organisation, VenueId(u64::MAX)))));
                 Box::new(ids.filter_map(|&(_, id)| Some((id, directory.venue_details(id)?))))
             },
             DirectoryAnswer::Venues,
         )
     }
 
-    fn all_organisations(&self) -> Look<Self> {
+    fn all_organisations(&self) -> QueryStep<Self> {
         self.list(
             None::<OrganisationId>,
             Vec::new(),
             cost::COPY,
             |directory, after| {
-                Box::new(directory.organisations.range(past(after)).map(|(id, record)| (*id, record.clone())))
+                Box::new(directory.organisations.range(range_after(after)).map(|(id, record)| (*id, record.clone())))
             },
             DirectoryAnswer::Organisations,
         )
     }
 
-    fn find_events(&self, filter: &EventFilter) -> Look<Self> {
+    fn find_events(&self, filter: &EventFilter) -> QueryStep<Self> {
         let limit = match filter.limit as usize {
             0 => EVENTS_LIMIT,
             limit => limit.min(EVENTS_LIMIT_MAX),
         };
         let &EventFilter { organisation, from, to, after, .. } = filter;
         self.find_more_events(EventSearch {
-            wanted: Wanted::new(filter),
+            wanted: EventMatcher::new(filter),
             organisation,
             starts: (from.is_some() || to.is_some()).then_some((from, to)),
             after,
@@ -213,37 +213,37 @@ impl Directory {
         })
     }
 
-    fn find_more_events(&self, mut search: EventSearch) -> Look<Self> {
-        let mut effort = Effort::new(&self.state.bounds);
+    fn find_more_events(&self, mut search: EventSearch) -> QueryStep<Self> {
+        let mut effort = QueryBudget::new(&self.state.bounds);
         let after = search.after;
         let events: Box<dyn Iterator<Item = EventId>> = match search.organisation {
-            Some(house) => {
-                let from = after.map_or(Bound::Included((house, EventId(0))), |id| Bound::Excluded((house, id)));
-                let ids = self.index.events.range((from, Bound::Included((house, EventId(u64::MAX)))));
+            Some(organisation) => {
+                let from = after.map_or(Bound::Included((organisation, EventId(0))), |id| Bound::Excluded((organisation, id)));
+                let ids = self.index.events.range((from, Bound::Included((organisation, EventId(u64::MAX)))));
                 Box::new(ids.map(|&(_, id)| id))
             }
-            None => Box::new(self.events.range(past(after)).map(|(&id, _)| id)),
+            None => Box::new(self.events.range(range_after(after)).map(|(&id, _)| id)),
         };
         for id in events {
             if effort.is_spent() {
-                return Look::More(Box::new(move |directory: &Self| directory.find_more_events(search)));
+                return QueryStep::More(Box::new(move |directory: &Self| directory.find_more_events(search)));
             }
             search.after = Some(id);
             let Some(entry) = self.events.get(&id) else { continue };
-            if !self.is_wanted(entry, &search, &mut effort) {
+            if !self.matches_search(entry, &search, &mut effort) {
                 continue;
             }
             if search.found.len() == search.limit {
                 let next = search.found.last().map(|entry| entry.event);
-                return Look::Answer(DirectoryAnswer::Events { events: search.found, next });
+                return QueryStep::Answer(DirectoryAnswer::Events { events: search.found, next });
             }
-            effort.spend(cost::COPY + entry.details.description.len() / cost::COPIED);
+            effort.spend(cost::COPY + entry.details.description.len() / cost::COPY_BYTES_PER_UNIT);
             search.found.push(entry.clone());
         }
-        Look::Answer(DirectoryAnswer::Events { events: search.found, next: None })
+        QueryStep::Answer(DirectoryAnswer::Events { events: search.found, next: None })
     }
 
-    fn is_wanted(&self, entry: &EventEntry, search: &EventSearch, effort: &mut Effort) -> bool {
+    fn matches_search(&self, entry: &EventEntry, search: &EventSearch, effort: &mut QueryBudget) -> bool {
         effort.spend(cost::READ);
         let EventSearch { wanted, organisation, starts, .. } = search;
         // The gateway sets the organisation only for the organisation itself, which may see all its events.
@@ -254,18 +254,18 @@ impl Directory {
             return false;
         }
         wanted.is_anything()
-            || self.text_of(entry, effort).is_some_and(|text| {
+            || self.search_text(entry, effort).is_some_and(|text| {
                 effort.spend(wanted.cost(text));
                 wanted.matches(text)
             })
     }
 
     /// The texts of an event for searches, which are made when they are needed first.
-    fn text_of(&self, entry: &EventEntry, effort: &mut Effort) -> Option<&EventText> {
-        let text = self.texts.get(&entry.event)?;
+    fn search_text(&self, entry: &EventEntry, effort: &mut QueryBudget) -> Option<&EventText> {
+        let text = self.search_texts.get(&entry.event)?;
         Some(text.get_or_init(|| {
             let text = EventText::new(&entry.details);
-            effort.spend(entry.details.description.len() / cost::SIMPLIFIED + cost::COPY);
+            effort.spend(entry.details.description.len() / cost::NORMALISE_BYTES_PER_UNIT + cost::COPY);
             Box::new(text)
         }))
     }

@@ -53,12 +53,12 @@ const TABLE_SETTINGS: u8 = 0x23;
 /// How many groups there are to be: one row, while it is more than there are.
 const TABLE_GROUPS_PLANNED: u8 = 0x24;
 /// For which showtime a group is kept.
-const TABLE_KEPT: u8 = 0x25;
+const TABLE_RESERVED_GROUPS: u8 = 0x25;
 /// The showtimes of drafts that went to another group.
 const TABLE_RENAMED: u8 = 0x26;
 
 /// Bytes of one piece of a layout.
-const PIECE_LEN: usize = 32 << 10;
+const CHUNK_LEN: usize = 32 << 10;
 
 /// What changed since the last drain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -83,7 +83,7 @@ pub(super) enum Dirty {
     Profile(ProfileOf),
     Settings(OrganisationId),
     GroupsPlanned,
-    Kept(GroupId),
+    ReservedGroup(GroupId),
     Renamed(ShowtimeId),
 }
 
@@ -99,7 +99,7 @@ struct StoredVenue {
 }
 
 /// The layouts read so far: the number of pieces, and their bytes.
-type Pieces = BTreeMap<(VenueId, u32), (u64, Vec<u8>)>;
+type Chunks = BTreeMap<(VenueId, u32), (u64, Vec<u8>)>;
 
 #[derive(Serialize, Deserialize)]
 struct Cluster {
@@ -117,7 +117,7 @@ fn put_or_remove<T: Serialize>(table: u8, id: u64, value: Option<&T>, rows: &mut
 }
 
 /// The two key numbers of a 128-bit id.
-fn halves(id: u128) -> [u64; 2] {
+fn split_u128(id: u128) -> [u64; 2] {
     [(id >> 64) as u64, id as u64]
 }
 
@@ -126,14 +126,14 @@ pub(super) struct DirectoryLoader {
     directory: Directory,
     /// Venues whose layouts have not been read yet.
     stored: BTreeMap<VenueId, StoredVenue>,
-    pieces: Pieces,
+    pieces: Chunks,
     last_key: Option<Vec<u8>>,
 }
 
 impl DirectoryLoader {
     pub(super) fn new(group: GroupId, bounds: Bounds) -> Self {
         let directory = Directory::with_bounds(group, bounds);
-        Self { directory, stored: BTreeMap::new(), pieces: Pieces::new(), last_key: None }
+        Self { directory, stored: BTreeMap::new(), pieces: Chunks::new(), last_key: None }
     }
 }
 
@@ -201,14 +201,14 @@ impl Directory {
             }
             Dirty::SeatMap(id, version) => {
                 let Some(map) = self.seat_map(id, version) else { return };
-                for (number, piece) in codec::encode(&**map).chunks(PIECE_LEN).enumerate() {
+                for (number, piece) in codec::encode(&**map).chunks(CHUNK_LEN).enumerate() {
                     let mut value = vec![ROW_VERSION];
                     value.extend_from_slice(piece);
                     rows.put(row_key(TABLE_SEAT_MAPS, &[id.0, u64::from(version), number as u64]), value);
                 }
             }
             Dirty::User(id) => {
-                let key = row_key(TABLE_USERS, &halves(id.0));
+                let key = row_key(TABLE_USERS, &split_u128(id.0));
                 if let Some(user) = self.users.get(&id) {
                     rows.put(key, row_value(user));
                 }
@@ -218,7 +218,7 @@ impl Directory {
             Dirty::TimeZone(id) => put_or_remove(TABLE_TIME_ZONES, id.0, self.time_zones.get(&id), rows),
             Dirty::PassKey(id) => put_or_remove(TABLE_PASS_KEYS, u64::from(id), self.pass_keys.get(&id), rows),
             Dirty::SignIn(hash) => {
-                let key = row_key(TABLE_SIGN_INS, &halves(hash));
+                let key = row_key(TABLE_SIGN_INS, &split_u128(hash));
                 match self.sign_ins.get(&hash) {
                     Some(sign_in) => rows.put(key, row_value(sign_in)),
                     None => rows.remove(key),
@@ -235,7 +235,7 @@ impl Directory {
             Dirty::Move(id) => put_or_remove(TABLE_MOVES, id.0, self.moves.get(&id), rows),
             Dirty::Settings(id) => put_or_remove(TABLE_SETTINGS, id.0, self.settings.get(&id), rows),
             Dirty::GroupsPlanned => put_or_remove(TABLE_GROUPS_PLANNED, 0, self.groups_planned.as_ref(), rows),
-            Dirty::Kept(id) => put_or_remove(TABLE_KEPT, u64::from(id.0), self.kept.get(&id), rows),
+            Dirty::ReservedGroup(id) => put_or_remove(TABLE_RESERVED_GROUPS, u64::from(id.0), self.reserved_groups.get(&id), rows),
             Dirty::Renamed(id) => put_or_remove(TABLE_RENAMED, id.0, self.renamed.get(&id), rows),
             Dirty::Profile(of) => {
                 let (table, id) = match of {
@@ -280,7 +280,7 @@ impl Directory {
         self.settings.keys().for_each(|&id| self.write_row(Dirty::Settings(id), rows));
         self.roster.write_all(rows);
         self.write_row(Dirty::GroupsPlanned, rows);
-        self.kept.keys().for_each(|&id| self.write_row(Dirty::Kept(id), rows));
+        self.reserved_groups.keys().for_each(|&id| self.write_row(Dirty::ReservedGroup(id), rows));
         self.renamed.keys().for_each(|&id| self.write_row(Dirty::Renamed(id), rows));
     }
 
@@ -297,7 +297,7 @@ impl Directory {
         table: u8,
         row: &Row,
         stored: &mut BTreeMap<VenueId, StoredVenue>,
-        pieces: &mut Pieces,
+        pieces: &mut Chunks,
     ) -> Result<(), CorruptRow> {
         match table {
             TABLE_CLUSTER => {
@@ -386,10 +386,10 @@ impl Directory {
                 let [0] = row.key_parts()? else { return Err(row.corrupt("there is only one plan")) };
                 self.groups_planned = Some(row.decode()?);
             }
-            TABLE_KEPT => {
+            TABLE_RESERVED_GROUPS => {
                 let [id] = row.key_parts()?;
                 let id = u32::try_from(id).map_err(|_| row.corrupt("an impossible group"))?;
-                self.kept.insert(GroupId(id), row.decode()?);
+                self.reserved_groups.insert(GroupId(id), row.decode()?);
             }
             TABLE_RENAMED => {
                 let [id] = row.key_parts()?;
@@ -508,7 +508,7 @@ impl Directory {
         if let Some(id) = self.settings.keys().find(|id| !self.organisations.contains_key(id)) {
             return fail(format!("{id} has settings and is missing"));
         }
-        if let Some(of) = self.profiles.keys().find(|of| self.must_have(**of).is_err()) {
+        if let Some(of) = self.profiles.keys().find(|of| self.require_profile_owner(**of).is_err()) {
             return fail(format!("{of:?} has a profile and is missing"));
         }
         for (old, new) in &self.successors {

@@ -1,7 +1,7 @@
 //! `PutSetting`: what a house has set up for itself. And the starts of showtimes, which relays tell their shards.
 
 use super::rows::Dirty;
-use super::{Directory, check_room, check_version};
+use super::{Directory, check_capacity, check_version};
 use crate::group_state::check_text;
 use crate::{
     Outcome, PutSetting, Refusal, SETTING_LEN_MAX, SETTINGS_MAX, SetStart, Setting, ShowtimeId, ShowtimeState, Starts,
@@ -23,8 +23,8 @@ impl Directory {
         let setting = ask.value.clone().map(|value| Setting { version: before + 1, value });
         let version = setting.as_ref().map_or(0, |setting| setting.version);
         all.extend(setting.map(|setting| (ask.name.clone(), setting)));
-        check_room("settings of the organisation", all.len(), SETTINGS_MAX + 1)?;
-        check_room("settings of the organisation", all.values().map(|it| it.value.0.len()).sum(), ALL_LEN_MAX + 1)?;
+        check_capacity("settings of the organisation", all.len(), SETTINGS_MAX + 1)?;
+        check_capacity("settings of the organisation", all.values().map(|it| it.value.0.len()).sum(), ALL_LEN_MAX + 1)?;
 
         self.settings.remove(&ask.organisation);
         self.settings.extend((!all.is_empty()).then_some((ask.organisation, all)));
@@ -34,7 +34,7 @@ impl Directory {
 
     pub(super) fn starts(&self, from: Timestamp, after: Option<ShowtimeId>) -> Starts {
         let mut rest = self.showtimes.range((after.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded));
-        let page: Vec<_> = rest.by_ref().take(self.state.bounds.starts_looked_max).map(|(_, record)| record).collect();
+        let page: Vec<_> = rest.by_ref().take(self.state.bounds.starts_scanned_max).map(|(_, record)| record).collect();
         let wanted = page.iter().filter(|it| it.state != ShowtimeState::Provisioning && it.starts_at >= from);
         Starts {
             sequence: self.state.journal.last_sequence(),

@@ -4,7 +4,7 @@
 //!   provisioning ──its group has it──▶ active ──▶ archived
 //! ```
 
-use super::overlap::Named;
+use super::overlap::ScheduleOptions;
 use super::rows::Dirty;
 use super::{Directory, check_version};
 use crate::group_state::Events;
@@ -18,7 +18,7 @@ impl Directory {
     pub(super) fn schedule_showtime(
         &mut self,
         ask: &ScheduleShowtime,
-        named: Named<'_>,
+        named: ScheduleOptions<'_>,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
         ask.sale.validate()?;
@@ -30,7 +30,7 @@ impl Directory {
         }
         check_prices(&venue.map, &ask.prices)?;
         check_version(ask.seat_map_version.map(u64::from), u64::from(venue.seat_map_version))?;
-        self.check_is_free(venue, Some(ask.event), &[ask.starts_at], named)?;
+        self.check_venue_is_free(venue, Some(ask.event), &[ask.starts_at], named)?;
         let chosen = self.choose_groups(None, 1, named.is_hot)?[0];
 
         self.counters.showtime += 1;
@@ -49,7 +49,7 @@ impl Directory {
             version: 1,
         };
         self.put_showtime(record.clone());
-        self.keep_chosen(chosen, &record);
+        self.reserve_chosen_group(chosen, &record);
         self.dirty.insert(Dirty::Cluster);
         events.push_group(Event::ShowtimeScheduled { showtime, event: ask.event });
         Ok(Outcome::ShowtimeStored { showtime: Box::new(record) })
@@ -69,7 +69,7 @@ impl Directory {
             self.put_showtime(record.clone());
             events.push_group(Event::ShowtimeActivated { showtime: ask.showtime });
         }
-        self.forget_accessible_hours(ask.showtime);
+        self.remove_accessible_hours(ask.showtime);
         if self.originals.remove(&ask.showtime).is_some() {
             self.dirty.insert(Dirty::Original(ask.showtime));
         }

@@ -1,7 +1,7 @@
 //! `PutSignIn` and `TakeSignIn`: a sign-in that works once, at any gateway.
 
 use super::rows::Dirty;
-use super::{Directory, check_room};
+use super::{Directory, check_capacity};
 use crate::{Millis, OrganisationId, Outcome, PutSignIn, Refusal, Role, TakeSignIn, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
@@ -19,7 +19,7 @@ pub(super) struct SignIn {
 
 impl SignIn {
     /// When it ends, if it is an operator's.
-    pub(super) fn of_operator(&self) -> Option<Timestamp> {
+    pub(super) fn operator_expiry(&self) -> Option<Timestamp> {
         (self.role == Role::Admin && self.organisation.is_none()).then_some(self.ends_at)
     }
 }
@@ -50,7 +50,7 @@ impl Directory {
         let ended = |sign_in: &SignIn| sign_in.ends_at <= now;
         let waiting = self.sign_ins.values().filter(|sign_in| !ended(sign_in)).count();
         if !self.sign_ins.contains_key(&secret_hash) {
-            check_room("ways to sign in", waiting, self.state.bounds.sign_ins_max)?;
+            check_capacity("ways to sign in", waiting, self.state.bounds.sign_ins_max)?;
         }
 
         let over = self.sign_ins.iter().filter(|(_, sign_in)| ended(sign_in));

@@ -1,7 +1,7 @@
 //! `CreateUser`, `UpdateUser`, `GrantRole`, `RevokeRole`.
 
 use super::rows::Dirty;
-use super::{Directory, check_room, check_version};
+use super::{Directory, check_capacity, check_version};
 use crate::group_state::{Events, check_email, check_text};
 use crate::{CreateUser, Event, GrantRole, Outcome, Refusal, RevokeRole, Role, UpdateUser, UserId, UserRecord};
 use std::collections::BTreeMap;
@@ -15,7 +15,7 @@ impl Directory {
         if self.users_by_email.contains_key(&email) || self.users.contains_key(&ask.user) {
             return Err(Refusal::AlreadyExists);
         }
-        check_room("users", self.users.len(), self.state.bounds.users_max)?;
+        check_capacity("users", self.users.len(), self.state.bounds.users_max)?;
 
         let record = UserRecord {
             user: ask.user,
@@ -67,7 +67,7 @@ impl Directory {
         let mut user = self.users.get(&ask.user).cloned().ok_or(Refusal::NoSuchUser)?;
         check_version(ask.expected_version, user.version)?;
         if !user.roles.contains_key(&ask.organisation) {
-            check_room("roles of the user", user.roles.len(), self.state.bounds.roles_max)?;
+            check_capacity("roles of the user", user.roles.len(), self.state.bounds.roles_max)?;
         }
 
         user.roles.insert(ask.organisation, ask.role);

@@ -1,8 +1,8 @@
 //! `CreateVenue`, `UpdateVenue` and `DescribeVenue`: a venue, the versions of its layout, and its time zone.
 
 use super::rows::Dirty;
-use super::{Directory, check_room, check_version};
-use crate::group_state::{Events, check_text, check_typed};
+use super::{Directory, check_capacity, check_version};
+use crate::group_state::{Events, check_text, check_user_text};
 use crate::{
     CreateVenue, DescribeVenue, Event, Outcome, Refusal, SeatMap, UpdateVenue, VenueDetails, VenueId, VenueRecord,
 };
@@ -10,14 +10,14 @@ use std::sync::Arc;
 
 impl Directory {
     pub(super) fn create_venue(&mut self, ask: &CreateVenue, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_typed(self.state.rules(), "name", &ask.name, 1, 200)?;
-        check_typed(self.state.rules(), "city", &ask.city, 0, 200)?;
-        check_typed(self.state.rules(), "country", &ask.country, 0, 200)?;
+        check_user_text(self.state.rules(), "name", &ask.name, 1, 200)?;
+        check_user_text(self.state.rules(), "city", &ask.city, 0, 200)?;
+        check_user_text(self.state.rules(), "country", &ask.country, 0, 200)?;
         ask.map.check_by(self.state.rules()).map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
         if !self.organisations.contains_key(&ask.organisation) {
             return Err(Refusal::NoSuchOrganisation);
         }
-        check_room("venues", self.venues.len(), self.state.bounds.venues_max)?;
+        check_capacity("venues", self.venues.len(), self.state.bounds.venues_max)?;
 
         self.counters.venue += 1;
         let venue = VenueId(self.counters.venue);
@@ -39,9 +39,9 @@ impl Directory {
     }
 
     pub(super) fn update_venue(&mut self, ask: &UpdateVenue, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_typed(self.state.rules(), "name", ask.name.as_deref().unwrap_or("kept"), 1, 200)?;
-        check_typed(self.state.rules(), "city", ask.city.as_deref().unwrap_or_default(), 0, 200)?;
-        check_typed(self.state.rules(), "country", ask.country.as_deref().unwrap_or_default(), 0, 200)?;
+        check_user_text(self.state.rules(), "name", ask.name.as_deref().unwrap_or("kept"), 1, 200)?;
+        check_user_text(self.state.rules(), "city", ask.city.as_deref().unwrap_or_default(), 0, 200)?;
+        check_user_text(self.state.rules(), "country", ask.country.as_deref().unwrap_or_default(), 0, 200)?;
         if let Some(map) = &ask.map {
             map.check_by(self.state.rules()).map_err(|error| Refusal::out_of_bounds("plan", error.to_string()))?;
         }

@@ -277,7 +277,7 @@ pub(super) fn events() -> Vec<Event> {
         Event::BuyerInformed { order, news: News::Message(3) },
         Event::BuyerInformed { order, news: News::CalledOff },
         Event::TicketsRequested { order },
-        Event::ErrandAsked { organisation, errand: Box::new(Errand::EndpointOff(300)) },
+        Event::ErrandAsked { organisation, errand: Box::new(RelayJob::EndpointOff(300)) },
         Event::LanesMended { sink: text() },
     ]
 }

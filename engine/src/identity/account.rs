@@ -5,24 +5,24 @@ use crate::{GroupId, LanguageCode, Millis, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
 /// How long a session lasts at most, and an account whose address is never confirmed.
-pub const SESSION_LIFE: Millis = Millis::from_secs(30 * 24 * 60 * 60);
+pub const ACCOUNT_SESSION_TTL: Millis = Millis::from_secs(30 * 24 * 60 * 60);
 /// For how long a claim of an address can be used.
-pub const CLAIM_LIFE: Millis = Millis::from_secs(5 * 60);
+pub const ADDRESS_CLAIM_TTL: Millis = Millis::from_secs(5 * 60);
 /// The most passkeys of an account.
 pub const PASSKEYS_MAX: usize = 10;
 
 /// Bits that the id of a guest, which is random, has once in a million millions.
-const MARK: u128 = 0xac_c0de_5eed;
+const ACCOUNT_ID_MARKER: u128 = 0xac_c0de_5eed;
 
 impl UserId {
     /// The id of an account: its home in the top 16 bits, a mark, and 72 of the random bits.
     pub const fn of_account(home: GroupId, random: u128) -> Self {
-        Self((home.0 as u128 & 0xffff) << 112 | MARK << 72 | random & ((1 << 72) - 1))
+        Self((home.0 as u128 & 0xffff) << 112 | ACCOUNT_ID_MARKER << 72 | random & ((1 << 72) - 1))
     }
 
     /// The group that keeps the account, if this is the id of one.
     pub const fn home(self) -> Option<GroupId> {
-        let is_marked = self.0 >> 72 & ((1 << 40) - 1) == MARK && self.0 >> 112 > 0;
+        let is_marked = self.0 >> 72 & ((1 << 40) - 1) == ACCOUNT_ID_MARKER && self.0 >> 112 > 0;
         if is_marked { Some(GroupId((self.0 >> 112) as u32)) } else { None }
     }
 }
@@ -59,7 +59,7 @@ pub struct Account {
     /// The address that they want instead, until they confirm it.
     pub new_email: Option<String>,
     /// Name, language and mails.
-    pub wishes: Wishes,
+    pub wishes: AccountPreferences,
     /// When it was made.
     pub created_at: Timestamp,
     /// `None` for one who signs in only in other ways.
@@ -71,7 +71,7 @@ pub struct Account {
     /// The fingerprints of the recovery codes that are left.
     pub recovery: Vec<u128>,
     /// The tries of codes.
-    pub code_tries: Tries,
+    pub code_tries: AttemptThrottle,
     /// Their sign-ins at other services.
     pub logins: Vec<Login>,
     /// The oldest first. Some may have ended.
@@ -85,7 +85,7 @@ pub struct Account {
 impl Account {
     /// When it ends by itself: nothing but a password leads to it, and nobody has confirmed its address.
     pub fn ends_at(&self) -> Option<Timestamp> {
-        (!self.is_confirmed && self.logins.is_empty()).then(|| self.created_at + SESSION_LIFE)
+        (!self.is_confirmed && self.logins.is_empty()).then(|| self.created_at + ACCOUNT_SESSION_TTL)
     }
 
     /// Its address, if that is confirmed.
@@ -116,7 +116,7 @@ impl Account {
 
 /// How somebody wants to be addressed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Wishes {
+pub struct AccountPreferences {
     /// At most 400 bytes.
     pub name: String,
     /// That of their mails.
@@ -187,7 +187,7 @@ pub struct Login {
 
 /// How much somebody has shown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Strength {
+pub enum AuthLevel {
     /// One factor of an account that asks for a code. It opens nothing yet.
     Half,
     /// One factor.
@@ -205,7 +205,7 @@ pub struct Session {
     /// The fingerprint of the one refresh token that counts.
     pub secret: u128,
     /// How much was shown.
-    pub strength: Strength,
+    pub strength: AuthLevel,
     /// Browser and system.
     pub device: String,
     /// When it began.
@@ -219,7 +219,7 @@ pub struct Session {
 impl Session {
     /// When it ends by itself.
     pub fn ends_at(&self) -> Timestamp {
-        self.began_at + if self.strength == Strength::Half { Millis::from_secs(10 * 60) } else { SESSION_LIFE }
+        self.began_at + if self.strength == AuthLevel::Half { Millis::from_secs(10 * 60) } else { ACCOUNT_SESSION_TTL }
     }
 }
 
@@ -265,27 +265,27 @@ pub struct Link {
 
 /// Tries that have failed. Ten may be made at once, and then one every six minutes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Tries {
+pub struct AttemptThrottle {
     pub(super) whole_at: Timestamp,
     in_row: u8,
 }
 
-impl Tries {
+impl AttemptThrottle {
     /// Counts a try before its result is known, so that many at once count too. After 100 in a row every guess is wrong, until
     /// the owner has come in by another way.
-    pub(super) fn take(&mut self, now: Timestamp) -> Result<(), Denial> {
-        let whole_at = spend(self.whole_at, now, 10)?;
+    pub(super) fn record_attempt(&mut self, now: Timestamp) -> Result<(), Denial> {
+        let whole_at = consume_quota(self.whole_at, now, 10)?;
         *self = Self { whole_at, in_row: self.in_row.saturating_add(1) };
         Ok(())
     }
 
-    pub(super) fn may_guess(self) -> bool {
+    pub(super) fn is_unlocked(self) -> bool {
         self.in_row <= 100
     }
 }
 
 /// Takes one from a quota of so many an hour, which is whole again at `whole_at`. Gives when it is whole again then.
-pub(super) fn spend(whole_at: Timestamp, now: Timestamp, per_hour: u64) -> Result<Timestamp, Denial> {
+pub(super) fn consume_quota(whole_at: Timestamp, now: Timestamp, per_hour: u64) -> Result<Timestamp, Denial> {
     const HOUR: u64 = 3_600_000;
     let after = whole_at.max(now) + Millis(HOUR / per_hour);
     if (after - now).0 > HOUR { Err(Denial::TooOften(Timestamp(after.0 - HOUR))) } else { Ok(after) }
@@ -300,7 +300,7 @@ pub struct AddressRecord {
     /// The last account that registered with it and has not confirmed it, and when that ends.
     pub newcomer: Option<(UserId, Timestamp)>,
     /// The tries of passwords, also if nobody has the address.
-    pub tries: Tries,
+    pub tries: AttemptThrottle,
     pub(super) mails_whole_at: Timestamp,
 }
 
@@ -310,7 +310,7 @@ pub struct Registration {
     /// Its id, whose home is that of the address or login.
     pub user: UserId,
     /// Name, language and mails.
-    pub wishes: Wishes,
+    pub wishes: AccountPreferences,
     /// By what it is found.
     pub origin: Origin,
     /// Its first session.
@@ -395,7 +395,7 @@ pub enum AccountChange {
     /// Ends all sessions but this one.
     SignOutOthers(Option<u64>),
     /// Sets name, language and mails.
-    Wish(Wishes),
+    Wish(AccountPreferences),
     /// Stores the fingerprint of a link that is about to be mailed to this address.
     PutLink(Purpose, u128, AddressKey),
     /// Uses a link of [`Purpose::Grant`].

@@ -2,8 +2,8 @@
 //!
 //! Both are kept as the bytes of their rows: that takes a third of the memory, and they are read seldom.
 
-use super::account::spend;
-use super::changes::{begin_session, check_login, check_wishes};
+use super::account::consume_quota;
+use super::changes::{begin_session, check_login, check_preferences};
 use super::*;
 use crate::group_state::check_email;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
@@ -19,26 +19,26 @@ pub(crate) const TABLES: [u8; 2] = [TABLE_ACCOUNTS, TABLE_ADDRESSES];
 /// The most accounts of a group.
 const ACCOUNTS_MAX: usize = 16_000_000;
 /// The most addresses that nobody has, of which a group remembers tries. Those that would end first make room.
-const STRAYS_MAX: usize = 1_000_000;
+const UNOWNED_ADDRESSES_MAX: usize = 1_000_000;
 /// How many records that have ended each command removes. No command adds more.
-const SWEPT: usize = 4;
+const EVICTED_PER_COMMAND: usize = 4;
 const MAILS_PER_HOUR: u64 = 3;
 
 /// The mail that a command asks for.
 pub(crate) type Mail = Option<(UserId, AccountMail)>;
 
 /// A record that may end by itself.
-trait Passing: Serialize + DeserializeOwned {
+trait Expiring: Serialize + DeserializeOwned {
     fn end(&self) -> Option<Timestamp>;
 }
 
-impl Passing for Account {
+impl Expiring for Account {
     fn end(&self) -> Option<Timestamp> {
         self.ends_at()
     }
 }
 
-impl Passing for AddressRecord {
+impl Expiring for AddressRecord {
     fn end(&self) -> Option<Timestamp> {
         let newcomer = self.newcomer.map_or(Timestamp(0), |(_, end)| end);
         self.owner.is_none().then(|| newcomer.max(self.tries.whole_at).max(self.mails_whole_at))
@@ -49,18 +49,18 @@ impl Passing for AddressRecord {
 struct Records<T> {
     rows: BTreeMap<u128, Box<[u8]>>,
     /// Derived.
-    ends: BTreeSet<(Timestamp, u128)>,
+    expiries: BTreeSet<(Timestamp, u128)>,
     dirty: BTreeSet<u128>,
     kind: PhantomData<T>,
 }
 
 impl<T> Default for Records<T> {
     fn default() -> Self {
-        Self { rows: BTreeMap::new(), ends: BTreeSet::new(), dirty: BTreeSet::new(), kind: PhantomData }
+        Self { rows: BTreeMap::new(), expiries: BTreeSet::new(), dirty: BTreeSet::new(), kind: PhantomData }
     }
 }
 
-impl<T: Passing> Records<T> {
+impl<T: Expiring> Records<T> {
     fn stored(&self, key: u128) -> Option<T> {
         self.rows.get(&key).map(|row| codec::decode(&row[1..]).expect("it was encoded here"))
     }
@@ -71,9 +71,9 @@ impl<T: Passing> Records<T> {
 
     fn put(&mut self, key: u128, record: Option<&T>) {
         if let Some(end) = self.stored(key).and_then(|before| before.end()) {
-            self.ends.remove(&(end, key));
+            self.expiries.remove(&(end, key));
         }
-        self.ends.extend(record.and_then(T::end).map(|end| (end, key)));
+        self.expiries.extend(record.and_then(T::end).map(|end| (end, key)));
         match record {
             Some(record) => self.rows.insert(key, row_value(record).as_slice().into()),
             None => self.rows.remove(&key),
@@ -82,30 +82,30 @@ impl<T: Passing> Records<T> {
     }
 
     fn sweep(&mut self, now: Timestamp, max: usize) {
-        for _ in 0..SWEPT {
-            match self.ends.first() {
-                Some(&(end, key)) if end <= now || self.ends.len() > max => self.put(key, None),
+        for _ in 0..EVICTED_PER_COMMAND {
+            match self.expiries.first() {
+                Some(&(end, key)) if end <= now || self.expiries.len() > max => self.put(key, None),
                 _ => return,
             }
         }
     }
 
     fn write_all(&self, table: u8, rows: &mut RowWriter) {
-        self.rows.iter().for_each(|(&key, row)| rows.put(row_key(table, &halves(key)), row.to_vec()));
+        self.rows.iter().for_each(|(&key, row)| rows.put(row_key(table, &split_u128(key)), row.to_vec()));
     }
 
     fn write_dirty(&mut self, table: u8, rows: &mut RowWriter) {
         for key in std::mem::take(&mut self.dirty) {
             match self.rows.get(&key) {
-                Some(row) => rows.put(row_key(table, &halves(key)), row.to_vec()),
-                None => rows.remove(row_key(table, &halves(key))),
+                Some(row) => rows.put(row_key(table, &split_u128(key)), row.to_vec()),
+                None => rows.remove(row_key(table, &split_u128(key))),
             }
         }
     }
 
     fn load(&mut self, row: &Row) -> Result<(), CorruptRow> {
-        let (key, record) = (whole(row.key_parts()?), row.decode::<T>()?);
-        self.ends.extend(record.end().map(|end| (end, key)));
+        let (key, record) = (join_u128(row.key_parts()?), row.decode::<T>()?);
+        self.expiries.extend(record.end().map(|end| (end, key)));
         self.rows.insert(key, row.value.as_slice().into());
         Ok(())
     }
@@ -113,12 +113,12 @@ impl<T: Passing> Records<T> {
 
 /// The accounts and addresses of one group.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Register {
+pub(crate) struct AccountStore {
     accounts: Records<Account>,
     addresses: Records<AddressRecord>,
 }
 
-impl Register {
+impl AccountStore {
     pub(crate) fn account(&self, user: UserId, now: Timestamp) -> Option<Account> {
         self.accounts.get(user.0, now)
     }
@@ -137,18 +137,18 @@ impl Register {
         let result = match command {
             PeopleCommand::Register(ask) => self.register(ask, now).map(|mail| (Outcome::Done, mail)),
             PeopleCommand::Change(user, change) => self.change(*user, change, now),
-            PeopleCommand::Address(key, step) => self.step(*key, step, now),
+            PeopleCommand::Address(key, step) => self.apply_address_step(*key, step, now),
             _ => return None,
         };
         if result.is_ok() {
             self.accounts.sweep(now, usize::MAX);
-            self.addresses.sweep(now, STRAYS_MAX);
+            self.addresses.sweep(now, UNOWNED_ADDRESSES_MAX);
         }
         Some(result)
     }
 
     fn register(&mut self, ask: &Registration, now: Timestamp) -> Result<Mail, Refusal> {
-        check_wishes(&ask.wishes)?;
+        check_preferences(&ask.wishes)?;
         ask.user.home().ok_or_else(|| Refusal::out_of_bounds("user", "it is not the id of an account"))?;
         let (key, email, password, logins) = match &ask.origin {
             Origin::Typed(email, password) | Origin::Invited(email, password) => {
@@ -167,13 +167,13 @@ impl Register {
             authenticator: None,
             passkeys: Vec::new(),
             recovery: Vec::new(),
-            code_tries: Tries::default(),
+            code_tries: AttemptThrottle::default(),
             logins,
             sessions: Vec::new(),
             links: Vec::new(),
             formers: Vec::new(),
         };
-        begin_session(&mut account, &ask.session, Strength::Single, now)?;
+        begin_session(&mut account, &ask.session, AuthLevel::Single, now)?;
         // Whoever is told that it is done gets tokens for the account.
         if let Some(known) = self.account(ask.user, now) {
             let is_repeated = known.session(ask.session.id, now).is_some_and(|it| it.secret == ask.session.secret);
@@ -184,11 +184,11 @@ impl Register {
             Some(end) => {
                 address.newcomer = Some((ask.user, end));
                 let wanted = address.owner.map(|(owner, _)| (owner, AccountMail::Known));
-                mail = address.may_mail(now).then(|| wanted.unwrap_or((ask.user, AccountMail::Link(Purpose::Confirm))));
+                mail = address.take_email_quota(now).then(|| wanted.unwrap_or((ask.user, AccountMail::Link(Purpose::Confirm))));
             }
             None => address.claim(ask.user, now)?,
         }
-        check_room("accounts", self.accounts.rows.len(), ACCOUNTS_MAX)?;
+        check_capacity("accounts", self.accounts.rows.len(), ACCOUNTS_MAX)?;
 
         self.accounts.put(ask.user.0, Some(&account));
         self.addresses.put(key.0, Some(&address));
@@ -216,23 +216,23 @@ impl Register {
         Ok((outcome, mail.filter(|_| was_confirmed).map(|mail| (user, mail))))
     }
 
-    fn step(&mut self, key: AddressKey, step: &AddressStep, now: Timestamp) -> Result<(Outcome, Mail), Refusal> {
+    fn apply_address_step(&mut self, key: AddressKey, step: &AddressStep, now: Timestamp) -> Result<(Outcome, Mail), Refusal> {
         let (mut address, mut outcome, mut mail) = (self.address(key, now), Outcome::Done, None);
         match *step {
             AddressStep::Try => {
-                address.tries.take(now)?;
-                outcome = Outcome::Stored { version: address.tries.may_guess().into() };
+                address.tries.record_attempt(now)?;
+                outcome = Outcome::Stored { version: address.tries.is_unlocked().into() };
             }
-            AddressStep::Passed => address.tries = Tries::default(),
+            AddressStep::Passed => address.tries = AttemptThrottle::default(),
             AddressStep::Mail(purpose) => {
                 // A link that only signs in would open an account whose password a stranger may have chosen.
                 let newcomer = address.newcomer.filter(|_| purpose == Purpose::Reset);
                 let user = address.owner.or(newcomer).map(|(user, _)| user);
-                address.mails_whole_at = spend(address.mails_whole_at, now, MAILS_PER_HOUR)?;
+                address.mails_whole_at = consume_quota(address.mails_whole_at, now, MAILS_PER_HOUR)?;
                 mail = user.map(|user| (user, AccountMail::Link(purpose)));
             }
             AddressStep::MailFor(user, purpose) => {
-                address.mails_whole_at = spend(address.mails_whole_at, now, MAILS_PER_HOUR)?;
+                address.mails_whole_at = consume_quota(address.mails_whole_at, now, MAILS_PER_HOUR)?;
                 mail = Some(match address.owner {
                     Some((owner, _)) if owner != user => (owner, AccountMail::Known),
                     _ => (user, AccountMail::Link(purpose)),
@@ -266,7 +266,7 @@ impl Register {
 impl AddressRecord {
     /// Whether an account that has claimed it, and does not have it, can no longer get it by that claim.
     pub fn has_old_claim(&self, now: Timestamp) -> bool {
-        self.owner.is_some_and(|(_, at)| at + Millis(2 * CLAIM_LIFE.0) < now)
+        self.owner.is_some_and(|(_, at)| at + Millis(2 * ADDRESS_CLAIM_TTL.0) < now)
     }
 
     fn claim(&mut self, user: UserId, now: Timestamp) -> Result<(), Denial> {
@@ -279,7 +279,7 @@ impl AddressRecord {
     }
 
     /// Counts a mail, if another may be sent.
-    fn may_mail(&mut self, now: Timestamp) -> bool {
-        spend(self.mails_whole_at, now, MAILS_PER_HOUR).map(|whole_at| self.mails_whole_at = whole_at).is_ok()
+    fn take_email_quota(&mut self, now: Timestamp) -> bool {
+        consume_quota(self.mails_whole_at, now, MAILS_PER_HOUR).map(|whole_at| self.mails_whole_at = whole_at).is_ok()
     }
 }

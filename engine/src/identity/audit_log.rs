@@ -7,15 +7,15 @@ use crate::row::{CorruptRow, Row, RowWriter};
 use crate::stored_map::StoredMap;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) const TABLE_DEEDS: u8 = 0x29;
-pub(super) const TABLE_LAST_DEEDS: u8 = 0x2a;
+pub(super) const TABLE_AUDIT_ENTRIES: u8 = 0x29;
+pub(super) const TABLE_AUDIT_COUNTERS: u8 = 0x2a;
 /// The most entries and subjects of one house together.
 const WEIGHT_MAX: usize = 200_000;
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct Deeds {
+pub(super) struct AuditLog {
     /// By house and number.
-    entries: StoredMap<2, Deed>,
+    entries: StoredMap<2, AuditEntry>,
     /// The last number of each house.
     last: StoredMap<1, u64>,
     /// House, a hash of the subject, and number. Derived.
@@ -29,89 +29,89 @@ fn hash_of(subject: &str) -> u64 {
 }
 
 fn check_subjects(subjects: &[String]) -> Result<(), Refusal> {
-    check_room("subjects", subjects.len(), SUBJECTS_MAX + 1)?;
+    check_capacity("subjects", subjects.len(), SUBJECTS_MAX + 1)?;
     subjects.iter().try_for_each(|subject| check_text("subject", subject, 1, 60))
 }
 
-impl Deeds {
+impl AuditLog {
     /// Adds an entry, and gives its number.
-    pub(super) fn add(&mut self, house: OrganisationId, deed: Deed) -> Result<u64, Refusal> {
-        check_text("action", &deed.action, 1, 40).and(check_subjects(&deed.subjects))?;
-        let number = self.last.get(&[house.0]).map_or(1, |last| last.saturating_add(1));
-        self.last.insert([house.0], number);
-        self.put([house.0, number], deed);
+    pub(super) fn add(&mut self, organisation: OrganisationId, entry: AuditEntry) -> Result<u64, Refusal> {
+        check_text("action", &entry.action, 1, 40).and(check_subjects(&entry.subjects))?;
+        let number = self.last.get(&[organisation.0]).map_or(1, |last| last.saturating_add(1));
+        self.last.insert([organisation.0], number);
+        self.put([organisation.0, number], entry);
         Ok(number)
     }
 
     pub(super) fn conclude(
         &mut self,
-        house: OrganisationId,
+        organisation: OrganisationId,
         number: u64,
         more: Option<&[String]>,
     ) -> Result<(), Refusal> {
         check_subjects(more.unwrap_or_default())?;
-        let key = [house.0, number];
-        if self.entries.get(&key).is_some_and(|deed| !deed.is_done)
-            && let Some((mut deed, more)) = self.take(key).zip(more)
+        let key = [organisation.0, number];
+        if self.entries.get(&key).is_some_and(|entry| !entry.is_done)
+            && let Some((mut entry, more)) = self.take(key).zip(more)
         {
-            let new: Vec<_> = more.iter().filter(|subject| !deed.subjects.contains(subject)).cloned().collect();
-            deed.subjects.extend(new);
-            self.put(key, Deed { is_done: true, ..deed });
+            let new: Vec<_> = more.iter().filter(|subject| !entry.subjects.contains(subject)).cloned().collect();
+            entry.subjects.extend(new);
+            self.put(key, AuditEntry { is_done: true, ..entry });
         }
         Ok(())
     }
 
     pub(super) fn page(
         &self,
-        house: OrganisationId,
+        organisation: OrganisationId,
         before: u64,
         subject: Option<&str>,
         limit: u32,
-    ) -> Vec<(u64, Deed)> {
+    ) -> Vec<(u64, AuditEntry)> {
         let numbers: Box<dyn Iterator<Item = u64>> = match subject.map(hash_of) {
             Some(hash) => {
-                Box::new(self.by_subject.range([house.0, hash, 0]..[house.0, hash, before]).rev().map(|it| it[2]))
+                Box::new(self.by_subject.range([organisation.0, hash, 0]..[organisation.0, hash, before]).rev().map(|it| it[2]))
             }
-            None => Box::new(self.entries.range([house.0, 0]..[house.0, before]).rev().map(|(key, _)| key[1])),
+            None => Box::new(self.entries.range([organisation.0, 0]..[organisation.0, before]).rev().map(|(key, _)| key[1])),
         };
-        numbers.take(limit.min(200) as usize).map(|number| (number, self.entries[&[house.0, number]].clone())).collect()
+        numbers.take(limit.min(200) as usize).map(|number| (number, self.entries[&[organisation.0, number]].clone())).collect()
     }
 
-    fn put(&mut self, key: [u64; 2], deed: Deed) {
+    fn put(&mut self, key: [u64; 2], entry: AuditEntry) {
         self.take(key);
-        self.index(key, &deed);
-        self.entries.insert(key, deed);
+        self.index(key, &entry);
+        self.entries.insert(key, entry);
         while self.weights[&key[0]] > WEIGHT_MAX
-            && let Some((&oldest, _)) = self.entries.under(&key[..1]).next()
+            && let Some((&oldest, _)) = self.entries.with_prefix(&key[..1]).next()
         {
             self.take(oldest);
         }
     }
 
-    fn index(&mut self, [house, number]: [u64; 2], deed: &Deed) {
-        self.by_subject.extend(deed.subjects.iter().map(|subject| [house, hash_of(subject), number]));
-        *self.weights.entry(house).or_default() += 1 + deed.subjects.len();
+    fn index(&mut self, [organisation, number]: [u64; 2], entry: &AuditEntry) {
+        self.by_subject.extend(entry.subjects.iter().map(|subject| [organisation, hash_of(subject), number]));
+        *self.weights.entry(organisation).or_default() += 1 + entry.subjects.len();
     }
 
-    fn take(&mut self, key @ [house, number]: [u64; 2]) -> Option<Deed> {
-        let deed = self.entries.remove(key)?;
-        deed.subjects.iter().for_each(|subject| _ = self.by_subject.remove(&[house, hash_of(subject), number]));
-        *self.weights.entry(house).or_default() -= 1 + deed.subjects.len();
-        Some(deed)
+    fn take(&mut self, key @ [organisation, number]: [u64; 2]) -> Option<AuditEntry> {
+        let entry = self.entries.remove(key)?;
+        entry.subjects.iter().for_each(|subject| _ = self.by_subject.remove(&[organisation, hash_of(subject), number]));
+        *self.weights.entry(organisation).or_default() -= 1 + entry.subjects.len();
+        Some(entry)
     }
 
     pub(super) fn write_all(&self, rows: &mut RowWriter) {
-        self.entries.write_all(TABLE_DEEDS, rows);
-        self.last.write_all(TABLE_LAST_DEEDS, rows);
+        self.entries.write_all(TABLE_AUDIT_ENTRIES, rows);
+        self.last.write_all(TABLE_AUDIT_COUNTERS, rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
-        self.entries.write_dirty(TABLE_DEEDS, rows);
-        self.last.write_dirty(TABLE_LAST_DEEDS, rows);
+        self.entries.write_dirty(TABLE_AUDIT_ENTRIES, rows);
+        self.last.write_dirty(TABLE_AUDIT_COUNTERS, rows);
     }
 
     pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
-        if table == TABLE_LAST_DEEDS {
+        if table == TABLE_AUDIT_COUNTERS {
             return self.last.load(row);
         }
         self.index(row.key_parts()?, &row.decode()?);

@@ -7,10 +7,10 @@ use crate::{Millis, Outcome};
 const SESSIONS_MAX: usize = 20;
 const LINKS_MAX: usize = 8;
 const LOGINS_MAX: usize = 8;
-const FORMERS_MAX: usize = 8;
+const MERGED_GUESTS_MAX: usize = 8;
 const RECOVERY_MAX: usize = 10;
 
-pub(super) fn check_wishes(wishes: &Wishes) -> Result<(), Refusal> {
+pub(super) fn check_preferences(wishes: &AccountPreferences) -> Result<(), Refusal> {
     check_text("name", &wishes.name, 0, 400)?;
     if wishes.language.is_valid() {
         Ok(())
@@ -24,7 +24,7 @@ pub(super) fn check_login(login: &Login) -> Result<(), Refusal> {
 }
 
 /// Adds to a list, of which the oldest make room.
-fn push_within<T>(list: &mut Vec<T>, item: T, max: usize) {
+fn push_bounded<T>(list: &mut Vec<T>, item: T, max: usize) {
     list.push(item);
     list.drain(..list.len().saturating_sub(max));
 }
@@ -32,26 +32,26 @@ fn push_within<T>(list: &mut Vec<T>, item: T, max: usize) {
 pub(super) fn begin_session(
     account: &mut Account,
     new: &NewSession,
-    strength: Strength,
+    strength: AuthLevel,
     now: Timestamp,
 ) -> Result<(), Refusal> {
     let NewSession { id, secret, device, former } = new.clone();
     check_text("device", &device, 0, 60)?;
     let sessions = &mut account.sessions;
     // Whoever knows only the password must not push out those who have shown the code too.
-    while sessions.len() >= SESSIONS_MAX + usize::from(strength == Strength::Half) {
-        let weight = |at: &usize| (sessions[*at].strength != Strength::Half, sessions[*at].used_at);
+    while sessions.len() >= SESSIONS_MAX + usize::from(strength == AuthLevel::Half) {
+        let weight = |at: &usize| (sessions[*at].strength != AuthLevel::Half, sessions[*at].used_at);
         sessions.remove((0..sessions.len()).min_by_key(weight).unwrap_or(0));
     }
     sessions.push(Session { id, secret, strength, device, began_at: now, proved_at: now, used_at: now });
     if let Some(former) = former.filter(|former| !account.formers.contains(former)) {
-        push_within(&mut account.formers, former, FORMERS_MAX);
+        push_bounded(&mut account.formers, former, MERGED_GUESTS_MAX);
     }
     Ok(())
 }
 
 fn check_claim(claimed_at: Timestamp, now: Timestamp) -> Result<(), Refusal> {
-    if now <= claimed_at + CLAIM_LIFE { Ok(()) } else { Err(Refusal::NoSuchSignIn) }
+    if now <= claimed_at + ADDRESS_CLAIM_TTL { Ok(()) } else { Err(Refusal::NoSuchSignIn) }
 }
 
 impl Account {
@@ -65,14 +65,14 @@ impl Account {
         let mut mail = None;
         match change {
             AccountChange::SignIn(proof, factor, new) => self.sign_in(proof, factor.as_ref(), new, now)?,
-            AccountChange::Prove(session, factor) => self.prove(*session, factor.as_ref(), now)?,
-            AccountChange::TryCode => self.code_tries.take(now)?,
+            AccountChange::Prove(session, factor) => self.reauthenticate(*session, factor.as_ref(), now)?,
+            AccountChange::TryCode => self.code_tries.record_attempt(now)?,
             &AccountChange::Refresh { session, used, next } => {
                 return Ok((Outcome::Stored { version: self.refresh(session, used, next, now)?.into() }, None));
             }
             AccountChange::SignOut(id) => self.sessions.retain(|session| session.id != *id),
             AccountChange::SignOutOthers(kept) => self.sessions.retain(|session| Some(session.id) == *kept),
-            AccountChange::Wish(wishes) => self.wishes = check_wishes(wishes).map(|()| wishes.clone())?,
+            AccountChange::Wish(wishes) => self.wishes = check_preferences(wishes).map(|()| wishes.clone())?,
             &AccountChange::PutLink(purpose, secret, to) => self.put_link(purpose, secret, to, now)?,
             &AccountChange::UseGrant(secret) => self.use_link(Purpose::Grant, secret)?,
             &AccountChange::Confirm(link) => {
@@ -88,7 +88,7 @@ impl Account {
                 mail = self.set_password(password, Some(*kept));
             }
             AccountChange::WantAddress(email) => {
-                self.must_last()?;
+                self.require_verified()?;
                 self.new_email = Some(check_email(email).map(|()| email.clone())?);
                 self.links.retain(|link| link.purpose != Purpose::Move);
             }
@@ -97,15 +97,15 @@ impl Account {
                 mail = self.take_address(email, *link)?;
             }
             AccountChange::AddLogin(login, claimed_at) => {
-                check_login(login).and(check_claim(*claimed_at, now)).and(self.must_last())?;
+                check_login(login).and(check_claim(*claimed_at, now)).and(self.require_verified())?;
                 self.logins.retain(|other| other.key != login.key);
-                check_room("sign-ins of the account", self.logins.len(), LOGINS_MAX)?;
+                check_capacity("sign-ins of the account", self.logins.len(), LOGINS_MAX)?;
                 self.logins.push(login.clone());
                 mail = Some(AccountMail::Changed);
             }
             AccountChange::RemoveLogin(key) => {
                 self.logins.retain(|login| login.key != *key);
-                self.must_last().map_err(|_| Denial::LastWay)?;
+                self.require_verified().map_err(|_| Denial::LastWay)?;
             }
             AccountChange::SetAuthenticator(authenticator, session) => {
                 self.check_session(*session)?;
@@ -114,10 +114,10 @@ impl Account {
             }
             AccountChange::AddPasskey(passkey, session) => {
                 check_text("device", &passkey.device, 0, 60)?;
-                check_room("bytes of a passkey", passkey.key.len(), 2_049)?;
+                check_capacity("bytes of a passkey", passkey.key.len(), 2_049)?;
                 self.check_session(*session)?;
                 self.passkeys.retain(|other| other.id != passkey.id);
-                check_room("passkeys of the account", self.passkeys.len(), PASSKEYS_MAX)?;
+                check_capacity("passkeys of the account", self.passkeys.len(), PASSKEYS_MAX)?;
                 self.passkeys.push(Passkey { added_at: now, ..passkey.clone() });
                 mail = self.factors_changed(Some(*session), now)?;
             }
@@ -126,7 +126,7 @@ impl Account {
                 mail = self.factors_changed(None, now)?;
             }
             AccountChange::SetRecovery(codes) => {
-                check_room("recovery codes", codes.len(), RECOVERY_MAX + 1).and(self.must_last())?;
+                check_capacity("recovery codes", codes.len(), RECOVERY_MAX + 1).and(self.require_verified())?;
                 self.recovery.clone_from(codes);
             }
             AccountChange::Adopted(former) => self.formers.retain(|other| other != former),
@@ -136,7 +136,7 @@ impl Account {
     }
 
     /// Refuses to add a way in to an account that the owner of its address may take over yet.
-    fn must_last(&self) -> Result<(), Refusal> {
+    fn require_verified(&self) -> Result<(), Refusal> {
         self.ends_at().map_or(Ok(()), |_| Err(Refusal::out_of_bounds("email", "it is not confirmed yet")))
     }
 
@@ -146,7 +146,7 @@ impl Account {
 
     /// Refuses a session that has ended, or that still owes its code.
     fn check_session(&mut self, id: u64) -> Result<(), Denial> {
-        if self.session_mut(id)?.strength == Strength::Half { Err(Denial::Credentials) } else { Ok(()) }
+        if self.session_mut(id)?.strength == AuthLevel::Half { Err(Denial::Credentials) } else { Ok(()) }
     }
 
     fn sign_in(
@@ -168,15 +168,15 @@ impl Account {
         };
         let strength = match factor {
             _ if !holds => return Err(Denial::Credentials.into()),
-            Some(factor) => self.use_factor(factor).map(|()| Strength::Double)?,
-            None if matches!(proof, Proof::Login(_, true)) => Strength::Double,
-            None if self.authenticator.is_some() => Strength::Half,
-            None => Strength::Single,
+            Some(factor) => self.use_factor(factor).map(|()| AuthLevel::Double)?,
+            None if matches!(proof, Proof::Login(_, true)) => AuthLevel::Double,
+            None if self.authenticator.is_some() => AuthLevel::Half,
+            None => AuthLevel::Single,
         };
         begin_session(self, new, strength, now)
     }
 
-    fn prove(&mut self, id: u64, factor: Option<&Factor>, now: Timestamp) -> Result<(), Denial> {
+    fn reauthenticate(&mut self, id: u64, factor: Option<&Factor>, now: Timestamp) -> Result<(), Denial> {
         match factor {
             Some(factor) => self.use_factor(factor)?,
             None if self.has_factor() => return Err(Denial::Credentials),
@@ -184,13 +184,13 @@ impl Account {
         }
         let session = self.session_mut(id)?;
         (session.proved_at, session.used_at) = (now, now);
-        session.strength = if factor.is_some() { Strength::Double } else { Strength::Single };
+        session.strength = if factor.is_some() { AuthLevel::Double } else { AuthLevel::Single };
         Ok(())
     }
 
     /// Each code, and each count of a passkey, works once.
     fn use_factor(&mut self, factor: &Factor) -> Result<(), Denial> {
-        let may_guess = self.code_tries.may_guess();
+        let may_guess = self.code_tries.is_unlocked();
         match *factor {
             Factor::Code(step) => {
                 let authenticator = self.authenticator.as_mut().filter(|it| it.step < step && may_guess);
@@ -205,14 +205,14 @@ impl Account {
                 self.passkeys.iter_mut().find(is_it).ok_or(Denial::Credentials)?.count = count;
             }
         }
-        self.code_tries = Tries::default();
+        self.code_tries = AttemptThrottle::default();
         Ok(())
     }
 
     /// Whether the session goes on.
     fn refresh(&mut self, id: u64, used: u128, next: u128, now: Timestamp) -> Result<bool, Denial> {
         let session = self.session_mut(id)?;
-        let goes_on = [used, next].contains(&session.secret) && session.strength != Strength::Half;
+        let goes_on = [used, next].contains(&session.secret) && session.strength != AuthLevel::Half;
         (session.secret, session.used_at) = (next, now);
         self.sessions.retain(|session| goes_on || session.id != id);
         Ok(goes_on)
@@ -229,7 +229,7 @@ impl Account {
         if purpose != Purpose::Grant && address.map(AddressKey::of_mail) != Some(to) {
             return Err(Denial::OtherAddress.into());
         }
-        push_within(
+        push_bounded(
             &mut self.links,
             Link { purpose, secret, ends_at: now + Millis::from_secs(60 * minutes) },
             LINKS_MAX,
@@ -269,14 +269,14 @@ impl Account {
 
     /// `shown` is the session that has added a factor, and so has shown it.
     fn factors_changed(&mut self, shown: Option<u64>, now: Timestamp) -> Result<Option<AccountMail>, Refusal> {
-        self.must_last()?;
+        self.require_verified()?;
         if let Some(id) = shown {
             let session = self.session_mut(id)?;
-            (session.strength, session.proved_at, session.used_at) = (Strength::Double, now, now);
+            (session.strength, session.proved_at, session.used_at) = (AuthLevel::Double, now, now);
         }
         if !self.has_factor() {
             self.recovery.clear();
-            self.sessions.iter_mut().for_each(|session| session.strength = session.strength.min(Strength::Single));
+            self.sessions.iter_mut().for_each(|session| session.strength = session.strength.min(AuthLevel::Single));
         }
         Ok(Some(AccountMail::Changed))
     }

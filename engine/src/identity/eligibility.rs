@@ -11,7 +11,7 @@ pub const CODES_AT_ONCE_MAX: usize = 10_000;
 
 /// Who may take part in a sale.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Admits {
+pub enum SaleAudience {
     /// Guests too.
     #[default]
     Anybody,
@@ -29,7 +29,7 @@ pub enum Admits {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Gate {
     /// Who they must be.
-    pub admits: Admits,
+    pub admits: SaleAudience,
     /// Whether their device must do some work first.
     pub needs_work: bool,
 }
@@ -77,7 +77,7 @@ impl ExactAddress {
 
 /// How much of a past showtime is forgotten. Each includes those before it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Forgotten {
+pub enum ErasureLevel {
     /// Its codes, and who has passed its gate.
     Entries,
     /// Names and addresses on orders for which nobody paid.
@@ -128,7 +128,7 @@ pub enum PeopleCommand {
     Erase(OrganisationId, ExactAddress, Timestamp),
     /// Forgets some of a past showtime, from this index of its orders on. Answers [`Mended`](crate::Outcome::Mended): the next
     /// index, and whether to go on.
-    Forget(ShowtimeId, Forgotten, u64),
+    Forget(ShowtimeId, ErasureLevel, u64),
 }
 
 impl PeopleCommand {
@@ -139,7 +139,7 @@ impl PeopleCommand {
 
 /// What a request is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Thing {
+pub enum ResourceId {
     /// A showtime.
     Showtime(ShowtimeId),
     /// A place in line.
@@ -162,7 +162,7 @@ pub enum PeopleQuery {
     /// The gate of a sale.
     Gate(ShowtimeId),
     /// The id under which an account has something: its own, or that of a former self.
-    Acting(UserId, Thing),
+    Acting(UserId, ResourceId),
     /// The showtimes in which somebody has or had something: the newest 200.
     Traces(UserId),
     /// The newest 200 orders with an address.
@@ -189,5 +189,5 @@ pub enum PeopleAnswer {
     /// Each with the generation of its link.
     Orders(Vec<(OrderView, u8)>),
     /// Each with its house if that was asked for, and with what is forgotten of it.
-    Unforgotten(Vec<(ShowtimeId, Option<OrganisationId>, Option<Forgotten>)>),
+    Unforgotten(Vec<(ShowtimeId, Option<OrganisationId>, Option<ErasureLevel>)>),
 }

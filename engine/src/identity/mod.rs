@@ -21,6 +21,9 @@ pub use eligibility::*;
 pub use keys::*;
 pub use team::*;
 
+#[doc(hidden)]
+pub use crate::compat::identity::*;
+
 use crate::{Refusal, Timestamp};
 use serde::{Deserialize, Serialize};
 
@@ -85,15 +88,15 @@ pub fn fingerprint(parts: &[&[u8]]) -> u128 {
 }
 
 /// The two key numbers of a 128-bit id.
-pub(crate) fn halves(id: u128) -> [u64; 2] {
+pub(crate) fn split_u128(id: u128) -> [u64; 2] {
     [(id >> 64) as u64, id as u64]
 }
 
-pub(crate) fn whole([high, low]: [u64; 2]) -> u128 {
+pub(crate) fn join_u128([high, low]: [u64; 2]) -> u128 {
     u128::from(high) << 64 | u128::from(low)
 }
 
 /// Refuses one more if there are `max` already.
-pub(crate) fn check_room(what: &str, len: usize, max: usize) -> Result<(), Refusal> {
+pub(crate) fn check_capacity(what: &str, len: usize, max: usize) -> Result<(), Refusal> {
     if len < max { Ok(()) } else { Err(Refusal::AtCapacity { what: what.to_owned() }) }
 }

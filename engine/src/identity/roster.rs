@@ -1,6 +1,6 @@
 //! What the directory knows of people and keys.
 
-use super::audit_log::Deeds;
+use super::audit_log::AuditLog;
 use super::*;
 use crate::group_state::{check_email, check_text};
 use crate::row::{CorruptRow, Row, RowWriter};
@@ -15,18 +15,18 @@ const TABLE_ERASURES: u8 = 0x2b;
 pub(crate) const TABLES: std::ops::RangeInclusive<u8> = TABLE_COMMON..=TABLE_ERASURES;
 
 /// For how long an erasure is remembered, and how many at most.
-const ERASURE_LIFE: Millis = Millis::from_secs(400 * 24 * 60 * 60);
+const ERASURE_TTL: Millis = Millis::from_secs(400 * 24 * 60 * 60);
 const ERASURES_MAX: usize = 1_000_000;
 /// The most former keys, and the most issuers.
-const KEPT_MAX: usize = 64;
+const RETAINED_MAX: usize = 64;
 
 /// What a command needs to know of the rest of the directory.
-pub(crate) struct Around<'a> {
+pub(crate) struct DirectoryContext<'a> {
     pub(crate) now: Timestamp,
     pub(crate) groups: u32,
     pub(crate) keys: &'a [TokenKey],
     pub(crate) keys_version: u64,
-    pub(crate) has_house: &'a dyn Fn(OrganisationId) -> bool,
+    pub(crate) has_organisation: &'a dyn Fn(OrganisationId) -> bool,
 }
 
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -42,20 +42,20 @@ struct Common {
 pub(crate) struct Roster {
     common: StoredMap<0, Common>,
     teams: StoredMap<1, Team>,
-    deeds: Deeds,
+    audit_log: AuditLog,
     /// By [`erasure_key`].
     erasures: StoredMap<3, (Erasure, bool)>,
     /// The keys of those that are not carried out. Derived.
-    undone: BTreeSet<[u64; 3]>,
+    pending_erasures: BTreeSet<[u64; 3]>,
     /// Derived.
     memberships: BTreeSet<(UserId, OrganisationId)>,
 }
 
 /// What a change writes into the log: the action, and its detail.
-type Said = Option<(&'static str, Vec<String>)>;
+type AuditAction = Option<(&'static str, Vec<String>)>;
 
 fn erasure_key(at: Timestamp, erasure: Erasure) -> [u64; 3] {
-    let [high, low] = halves(fingerprint(&[&crate::codec::encode(&erasure)]));
+    let [high, low] = split_u128(fingerprint(&[&crate::codec::encode(&erasure)]));
     [at.0, high, low]
 }
 
@@ -70,7 +70,7 @@ fn check_key(key: &TokenKey) -> Result<(), Refusal> {
 
 fn check_operator(private: &TokenKey, public: &OperatorKey) -> Result<(), Refusal> {
     check_key(private).and(check_text("kid", &public.kid, 1, 64))?;
-    check_room("bytes of a key", public.modulus.len() + public.exponent.len(), 2_049)
+    check_capacity("bytes of a key", public.modulus.len() + public.exponent.len(), 2_049)
 }
 
 impl Roster {
@@ -79,15 +79,15 @@ impl Roster {
     }
 
     /// Executes a command. After [`TurnKeys`] the caller installs the new keys.
-    pub(crate) fn execute(&mut self, command: &StaffCommand, around: &Around<'_>) -> Result<Outcome, Refusal> {
-        let now = around.now;
+    pub(crate) fn execute(&mut self, command: &StaffCommand, context: &DirectoryContext<'_>) -> Result<Outcome, Refusal> {
+        let now = context.now;
         let (common, version) = match command {
-            StaffCommand::Team(house, ..) if !(around.has_house)(*house) => return Err(Refusal::NoSuchOrganisation),
-            StaffCommand::Team(house, by, change) => return self.change_team(*house, by, change, now),
-            &StaffCommand::NoteErasure(erasure, at, is_done) => return self.note_erasure(erasure, at, is_done, now),
+            StaffCommand::Team(organisation, ..) if !(context.has_organisation)(*organisation) => return Err(Refusal::NoSuchOrganisation),
+            StaffCommand::Team(organisation, by, change) => return self.change_team(*organisation, by, change, now),
+            &StaffCommand::NoteErasure(erasure, at, is_done) => return self.record_erasure(erasure, at, is_done, now),
             StaffCommand::FixAccountGroups => {
                 let common = self.common();
-                let groups = [common.account_groups, around.groups].into_iter().find(|groups| *groups > 0);
+                let groups = [common.account_groups, context.groups].into_iter().find(|groups| *groups > 0);
                 let account_groups = groups.ok_or(Refusal::NoGroups)?;
                 (Common { account_groups, ..common }, account_groups.into())
             }
@@ -95,7 +95,7 @@ impl Roster {
                 check_text("issuer", issuer, 1, 300)?;
                 let mut common = self.common();
                 common.issuers.retain(|other| other != issuer);
-                check_room("issuers", common.issuers.len(), KEPT_MAX)?;
+                check_capacity("issuers", common.issuers.len(), RETAINED_MAX)?;
                 common.issuers.push(issuer.clone());
                 (common, 0)
             }
@@ -107,44 +107,44 @@ impl Roster {
                 }
                 (common, 0)
             }
-            StaffCommand::TurnKeys(ask) => (self.turned(ask, around)?, around.keys_version + 1),
+            StaffCommand::TurnKeys(ask) => (self.with_rotated_keys(ask, context)?, context.keys_version + 1),
         };
         self.common.insert([], common);
         Ok(Outcome::Stored { version })
     }
 
-    fn turned(&self, ask: &TurnKeys, around: &Around<'_>) -> Result<Common, Refusal> {
-        let (mut common, now, (private, public)) = (self.common(), around.now, &ask.operator);
+    fn with_rotated_keys(&self, ask: &TurnKeys, context: &DirectoryContext<'_>) -> Result<Common, Refusal> {
+        let (mut common, now, (private, public)) = (self.common(), context.now, &ask.operator);
         ask.keys.iter().try_for_each(check_key).and(check_operator(private, public))?;
         let kinds: BTreeSet<KeyAlgorithm> = ask.keys.iter().map(|key| key.algorithm).collect();
         if kinds.len() != 2 || ask.keys.len() != 2 {
             return Err(Refusal::out_of_bounds("keys", "there has to be one of each algorithm"));
         }
-        if ask.expected_version != around.keys_version {
-            return Err(Refusal::VersionMismatch { expected: ask.expected_version, actual: around.keys_version });
+        if ask.expected_version != context.keys_version {
+            return Err(Refusal::VersionMismatch { expected: ask.expected_version, actual: context.keys_version });
         }
         // A token names its key, so no name may stand for two.
-        let known = around.keys.iter().chain(common.former.iter().map(|former| &former.key)).map(|key| &key.kid);
+        let known = context.keys.iter().chain(common.former.iter().map(|former| &former.key)).map(|key| &key.kid);
         let mut kids: BTreeSet<&String> = known.chain(common.operators.iter().map(|key| &key.kid)).collect();
         if !ask.keys.iter().map(|key| &key.kid).chain([&public.kid]).all(|kid| kids.insert(kid)) {
             return Err(Refusal::InUse);
         }
         let until = now + ask.overlap.unwrap_or_default();
-        common.former.extend(around.keys.iter().map(|key| FormerKey { key: key.clone(), trusted_until: until }));
+        common.former.extend(context.keys.iter().map(|key| FormerKey { key: key.clone(), trusted_until: until }));
         common.former.iter_mut().for_each(|former| former.trusted_until = former.trusted_until.min(until));
         common.former.retain(|former| ask.overlap.is_some() && now < former.trusted_until + RETIRED_FOR);
-        common.former.drain(..common.former.len().saturating_sub(KEPT_MAX));
+        common.former.drain(..common.former.len().saturating_sub(RETAINED_MAX));
         common
             .operators
             .iter_mut()
             .for_each(|key| key.trusted_until = Some(key.trusted_until.unwrap_or(until).min(until)));
         common.operators.retain(|key| key.trusted_until > Some(now));
-        common.operators.drain(..common.operators.len().saturating_sub(KEPT_MAX));
+        common.operators.drain(..common.operators.len().saturating_sub(RETAINED_MAX));
         common.operators.push(public.clone());
         Ok(Common { operator: Some(private.clone()), ..common })
     }
 
-    fn note_erasure(
+    fn record_erasure(
         &mut self,
         erasure: Erasure,
         at: Timestamp,
@@ -152,20 +152,20 @@ impl Roster {
         now: Timestamp,
     ) -> Result<Outcome, Refusal> {
         let key = erasure_key(at, erasure);
-        check_room("erasures under way", self.undone.len() * usize::from(!is_done), ERASURES_MAX / 10)?;
+        check_capacity("erasures under way", self.pending_erasures.len() * usize::from(!is_done), ERASURES_MAX / 10)?;
         self.erasures.insert(key, (erasure, is_done));
-        _ = if is_done { self.undone.remove(&key) } else { self.undone.insert(key) };
-        let is_old = |key: &[u64; 3]| Timestamp(key[0]) + ERASURE_LIFE < now || self.erasures.len() > ERASURES_MAX;
+        _ = if is_done { self.pending_erasures.remove(&key) } else { self.pending_erasures.insert(key) };
+        let is_old = |key: &[u64; 3]| Timestamp(key[0]) + ERASURE_TTL < now || self.erasures.len() > ERASURES_MAX;
         for key in self.erasures.keys().copied().take(2).filter(is_old).collect::<Vec<_>>() {
             self.erasures.remove(key);
-            self.undone.remove(&key);
+            self.pending_erasures.remove(&key);
         }
         Ok(Outcome::Done)
     }
 
     fn change_team(
         &mut self,
-        house: OrganisationId,
+        organisation: OrganisationId,
         by: &Actor,
         change: &TeamChange,
         now: Timestamp,
@@ -173,7 +173,7 @@ impl Roster {
         if let Actor::Person(_, name) | Actor::Key(_, name) = by {
             check_text("name", name, 0, 400)?;
         }
-        let deed = |action: &str, subjects, detail, is_done| Deed {
+        let audit_entry = |action: &str, subjects, detail, is_done| AuditEntry {
             at: now,
             by: by.clone(),
             action: action.into(),
@@ -181,25 +181,25 @@ impl Roster {
             detail,
             is_done,
         };
-        let before = self.teams.get(&[house.0]);
+        let before = self.teams.get(&[organisation.0]);
         match change {
             TeamChange::Conclude(number, more) => {
-                return self.deeds.conclude(house, *number, more.as_deref()).map(|()| Outcome::Done);
+                return self.audit_log.conclude(organisation, *number, more.as_deref()).map(|()| Outcome::Done);
             }
             TeamChange::SetClosed(_) => {}
             _ if before.is_some_and(|team| team.is_closed) => return Err(Denial::Closed.into()),
             TeamChange::Begin(action, subjects) => {
                 return Ok(Outcome::Stored {
-                    version: self.deeds.add(house, deed(action, subjects.clone(), Vec::new(), false))?,
+                    version: self.audit_log.add(organisation, audit_entry(action, subjects.clone(), Vec::new(), false))?,
                 });
             }
             _ => {}
         }
         let mut team = before.cloned().unwrap_or_default();
         team.invitations.retain(|_, invitation| now < invitation.ends_at);
-        let has_admin = |team: &Team| team.members.values().any(|member| member.rank == Rank::Admin);
+        let has_admin = |team: &Team| team.members.values().any(|member| member.rank == MemberRole::Admin);
         team.check_actor(by, change)?;
-        let said = team.change(by, change, now)?;
+        let logged = team.change(by, change, now)?;
         if before.is_some_and(has_admin) && !has_admin(&team) && !team.is_closed {
             return Err(Denial::LastAdmin.into());
         }
@@ -207,10 +207,10 @@ impl Roster {
         before
             .into_iter()
             .flat_map(|team| team.members.keys())
-            .for_each(|user| _ = self.memberships.remove(&(*user, house)));
-        self.memberships.extend(team.members.keys().map(|user| (*user, house)));
-        self.teams.insert([house.0], team);
-        said.map(|(action, detail)| self.deeds.add(house, deed(action, Vec::new(), detail, true))).transpose()?;
+            .for_each(|user| _ = self.memberships.remove(&(*user, organisation)));
+        self.memberships.extend(team.members.keys().map(|user| (*user, organisation)));
+        self.teams.insert([organisation.0], team);
+        logged.map(|(action, detail)| self.audit_log.add(organisation, audit_entry(action, Vec::new(), detail, true))).transpose()?;
         Ok(Outcome::Done)
     }
 
@@ -218,24 +218,24 @@ impl Roster {
     pub(crate) fn answer(
         &self,
         query: &StaffQuery,
-        around: &Around<'_>,
+        context: &DirectoryContext<'_>,
         name_of: impl Fn(OrganisationId) -> String,
         session: impl Fn(u128) -> Option<Timestamp>,
     ) -> StaffAnswer {
         let (none, common) = (Team::default(), self.common.get(&[]));
-        let team = |house: OrganisationId| self.teams.get(&[house.0]).unwrap_or(&none);
+        let team = |organisation: OrganisationId| self.teams.get(&[organisation.0]).unwrap_or(&none);
         match query {
             StaffQuery::AccountGroups => StaffAnswer::AccountGroups(common.map_or(0, |common| common.account_groups)),
             StaffQuery::Keys => {
                 let Common { issuers, former, operators, .. } = self.common();
-                let (version, keys) = (around.keys_version, around.keys.to_vec());
+                let (version, keys) = (context.keys_version, context.keys.to_vec());
                 StaffAnswer::Keys(Box::new(KeySet { version, keys, former, operators, issuers }))
             }
             StaffQuery::OperatorKey => StaffAnswer::OperatorKey(common.and_then(|common| common.operator.clone())),
             StaffQuery::OperatorSession(hash) => StaffAnswer::OperatorSession(session(*hash)),
-            StaffQuery::Team(house) => StaffAnswer::Team(Box::new(team(*house).clone())),
-            &StaffQuery::Excerpt(house, user, key) => {
-                let Team { members, keys, retention_months, is_closed, .. } = team(house);
+            StaffQuery::Team(organisation) => StaffAnswer::Team(Box::new(team(*organisation).clone())),
+            &StaffQuery::Excerpt(organisation, user, key) => {
+                let Team { members, keys, retention_months, is_closed, .. } = team(organisation);
                 StaffAnswer::Team(Box::new(Team {
                     members: user.and_then(|user| Some((user, members.get(&user)?.clone()))).into_iter().collect(),
                     invitations: BTreeMap::new(),
@@ -245,16 +245,16 @@ impl Roster {
                 }))
             }
             &StaffQuery::Memberships(user) => {
-                let houses = self.memberships.range((user, OrganisationId(0))..=(user, OrganisationId(u64::MAX)));
+                let organisations = self.memberships.range((user, OrganisationId(0))..=(user, OrganisationId(u64::MAX)));
                 StaffAnswer::Memberships(
-                    houses
+                    organisations
                         .take(200)
-                        .map(|&(_, house)| (house, name_of(house), team(house).members[&user].rank))
+                        .map(|&(_, organisation)| (organisation, name_of(organisation), team(organisation).members[&user].rank))
                         .collect(),
                 )
             }
-            StaffQuery::Deeds { house, before, subject, limit } => {
-                StaffAnswer::Deeds(self.deeds.page(*house, *before, subject.as_deref(), *limit))
+            StaffQuery::Deeds { house: organisation, before, subject, limit } => {
+                StaffAnswer::Deeds(self.audit_log.page(*organisation, *before, subject.as_deref(), *limit))
             }
             StaffQuery::Houses => {
                 let short = |Team { members, retention_months, is_closed, .. }: &Team| TeamSummary {
@@ -263,7 +263,7 @@ impl Roster {
                     is_closed: *is_closed,
                 };
                 StaffAnswer::Houses(
-                    self.teams.iter().map(|(&[house], team)| (OrganisationId(house), short(team))).collect(),
+                    self.teams.iter().map(|(&[organisation], team)| (OrganisationId(organisation), short(team))).collect(),
                 )
             }
             &StaffQuery::Erasures(after, only_undone) => {
@@ -272,7 +272,7 @@ impl Roster {
                     Bound::Unbounded,
                 );
                 let keys: Box<dyn Iterator<Item = &[u64; 3]>> = match only_undone {
-                    true => Box::new(self.undone.range(rest)),
+                    true => Box::new(self.pending_erasures.range(rest)),
                     false => Box::new(self.erasures.range(rest).map(|(key, _)| key)),
                 };
                 StaffAnswer::Erasures(keys.take(1_000).map(|key| (Timestamp(key[0]), self.erasures[key].0)).collect())
@@ -283,14 +283,14 @@ impl Roster {
     pub(crate) fn write_all(&self, rows: &mut RowWriter) {
         self.common.write_all(TABLE_COMMON, rows);
         self.teams.write_all(TABLE_TEAMS, rows);
-        self.deeds.write_all(rows);
+        self.audit_log.write_all(rows);
         self.erasures.write_all(TABLE_ERASURES, rows);
     }
 
     pub(crate) fn write_dirty(&mut self, rows: &mut RowWriter) {
         self.common.write_dirty(TABLE_COMMON, rows);
         self.teams.write_dirty(TABLE_TEAMS, rows);
-        self.deeds.write_dirty(rows);
+        self.audit_log.write_dirty(rows);
         self.erasures.write_dirty(TABLE_ERASURES, rows);
     }
 
@@ -298,16 +298,16 @@ impl Roster {
         match table {
             TABLE_COMMON => self.common.load(row),
             TABLE_TEAMS => {
-                let [house] = self.teams.load(row).and(row.key_parts())?;
-                self.memberships.extend(self.teams[&[house]].members.keys().map(|user| (*user, OrganisationId(house))));
+                let [organisation] = self.teams.load(row).and(row.key_parts())?;
+                self.memberships.extend(self.teams[&[organisation]].members.keys().map(|user| (*user, OrganisationId(organisation))));
                 Ok(())
             }
             TABLE_ERASURES => {
                 let key = self.erasures.load(row).and(row.key_parts())?;
-                self.undone.extend((!self.erasures[&key].1).then_some(key));
+                self.pending_erasures.extend((!self.erasures[&key].1).then_some(key));
                 Ok(())
             }
-            _ => self.deeds.load(table, row),
+            _ => self.audit_log.load(table, row),
         }
     }
 }
@@ -318,16 +318,16 @@ impl Team {
         let Actor::Person(user, _) = by else { return Ok(()) };
         let rank = self.members.get(user).map(|member| member.rank);
         let may = match change {
-            TeamChange::Invite(..) | TeamChange::SetRank(..) => rank == Some(Rank::Admin),
-            TeamChange::Remove(other) if other != user => rank == Some(Rank::Admin),
+            TeamChange::Invite(..) | TeamChange::SetRank(..) => rank == Some(MemberRole::Admin),
+            TeamChange::Remove(other) if other != user => rank == Some(MemberRole::Admin),
             TeamChange::AddKey(..) => rank.is_some(),
             _ => true,
         };
         if may { Ok(()) } else { Err(Refusal::NoSuchUser) }
     }
 
-    fn change(&mut self, by: &Actor, change: &TeamChange, now: Timestamp) -> Result<Said, Refusal> {
-        let said = |action, detail: &[&str]| Some((action, detail.iter().map(|&word| word.to_owned()).collect()));
+    fn change(&mut self, by: &Actor, change: &TeamChange, now: Timestamp) -> Result<AuditAction, Refusal> {
+        let logged = |action, detail: &[&str]| Some((action, detail.iter().map(|&word| word.to_owned()).collect()));
         Ok(match change {
             TeamChange::Invite(id, ..) if self.invitations.contains_key(id) => None,
             &TeamChange::Invite(id, ref email, rank, language) => {
@@ -337,11 +337,11 @@ impl Team {
                     return Err(Refusal::AlreadyExists);
                 }
                 self.invitations.retain(|_, other| AddressKey::of_mail(&other.email) != key);
-                check_room("invitations", self.invitations.len(), 100)?;
-                let (email, by, ends_at) = (email.clone(), by.clone(), now + INVITATION_LIFE);
+                check_capacity("invitations", self.invitations.len(), 100)?;
+                let (email, by, ends_at) = (email.clone(), by.clone(), now + INVITATION_TTL);
                 self.invitations
                     .insert(id, Invitation { email: email.clone(), rank, language, by, ends_at, secrets: Vec::new() });
-                said("invite", &[&email, rank.as_str()])
+                logged("invite", &[&email, rank.as_str()])
             }
             TeamChange::Seal(id, secret) => {
                 let secrets = &mut self.invitations.get_mut(id).ok_or(Refusal::NoSuchSignIn)?.secrets;
@@ -350,7 +350,7 @@ impl Team {
                 None
             }
             TeamChange::Withdraw(id) => {
-                said("withdraw", &[&self.invitations.remove(id).ok_or(Refusal::NoSuchSignIn)?.email])
+                logged("withdraw", &[&self.invitations.remove(id).ok_or(Refusal::NoSuchSignIn)?.email])
             }
             TeamChange::Accept(id, secret, confirmed) => {
                 let Actor::Person(user, name) = by else { return Err(Refusal::NoSuchUser) };
@@ -359,22 +359,22 @@ impl Team {
                 if AddressKey::of_mail(&email) != AddressKey::of_mail(confirmed) {
                     return Err(Denial::OtherAddress.into());
                 }
-                check_room("members", self.members.len(), 500)?;
-                let said = said("join", &[&email, rank.as_str()]);
+                check_capacity("members", self.members.len(), 500)?;
+                let logged = logged("join", &[&email, rank.as_str()]);
                 self.members
                     .insert(*user, Member { name: name.clone(), email, rank, since: now, signed_out_at: Timestamp(0) });
-                said
+                logged
             }
             &TeamChange::SetRank(user, rank) => {
                 let member = self.members.get_mut(&user).ok_or(Refusal::NoSuchUser)?;
                 let before = std::mem::replace(&mut member.rank, rank);
-                self.end_invitations_by(user, rank != Rank::Admin);
-                said("role", &[&self.members[&user].name, rank.as_str()]).filter(|_| before != rank)
+                self.revoke_invitations_by(user, rank != MemberRole::Admin);
+                logged("role", &[&self.members[&user].name, rank.as_str()]).filter(|_| before != rank)
             }
             TeamChange::Remove(user) => {
                 let member = self.members.remove(user).ok_or(Refusal::NoSuchUser)?;
-                self.end_invitations_by(*user, true);
-                said(
+                self.revoke_invitations_by(*user, true);
+                logged(
                     if matches!(by, Actor::Person(own, _) if own == user) { "leave" } else { "remove" },
                     &[&member.name],
                 )
@@ -382,7 +382,7 @@ impl Team {
             TeamChange::SignOut(user) => {
                 let member = self.members.get_mut(user).ok_or(Refusal::NoSuchUser)?;
                 member.signed_out_at = now;
-                said("sign-out", &[&member.name])
+                logged("sign-out", &[&member.name])
             }
             TeamChange::AddKey(id, _) if self.keys.contains_key(id) => None,
             TeamChange::AddKey(id, key) => {
@@ -394,15 +394,15 @@ impl Team {
                         "a key names 100 showtimes and 10 addresses at most",
                     ));
                 }
-                if key.ends_at <= now || key.ends_at > now + API_KEY_LIFE_MAX {
+                if key.ends_at <= now || key.ends_at > now + API_KEY_TTL_MAX {
                     return Err(Refusal::out_of_bounds("expiresAt", "a key has to end within a year"));
                 }
                 self.keys.retain(|_, key| now < key.ends_at);
-                check_room("API keys", self.keys.len(), 50)?;
+                check_capacity("API keys", self.keys.len(), 50)?;
                 self.keys.insert(*id, key.clone());
-                said("add-key", &[&key.name])
+                logged("add-key", &[&key.name])
             }
-            TeamChange::RemoveKey(id) => said("remove-key", &[&self.keys.remove(id).ok_or(Refusal::NoSuchUser)?.name]),
+            TeamChange::RemoveKey(id) => logged("remove-key", &[&self.keys.remove(id).ok_or(Refusal::NoSuchUser)?.name]),
             TeamChange::UseKey(id) => {
                 self.keys.get_mut(id).ok_or(Refusal::NoSuchUser)?.used_at = Some(now);
                 None
@@ -412,18 +412,18 @@ impl Team {
             }
             &TeamChange::SetRetention(months) => {
                 let is_new = std::mem::replace(&mut self.retention_months, months) != months;
-                said("retention", &[&months.unwrap_or(0).to_string()]).filter(|_| is_new)
+                logged("retention", &[&months.unwrap_or(0).to_string()]).filter(|_| is_new)
             }
             &TeamChange::SetClosed(is_closed) if is_closed != self.is_closed => {
                 *self = Self { is_closed, retention_months: self.retention_months, ..Self::default() };
-                said(if is_closed { "close" } else { "reopen" }, &[])
+                logged(if is_closed { "close" } else { "reopen" }, &[])
             }
             TeamChange::SetClosed(_) | TeamChange::Begin(..) | TeamChange::Conclude(..) => None,
         })
     }
 
     /// Who may no longer invite must not come back by an invitation of their own.
-    fn end_invitations_by(&mut self, user: UserId, ends: bool) {
+    fn revoke_invitations_by(&mut self, user: UserId, ends: bool) {
         self.invitations.retain(|_, it| !(ends && matches!(it.by, Actor::Person(by, _) if by == user)));
     }
 }

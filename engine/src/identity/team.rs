@@ -6,15 +6,15 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// How long an invitation works.
-pub const INVITATION_LIFE: Millis = Millis::from_secs(7 * 24 * 60 * 60);
+pub const INVITATION_TTL: Millis = Millis::from_secs(7 * 24 * 60 * 60);
 /// How long an API key may work at most.
-pub const API_KEY_LIFE_MAX: Millis = Millis::from_secs(366 * 24 * 60 * 60);
+pub const API_KEY_TTL_MAX: Millis = Millis::from_secs(366 * 24 * 60 * 60);
 /// The most things that one entry of the log names.
 pub const SUBJECTS_MAX: usize = 500;
 
 /// The role of a member in one house. None of them is an operator of the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Rank {
+pub enum MemberRole {
     /// Sees the guest lists.
     Door,
     /// Works at the box office.
@@ -27,7 +27,7 @@ pub enum Rank {
     Admin,
 }
 
-impl Rank {
+impl MemberRole {
     /// All of them.
     pub const ALL: [Self; 5] = [Self::Door, Self::Staff, Self::Finance, Self::Organizer, Self::Admin];
 
@@ -57,7 +57,7 @@ pub struct Member {
     /// The address that was invited.
     pub email: String,
     /// Their role.
-    pub rank: Rank,
+    pub rank: MemberRole,
     /// When they joined.
     pub since: Timestamp,
     /// Sign-ins from before this time do not count for the house.
@@ -71,7 +71,7 @@ pub struct Invitation {
     /// To which address.
     pub email: String,
     /// For which role.
-    pub rank: Rank,
+    pub rank: MemberRole,
     /// That of its mail.
     pub language: LanguageCode,
     /// Who has made it.
@@ -131,7 +131,7 @@ pub enum Actor {
 /// An entry in the log of a house. The oldest make room once it has 200,000 entries and subjects.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
-pub struct Deed {
+pub struct AuditEntry {
     /// When.
     pub at: Timestamp,
     /// Who.
@@ -152,7 +152,7 @@ pub struct Deed {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TeamChange {
     /// Invites an address, in place of an earlier invitation of it.
-    Invite(u64, String, Rank, LanguageCode),
+    Invite(u64, String, MemberRole, LanguageCode),
     /// Stores the fingerprint of the secret that is about to be mailed for an invitation.
     Seal(u64, u128),
     /// Withdraws an invitation.
@@ -160,7 +160,7 @@ pub enum TeamChange {
     /// Makes the actor a member, by an invitation, its secret and the address that their account has confirmed.
     Accept(u64, u128, String),
     /// Gives a member another role.
-    SetRank(UserId, Rank),
+    SetRank(UserId, MemberRole),
     /// Removes a member.
     Remove(UserId),
     /// Has a member sign in again.
@@ -274,9 +274,9 @@ pub enum StaffAnswer {
     /// Empty if there is none.
     Team(Box<Team>),
     /// Each with its name.
-    Memberships(Vec<(OrganisationId, String, Rank)>),
+    Memberships(Vec<(OrganisationId, String, MemberRole)>),
     /// With their numbers.
-    Deeds(Vec<(u64, Deed)>),
+    Deeds(Vec<(u64, AuditEntry)>),
     /// By house.
     Houses(BTreeMap<OrganisationId, TeamSummary>),
     /// The oldest first.

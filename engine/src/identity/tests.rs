@@ -17,7 +17,7 @@ pub(crate) fn account_id(number: u128) -> UserId {
 
 /// With password 1 and session 1.
 pub(crate) fn registration(number: u128, email: &str) -> Registration {
-    let wishes = Wishes { name: "Ann".into(), language: LanguageCode::USUAL, reminders: true, messages: false };
+    let wishes = AccountPreferences { name: "Ann".into(), language: LanguageCode::USUAL, reminders: true, messages: false };
     Registration {
         user: account_id(number),
         wishes,
@@ -103,17 +103,17 @@ fn keys_and_roles_that_hold_everywhere_are_for_operators() {
         DirectoryCommand::GrantRole(GrantRole { by, user, expected_version, organisation, role: Role::Admin })
     };
     let revoke = |organisation| DirectoryCommand::RevokeRole(RevokeRole { by, user, expected_version, organisation });
-    let house = OrganisationId(1);
+    let org = OrganisationId(1);
     for (command, is_for_operators) in [
         (staff(StaffCommand::TurnKeys(turn(0, None))), true),
         (staff(StaffCommand::PutOperatorKey(private, public)), true),
         (DirectoryCommand::RotateTokenKey(RotateTokenKey { expected_version, add: None, retire: None }), true),
         (grant(None), true),
         (revoke(None), true),
-        (grant(Some(house)), false),
-        (revoke(Some(house)), false),
+        (grant(Some(org)), false),
+        (revoke(Some(org)), false),
         (staff(StaffCommand::FixAccountGroups), false),
-        (staff(StaffCommand::Team(house, Actor::Operator, TeamChange::SetClosed(true))), false),
+        (staff(StaffCommand::Team(org, Actor::Operator, TeamChange::SetClosed(true))), false),
     ] {
         assert_eq!(command.is_for_operators(), is_for_operators, "{command:?}");
     }

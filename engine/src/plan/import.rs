@@ -1,19 +1,19 @@
 //! Reads a plan, and names the place of every problem in it.
 
-use super::third_party::Foreign;
+use super::third_party::ThirdPartyFlags;
 use super::format::{Area as PlanArea, Category as PlanCategory, Plan, Position, Row, Seat as PlanSeat, Zone};
 use super::json::{List, Members, Part, Scalar};
-use super::names::{Known, Names};
-use super::location::{Namer, Place};
+use super::names::{NameMatch, Names};
+use super::location::{LocationFormatter, Location};
 use super::problems::{PlanProblems, excerpt};
 use super::remarks::{Answers, Question};
 use super::text::json_text;
-use super::keywords::chair;
-use crate::neighbours::line_up;
+use super::keywords::normalised_seat_key;
+use crate::neighbours::sort_seats_by_position;
 use crate::seat_map::{
     AREA_CAPACITY_MAX, AREAS_MAX, Area, CATEGORIES_MAX, Category, CategoryId, GUID_LEN_MAX, NAME_LEN_MAX,
-    NUMBER_LEN_MAX, POSITION_MAX, SEAT_COMPANION, SEAT_GAP_AFTER, SEAT_KEPT_BACK, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE,
-    SEAT_WHEELCHAIR, SEATS_MAX, SECTIONS_MAX, Seat, SeatMap, SeatRow, Section, TextFault, check_text, is_color,
+    NUMBER_LEN_MAX, POSITION_MAX, SEAT_COMPANION, SEAT_GAP_AFTER, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE,
+    SEAT_WHEELCHAIR, SEATS_MAX, SECTIONS_MAX, Seat, SeatMap, SeatRow, Section, TextError, check_text, is_color,
     seat_label,
 };
 use serde::Deserialize;
@@ -76,7 +76,7 @@ pub struct ReadPlan {
     pub warnings: PlanProblems,
     /// What the plan says about seats that is not understood.
     pub questions: Vec<Question>,
-    foreign: Foreign,
+    foreign: ThirdPartyFlags,
 }
 
 impl ReadPlan {
@@ -99,24 +99,24 @@ pub fn read_answered(json: &[u8], extra: &[ExtraArea], answers: &Answers) -> Res
         Part::Is(inner) if plan.zones.is_absent => (inner, "layout."),
         _ => (&plan, ""),
     };
-    let mut draft = Draft::new(Namer { plan, prefix });
-    let (foreign, questions) = Foreign::read(plan, answers, &mut draft.warnings);
+    let mut draft = SeatMapBuilder::new(LocationFormatter { plan, prefix });
+    let (foreign, questions) = ThirdPartyFlags::read(plan, answers, &mut draft.warnings);
     draft.foreign = foreign;
-    let name = draft.name(Place::Whole, "name", "the plan", &plan.name, NAME_LEN_MAX);
+    let name = draft.name(Location::Whole, "name", "the plan", &plan.name, NAME_LEN_MAX);
     draft.add_categories(&plan.categories);
-    draft.list(&plan.zones, Place::Whole, "zones", Place::Zone);
+    draft.list(&plan.zones, Location::Whole, "zones", Location::Zone);
     for (z, zone) in &plan.zones.items {
         draft.add_zone(*z, zone);
     }
     for (position, area) in extra.iter().enumerate() {
         let ExtraArea { name, capacity, category } = area;
         let [name, category] = [name, category].map(|text| Scalar::Text(text.clone()));
-        draft.add_area(Place::Extra(position), "", [&name, &Scalar::Whole((*capacity).into()), &category]);
+        draft.add_area(Location::Extra(position), "", [&name, &Scalar::Integer((*capacity).into()), &category]);
     }
     draft.finish(name.unwrap_or_default(), questions)
 }
 
-fn whole(message: impl Into<String>) -> PlanProblems {
+fn plan_level_problem(message: impl Into<String>) -> PlanProblems {
     let mut problems = PlanProblems::default();
     problems.push("plan".into(), "the plan".into(), message.into());
     problems
@@ -125,11 +125,11 @@ fn whole(message: impl Into<String>) -> PlanProblems {
 /// Parses the file into the plan's own shape. The input and the number of its objects are limited, and so is the work.
 fn parse(json: &[u8]) -> Result<Plan, PlanProblems> {
     if json.len() > PLAN_LEN_MAX {
-        return Err(whole(format!("is {} bytes long, more than the {PLAN_LEN_MAX} allowed", json.len())));
+        return Err(plan_level_problem(format!("is {} bytes long, more than the {PLAN_LEN_MAX} allowed", json.len())));
     }
-    let text = json_text(json).ok_or_else(|| whole("is in another encoding than UTF-8: save it as UTF-8"))?;
+    let text = json_text(json).ok_or_else(|| plan_level_problem("is in another encoding than UTF-8: save it as UTF-8"))?;
     if text.bytes().filter(|&byte| byte == b'{').count() > OBJECTS_MAX {
-        return Err(whole(format!("has more than {OBJECTS_MAX} objects")));
+        return Err(plan_level_problem(format!("has more than {OBJECTS_MAX} objects")));
     }
     let deserializer = &mut serde_json::Deserializer::from_str(&text);
     let mut track = serde_path_to_error::Track::new();
@@ -145,14 +145,14 @@ fn parse(json: &[u8]) -> Result<Plan, PlanProblems> {
     deserializer.end().map_err(|error| broken(".".into(), error))?;
     match plan {
         Part::Is(plan) => Ok(plan),
-        Part::Absent => Err(whole("is empty")),
-        Part::Not(kind) => Err(whole(format!("is {kind}, and should be an object"))),
+        Part::Absent => Err(plan_level_problem("is empty")),
+        Part::Not(kind) => Err(plan_level_problem(format!("is {kind}, and should be an object"))),
     }
 }
 
 /// The map while it is being built.
-struct Draft<'a> {
-    namer: Namer<'a>,
+struct SeatMapBuilder<'a> {
+    namer: LocationFormatter<'a>,
     problems: PlanProblems,
     warnings: PlanProblems,
     categories: Vec<Category>,
@@ -165,21 +165,21 @@ struct Draft<'a> {
     row_names: Names,
     areas: Vec<Area>,
     area_names: Names,
-    area_places: Vec<Place>,
+    area_places: Vec<Location>,
     seat_count: usize,
     guids: BTreeSet<String>,
     /// Where each label was first used, as zone, row and seat.
     labels: BTreeMap<String, [usize; 3]>,
     /// The same for each chair, whatever the spelling.
-    chairs: BTreeMap<[String; 3], [usize; 3]>,
-    foreign: Foreign,
+    normalised_labels: BTreeMap<[String; 3], [usize; 3]>,
+    foreign: ThirdPartyFlags,
 }
 
 /// Plan units from the origin.
 type Point = [f64; 2];
 
-impl<'a> Draft<'a> {
-    fn new(namer: Namer<'a>) -> Self {
+impl<'a> SeatMapBuilder<'a> {
+    fn new(namer: LocationFormatter<'a>) -> Self {
         Self {
             namer,
             problems: PlanProblems::default(),
@@ -196,35 +196,35 @@ impl<'a> Draft<'a> {
             seat_count: 0,
             guids: BTreeSet::new(),
             labels: BTreeMap::new(),
-            chairs: BTreeMap::new(),
-            foreign: Foreign::default(),
+            normalised_labels: BTreeMap::new(),
+            foreign: ThirdPartyFlags::default(),
         }
     }
 
     fn finish(mut self, name: String, questions: Vec<Question>) -> Result<ReadPlan, PlanProblems> {
         if self.problems.is_empty() && self.seat_count == 0 && self.areas.is_empty() {
-            self.problem(Place::Whole, "zones", "has no seats and no areas on sale");
+            self.problem(Location::Whole, "zones", "has no seats and no areas on sale");
         }
         if !self.problems.is_empty() {
             return Err(self.problems);
         }
-        self.sections.iter_mut().for_each(line_up);
+        self.sections.iter_mut().for_each(sort_seats_by_position);
         // Every rule was checked above, with the place of each problem. The map checks them once more, without places.
         let map = SeatMap::new(name, self.categories, self.sections, self.areas);
         map.map(|map| ReadPlan { map, warnings: self.warnings, questions, foreign: self.foreign })
-            .map_err(|error| whole(error.to_string()))
+            .map_err(|error| plan_level_problem(error.to_string()))
     }
 
-    fn problem(&mut self, place: Place, field: &str, message: impl Into<String>) {
+    fn problem(&mut self, place: Location, field: &str, message: impl Into<String>) {
         self.problems.push(self.namer.path(place, field), self.namer.name(place), message.into());
     }
 
-    fn warn(&mut self, place: Place, field: &str, message: impl Into<String>) {
+    fn warn(&mut self, place: Location, field: &str, message: impl Into<String>) {
         self.warnings.push(self.namer.path(place, field), self.namer.name(place), message.into());
     }
 
     /// Reports a value that should be a list, and items that should be objects.
-    fn list<T>(&mut self, list: &List<T>, place: Place, field: &str, item: impl Fn(usize) -> Place) {
+    fn list<T>(&mut self, list: &List<T>, place: Location, field: &str, item: impl Fn(usize) -> Location) {
         if let Some(kind) = list.not {
             self.problem(place, field, format!("{field} is {kind}, and should be a list"));
         }
@@ -234,11 +234,11 @@ impl<'a> Draft<'a> {
     }
 
     /// The trimmed text, if it may be the name of `what`.
-    fn name(&mut self, place: Place, field: &str, what: &str, given: &Scalar, len_max: usize) -> Option<String> {
+    fn name(&mut self, place: Location, field: &str, what: &str, given: &Scalar, len_max: usize) -> Option<String> {
         let reason = match given.text().map(|text| check_text(&text, len_max).map(|()| text)) {
             Ok(Ok(text)) => return Some(text),
-            Ok(Err(TextFault::Empty)) => format!("{what} has no {field}"),
-            Ok(Err(fault)) => format!("{field} {fault}"),
+            Ok(Err(TextError::Empty)) => format!("{what} has no {field}"),
+            Ok(Err(error)) => format!("{field} {error}"),
             Err(kind) => format!("{field} is {kind}, and should be a text"),
         };
         self.problem(place, field, reason);
@@ -246,21 +246,21 @@ impl<'a> Draft<'a> {
     }
 
     fn add_categories(&mut self, categories: &List<PlanCategory>) {
-        self.list(categories, Place::Whole, "categories", Place::Category);
+        self.list(categories, Location::Whole, "categories", Location::Category);
         if categories.is_absent {
-            self.problem(Place::Whole, "categories", "has no list of categories");
+            self.problem(Location::Whole, "categories", "has no list of categories");
         }
         if categories.items.len() > CATEGORIES_MAX {
-            self.problem(Place::Whole, "categories", format!("there are more than {CATEGORIES_MAX} categories"));
+            self.problem(Location::Whole, "categories", format!("there are more than {CATEGORIES_MAX} categories"));
             return;
         }
         for &(c, ref category) in &categories.items {
-            let place = Place::Category(c);
+            let place = Location::Category(c);
             let Some(name) = self.name(place, "name", "the category", &category.name, NAME_LEN_MAX) else { continue };
             match self.category_names.find(0, &name) {
-                Known::No => self.category_names.give(0, &name, self.categories.len()),
-                Known::Yes(_) => self.problem(place, "name", format!("there is another category {name:?}")),
-                Known::LooksSame(_) => self.problem(place, "name", looks_same("category", &name)),
+                NameMatch::No => self.category_names.insert(0, &name, self.categories.len()),
+                NameMatch::Yes(_) => self.problem(place, "name", format!("there is another category {name:?}")),
+                NameMatch::Confusable(_) => self.problem(place, "name", confusable_name_message("category", &name)),
             }
             let color = category.color.text().ok().filter(|color| is_color(color)).unwrap_or_default();
             self.categories.push(Category { name, color });
@@ -269,12 +269,12 @@ impl<'a> Draft<'a> {
     }
 
     fn add_zone(&mut self, z: usize, zone: &Zone) {
-        let place = Place::Zone(z);
+        let place = Location::Zone(z);
         let corner = self.position(place, &zone.position);
         if matches!(zone.position, Part::Absent) {
             self.problem(place, "position", "the zone has no position");
         }
-        self.list(&zone.rows, place, "rows", |r| Place::Row([z, r]));
+        self.list(&zone.rows, place, "rows", |r| Location::Row([z, r]));
         // A row whose seats were deleted is ignored.
         let has_seats =
             |row: &Row| !row.seats.items.is_empty() || row.seats.not.is_some() || !row.seats.wrong.is_empty();
@@ -284,15 +284,15 @@ impl<'a> Draft<'a> {
                 self.add_row(section, [z, *r], corner, row);
             }
         }
-        self.list(&zone.areas, place, "areas", |a| Place::Area([z, a]));
+        self.list(&zone.areas, place, "areas", |a| Location::Area([z, a]));
         for (a, area) in &zone.areas.items {
-            self.add_zone_area(Place::Area([z, *a]), area);
+            self.add_zone_area(Location::Area([z, *a]), area);
         }
     }
 
     /// The section of a zone's name. A new name makes a new section. `None` if there can be none.
     fn section_of(&mut self, z: usize, zone: &Zone) -> Option<usize> {
-        let place = Place::Zone(z);
+        let place = Location::Zone(z);
         let is_given = |name: &Scalar| name.text().map_or(true, |text| !text.is_empty());
         let name = if is_given(&zone.name) {
             self.name(place, "name", "the zone", &zone.name, NAME_LEN_MAX)?
@@ -302,25 +302,25 @@ impl<'a> Draft<'a> {
             format!("Zone {}", z + 1)
         };
         match self.section_names.find(0, &name) {
-            Known::Yes(section) => return Some(section),
-            Known::LooksSame(_) => {
-                self.problem(place, "name", looks_same("section", &name));
+            NameMatch::Yes(section) => return Some(section),
+            NameMatch::Confusable(_) => {
+                self.problem(place, "name", confusable_name_message("section", &name));
                 return None;
             }
-            Known::No => {}
+            NameMatch::No => {}
         }
         if self.sections.len() == SECTIONS_MAX {
             self.problem(place, "", format!("there are more than {SECTIONS_MAX} sections up to here"));
             return None;
         }
-        self.section_names.give(0, &name, self.sections.len());
+        self.section_names.insert(0, &name, self.sections.len());
         self.sections.push(Section { name, rows: Vec::new() });
         Some(self.sections.len() - 1)
     }
 
     fn add_row(&mut self, section: Option<usize>, [z, r]: [usize; 2], zone_corner: Point, row: &Row) {
-        let place = Place::Row([z, r]);
-        self.list(&row.seats, place, "seats", |s| Place::Seat([z, r, s]));
+        let place = Location::Row([z, r]);
+        self.list(&row.seats, place, "seats", |s| Location::Seat([z, r, s]));
         let name = match row.row_number.text() {
             // Seats of such a row are called by section and number.
             Ok(text) if text.is_empty() => Some(text),
@@ -345,43 +345,43 @@ impl<'a> Draft<'a> {
         let Some((section, _, name)) = called else { return };
         let rows = &mut self.sections[section].rows;
         match self.row_names.find(section, &name) {
-            Known::No => {
-                self.row_names.give(section, &name, rows.len());
+            NameMatch::No => {
+                self.row_names.insert(section, &name, rows.len());
                 rows.push(SeatRow { name, seats });
             }
             // Another piece of the same row: an aisle lies between the two.
-            Known::Yes(row) => {
+            NameMatch::Yes(row) => {
                 let row = &mut rows[row];
                 if let Some(last) = row.seats.last_mut() {
                     last.flags |= SEAT_GAP_AFTER;
                 }
                 row.seats.append(&mut seats);
             }
-            Known::LooksSame(_) => self.problem(place, "row_number", looks_same("row", &name)),
+            NameMatch::Confusable(_) => self.problem(place, "row_number", confusable_name_message("row", &name)),
         }
     }
 
     /// `names` are those of its section and row, if they are known.
     fn read_seat(&mut self, names: Option<[&str; 2]>, at: [usize; 3], corner: Point, seat: &PlanSeat) -> Option<Seat> {
-        let place = Place::Seat(at);
+        let place = Location::Seat(at);
         let number = self.name(place, "seat_number", "the seat", &seat.seat_number, NUMBER_LEN_MAX);
         let mut flags = self.foreign.flags(at);
         if let (Some([section, row]), Some(number)) = (names, &number) {
             let label = seat_label(section, row, number);
             if let Some(&first) = self.labels.get(&label) {
-                let reason = format!("{} is called {label:?} already", self.namer.name(Place::Seat(first)));
+                let reason = format!("{} is called {label:?} already", self.namer.name(Location::Seat(first)));
                 self.problem(place, "seat_number", reason);
             } else {
                 self.labels.insert(label, at);
-                let first = *self.chairs.entry(chair(section, row, number)).or_insert(at);
+                let first = *self.normalised_labels.entry(normalised_seat_key(section, row, number)).or_insert(at);
                 if first != at {
-                    let first = self.namer.name(Place::Seat(first));
+                    let first = self.namer.name(Location::Seat(first));
                     self.warn(
                         place,
                         "seat_number",
                         format!("{first} seems to be the same chair: this one is kept back"),
                     );
-                    flags |= SEAT_KEPT_BACK;
+                    flags |= SEAT_BLOCKED;
                 }
             }
         }
@@ -398,13 +398,13 @@ impl<'a> Draft<'a> {
             scaled.unwrap_or_default()
         });
         flags |= self.flags(place, &seat.ours);
-        if self.is_kept_back(place, &seat.status) {
-            flags |= SEAT_KEPT_BACK;
+        if self.is_blocked(place, &seat.status) {
+            flags |= SEAT_BLOCKED;
         }
         let category = match seat.category.text() {
             Ok(text) if text.is_empty() && !self.categories.is_empty() => {
                 self.warn(place, "category", "the seat has no category: it is not for sale");
-                flags |= SEAT_KEPT_BACK;
+                flags |= SEAT_BLOCKED;
                 Some(CategoryId(0))
             }
             _ => self.category(place, "category", &seat.category),
@@ -416,7 +416,7 @@ impl<'a> Draft<'a> {
     fn guid(&mut self, at: [usize; 3], given: &Scalar) -> Option<String> {
         let mut guid = match given.text() {
             Ok(text) if text.is_empty() => at.map(|position| position.to_string()).join("."),
-            _ => self.name(Place::Seat(at), "seat_guid", "the seat", given, GUID_LEN_MAX)?,
+            _ => self.name(Location::Seat(at), "seat_guid", "the seat", given, GUID_LEN_MAX)?,
         };
         if self.guids.contains(&guid) {
             guid = at.map(|position| position.to_string()).join(".");
@@ -428,7 +428,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Whether another program says that a seat is not to be sold.
-    fn is_kept_back(&mut self, place: Place, status: &Scalar) -> bool {
+    fn is_blocked(&mut self, place: Location, status: &Scalar) -> bool {
         let is_free = match status.text() {
             Ok(status) => matches!(status.to_lowercase().as_str(), "" | "available" | "free" | "open"),
             Err(_) => false,
@@ -439,21 +439,21 @@ impl<'a> Draft<'a> {
         !is_free
     }
 
-    fn flags(&mut self, place: Place, ours: &Part<Members>) -> u8 {
+    fn flags(&mut self, place: Location, ours: &Part<Members>) -> u8 {
         let names = [
             ("wheelchair", SEAT_WHEELCHAIR),
             ("companion", SEAT_COMPANION),
             ("restrictedView", SEAT_RESTRICTED_VIEW),
             ("stepFree", SEAT_STEP_FREE),
             ("gapAfter", SEAT_GAP_AFTER),
-            ("keptBack", SEAT_KEPT_BACK),
+            ("keptBack", SEAT_BLOCKED),
         ];
-        let values = self.ours(place, ours, names.map(|(name, _)| name));
+        let values = self.extension_fields(place, ours, names.map(|(name, _)| name));
         let mut flags = 0;
         for ((name, flag), value) in names.into_iter().zip(values.into_iter().flatten()) {
             match value {
-                Scalar::Truth(true) => flags |= flag,
-                Scalar::Truth(false) | Scalar::Absent => {}
+                Scalar::Bool(true) => flags |= flag,
+                Scalar::Bool(false) | Scalar::Absent => {}
                 other => {
                     let reason = format!("{name} is {other}, and should be true or false");
                     self.problem(place, &format!("x-vestibule.{name}"), reason);
@@ -464,7 +464,7 @@ impl<'a> Draft<'a> {
     }
 
     /// The values of our own fields. An unknown field is refused as a misspelt one.
-    fn ours<const N: usize>(&mut self, place: Place, ours: &Part<Members>, names: [&str; N]) -> Option<[Scalar; N]> {
+    fn extension_fields<const N: usize>(&mut self, place: Location, ours: &Part<Members>, names: [&str; N]) -> Option<[Scalar; N]> {
         let members = match ours {
             Part::Absent => return None,
             Part::Not(kind) => {
@@ -488,13 +488,13 @@ impl<'a> Draft<'a> {
         Some(values)
     }
 
-    fn add_zone_area(&mut self, place: Place, area: &PlanArea) {
-        if let Some([name, capacity, category]) = self.ours(place, &area.ours, ["name", "capacity", "category"]) {
+    fn add_zone_area(&mut self, place: Location, area: &PlanArea) {
+        if let Some([name, capacity, category]) = self.extension_fields(place, &area.ours, ["name", "capacity", "category"]) {
             self.add_area(place, "x-vestibule.", [&name, &capacity, &category]);
         }
     }
 
-    fn add_area(&mut self, place: Place, prefix: &str, [name, capacity, category]: [&Scalar; 3]) {
+    fn add_area(&mut self, place: Location, prefix: &str, [name, capacity, category]: [&Scalar; 3]) {
         if self.areas.len() == AREAS_MAX {
             if self.area_places.len() == AREAS_MAX {
                 self.problem(place, "", format!("there are more than {AREAS_MAX} areas on sale up to here"));
@@ -506,14 +506,14 @@ impl<'a> Draft<'a> {
         let name = self.name(place, &field("name"), "the area", name, NAME_LEN_MAX);
         if let Some(name) = &name {
             match self.area_names.find(0, name) {
-                Known::No => {}
-                Known::Yes(first) => {
+                NameMatch::No => {}
+                NameMatch::Yes(first) => {
                     let reason = format!("{} is called {name:?} already", self.namer.name(self.area_places[first]));
                     self.problem(place, &field("name"), reason);
                 }
-                Known::LooksSame(_) => self.problem(place, &field("name"), looks_same("area", name)),
+                NameMatch::Confusable(_) => self.problem(place, &field("name"), confusable_name_message("area", name)),
             }
-            self.area_names.give(0, name, self.area_places.len());
+            self.area_names.insert(0, name, self.area_places.len());
         }
         self.area_places.push(place);
         let places = capacity.number().filter(|places| places.fract() == 0.0);
@@ -527,7 +527,7 @@ impl<'a> Draft<'a> {
         self.areas.push(Area { name, capacity, category: category.unwrap_or(CategoryId(0)) });
     }
 
-    fn category(&mut self, place: Place, field: &str, given: &Scalar) -> Option<CategoryId> {
+    fn category(&mut self, place: Location, field: &str, given: &Scalar) -> Option<CategoryId> {
         let name = match given.text() {
             Ok(name) => name,
             Err(kind) => {
@@ -536,8 +536,8 @@ impl<'a> Draft<'a> {
             }
         };
         match self.category_names.find(0, &name) {
-            Known::Yes(category) | Known::LooksSame(category) => Some(CategoryId(category as u16)),
-            Known::No => {
+            NameMatch::Yes(category) | NameMatch::Confusable(category) => Some(CategoryId(category as u16)),
+            NameMatch::No => {
                 if self.has_categories {
                     let reason = format!("the plan's list of categories has no {:?}", excerpt(&name));
                     self.problem(place, field, reason);
@@ -548,7 +548,7 @@ impl<'a> Draft<'a> {
     }
 
     /// The position, or the origin if there is none.
-    fn position(&mut self, place: Place, position: &Part<Position>) -> Point {
+    fn position(&mut self, place: Location, position: &Part<Position>) -> Point {
         let Position { x, y } = match position {
             Part::Absent => return [0.0; 2],
             Part::Not(kind) => {
@@ -569,7 +569,7 @@ impl<'a> Draft<'a> {
     }
 }
 
-fn looks_same(what: &str, name: &str) -> String {
+fn confusable_name_message(what: &str, name: &str) -> String {
     format!("there is another {what} “{name}”: the names look the same and are spelled with other characters")
 }
 

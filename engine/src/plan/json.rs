@@ -15,8 +15,8 @@ const WRONG_MAX: usize = 100;
 pub(super) enum Scalar {
     #[default]
     Absent,
-    Truth(bool),
-    Whole(i64),
+    Bool(bool),
+    Integer(i64),
     Number(f64),
     Text(String),
     /// A list or an object.
@@ -52,8 +52,8 @@ impl Scalar {
     pub(super) fn kind(&self) -> &'static str {
         match self {
             Self::Absent => "nothing",
-            Self::Truth(_) => "true or false",
-            Self::Whole(_) | Self::Number(_) => "a number",
+            Self::Bool(_) => "true or false",
+            Self::Integer(_) | Self::Number(_) => "a number",
             Self::Text(_) => "a text",
             Self::Not(kind) => kind,
         }
@@ -64,16 +64,16 @@ impl Scalar {
         match self {
             Self::Absent => Ok(String::new()),
             Self::Text(text) => Ok(text.trim().to_owned()),
-            Self::Whole(number) => Ok(number.to_string()),
+            Self::Integer(number) => Ok(number.to_string()),
             Self::Number(number) => Ok(number.to_string()),
-            Self::Truth(_) | Self::Not(_) => Err(self.kind()),
+            Self::Bool(_) | Self::Not(_) => Err(self.kind()),
         }
     }
 
     /// The number that it is, or that its text is.
     pub(super) fn number(&self) -> Option<f64> {
         match self {
-            Self::Whole(number) => Some(*number as f64),
+            Self::Integer(number) => Some(*number as f64),
             Self::Number(number) => Some(*number),
             Self::Text(text) => text.trim().parse().ok().filter(|number: &f64| number.is_finite()),
             _ => None,
@@ -84,8 +84,8 @@ impl Scalar {
 impl fmt::Display for Scalar {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Truth(truth) => write!(f, "{truth}"),
-            Self::Whole(number) => write!(f, "{number}"),
+            Self::Bool(truth) => write!(f, "{truth}"),
+            Self::Integer(number) => write!(f, "{number}"),
             Self::Number(number) => write!(f, "{number:?}"),
             Self::Text(text) => write!(f, "{:?}", super::problems::excerpt(text)),
             Self::Absent | Self::Not(_) => f.write_str(self.kind()),
@@ -107,7 +107,7 @@ impl<T> List<T> {
 }
 
 /// Something that can be made of a JSON value of any type.
-trait Taken: Sized {
+trait FromAnyJson: Sized {
     fn scalar(scalar: Scalar) -> Self;
 
     fn object<'de, A: MapAccess<'de>>(mut object: A) -> Result<Self, A::Error> {
@@ -121,13 +121,13 @@ trait Taken: Sized {
     }
 }
 
-impl Taken for Scalar {
+impl FromAnyJson for Scalar {
     fn scalar(scalar: Scalar) -> Self {
         scalar
     }
 }
 
-impl<T: DeserializeOwned> Taken for Part<T> {
+impl<T: DeserializeOwned> FromAnyJson for Part<T> {
     fn scalar(scalar: Scalar) -> Self {
         if scalar == Scalar::Absent { Self::Absent } else { Self::Not(scalar.kind()) }
     }
@@ -137,7 +137,7 @@ impl<T: DeserializeOwned> Taken for Part<T> {
     }
 }
 
-impl<T: DeserializeOwned> Taken for List<T> {
+impl<T: DeserializeOwned> FromAnyJson for List<T> {
     fn scalar(scalar: Scalar) -> Self {
         let is_absent = scalar == Scalar::Absent;
         Self { not: (!is_absent).then(|| scalar.kind()), is_absent, ..Self::default() }
@@ -159,9 +159,9 @@ impl<T: DeserializeOwned> Taken for List<T> {
     }
 }
 
-struct Taking<T>(PhantomData<T>);
+struct LenientVisitor<T>(PhantomData<T>);
 
-impl<'de, T: Taken> Visitor<'de> for Taking<T> {
+impl<'de, T: FromAnyJson> Visitor<'de> for LenientVisitor<T> {
     type Value = T;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -173,15 +173,15 @@ impl<'de, T: Taken> Visitor<'de> for Taking<T> {
     }
 
     fn visit_bool<E>(self, truth: bool) -> Result<T, E> {
-        Ok(T::scalar(Scalar::Truth(truth)))
+        Ok(T::scalar(Scalar::Bool(truth)))
     }
 
     fn visit_i64<E>(self, number: i64) -> Result<T, E> {
-        Ok(T::scalar(Scalar::Whole(number)))
+        Ok(T::scalar(Scalar::Integer(number)))
     }
 
     fn visit_u64<E>(self, number: u64) -> Result<T, E> {
-        Ok(T::scalar(i64::try_from(number).map_or(Scalar::Number(number as f64), Scalar::Whole)))
+        Ok(T::scalar(i64::try_from(number).map_or(Scalar::Number(number as f64), Scalar::Integer)))
     }
 
     fn visit_f64<E>(self, number: f64) -> Result<T, E> {
@@ -207,19 +207,19 @@ impl<'de, T: Taken> Visitor<'de> for Taking<T> {
 
 impl<'de> Deserialize<'de> for Scalar {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(Taking(PhantomData))
+        deserializer.deserialize_any(LenientVisitor(PhantomData))
     }
 }
 
 impl<'de, T: DeserializeOwned> Deserialize<'de> for Part<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(Taking(PhantomData))
+        deserializer.deserialize_any(LenientVisitor(PhantomData))
     }
 }
 
 impl<'de, T: DeserializeOwned> Deserialize<'de> for List<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(Taking(PhantomData))
+        deserializer.deserialize_any(LenientVisitor(PhantomData))
     }
 }
 

@@ -1,13 +1,13 @@
 //! What files say about seats, in the words that people and programs have for it.
 
-use crate::seat_map::{SEAT_COMPANION, SEAT_KEPT_BACK, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR};
+use crate::seat_map::{SEAT_COMPANION, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR};
 use crate::spelling::plain;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 /// English, German, French, Dutch, Spanish, Italian and Polish, as [`words`] writes them, without spaces. An ordinary seat
 /// has no flag.
-const MARKS: [(u8, &str); 6] = [
+const FLAG_KEYWORDS: [(u8, &str); 6] = [
     (
         SEAT_WHEELCHAIR,
         "wheelchair wheelchairs wheelchairspace wheelchairuser wheelchairaccessible accessible ada handicap handicapped hc \
@@ -28,7 +28,7 @@ const MARKS: [(u8, &str); 6] = [
     ),
     (SEAT_STEP_FREE, "stepfree nosteps stufenlos stufenfrei barrierefrei ebenerdig"),
     (
-        SEAT_KEPT_BACK,
+        SEAT_BLOCKED,
         "blocked locked keptback held hold reserved sold booked taken occupied unavailable notforsale notavailable \
          houseseat houseseats sponsor press presse staff killed kill broken damaged closed inactive deleted removed maintenance outoforder \
          gesperrt sperrung sperre gesperrterplatz reserviert verkauft belegt besetzt gebucht defekt nichtverkaufbar \
@@ -43,7 +43,7 @@ const MARKS: [(u8, &str); 6] = [
     ),
 ];
 /// Words that turn the sense of others round.
-const NOT: &str = "not no non never un nicht kein keine ohne pas niet geen nie";
+const NEGATIONS: &str = "not no non never un nicht kein keine ohne pas niet geen nie";
 const YES: &str = "x y yes j ja 1 10 t true wahr oui si tak";
 const NO: &str = "n no nein 0 00 f false falsch non nee nie";
 /// What programs write where they have nothing.
@@ -56,11 +56,11 @@ const NOTES: &str = "notes note flags flag remark remarks comment comments hinwe
 const FOR_SALE: &str = "available availability free active enabled bookable sellable salable saleable selectable forsale \
     onsale frei verfugbar buchbar verkaufbar verkauflich aktiv disponible libre beschikbaar disponibile";
 /// The last words of titles that say where a seat is, or how it is drawn.
-const DRAWN: &str = "x y z cx cy uuid guid index position radius rotation angle width height spacing direction label gate \
+const LAYOUT_TITLES: &str = "x y z cx cy uuid guid index position radius rotation angle width height spacing direction label gate \
     entrance door eingang tur currency wahrung";
 
 static KNOWN: LazyLock<BTreeMap<&str, u8>> = LazyLock::new(|| {
-    MARKS.iter().flat_map(|(flag, words)| words.split_whitespace().map(|word| (word, *flag))).collect()
+    FLAG_KEYWORDS.iter().flat_map(|(flag, words)| words.split_whitespace().map(|word| (word, *flag))).collect()
 });
 
 /// The words of a text, without case, accents and signs. `seatRow` and `seat_row` have two.
@@ -82,7 +82,7 @@ fn is_in(word: &str, words: &str) -> bool {
 
 /// What the title of a column, or the name of a member, says about its values.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Sense {
+pub(super) enum ColumnKind {
     /// They are remarks.
     Notes,
     /// A yes means this flag.
@@ -94,7 +94,7 @@ pub(super) enum Sense {
     Unknown,
 }
 
-impl Sense {
+impl ColumnKind {
     pub(super) fn of(title: &str) -> Self {
         let mut words = words(title);
         words.retain(|word| !is_in(word, "is has ist seat platz sitz"));
@@ -104,7 +104,7 @@ impl Sense {
             Some(&flag) if flag != 0 => Self::Mark(flag),
             Some(_) if title == "aisle" => Self::Names,
             _ if words.last().is_some_and(|last| is_in(last, NOTES)) => Self::Notes,
-            _ if title == "id" || words.last().is_some_and(|last| is_in(last, DRAWN)) => Self::Names,
+            _ if title == "id" || words.last().is_some_and(|last| is_in(last, LAYOUT_TITLES)) => Self::Names,
             _ => Self::Unknown,
         }
     }
@@ -112,21 +112,21 @@ impl Sense {
 
 /// Whether this is the title of a column with remarks or flags.
 pub fn is_about_seats(title: &str) -> bool {
-    !matches!(Sense::of(title), Sense::Names | Sense::Unknown)
+    !matches!(ColumnKind::of(title), ColumnKind::Names | ColumnKind::Unknown)
 }
 
 /// Whether a text has words that set a seat apart: “sold”, “(Rollstuhl)”.
 pub fn is_mark(text: &str) -> bool {
-    remark(text).0 != 0
+    parse_remark(text).0 != 0
 }
 
 /// Whether a value stands for none.
-pub(super) fn is_nothing(text: &str) -> bool {
+pub(super) fn is_null_value(text: &str) -> bool {
     text.chars().all(|letter| matches!(letter, '-' | '–' | '—' | ' ')) || is_in(&text.to_lowercase(), NULL)
 }
 
 /// Whether a value says yes. `None` if it says neither yes nor no.
-pub(super) fn yes(text: &str) -> Option<bool> {
+pub(super) fn parse_yes_no(text: &str) -> Option<bool> {
     let word = words(text).concat();
     if matches!(text, "✓" | "✔" | "☑") || is_in(&word, YES) && !text.starts_with('-') {
         Some(true)
@@ -136,7 +136,7 @@ pub(super) fn yes(text: &str) -> Option<bool> {
 }
 
 /// The flags that a remark stands for, and whether all of it is understood.
-pub(super) fn remark(text: &str) -> (u8, bool) {
+pub(super) fn parse_remark(text: &str) -> (u8, bool) {
     let words = words(text);
     let (mut flags, mut is_understood, mut rest) = (0, true, &words[..]);
     let mut has_known = text.contains('♿');
@@ -145,18 +145,18 @@ pub(super) fn remark(text: &str) -> (u8, bool) {
         let longest = (1..=rest.len().min(3)).rev().find_map(|len| Some((len, *KNOWN.get(&*rest[..len].concat())?)));
         match longest {
             Some((_, flag)) => (flags, has_known) = (flags | flag, true),
-            None if is_in(word, NOT) => return (0, false),
+            None if is_in(word, NEGATIONS) => return (0, false),
             // A number beside a known word counts the seats of its kind: “Rollstuhlplatz (R1)”.
             None => is_understood &= word.len() <= 3 && word.ends_with(|letter: char| letter.is_ascii_digit()),
         }
         rest = &rest[longest.map_or(1, |(len, _)| len)..];
     }
     // Whatever else is said of a seat that is sold, it is not for sale.
-    (flags, has_known && is_understood || flags & SEAT_KEPT_BACK != 0)
+    (flags, has_known && is_understood || flags & SEAT_BLOCKED != 0)
 }
 
 /// What is the same for two names of one chair: `01` and `1`, `a1` and `A-1`, and seat `A1` and `1` of row A.
-pub fn chair(section: &str, row: &str, number: &str) -> [String; 3] {
+pub fn normalised_seat_key(section: &str, row: &str, number: &str) -> [String; 3] {
     let [section, row, number] = [section, row, number].map(|name| {
         let mut bare = String::with_capacity(name.len());
         let name = name.to_lowercase();

@@ -2,11 +2,11 @@
 //! sections behind each other. So the best seats are in the section that is listed first.
 
 use super::ExtraArea;
-use super::order::{put_from_the_front, put_side_by_side};
+use super::order::{sort_rows_front_to_back, arrange_row_seats};
 use super::write::{
     Category, Plan, Position, ROW_DEPTH, Row, SEAT_WIDTH, Seat, SeatExtras, Size, Zone, write_with_areas,
 };
-use crate::seat_map::{SEAT_COMPANION, SEAT_KEPT_BACK, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR};
+use crate::seat_map::{SEAT_COMPANION, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The distance between two sections.
@@ -88,10 +88,10 @@ struct DrawnSection {
 impl DrawnSection {
     /// Draws a section. Its rows are centred.
     fn new(name: &str, rows: &mut Vec<ListedRow<'_>>, row_depth: i64, guids: &mut impl Iterator<Item = u32>) -> Self {
-        put_from_the_front(rows);
+        sort_rows_front_to_back(rows);
         let mut width = SEAT_WIDTH;
         let rows = rows.iter_mut().enumerate().map(|(depth, (row, seats))| {
-            let places = put_side_by_side(seats);
+            let places = arrange_row_seats(seats);
             let row_width = places.last().copied().unwrap_or_default() * SEAT_WIDTH;
             width = width.max(row_width + SEAT_WIDTH);
             let seats = seats.iter().zip(places).zip(&mut *guids);
@@ -111,7 +111,7 @@ fn draw(seat: &ListedSeat, x: i64, guid: u32) -> Seat {
         companion: has(SEAT_COMPANION),
         restricted_view: has(SEAT_RESTRICTED_VIEW),
         step_free: has(SEAT_STEP_FREE),
-        kept_back: has(SEAT_KEPT_BACK),
+        kept_back: has(SEAT_BLOCKED),
         gap_after: false,
     };
     Seat {

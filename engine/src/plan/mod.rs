@@ -48,7 +48,10 @@ pub use lay_out::{ListedSeat, lay_out, lay_out_with_areas};
 pub use problems::{PROBLEMS_MAX, PlanProblem, PlanProblems};
 pub use remarks::{Answer, Answers, Question, Remarks};
 pub use text::json_text;
-pub use keywords::{chair, is_about_seats, is_mark, words};
+pub use keywords::{normalised_seat_key, is_about_seats, is_mark, words};
+
+#[doc(hidden)]
+pub use crate::compat::plan::*;
 
 #[cfg(doc)]
 use crate::seat_map::SeatMap;

@@ -11,30 +11,30 @@ pub(super) struct Names(BTreeMap<(usize, String), (String, usize)>);
 
 /// Whether a name is known.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Known {
+pub(super) enum NameMatch {
     No,
     /// The thing with this number has it.
     Yes(usize),
     /// The thing with this number has a name that looks the same and is spelled with other characters.
-    LooksSame(usize),
+    Confusable(usize),
 }
 
 impl Names {
-    pub(super) fn find(&self, scope: usize, name: &str) -> Known {
-        match self.0.get(&(scope, look(name).into_owned())) {
-            None => Known::No,
-            Some((known, number)) if known == name => Known::Yes(*number),
-            Some((_, number)) => Known::LooksSame(*number),
+    pub(super) fn find(&self, scope: usize, name: &str) -> NameMatch {
+        match self.0.get(&(scope, visual_key(name).into_owned())) {
+            None => NameMatch::No,
+            Some((known, number)) if known == name => NameMatch::Yes(*number),
+            Some((_, number)) => NameMatch::Confusable(*number),
         }
     }
 
-    pub(super) fn give(&mut self, scope: usize, name: &str, number: usize) {
-        self.0.insert((scope, look(name).into_owned()), (name.to_owned(), number));
+    pub(super) fn insert(&mut self, scope: usize, name: &str, number: usize) {
+        self.0.insert((scope, visual_key(name).into_owned()), (name.to_owned(), number));
     }
 }
 
 /// A key that is equal for texts that look the same: ü is one character or two, and a joiner may change nothing.
-fn look(name: &str) -> Cow<'_, str> {
+fn visual_key(name: &str) -> Cow<'_, str> {
     if name.is_ascii() {
         return Cow::Borrowed(name);
     }

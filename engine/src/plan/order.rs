@@ -22,7 +22,7 @@ fn sort_by_numbers<T, K: Ord>(things: &mut Vec<T>, numbers: Vec<u64>, key: impl 
 }
 
 /// Row 1 or A is the front. Rows that a program has sorted as text are put right: AA is behind Z. Others stay as listed.
-pub(super) fn put_from_the_front<T>(rows: &mut Vec<(&str, T)>) {
+pub(super) fn sort_rows_front_to_back<T>(rows: &mut Vec<(&str, T)>) {
     let names = || rows.iter().map(|(name, _)| *name);
     let is_roman = names().all(|name| name.chars().all(|letter| "IVX".contains(letter)));
     let is_text = names().is_sorted() || names().rev().is_sorted();
@@ -44,7 +44,7 @@ pub(super) fn put_from_the_front<T>(rows: &mut Vec<(&str, T)>) {
 ///
 /// Upwards, downwards, and one way to the middle and the other way from there are orders. Odd and even numbers that are
 /// listed apart lead from the middle to both walls. Numbers in no order are sorted.
-pub(super) fn put_side_by_side(seats: &mut Vec<&ListedSeat>) -> Vec<i64> {
+pub(super) fn arrange_row_seats(seats: &mut Vec<&ListedSeat>) -> Vec<i64> {
     let numbered = |seats: &[&ListedSeat]| numbers(seats.iter().map(|seat| &*seat.number));
     let mut are_apart = false;
     if let Some(numbers) = numbered(seats) {

@@ -2,8 +2,8 @@
 //! question, one for each kind, since a seat that is somebody's already must not be sold.
 
 use super::problems::{PlanProblems, excerpt};
-use super::keywords::{Sense, is_nothing, remark, words, yes};
-use crate::seat_map::{SEAT_COMPANION, SEAT_KEPT_BACK, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR};
+use super::keywords::{ColumnKind, is_null_value, parse_remark, words, parse_yes_no};
+use crate::seat_map::{SEAT_COMPANION, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::ops::Range;
@@ -37,7 +37,7 @@ pub type Answers = BTreeMap<usize, Answer>;
 
 impl Answer {
     const ALL: [(Self, &'static str, u8); 5] = [
-        (Self::KeepBack, "keepBack", SEAT_KEPT_BACK),
+        (Self::KeepBack, "keepBack", SEAT_BLOCKED),
         (Self::Sell, "sell", 0),
         (Self::Wheelchair, "wheelchair", SEAT_WHEELCHAIR),
         (Self::Companion, "companion", SEAT_COMPANION),
@@ -85,16 +85,16 @@ type Seats = Vec<Range<usize>>;
 
 struct Source {
     title: String,
-    sense: Sense,
+    sense: ColumnKind,
     values: BTreeMap<String, Seats>,
     last: Range<usize>,
 }
 
-struct Doubt {
+struct UnresolvedRemark {
     source: String,
     text: String,
     seats: Seats,
-    usual: Answer,
+    default_answer: Answer,
 }
 
 /// Collects what a file says.
@@ -106,21 +106,21 @@ pub struct Remarks {
 impl Remarks {
     /// Notes what a column or a member says about these seats.
     pub fn note(&mut self, title: &str, text: &str, seats: Range<usize>) {
-        self.add(title, Sense::of, text, seats);
+        self.add(title, ColumnKind::of, text, seats);
     }
 
     /// Notes a remark that stands where none is expected.
     pub fn note_aside(&mut self, title: &str, text: &str, seats: Range<usize>) {
-        self.add(title, |_| Sense::Notes, text, seats);
+        self.add(title, |_| ColumnKind::Notes, text, seats);
     }
 
     /// Notes the name of their section, row or category, which may be a remark as well: “Wheelchair”, “Balcony (closed)”.
     pub fn note_name(&mut self, title: &str, text: &str, seats: Range<usize>) {
-        self.add(title, |_| Sense::Names, text, seats);
+        self.add(title, |_| ColumnKind::Names, text, seats);
     }
 
-    fn add(&mut self, title: &str, sense: fn(&str) -> Sense, text: &str, seats: Range<usize>) {
-        if is_nothing(text) || seats.is_empty() {
+    fn add(&mut self, title: &str, sense: fn(&str) -> ColumnKind, text: &str, seats: Range<usize>) {
+        if is_null_value(text) || seats.is_empty() {
             return;
         }
         // Two columns may have one title.
@@ -128,7 +128,7 @@ impl Remarks {
         let at = self.sources.iter().position(is_it).unwrap_or(self.sources.len()).min(SOURCES_MAX);
         let (title, text) = if at == SOURCES_MAX { (OTHERS, OTHERS) } else { (title, text) };
         if at == self.sources.len() {
-            let sense = if at == SOURCES_MAX { Sense::Notes } else { sense(title) };
+            let sense = if at == SOURCES_MAX { ColumnKind::Notes } else { sense(title) };
             self.sources.push(Source { title: title.to_owned(), sense, values: BTreeMap::new(), last: 0..0 });
         }
         let source = &mut self.sources[at];
@@ -147,21 +147,21 @@ impl Remarks {
         warnings: &mut PlanProblems,
     ) -> (Vec<u8>, Vec<Question>) {
         let mut flags = vec![0; count];
-        let mut doubts: Vec<Doubt> = self.sources.into_iter().flat_map(|source| source.read(&mut flags)).collect();
+        let mut doubts: Vec<UnresolvedRemark> = self.sources.into_iter().flat_map(|source| source.read(&mut flags)).collect();
         // Of seats that are kept back anyway nothing has to be asked.
-        doubts.retain(|doubt| each(&doubt.seats).any(|seat| flags[seat] & SEAT_KEPT_BACK == 0));
+        doubts.retain(|doubt| seat_indexes(&doubt.seats).any(|seat| flags[seat] & SEAT_BLOCKED == 0));
         if doubts.len() > QUESTIONS_MAX {
             let seats = doubts.drain(QUESTIONS_MAX - 1..).flat_map(|doubt| doubt.seats).collect();
-            doubts.push(Doubt { source: OTHERS.into(), text: OTHERS.into(), seats, usual: Answer::KeepBack });
+            doubts.push(UnresolvedRemark { source: OTHERS.into(), text: OTHERS.into(), seats, default_answer: Answer::KeepBack });
         }
         let mut questions = Vec::new();
-        for (Doubt { source, text, seats, usual }, number) in doubts.into_iter().zip(1..) {
+        for (UnresolvedRemark { source, text, seats, default_answer: usual }, number) in doubts.into_iter().zip(1..) {
             let answer = answers.get(&number).copied().unwrap_or(usual);
-            let mut seats: Vec<usize> = each(&seats).collect();
+            let mut seats: Vec<usize> = seat_indexes(&seats).collect();
             seats.sort_unstable();
             seats.dedup();
             seats.iter().for_each(|&seat| flags[seat] |= Answer::ALL[answer as usize].2);
-            let (count, seats) = (seats.len(), by_row(seats.into_iter().map(&name).collect()));
+            let (count, seats) = (seats.len(), format_by_row(seats.into_iter().map(&name).collect()));
             if !answers.contains_key(&number) {
                 let fate = if answer == Answer::Sell { "on sale" } else { "kept back" };
                 let more = if seats.len() > 3 { "; …" } else { "" };
@@ -175,39 +175,39 @@ impl Remarks {
     }
 }
 
-fn each(seats: &Seats) -> impl Iterator<Item = usize> {
+fn seat_indexes(seats: &Seats) -> impl Iterator<Item = usize> {
     seats.iter().cloned().flatten()
 }
 
 impl Source {
     /// The flags that a value stands for, and whether it is understood.
     fn meaning(&self, text: &str) -> (u8, bool) {
-        match (self.sense, yes(text)) {
-            (Sense::Mark(_), Some(false)) => (0, true),
-            (Sense::Mark(flag), is_yes) => {
-                (flag, is_yes.is_some() || flag == SEAT_KEPT_BACK || remark(text) == (flag, true))
+        match (self.sense, parse_yes_no(text)) {
+            (ColumnKind::Mark(_), Some(false)) => (0, true),
+            (ColumnKind::Mark(flag), is_yes) => {
+                (flag, is_yes.is_some() || flag == SEAT_BLOCKED || parse_remark(text) == (flag, true))
             }
             // A cross may tick a seat, or strike it out.
-            (Sense::ForSale, _) if text.eq_ignore_ascii_case("x") => (0, false),
-            (Sense::ForSale, Some(is_yes)) => (if is_yes { 0 } else { SEAT_KEPT_BACK }, true),
-            (Sense::Names, _) => match remark(text) {
+            (ColumnKind::ForSale, _) if text.eq_ignore_ascii_case("x") => (0, false),
+            (ColumnKind::ForSale, Some(is_yes)) => (if is_yes { 0 } else { SEAT_BLOCKED }, true),
+            (ColumnKind::Names, _) => match parse_remark(text) {
                 // “Reserved” is also what some venues call numbered seats, and a row may be called HC.
                 (flags, _) if flags == 0 || text.len() <= 2 => (0, true),
-                (flags, true) if flags & SEAT_KEPT_BACK == 0 => (flags, true),
+                (flags, true) if flags & SEAT_BLOCKED == 0 => (flags, true),
                 _ => (0, false),
             },
-            _ => remark(text),
+            _ => parse_remark(text),
         }
     }
 
     /// Sets the flags that are certain, and gives the rest.
-    fn read(mut self, flags: &mut [u8]) -> Vec<Doubt> {
+    fn read(mut self, flags: &mut [u8]) -> Vec<UnresolvedRemark> {
         let mut is_silent = vec![true; flags.len()];
         let (mut kinds, mut has_ordinary, mut has_marks) = (BTreeMap::<_, (String, Seats)>::new(), false, false);
         for (text, seats) in std::mem::take(&mut self.values) {
             let (flag, is_understood) = self.meaning(&text);
-            each(&seats).for_each(|seat| (flags[seat], is_silent[seat]) = (flags[seat] | flag, false));
-            has_ordinary |= is_understood && flag == 0 || yes(&text) == Some(true) && self.sense == Sense::ForSale;
+            seat_indexes(&seats).for_each(|seat| (flags[seat], is_silent[seat]) = (flags[seat] | flag, false));
+            has_ordinary |= is_understood && flag == 0 || parse_yes_no(&text) == Some(true) && self.sense == ColumnKind::ForSale;
             has_marks |= flag != 0;
             if !is_understood {
                 let kind = Some(words(&text).concat()).filter(|kind| kind.len() > 2).unwrap_or_else(|| text.clone());
@@ -220,7 +220,7 @@ impl Source {
             // Among the numbers of tickets, 0 may stand for none.
             let commonest = (0..kinds.len()).max_by_key(|&at| kinds[at].1.len()).filter(|&at| kinds[at].1.len() > 1);
             let is_blank =
-                |(text, _): &(String, Seats)| yes(text) == Some(false) && !kinds.iter().any(|it| it.0 == "1");
+                |(text, _): &(String, Seats)| parse_yes_no(text) == Some(false) && !kinds.iter().any(|it| it.0 == "1");
             let apart = kinds.iter().position(is_blank).or(commonest).map(|at| kinds.remove(at));
             let text = format!("{}, {}, {OTHERS}", kinds[0].0, kinds[1].0);
             kinds =
@@ -228,17 +228,17 @@ impl Source {
         }
         let silent: Seats = (0..flags.len()).filter(|&seat| is_silent[seat]).map(|seat| seat..seat + 1).collect();
         let is_of_all =
-            self.sense == Sense::Unknown && kinds.len() == 1 && silent.is_empty() && !has_ordinary && !has_marks;
-        if self.sense == Sense::ForSale && has_ordinary && !silent.is_empty() {
+            self.sense == ColumnKind::Unknown && kinds.len() == 1 && silent.is_empty() && !has_ordinary && !has_marks;
+        if self.sense == ColumnKind::ForSale && has_ordinary && !silent.is_empty() {
             kinds.push(("–".to_owned(), silent));
         }
         let usual = if is_of_all { Answer::Sell } else { Answer::KeepBack };
-        kinds.into_iter().map(|(text, seats)| Doubt { source: excerpt(&self.title), text, seats, usual }).collect()
+        kinds.into_iter().map(|(text, seats)| UnresolvedRemark { source: excerpt(&self.title), text, seats, default_answer: usual }).collect()
     }
 }
 
 /// Writes seats by row, and numbers that follow each other as spans.
-fn by_row(seats: Vec<[&str; 3]>) -> Vec<String> {
+fn format_by_row(seats: Vec<[&str; 3]>) -> Vec<String> {
     let number = |seat: &[&str; 3]| seat[2].parse::<u32>().ok().map(u64::from);
     let write = |row: &[[&str; 3]]| {
         let mut line = format!("{} {}", row[0][0], row[0][1]).trim_end().to_owned();

@@ -1,6 +1,6 @@
 use super::*;
 use crate::seat_map::{
-    AREAS_MAX, SEAT_GAP_AFTER, SEAT_KEPT_BACK, SEAT_STEP_FREE, SEAT_WHEELCHAIR, SECTIONS_MAX, SeatId, SeatIndex,
+    AREAS_MAX, SEAT_GAP_AFTER, SEAT_BLOCKED, SEAT_STEP_FREE, SEAT_WHEELCHAIR, SECTIONS_MAX, SeatId, SeatIndex,
     SeatMap,
 };
 use crate::{Needs, Rules};
@@ -194,11 +194,11 @@ fn takes_a_plan_in_the_encodings_of_json() {
 /// A map with newer features needs level 2, because released nodes do not know them.
 #[test]
 fn a_map_with_news_waits_for_the_second_level() {
-    let [mut unnamed, mut kept_back] = [import_value(&fixture()).unwrap(), import_value(&fixture()).unwrap()];
+    let [mut unnamed, mut blocked] = [import_value(&fixture()).unwrap(), import_value(&fixture()).unwrap()];
     assert_eq!(unnamed.needs(), Needs::level(1));
     unnamed.sections[0].rows[0].name.clear();
-    kept_back.sections[0].rows[0].seats[0].flags |= SEAT_KEPT_BACK;
-    for map in [unnamed, kept_back] {
+    blocked.sections[0].rows[0].seats[0].flags |= SEAT_BLOCKED;
+    for map in [unnamed, blocked] {
         assert_eq!(map.needs(), Needs::level(2));
         assert!(map.check_by(Rules::at(1)).is_err() && map.check_by(Rules::at(2)).is_ok());
     }
@@ -708,7 +708,7 @@ fn names_with_what_is_not_drawn_are_refused_when_they_come_in() {
         '\u{e0fff}',
     ];
     for c in hidden {
-        assert_eq!(crate::check_text(&format!("Stal{c}ls"), 100), Err(crate::TextFault::Control(c as u32)), "{c:?}");
+        assert_eq!(crate::check_text(&format!("Stal{c}ls"), 100), Err(crate::TextError::Control(c as u32)), "{c:?}");
     }
     for name in ["Stalls", "Çırağan", "客席", "עמודה", "ชั้น", "Ränge 1–4", "A\u{301}", "★"] {
         assert_eq!(crate::check_text(name, 100), Ok(()), "{name}");

@@ -4,15 +4,15 @@ use super::format::{Others, Plan, Seat};
 use super::json::{Members, Part};
 use super::problems::PlanProblems;
 use super::remarks::{Answers, Question, Remarks};
-use crate::seat_map::{SEAT_COMPANION, SEAT_KEPT_BACK, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR};
+use crate::seat_map::{SEAT_COMPANION, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// Members of the format that only say how something is drawn.
-const DRAWN: [&str; 3] = ["number_of_seats", "displayed", "color"];
+const DRAWING_FIELDS: [&str; 3] = ["number_of_seats", "displayed", "color"];
 /// Our own members for the flags of a seat.
-const OURS: [(&str, u8); 4] = [
+const FLAG_FIELDS: [(&str, u8); 4] = [
     ("wheelchair", SEAT_WHEELCHAIR),
     ("companion", SEAT_COMPANION),
     ("restrictedView", SEAT_RESTRICTED_VIEW),
@@ -21,9 +21,9 @@ const OURS: [(&str, u8); 4] = [
 
 /// The flags that such members give to seats, by zone, row and seat. Empty if they say nothing.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) struct Foreign(BTreeMap<[usize; 3], u8>);
+pub(super) struct ThirdPartyFlags(BTreeMap<[usize; 3], u8>);
 
-impl Foreign {
+impl ThirdPartyFlags {
     pub(super) fn read(plan: &Plan, answers: &Answers, warnings: &mut PlanProblems) -> (Self, Vec<Question>) {
         let (mut remarks, mut seats, mut rows) = (Remarks::default(), Vec::new(), Vec::new());
         let name = |name: &super::json::Scalar| super::problems::excerpt(&name.text().unwrap_or_default());
@@ -32,13 +32,13 @@ impl Foreign {
             for (r, row) in &zone.rows.items {
                 let of_row = seats.len();
                 for (s, seat) in row.seats.items.iter().filter(|(_, seat)| !is_decided(seat)) {
-                    note(&mut remarks, &seat.others, seats.len()..seats.len() + 1);
+                    collect_remarks(&mut remarks, &seat.others, seats.len()..seats.len() + 1);
                     seats.push(([*z, *r, *s], rows.len(), name(&seat.seat_number)));
                 }
-                note(&mut remarks, &row.others, of_row..seats.len());
+                collect_remarks(&mut remarks, &row.others, of_row..seats.len());
                 rows.push([section.clone(), name(&row.row_number)]);
             }
-            note(&mut remarks, &zone.others, of_zone..seats.len());
+            collect_remarks(&mut remarks, &zone.others, of_zone..seats.len());
         }
         let name = |at: usize| {
             let (_, row, number) = &seats[at];
@@ -63,8 +63,8 @@ impl Foreign {
         for (&[z, r, s], flags) in &self.0 {
             let seat = plan.pointer_mut(&format!("/zones/{z}/rows/{r}/seats/{s}"))?.as_object_mut()?;
             let mut ours = seat.get("x-vestibule").and_then(Value::as_object).cloned().unwrap_or_default();
-            ours.insert("keptBack".into(), (flags & SEAT_KEPT_BACK != 0).into());
-            ours.extend(OURS.iter().filter(|(_, flag)| flags & flag != 0).map(|&(name, _)| (name.into(), true.into())));
+            ours.insert("keptBack".into(), (flags & SEAT_BLOCKED != 0).into());
+            ours.extend(FLAG_FIELDS.iter().filter(|(_, flag)| flags & flag != 0).map(|&(name, _)| (name.into(), true.into())));
             seat.insert("x-vestibule".into(), ours.into());
         }
         Some(file.to_string())
@@ -76,11 +76,11 @@ fn is_decided(seat: &Seat) -> bool {
     matches!(&seat.ours, Part::Is(Members(ours)) if ours.iter().any(|(name, _)| name == "keptBack"))
 }
 
-fn note(remarks: &mut Remarks, members: &Others, seats: Range<usize>) {
+fn collect_remarks(remarks: &mut Remarks, members: &Others, seats: Range<usize>) {
     let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-    for (name, value) in members.iter().filter(|(name, _)| !DRAWN.contains(&name.as_str())) {
+    for (name, value) in members.iter().filter(|(name, _)| !DRAWING_FIELDS.contains(&name.as_str())) {
         match value {
-            Value::Object(inner) => note(remarks, inner, seats.clone()),
+            Value::Object(inner) => collect_remarks(remarks, inner, seats.clone()),
             Value::Array(values) => {
                 remarks.note(name, &values.iter().map(text).collect::<Vec<_>>().join(", "), seats.clone())
             }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 /// The prices of a showtime over time, and whether it takes place.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Particulars {
+pub struct ShowtimeTerms {
     /// Those for new holds, one for each category.
     pub prices: Vec<Money>,
     /// Those before, the oldest first.
@@ -22,7 +22,7 @@ pub struct Particulars {
     pub updated_at: Timestamp,
 }
 
-impl Particulars {
+impl ShowtimeTerms {
     /// The prices of a hold, and of the order that is made of it.
     pub fn prices_of(&self, hold: HoldId) -> &[Money] {
         EarlierPrices::of(&self.earlier, hold).unwrap_or(&self.prices)
@@ -56,7 +56,7 @@ pub struct Cancellation {
 
 /// How far the buyers of a showtime have got their money back. Each order that was paid counts once.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Repayment {
+pub struct RefundProgress {
     /// Orders that still have their seats.
     pub waiting: u64,
     /// Those whose money is due, and of which no refund has failed.
@@ -75,7 +75,7 @@ pub struct Repayment {
 
 /// When and where a showtime takes place.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Billing {
+pub struct ShowtimeSchedule {
     /// When it begins.
     pub starts_at: Timestamp,
     /// Set if that is not the time with which it went on sale.

@@ -10,7 +10,7 @@ pub struct Demand {
     /// Every ticket of the line, once; `None` in a sale without a line.
     pub line: Option<Funnel>,
     /// Buyers who ordered without a ticket and have not paid.
-    pub direct_unpaid: Stage,
+    pub direct_unpaid: FunnelStage,
     /// Buyers who ordered without a ticket and paid.
     pub direct_paid: u64,
     /// Seats and places that are free, held or sold. Blocked ones do not count.
@@ -41,23 +41,23 @@ impl Demand {
 #[non_exhaustive]
 pub struct Funnel {
     /// Not called.
-    pub queued: Stage,
+    pub queued: FunnelStage,
     /// Called, and not claimed.
-    pub called: Stage,
+    pub called: FunnelStage,
     /// Claimed, and nothing held.
-    pub entered: Stage,
+    pub entered: FunnelStage,
     /// Held something, and ordered nothing. `None` if the line sold before its group recorded that: then they count as
     /// `entered`.
-    pub chose: Option<Stage>,
+    pub chose: Option<FunnelStage>,
     /// Ordered, and not paid.
-    pub ordered: Stage,
+    pub ordered: FunnelStage,
     /// Paid, also if the money was refunded later.
     pub paid: u64,
 }
 
 /// Those who have reached a stage and not the next one.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Stage {
+pub struct FunnelStage {
     /// They can still go on.
     pub still: u64,
     /// They have left, or their time ran out.

@@ -1,7 +1,7 @@
 //! The queries to the directory, and its answers.
 
 use crate::{
-    Billing, EventDetails, EventId, GroupId, Level, Money, NodeNumber, NodeState, OrganisationId, PassKey, Profile,
+    ShowtimeSchedule, EventDetails, EventId, GroupId, Level, Money, NodeNumber, NodeState, OrganisationId, PassKey, Profile,
     ProfileOf, Role, Sale, SeatMap, Sequence, ShowtimeId, ShowtimeState, Timestamp, TokenKey, UserId, VenueId,
 };
 use serde::{Deserialize, Serialize};
@@ -203,7 +203,7 @@ pub enum DirectoryAnswer {
     /// any more, so that the copy must be made again.
     Catalogue(Option<Box<CataloguePart>>),
     /// To [`DirectoryQuery::Billing`].
-    Billing(Option<Box<Billing>>),
+    Billing(Option<Box<ShowtimeSchedule>>),
     /// To [`DirectoryQuery::Profiles`], without those that are empty.
     Profiles(BTreeMap<ProfileOf, Profile>),
     /// To [`DirectoryQuery::Level`].
@@ -215,7 +215,7 @@ pub enum DirectoryAnswer {
     /// To [`DirectoryQuery::GroupPlan`].
     GroupPlan(GroupPlan),
     /// To [`DirectoryQuery::Company`].
-    Company(Option<Company>),
+    Company(Option<GroupOccupancy>),
     /// To [`DirectoryQuery::Staff`].
     Staff(crate::StaffAnswer),
 }
@@ -228,12 +228,12 @@ pub struct GroupPlan {
     /// How many there are to be: more than `count` while some are being formed.
     pub planned: u32,
     /// Those that are kept for one showtime, as of the directory's last command.
-    pub kept: BTreeMap<GroupId, KeptGroup>,
+    pub kept: BTreeMap<GroupId, GroupReservation>,
 }
 
 /// For which showtime a group is kept, and until when.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct KeptGroup {
+pub struct GroupReservation {
     /// Which showtime.
     pub showtime: ShowtimeId,
     /// Until when.
@@ -242,13 +242,13 @@ pub struct KeptGroup {
 
 /// What a showtime shares its group with.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Company {
+pub struct GroupOccupancy {
     /// Other showtimes of the group that have not begun, and drafts.
     pub others: u64,
     /// The same of the group that a hot showtime would get now; `None` if no more can be kept.
     pub elsewhere: Option<u64>,
     /// For which showtime the group is kept, if for any.
-    pub kept: Option<KeptGroup>,
+    pub kept: Option<GroupReservation>,
 }
 
 /// A part of the catalogue for a gateway that keeps a copy.

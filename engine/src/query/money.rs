@@ -1,7 +1,7 @@
 //! What gateways and bookkeepers ask about money.
 
 use crate::{
-    Dealings, DueRefund, Money, OrderId, OrderView, OrganisationId, PaymentId, ShowtimeId, Timestamp, TransactionKind,
+    PaymentHistory, DueRefund, Money, OrderId, OrderView, OrganisationId, PaymentId, ShowtimeId, Timestamp, TransactionKind,
 };
 use serde::{Deserialize, Serialize};
 
@@ -14,7 +14,7 @@ pub struct MoneyView {
     /// The order.
     pub order: OrderView,
     /// Its transactions.
-    pub dealings: Dealings,
+    pub dealings: PaymentHistory,
     /// The payment whose result is not known yet, and when it was last begun.
     pub payment: Option<(PaymentId, Timestamp)>,
     /// The next refund.

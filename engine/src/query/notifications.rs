@@ -1,7 +1,7 @@
 //! What relays and those who look after them ask.
 
 use crate::{
-    BoughtView, Lane, Lanes, LanguageCode, Parcel, Secret, Sequence, Setback, ShowtimeId, TicketNumber, Timestamp,
+    BoughtView, Lane, Lanes, LanguageCode, OutboxMessage, Secret, Sequence, DeliveryFailure, ShowtimeId, TicketNumber, Timestamp,
 };
 use serde::{Deserialize, Serialize};
 
@@ -81,7 +81,7 @@ pub struct LaneView {
     /// How many parcels wait in it.
     pub len: u64,
     /// The first of them.
-    pub first: crate::ParcelId,
+    pub first: crate::OutboxMessageId,
     /// The name of that one's event.
     pub kind: String,
     /// When that happened.
@@ -89,14 +89,14 @@ pub struct LaneView {
     /// How often it has failed since it is parked.
     pub failures: u32,
     /// Why, and when it is due.
-    pub setback: Setback,
+    pub setback: DeliveryFailure,
 }
 
 /// The parcels at the front of a parked lane.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ParkedView {
     /// In order. Empty if the lane is not parked.
-    pub parcels: Vec<Parcel>,
+    pub parcels: Vec<OutboxMessage>,
     /// As in [`LaneView`].
     pub failures: u32,
 }

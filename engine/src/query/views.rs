@@ -404,7 +404,7 @@ pub struct BuyerView {
 
 /// What a buyer has in all showtimes of a group.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Belongings {
+pub struct BuyerHoldings {
     /// Orders, by showtime and then in order: of each showtime the last 20, and 200 in all.
     pub orders: Vec<OrderView>,
     /// Showtimes in which the buyer holds something, or has a ticket that is not over.

@@ -48,7 +48,7 @@ impl Shard {
     }
 
     /// Refuses more places for an address than the sale allows.
-    pub(super) fn check_address(&self, id: ShowtimeId, email: &str, more: u32) -> Result<(), Refusal> {
+    pub(super) fn check_address_limit(&self, id: ShowtimeId, email: &str, more: u32) -> Result<(), Refusal> {
         let showtime = self.showtime(id)?;
         if !showtime.counts_addresses() {
             return Ok(());
@@ -59,7 +59,7 @@ impl Shard {
     }
 
     /// Changes how many places the address of an order has. The caller found the order.
-    pub(super) fn change_address(&mut self, order: OrderId, change: impl FnOnce(u32) -> u32) {
+    pub(super) fn update_address_count(&mut self, order: OrderId, change: impl FnOnce(u32) -> u32) {
         let order = self.orders.get(order.counter()).expect("the caller found the order");
         let (id, email) = (order.showtime, &order.email);
         if self.showtimes[&id].counts_addresses() {
@@ -75,13 +75,13 @@ impl Shard {
     /// Moves the places of an order to another address.
     pub(super) fn move_address(&mut self, id: OrderId, email: &str) {
         let places = places_of(self.order_mut(id));
-        self.change_address(id, |taken| taken - places);
+        self.update_address_count(id, |taken| taken - places);
         let order = self.orders.get_mut(id.counter()).expect("the caller found the order");
-        let house = self.showtimes[&order.showtime].organisation();
-        self.people.index_order(order, house, false);
+        let organisation = self.showtimes[&order.showtime].organisation();
+        self.identity.index_order(order, organisation, false);
         email.clone_into(&mut order.email);
-        self.people.index_order(order, house, true);
-        self.change_address(id, |taken| taken + places);
+        self.identity.index_order(order, organisation, true);
+        self.update_address_count(id, |taken| taken + places);
     }
 
     /// Counts the places of all orders by mailbox, once they are loaded.

@@ -6,9 +6,9 @@
 
 use super::Shard;
 use super::hold::count;
-use super::queue::Standing;
+use super::queue::TicketStanding;
 use super::order::{due_in, owes};
-use super::payment_history::{FAILURES_MAX, check_named, failures};
+use super::payment_history::{FAILURES_MAX, check_listed, failures};
 use super::showtime::Buyer;
 use crate::bounds::Bounds;
 use crate::{
@@ -37,7 +37,7 @@ impl Shard {
         self.audit_holds()?;
         self.audit_waitlists()?;
         self.audit_relays()?;
-        self.audit_post()?;
+        self.audit_notifications()?;
         self.showtimes.iter().try_for_each(|(id, showtime)| {
             showtime.audit().and_then(|()| self.audit_addresses(showtime)).map_err(|reason| format!("{id}: {reason}"))
         })
@@ -62,7 +62,7 @@ impl Shard {
             if !showtime.contains(&hold.places) {
                 return Err(format!("{id} holds places that the showtime does not have"));
             }
-            if hold.ticket.is_some_and(|ticket| showtime.line.owner(ticket) != Some(hold.user)) {
+            if hold.ticket.is_some_and(|ticket| showtime.queue.owner(ticket) != Some(hold.user)) {
                 return Err(format!("{id} was made with a ticket that is not its buyer's"));
             }
             for &seat in &hold.places.seats {
@@ -96,7 +96,7 @@ impl Shard {
                 return Err(format!("the total of {id} is wrong"));
             }
         }
-        for (counter, begun) in self.under_way.iter() {
+        for (counter, begun) in self.pending_payments.iter() {
             if self.orders.get(counter).is_none() || begun.begun_at > self.state.now {
                 return Err(format!("{} was begun for order {counter}, or will be, which is not there", begun.payment));
             }
@@ -149,7 +149,7 @@ impl Shard {
             if !showtime.contains(&order.places) {
                 return Err(format!("{id} has places that the showtime does not have"));
             }
-            if order.ticket.is_some_and(|ticket| showtime.line.owner(ticket) != Some(order.user)) {
+            if order.ticket.is_some_and(|ticket| showtime.queue.owner(ticket) != Some(order.user)) {
                 return Err(format!("{id} was made with a ticket that is not its buyer's"));
             }
             let buyer = buyers.entry((order.showtime, order.user)).or_default();
@@ -228,20 +228,20 @@ impl Shard {
                 return Err(format!("the buyers of {id} do not match its holds and orders"));
             }
             let last =
-                showtime.updated_at.max(showtime.line.last_moment()).max(showtime.still_since().unwrap_or_default());
+                showtime.updated_at.max(showtime.queue.last_moment()).max(showtime.still_since().unwrap_or_default());
             if last > self.state.now {
                 return Err(format!("{id} has changed in the future"));
             }
-            if showtime.closing.get().is_some() && showtime.line.head.state != QueueState::Closed {
+            if showtime.closing.get().is_some() && showtime.queue.head.state != QueueState::Closed {
                 return Err(format!("{id} was closed and is not"));
             }
             let holders = holders.remove(&id).unwrap_or_default();
-            showtime.line.audit_presence(&holders).map_err(|reason| format!("{id}: {reason}"))?;
+            showtime.queue.audit_presence(&holders).map_err(|reason| format!("{id}: {reason}"))?;
             if showtime.step_due != Self::wanted_step(showtime) {
                 return Err(format!("the next step of {id} is due at the wrong time"));
             }
-            for (ticket, until) in showtime.line.sessions() {
-                let is_live = showtime.line.standing(ticket) == Standing::Shopping { until };
+            for (ticket, until) in showtime.queue.sessions() {
+                let is_live = showtime.queue.standing(ticket) == TicketStanding::Shopping { until };
                 if !is_live || until <= self.state.now && showtime.still_since().is_none() {
                     return Err(format!("the session of ticket {ticket} outlived its end"));
                 }
@@ -309,7 +309,7 @@ fn audit_payments<'a>(
     if failures > FAILURES_MAX {
         return Err(format!("it remembers {failures} failures"));
     }
-    check_named(order, bounds.payments_listed_max)?;
+    check_listed(order, bounds.payments_listed_max)?;
     if successes.iter().any(|&count| count > bounds.successes_max) {
         return Err("it has more payments or refunds than there may be".into());
     }

@@ -18,7 +18,7 @@
 //! The search goes by [spots](super::seating::layout): seats numbered in the order in which they stand.
 
 use super::seating::BlockId;
-use super::seating::best_runs::{REMEMBERED_MAX, Run};
+use super::seating::best_runs::{CACHED_QUANTITY_MAX, Run};
 use super::seating::layout::{Layout, RESERVED, Stretch, is_pair};
 use super::showtime::Showtime;
 use crate::{BestSeats, Refusal, SEAT_WHEELCHAIR, SeatId, SeatState};
@@ -37,9 +37,9 @@ enum Need {
 }
 
 /// The blocks whose seats a channel may take: a bit for each number of a block.
-struct Opened(Vec<u64>);
+struct ChannelBlocks(Vec<u64>);
 
-impl Opened {
+impl ChannelBlocks {
     /// `None` if no block is for this channel: then no seat has to be looked at by itself.
     fn by(showtime: &Showtime, channel: Option<&str>) -> Option<Self> {
         let channel = channel?;
@@ -58,14 +58,14 @@ impl Opened {
 }
 
 /// A request for the best seats of one showtime.
-struct Wish<'a> {
+struct SeatSearch<'a> {
     showtime: &'a Showtime,
     layout: &'a Layout,
     quantity: u32,
     category: Option<u16>,
     section: Option<u16>,
     need: Need,
-    opened: Option<Opened>,
+    opened: Option<ChannelBlocks>,
     /// Taken seats that count as free, because the buyer gives them back. In order.
     given_back: &'a [SeatId],
     /// A bit for each seat that can be part of the answer. Computed once a step needs all of them: the first two steps
@@ -92,7 +92,7 @@ struct Split {
     back: u32,
 }
 
-impl<'a> Wish<'a> {
+impl<'a> SeatSearch<'a> {
     fn new(showtime: &'a Showtime, quantity: u32, category: Option<u16>) -> Self {
         Self {
             showtime,
@@ -183,7 +183,7 @@ impl<'a> Wish<'a> {
     }
 
     /// Computes the bits of all seats once, for steps that look at each stretch many times.
-    fn look_at_all(&self) {
+    fn cache_fitting(&self) {
         let words = |stretch: &Stretch| 0..stretch.len.div_ceil(64);
         let all = self.layout.by_distance.iter();
         // The bits lie in this order.
@@ -261,7 +261,7 @@ impl<'a> Wish<'a> {
     }
 
     /// Whether taking `from..to` leaves a free seat alone beside it.
-    fn leaves_alone(&self, stretch: &Stretch, from: u32, to: u32) -> bool {
+    fn leaves_orphan(&self, stretch: &Stretch, from: u32, to: u32) -> bool {
         let spots = stretch.spots();
         let is_free = |spot: u32| spots.contains(&spot) && self.is_free(spot);
         let before = from > spots.start && is_free(from - 1) && !(from > spots.start + 1 && is_free(from - 2));
@@ -270,8 +270,8 @@ impl<'a> Wish<'a> {
 
     /// The best run of `quantity` seats of a stretch: with `spare_alone` one that leaves no free seat alone, with
     /// `must` one that has the special seats that are needed.
-    fn best_of(&self, stretch: &Stretch, quantity: u32, spare_alone: bool, must: bool) -> Option<Run> {
-        self.best_before(None, stretch, quantity, spare_alone, must)
+    fn best_of(&self, stretch: &Stretch, quantity: u32, avoid_orphans: bool, must: bool) -> Option<Run> {
+        self.best_before(None, stretch, quantity, avoid_orphans, must)
     }
 
     /// The better of `best` and of the best run of a stretch.
@@ -280,7 +280,7 @@ impl<'a> Wish<'a> {
         mut best: Option<Run>,
         stretch: &Stretch,
         quantity: u32,
-        spare_alone: bool,
+        avoid_orphans: bool,
         must: bool,
     ) -> Option<Run> {
         if stretch.len < quantity {
@@ -288,7 +288,7 @@ impl<'a> Wish<'a> {
         }
         let run_at = |first: u32| Run { distance: self.layout.distance(first, first + quantity), first };
         let is_right = |first: u32| {
-            !(spare_alone && self.leaves_alone(stretch, first, first + quantity))
+            !(avoid_orphans && self.leaves_orphan(stretch, first, first + quantity))
                 && (!must || self.has_need(first, first + quantity))
         };
         let Some(valley) = stretch.valley.filter(|_| stretch.len <= 64) else {
@@ -339,9 +339,9 @@ impl<'a> Wish<'a> {
     }
 
     /// Step 1 or 2 by the remembered runs of each stretch. `None` if those do not answer this request.
-    fn remembered(&self, spare_alone: bool) -> Option<Option<Run>> {
+    fn cached_run(&self, avoid_orphans: bool) -> Option<Option<Run>> {
         let is_plain = self.need == Need::Nothing && self.opened.is_none() && self.given_back.is_empty();
-        let runs = self.showtime.seats.best_runs(self.quantity, spare_alone).filter(|_| is_plain)?;
+        let runs = self.showtime.seats.best_runs(self.quantity, avoid_orphans).filter(|_| is_plain)?;
         let mut best: Option<Run> = None;
         for ((distances, stale), stretches) in runs.chunks().zip(self.layout.by_distance.chunks(64)) {
             // Every further stretch is at least as far away: nothing better is to come.
@@ -357,7 +357,7 @@ impl<'a> Wish<'a> {
                     continue;
                 }
                 if is_stale || self.category.is_some() && stretch.category.is_none() {
-                    best = self.best_before(best, stretch, self.quantity, spare_alone, false);
+                    best = self.best_before(best, stretch, self.quantity, avoid_orphans, false);
                 } else if self.category.is_none() || self.category == stretch.category {
                     let run = runs.run(stretch.rank as usize);
                     best = Some(best.map_or(run, |best| best.min(run)));
@@ -368,27 +368,27 @@ impl<'a> Wish<'a> {
     }
 
     /// Steps 1 and 2: side by side.
-    fn together(&self, with_need: &[&Stretch], spare_alone: bool) -> Option<Vec<u32>> {
+    fn together(&self, with_need: &[&Stretch], avoid_orphans: bool) -> Option<Vec<u32>> {
         let seats = |run: Run| (run.first..run.first + self.quantity).collect();
-        if let Some(best) = self.remembered(spare_alone) {
+        if let Some(best) = self.cached_run(avoid_orphans) {
             return best.map(seats);
         }
         match self.need {
-            Need::Nothing => self.best_among(self.stretches(), spare_alone),
-            _ => self.best_among(with_need.iter().copied(), spare_alone),
+            Need::Nothing => self.best_among(self.stretches(), avoid_orphans),
+            _ => self.best_among(with_need.iter().copied(), avoid_orphans),
         }
         .map(seats)
     }
 
     /// The best run of these stretches, the nearest of which comes first.
-    fn best_among<'b>(&self, stretches: impl Iterator<Item = &'b Stretch>, spare_alone: bool) -> Option<Run> {
+    fn best_among<'b>(&self, stretches: impl Iterator<Item = &'b Stretch>, avoid_orphans: bool) -> Option<Run> {
         let mut best: Option<Run> = None;
         for stretch in stretches {
             // Every further stretch is at least as far away: nothing better is to come.
             if best.is_some_and(|best| stretch.nearest.saturating_mul(u64::from(self.quantity)) > best.distance) {
                 break;
             }
-            best = self.best_before(best, stretch, self.quantity, spare_alone, true);
+            best = self.best_before(best, stretch, self.quantity, avoid_orphans, true);
         }
         best
     }
@@ -405,7 +405,7 @@ impl<'a> Wish<'a> {
                 _ => rows.push((stretch.section, stretch.row, vec![stretch])),
             }
         }
-        self.look_at_all();
+        self.cache_fitting();
         // One of the two rows must have the needed special seats, so pairs of rows without them are skipped.
         let mut has_need = vec![self.need == Need::Nothing; rows.len()];
         if self.need != Need::Nothing {
@@ -532,12 +532,12 @@ impl Showtime {
     }
 
     /// Updates the remembered runs of `quantity` seats, for stretches that changed since the last request.
-    pub(crate) fn remember_best(&mut self, quantity: u32) {
-        if (1..=REMEMBERED_MAX).contains(&quantity) {
-            for spare_alone in [true, false] {
-                let mut runs = self.seats.take_best_runs(quantity, spare_alone);
-                let wish = Wish::new(self, quantity, None);
-                runs.refresh(|stretch| wish.best_of(&wish.layout.by_distance[stretch], quantity, spare_alone, false));
+    pub(crate) fn cache_best_runs(&mut self, quantity: u32) {
+        if (1..=CACHED_QUANTITY_MAX).contains(&quantity) {
+            for avoid_orphans in [true, false] {
+                let mut runs = self.seats.take_best_runs(quantity, avoid_orphans);
+                let search = SeatSearch::new(self, quantity, None);
+                runs.refresh(|stretch| search.best_of(&search.layout.by_distance[stretch], quantity, avoid_orphans, false));
                 self.seats.put_best_runs(runs);
             }
         }
@@ -545,11 +545,11 @@ impl Showtime {
 
     /// Compares everything that is remembered with a new search.
     pub(crate) fn check_best(&self) -> Result<(), String> {
-        for quantity in 1..=REMEMBERED_MAX {
-            for spare_alone in [true, false] {
-                let Some(runs) = self.seats.best_runs(quantity, spare_alone) else { continue };
-                let wish = Wish::new(self, quantity, None);
-                runs.check(|stretch| wish.best_of(&wish.layout.by_distance[stretch], quantity, spare_alone, false))?;
+        for quantity in 1..=CACHED_QUANTITY_MAX {
+            for avoid_orphans in [true, false] {
+                let Some(runs) = self.seats.best_runs(quantity, avoid_orphans) else { continue };
+                let search = SeatSearch::new(self, quantity, None);
+                runs.check(|stretch| search.best_of(&search.layout.by_distance[stretch], quantity, avoid_orphans, false))?;
             }
         }
         let categories = (0..self.seats.counts.len()).map(|category| Some(category as u16));
@@ -574,18 +574,18 @@ impl Showtime {
             (true, false) => Need::Space,
             (false, false) => Need::Nothing,
         };
-        let opened = Opened::by(self, channel);
-        let wish = Wish { section, need, opened, given_back, ..Wish::new(self, best.quantity, category) };
-        let with_need = wish.with_need();
+        let opened = ChannelBlocks::by(self, channel);
+        let search = SeatSearch { section, need, opened, given_back, ..SeatSearch::new(self, best.quantity, category) };
+        let with_need = search.with_need();
         if need != Need::Nothing && with_need.is_empty() {
             return Err(Refusal::NoSeatsFit);
         }
-        let found = wish.together(&with_need, true).or_else(|| wish.together(&with_need, false));
+        let found = search.together(&with_need, true).or_else(|| search.together(&with_need, false));
         let found = found.or_else(|| {
-            if best.together { None } else { wish.split(&with_need).or_else(|| wish.scattered(&with_need)) }
+            if best.together { None } else { search.split(&with_need).or_else(|| search.scattered(&with_need)) }
         });
         let mut seats: Vec<SeatId> =
-            found.ok_or(Refusal::NoSeatsFit)?.into_iter().map(|spot| wish.layout.seat(spot)).collect();
+            found.ok_or(Refusal::NoSeatsFit)?.into_iter().map(|spot| search.layout.seat(spot)).collect();
         seats.sort_unstable();
         Ok(seats)
     }
@@ -598,14 +598,14 @@ impl Showtime {
     /// Updates the free room of a category, for stretches that changed since the last time.
     pub(crate) fn refresh_free_room(&mut self, category: Option<u16>) {
         let mut room = self.seats.take_free_room(category);
-        let wish = Wish::new(self, 1, category);
-        room.refresh(|stretch| wish.room_in(&wish.layout.by_distance[stretch]));
+        let search = SeatSearch::new(self, 1, category);
+        room.refresh(|stretch| search.room_in(&search.layout.by_distance[stretch]));
         self.seats.put_free_room(category, room);
     }
 
     fn count_free_room(&self, category: Option<u16>) -> (u32, u32) {
-        let wish = Wish::new(self, 1, category);
-        let rooms = wish.stretches().map(|stretch| wish.room_in(stretch));
+        let search = SeatSearch::new(self, 1, category);
+        let rooms = search.stretches().map(|stretch| search.room_in(stretch));
         rooms.fold((0, 0), |(count, longest), (more, run)| (count + more, longest.max(run)))
     }
 }

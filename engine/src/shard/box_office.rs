@@ -2,14 +2,14 @@
 //! looks, because a venue sells a hundred thousand.
 
 use super::Shard;
-use super::order::{kept, owes};
+use super::order::{net_captured, owes};
 use super::seating::BlockId;
 use super::showtime::Showtime;
-use crate::incremental::{Effort, cost};
+use crate::incremental::{QueryBudget, cost};
 use crate::spelling::{Words, spellings};
 use crate::{
-    BlockView, BoughtView, CategoryId, Look, Money, OrderFilter, OrderId, OrderState, OrderView, PaymentOutcome,
-    Repayment, Report, ReturnedOnDay, SalesView, SeatId, ShardAnswer, ShowtimeId, SoldOnDay, Timestamp,
+    BlockView, BoughtView, CategoryId, QueryStep, Money, OrderFilter, OrderId, OrderState, OrderView, PaymentOutcome,
+    RefundProgress, Report, ReturnedOnDay, SalesView, SeatId, ShardAnswer, ShowtimeId, SoldOnDay, Timestamp,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,7 +35,7 @@ struct OrderSearch {
 impl OrderSearch {
     /// Whether address and name contain all the words, or the order has one of the seats. Without either every order
     /// matches.
-    fn is_meant(&self, order: &OrderView, name: Option<&String>) -> bool {
+    fn matches(&self, order: &OrderView, name: Option<&String>) -> bool {
         let has_seat = || {
             let of_showtime = self.seats.get(&order.showtime);
             of_showtime.is_some_and(|seats| order.places.seats.iter().any(|seat| seats.contains(seat)))
@@ -64,7 +64,7 @@ struct DaySums {
 }
 
 impl Shard {
-    pub(super) fn find_orders(&self, filter: &OrderFilter) -> Look<Self> {
+    pub(super) fn find_orders(&self, filter: &OrderFilter) -> QueryStep<Self> {
         let mut seats: BTreeMap<ShowtimeId, BTreeSet<SeatId>> = BTreeMap::new();
         for &(showtime, seat) in &filter.seats {
             seats.entry(showtime).or_default().insert(seat);
@@ -74,20 +74,20 @@ impl Shard {
             limit: (filter.limit as usize).clamp(1, ORDERS_MAX),
             text: filter.text.as_deref().map(Words::new),
             seats,
-            showtimes: self.showtimes.of_house(filter.organisation).filter(is_wanted).collect(),
+            showtimes: self.showtimes.of_organisation(filter.organisation).filter(is_wanted).collect(),
             before: filter.before.map_or(u64::MAX, |order| order.counter()),
             looked: 0,
             found: Vec::new(),
             filter: filter.clone(),
         };
         if search.showtimes.is_empty() {
-            return Look::Answer(ShardAnswer::Orders { orders: Vec::new(), next: None });
+            return QueryStep::Answer(ShardAnswer::Orders { orders: Vec::new(), next: None });
         }
         self.find_more_orders(search)
     }
 
-    fn find_more_orders(&self, mut search: OrderSearch) -> Look<Self> {
-        let mut effort = Effort::new(&self.state.bounds);
+    fn find_more_orders(&self, mut search: OrderSearch) -> QueryStep<Self> {
+        let mut effort = QueryBudget::new(&self.state.bounds);
         let only = search.filter.showtime.and_then(|id| self.showtimes.get(&id));
         let orders: Box<dyn Iterator<Item = &OrderView>> = match only {
             Some(showtime) => {
@@ -99,53 +99,53 @@ impl Shard {
         };
         let mut next = None;
         for order in orders {
-            if search.looked == self.state.bounds.orders_looked_max || search.found.len() == search.limit {
+            if search.looked == self.state.bounds.orders_scanned_max || search.found.len() == search.limit {
                 next = Some(OrderId::new(self.state.group, search.before));
                 break;
             }
             if effort.is_spent() {
-                return Look::More(Box::new(move |shard: &Self| shard.find_more_orders(search)));
+                return QueryStep::More(Box::new(move |shard: &Self| shard.find_more_orders(search)));
             }
             search.looked += 1;
             search.before = order.order.counter();
             effort.spend(self.orders.read_cost(search.before) * if search.text.is_some() { 2 } else { 1 });
             let is_found = search.showtimes.contains(&order.showtime)
                 && search.filter.state.is_none_or(|state| state == order.state)
-                && search.is_meant(order, self.names.get(order.order.counter()));
+                && search.matches(order, self.names.get(order.order.counter()));
             if is_found {
                 effort.spend(cost::COPY);
                 search.found.push(self.bought_view(order));
             }
         }
-        Look::Answer(ShardAnswer::Orders { orders: search.found, next })
+        QueryStep::Answer(ShardAnswer::Orders { orders: search.found, next })
     }
 
     /// Goes through the orders of a showtime in as many looks as needed, from number `from` of its list on. Answers with
     /// what `add` has made of them.
-    fn over_orders<T: Send + 'static>(
+    fn fold_orders<T: Send + 'static>(
         &self,
         id: ShowtimeId,
         from: usize,
         mut sums: T,
         add: fn(&mut T, &Showtime, &OrderView),
         answer: fn(Option<&Showtime>, T) -> ShardAnswer,
-    ) -> Look<Self> {
-        let Some(showtime) = self.showtimes.get(&id) else { return Look::Answer(answer(None, sums)) };
-        let mut effort = Effort::new(&self.state.bounds);
+    ) -> QueryStep<Self> {
+        let Some(showtime) = self.showtimes.get(&id) else { return QueryStep::Answer(answer(None, sums)) };
+        let mut effort = QueryBudget::new(&self.state.bounds);
         for (index, &counter) in showtime.orders.iter().enumerate().skip(from) {
             if effort.is_spent() {
-                return Look::More(Box::new(move |shard: &Self| shard.over_orders(id, index, sums, add, answer)));
+                return QueryStep::More(Box::new(move |shard: &Self| shard.fold_orders(id, index, sums, add, answer)));
             }
             if let Some(order) = self.orders.get(counter) {
                 add(&mut sums, showtime, order);
                 effort.spend(self.orders.read_cost(counter) + order.places.seats.len());
             }
         }
-        Look::Answer(answer(Some(showtime), sums))
+        QueryStep::Answer(answer(Some(showtime), sums))
     }
 
     /// The figures of a showtime. What is sold, held and called is as of the last look.
-    pub(super) fn report(&self, id: ShowtimeId) -> Look<Self> {
+    pub(super) fn report(&self, id: ShowtimeId) -> QueryStep<Self> {
         let sums =
             OrderSums { orders: BTreeMap::new(), captured: 0, refund_due: 0, refunded: 0, revenue: BTreeMap::new() };
         let add = |sums: &mut OrderSums, showtime: &Showtime, order: &OrderView| {
@@ -158,19 +158,19 @@ impl Shard {
             sums.refund_due = sums.refund_due.saturating_add(order.refund_due.amount);
             sums.refunded = sums.refunded.saturating_add(order.refunded.amount);
         };
-        self.over_orders(id, 0, sums, add, |showtime, sums| {
+        self.fold_orders(id, 0, sums, add, |showtime, sums| {
             ShardAnswer::Report(showtime.map(|showtime| Box::new(showtime.report(sums))))
         })
     }
 
     /// The seats that each channel has sold. Their blocks are gone, so the channel is the reason too.
-    pub(super) fn sold_by_channel(&self, id: ShowtimeId) -> Look<Self> {
+    pub(super) fn sold_by_channel(&self, id: ShowtimeId) -> QueryStep<Self> {
         let add = |sold: &mut BTreeMap<String, Vec<SeatId>>, _: &Showtime, order: &OrderView| {
             if let Some(channel) = order.channel.as_ref().filter(|_| order.state == OrderState::Completed) {
                 sold.entry(channel.clone()).or_default().extend(&order.places.seats);
             }
         };
-        self.over_orders(id, 0, BTreeMap::new(), add, |showtime, sold| {
+        self.fold_orders(id, 0, BTreeMap::new(), add, |showtime, sold| {
             let block =
                 |(channel, seats): (String, _)| BlockView { reason: channel.clone(), channel: Some(channel), seats };
             ShardAnswer::Blocks(showtime.map(|_| sold.into_iter().map(block).collect()))
@@ -178,31 +178,31 @@ impl Shard {
     }
 
     /// The sales of a showtime, by days that begin at these times.
-    pub(super) fn sales(&self, id: ShowtimeId, days: &[Timestamp]) -> Look<Self> {
+    pub(super) fn sales(&self, id: ShowtimeId, days: &[Timestamp]) -> QueryStep<Self> {
         let sums = DaySums { days: days.to_vec(), sold: BTreeMap::new(), returned: BTreeMap::new() };
-        self.over_orders(id, 0, sums, DaySums::add, |showtime, sums| {
+        self.fold_orders(id, 0, sums, DaySums::add, |showtime, sums| {
             ShardAnswer::Sales(showtime.map(|showtime| sums.view(showtime).0))
         })
     }
 
     /// The same, with what the places have cost.
-    pub(super) fn takings(&self, id: ShowtimeId, days: &[Timestamp]) -> Look<Self> {
+    pub(super) fn takings(&self, id: ShowtimeId, days: &[Timestamp]) -> QueryStep<Self> {
         let sums = DaySums { days: days.to_vec(), sold: BTreeMap::new(), returned: BTreeMap::new() };
-        self.over_orders(id, 0, sums, DaySums::add, |showtime, sums| {
+        self.fold_orders(id, 0, sums, DaySums::add, |showtime, sums| {
             ShardAnswer::Takings(showtime.map(|showtime| sums.view(showtime)))
         })
     }
 
     /// How far the buyers of a showtime have got their money back.
-    pub(super) fn repayment(&self, id: ShowtimeId) -> Look<Self> {
-        let Some(nothing) = self.showtimes.get(&id).map(Showtime::no_money) else {
-            return Look::Answer(ShardAnswer::Repayment(None));
+    pub(super) fn repayment(&self, id: ShowtimeId) -> QueryStep<Self> {
+        let Some(nothing) = self.showtimes.get(&id).map(Showtime::zero_amount) else {
+            return QueryStep::Answer(ShardAnswer::Repayment(None));
         };
         let (returned, outstanding, failures) = (nothing, nothing, Vec::new());
-        let sums = Repayment { waiting: 0, under_way: 0, failed: 0, refunded: 0, returned, outstanding, failures };
-        let add = |sums: &mut Repayment, _: &Showtime, order: &OrderView| {
+        let sums = RefundProgress { waiting: 0, under_way: 0, failed: 0, refunded: 0, returned, outstanding, failures };
+        let add = |sums: &mut RefundProgress, _: &Showtime, order: &OrderView| {
             sums.returned.amount = sums.returned.amount.saturating_add(order.refunded.amount);
-            sums.outstanding.amount = sums.outstanding.amount.saturating_add(kept(order) + order.refund_due.amount);
+            sums.outstanding.amount = sums.outstanding.amount.saturating_add(net_captured(order) + order.refund_due.amount);
             let last = order.payments.iter().rfind(|payment| payment.refund);
             match order.state {
                 OrderState::Completed => sums.waiting += 1,
@@ -216,7 +216,7 @@ impl Shard {
                 }
             }
         };
-        self.over_orders(id, 0, sums, add, |_, sums| ShardAnswer::Repayment(Some(Box::new(sums))))
+        self.fold_orders(id, 0, sums, add, |_, sums| ShardAnswer::Repayment(Some(Box::new(sums))))
     }
 }
 
@@ -235,7 +235,7 @@ impl DaySums {
     }
 
     fn view(self, showtime: &Showtime) -> (SalesView, Vec<Money>) {
-        let worth = self.sold.values().map(|&(_, amount)| Money { amount, ..showtime.no_money() }).collect();
+        let worth = self.sold.values().map(|&(_, amount)| Money { amount, ..showtime.zero_amount() }).collect();
         let sold = self.sold.into_iter().map(|((day, channel, category), (quantity, _))| SoldOnDay {
             day: day as u32,
             channel,
@@ -245,7 +245,7 @@ impl DaySums {
         let returned = self.returned.into_iter().map(|((day, channel), amount)| ReturnedOnDay {
             day: day as u32,
             channel,
-            amount: Money { amount, ..showtime.no_money() },
+            amount: Money { amount, ..showtime.zero_amount() },
         });
         (SalesView { sold: sold.collect(), returned: returned.collect() }, worth)
     }
@@ -267,7 +267,7 @@ impl Showtime {
             amount: sums.revenue.get(&category.category).copied().unwrap_or(0),
             currency: category.price.currency,
         });
-        let money = |amount| Money { amount, ..self.no_money() };
+        let money = |amount| Money { amount, ..self.zero_amount() };
         Report {
             revenue: revenue.collect(),
             categories,
@@ -276,7 +276,7 @@ impl Showtime {
             refund_due: money(sums.refund_due),
             refunded: money(sums.refunded),
             holds: self.live_holds,
-            queue: self.line.head.report,
+            queue: self.queue.head.report,
         }
     }
 

@@ -10,7 +10,7 @@ use crate::{Millis, QueueState, ShowtimeId, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// For how long time stands still in a closed line.
-pub(super) const STILL_FOR: Millis = Millis(30 * 60_000);
+pub(super) const FREEZE_MAX: Millis = Millis(30 * 60_000);
 
 /// How a line was closed.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -28,38 +28,38 @@ impl Showtime {
     }
 
     /// When calls and sessions end.
-    pub(super) fn ends_inside(&self) -> Vec<(Timestamp, Due)> {
-        let (id, line) = (self.id, &self.line);
-        let claims = line.live_segments().map(|(number, segment)| (segment.claim_by, Due::Claims(id, number)));
-        let again = line.called_again().map(|(ticket, claim_by)| (claim_by, Due::ClaimAgain(id, ticket)));
-        let sessions = line.sessions().map(|(ticket, until)| (until, Due::Session(id, ticket)));
+    pub(super) fn admission_deadlines(&self) -> Vec<(Timestamp, Due)> {
+        let (id, queue) = (self.id, &self.queue);
+        let claims = queue.live_segments().map(|(number, segment)| (segment.claim_by, Due::Claims(id, number)));
+        let again = queue.called_again().map(|(ticket, claim_by)| (claim_by, Due::ClaimAgain(id, ticket)));
+        let sessions = queue.sessions().map(|(ticket, until)| (until, Due::Session(id, ticket)));
         claims.chain(again).chain(sessions).collect()
     }
 }
 
 impl Shard {
     /// Remembers how a line is closed, and stops the time. It is not closed yet.
-    pub(crate) fn stop_time(&mut self, id: ShowtimeId) {
+    pub(crate) fn freeze_deadlines(&mut self, id: ShowtimeId) {
         if !self.state.rules().closing_stops_time {
             return;
         }
         let (showtime, now) = (&self.showtimes[&id], self.state.now);
-        let was_ahead = matches!(showtime.line.head.state, QueueState::Scheduled | QueueState::Prequeue);
-        let still_since = Some(now).filter(|_| showtime.line.head.active > 0);
+        let was_ahead = matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Prequeue);
+        let still_since = Some(now).filter(|_| showtime.queue.head.active > 0);
         if still_since.is_some() {
-            showtime.ends_inside().into_iter().for_each(|(at, due)| self.deadlines.remove(at, due));
-            self.deadlines.insert(now + STILL_FOR, Due::Resumption(id));
+            showtime.admission_deadlines().into_iter().for_each(|(at, due)| self.deadlines.remove(at, due));
+            self.deadlines.insert(now + FREEZE_MAX, Due::Resumption(id));
         }
         self.showtime_mut(id).closing.set(Some(Closing { was_ahead, still_since }));
     }
 
     /// Lets time go on, because the line opens again. Gives whether it had been closed before its opening.
-    pub(crate) fn resume_time(&mut self, id: ShowtimeId, events: &mut Events) -> bool {
+    pub(crate) fn unfreeze_deadlines(&mut self, id: ShowtimeId, events: &mut Events) -> bool {
         let Some(Closing { was_ahead, still_since }) = self.showtimes[&id].closing.get() else { return false };
         self.showtime_mut(id).closing.set(None);
         if let Some(since) = still_since {
-            self.deadlines.remove(since + STILL_FOR, Due::Resumption(id));
-            self.showtimes[&id].ends_inside().into_iter().for_each(|(at, due)| self.deadlines.insert(at, due));
+            self.deadlines.remove(since + FREEZE_MAX, Due::Resumption(id));
+            self.showtimes[&id].admission_deadlines().into_iter().for_each(|(at, due)| self.deadlines.insert(at, due));
             self.move_deadlines(Some(id), Shift::since(since, self.state.now), events);
         }
         was_ahead
@@ -67,7 +67,7 @@ impl Shard {
 
     /// Keeps a hold or an unpaid order a little longer, if time stands still in a line that was closed by hand. Gives
     /// whether it does. The deadline is already removed.
-    pub(super) fn keep_while_still(&mut self, due: Due, events: &mut Events) -> bool {
+    pub(super) fn extend_while_frozen(&mut self, due: Due, events: &mut Events) -> bool {
         let (Some(id), now) = (self.showtime_of(due), self.state.now) else { return false };
         let showtime = &self.showtimes[&id];
         let is_still = showtime.still_since().is_some() && showtime.sale().closes_at.is_none_or(|at| at > now);
@@ -79,20 +79,20 @@ impl Shard {
     }
 
     /// Ends what stood still for too long. The deadline is already removed.
-    pub(super) fn end_standstill(&mut self, id: ShowtimeId) {
+    pub(super) fn end_freeze(&mut self, id: ShowtimeId) {
         let now = self.state.now;
         let showtime = self.showtime_mut(id);
         let closing = showtime.closing.get().map(|closing| Closing { still_since: None, ..closing });
         showtime.closing.set(closing);
-        for (at, due) in showtime.ends_inside() {
+        for (at, due) in showtime.admission_deadlines() {
             let at = at.max(now);
-            self.end_at(due, at, Millis(0));
+            self.set_expiry(due, at, Millis(0));
             self.deadlines.insert(at, due);
         }
     }
 
     /// Removes the end of a call or a session from the deadlines. While time stands still it is not among them.
-    pub(crate) fn forget_end(&mut self, id: ShowtimeId, at: Timestamp, due: Due) {
+    pub(crate) fn remove_admission_deadline(&mut self, id: ShowtimeId, at: Timestamp, due: Due) {
         if self.showtimes[&id].still_since().is_none() {
             self.deadlines.remove(at, due);
         }

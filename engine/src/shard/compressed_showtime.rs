@@ -2,11 +2,11 @@
 
 use super::Shard;
 use super::address_limit::Addresses;
-use super::layouts::{LaidOut, MapDigest};
+use super::layouts::{SharedLayout, MapDigest};
 use super::seating::layout::Layout;
 use super::showtime::{self, Buyer, Loading, Showtime};
 use crate::bounds::Bounds;
-use crate::compression::{pack, unpack};
+use crate::compression::{compress, decompress};
 use crate::row::{Row, RowWriter};
 use crate::{OrderId, QueueState, Rules, SeatMap, ShowtimeId, Timestamp, UserId, codec};
 use serde::{Deserialize, Serialize};
@@ -20,12 +20,12 @@ const RECORDS_MAX: u64 = 200_000;
 
 /// A showtime at rest. Its orders are in the tables of the shard, and are packed there.
 #[derive(Debug)]
-pub(super) struct Resting {
+pub(super) struct CompressedShowtime {
     /// Its rows and what is derived. The first pieces are compressed, and in the end all.
     pieces: Vec<Box<[u8]>>,
     compressed: usize,
     /// A few bits of everybody who has a ticket or an order, in order: looking for a buyer unpacks few showtimes.
-    people: Box<[u32]>,
+    user_hashes: Box<[u32]>,
     seat_map: Arc<SeatMap>,
     map_digest: MapDigest,
     /// The rules when it was compressed. Raising the level past 3 does not update them.
@@ -43,7 +43,7 @@ struct Derived {
     addresses: Addresses,
 }
 
-fn mark(user: UserId) -> u32 {
+fn user_hash(user: UserId) -> u32 {
     (0..4).fold(0, |mark, part| mark ^ (user.0 >> (32 * part)) as u32)
 }
 
@@ -61,26 +61,26 @@ fn take<'a>(bytes: &mut &'a [u8]) -> Option<&'a [u8]> {
 
 impl Showtime {
     /// Whether it has not changed since `before`, and nobody waits for it to.
-    pub(super) fn may_rest(&self, before: Timestamp) -> bool {
+    pub(super) fn can_compress(&self, before: Timestamp) -> bool {
         self.updated_at <= before
-            && !matches!(self.line.head.state, QueueState::Scheduled | QueueState::Prequeue)
+            && !matches!(self.queue.head.state, QueueState::Scheduled | QueueState::Prequeue)
             && self.live_holds == 0
             && self.waitlist.len() == 0
             && self.lots_due.is_none()
-            && self.line.head.joined + self.orders.len() as u64 <= RECORDS_MAX
+            && self.queue.head.joined + self.orders.len() as u64 <= RECORDS_MAX
     }
 }
 
-impl Resting {
+impl CompressedShowtime {
     /// Takes the rows of a showtime that [may rest](Showtime::may_rest), and has no changes to write.
     pub(super) fn of(showtime: &Showtime, rules: Rules) -> Self {
         let mut buyers: Vec<_> =
             showtime.buyers.iter().map(|(user, it)| (*user, it.taken, it.orders.to_vec())).collect();
         // Numbers that rise are compressed better.
         buyers.sort_unstable_by_key(|(.., orders)| orders.first().copied());
-        let mut people: Vec<u32> = showtime.line.owners().chain(showtime.buyers.keys().copied()).map(mark).collect();
-        people.sort_unstable();
-        people.dedup();
+        let mut user_hashes: Vec<u32> = showtime.queue.owners().chain(showtime.buyers.keys().copied()).map(user_hash).collect();
+        user_hashes.sort_unstable();
+        user_hashes.dedup();
         let (mut bytes, mut rows) = (Vec::new(), RowWriter::default());
         put(&codec::encode(&Derived { buyers, addresses: showtime.addresses.clone() }), &mut bytes);
         showtime.write_own(&mut rows);
@@ -88,7 +88,7 @@ impl Resting {
         Self {
             pieces: bytes.chunks(PIECE_LEN).map(Box::from).collect(),
             compressed: 0,
-            people: people.as_slice().into(),
+            user_hashes: user_hashes.as_slice().into(),
             seat_map: Arc::clone(&showtime.seat_map),
             map_digest: showtime.map_digest,
             rules,
@@ -100,7 +100,7 @@ impl Resting {
     /// Compresses one more piece. Returns whether there was one.
     pub(super) fn compress(&mut self) -> bool {
         let Some(piece) = self.pieces.get_mut(self.compressed) else { return false };
-        *piece = pack(piece);
+        *piece = compress(piece);
         self.compressed += 1;
         true
     }
@@ -111,8 +111,8 @@ impl Resting {
     }
 
     /// Whether this buyer may have a ticket or an order here.
-    pub(super) fn may_know(&self, user: UserId) -> bool {
-        self.people.binary_search(&mark(user)).is_ok()
+    pub(super) fn may_contain_user(&self, user: UserId) -> bool {
+        self.user_hashes.binary_search(&user_hash(user)).is_ok()
     }
 
     pub(super) fn has_copy(&self) -> bool {
@@ -128,7 +128,7 @@ impl Resting {
 
     /// The showtime, to be changed.
     #[cold]
-    pub(super) fn wake(&mut self, bounds: &Bounds) -> Box<Showtime> {
+    pub(super) fn take_decompressed(&mut self, bounds: &Bounds) -> Box<Showtime> {
         self.copy.take().unwrap_or_else(|| self.unpack(bounds))
     }
 
@@ -139,7 +139,7 @@ impl Resting {
 
     fn content(&self) -> (Derived, Vec<Row>) {
         let (compressed, plain) = self.pieces.split_at(self.compressed);
-        let pieces: Vec<_> = compressed.iter().map(|it| unpack(it)).chain(plain.iter().map(|it| it.to_vec())).collect();
+        let pieces: Vec<_> = compressed.iter().map(|it| decompress(it)).chain(plain.iter().map(|it| it.to_vec())).collect();
         let bytes = pieces.concat();
         let rest = &mut bytes.as_slice();
         let derived = take(rest).and_then(|bytes| codec::decode(bytes).ok()).expect("it was packed here");
@@ -150,9 +150,9 @@ impl Resting {
     fn unpack(&self, bounds: &Bounds) -> Box<Showtime> {
         let (Derived { buyers, addresses }, rows) = self.content();
         let layout = Arc::new(Layout::new(&self.seat_map, self.rules.seats_by_place));
-        let laid_out = LaidOut { digest: self.map_digest, map: Arc::clone(&self.seat_map), layout };
-        let mut showtime = Box::new(Loading::whole(&rows, laid_out, bounds).expect("they are the rows of a showtime"));
-        showtime.line.follow(self.rules);
+        let laid_out = SharedLayout { digest: self.map_digest, map: Arc::clone(&self.seat_map), layout };
+        let mut showtime = Box::new(Loading::from_rows(&rows, laid_out, bounds).expect("they are the rows of a showtime"));
+        showtime.queue.set_rules(self.rules);
         showtime.orders = buyers.iter().flat_map(|(.., orders)| orders).map(|order| order.counter()).collect();
         showtime.orders.sort_unstable();
         let buyer =

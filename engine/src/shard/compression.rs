@@ -9,41 +9,41 @@ use crate::table::PAGE_LEN;
 
 /// The counters below which orders and holds are old.
 #[derive(Debug, Default)]
-pub(super) struct Old {
+pub(super) struct Watermarks {
     orders: u64,
     holds: u64,
 }
 
 impl Shard {
     pub(super) fn tidy_once(&mut self, before: Timestamp) -> bool {
-        if self.pack_a_page() || self.age_a_page(before) || self.showtimes.tidy(before, self.state.rules()) {
+        if self.compress_next_page() || self.advance_watermarks(before) || self.showtimes.tidy(before, self.state.rules()) {
             return true;
         }
-        self.layouts.forget_unused();
-        self.state.ledger.shrink();
+        self.layouts.evict_unused();
+        self.state.idempotency.shrink();
         false
     }
 
-    fn pack_a_page(&mut self) -> bool {
-        let Old { orders, holds } = self.old;
-        self.orders.pack_below(orders)
-            || self.transactions.pack_below(orders)
-            || self.names.pack_below(orders)
-            || self.refunded.pack_below(orders)
-            || self.paid_back.pack_below(orders)
-            || self.notes.pack_below(orders)
-            || self.past_holders.pack_below(holds)
+    fn compress_next_page(&mut self) -> bool {
+        let Watermarks { orders, holds } = self.compression;
+        self.orders.compress_below(orders)
+            || self.transactions.compress_below(orders)
+            || self.names.compress_below(orders)
+            || self.refunded.compress_below(orders)
+            || self.paid_back.compress_below(orders)
+            || self.notes.compress_below(orders)
+            || self.past_holders.compress_below(holds)
     }
 
     /// Counts one more page of orders as old, if it is full and all of them were placed until `before`.
-    fn age_a_page(&mut self, before: Timestamp) -> bool {
-        let Some((first, _)) = self.orders.iter_from(self.old.orders).next() else { return false };
+    fn advance_watermarks(&mut self, before: Timestamp) -> bool {
+        let Some((first, _)) = self.orders.iter_from(self.compression.orders).next() else { return false };
         let end = (first / PAGE_LEN + 1) * PAGE_LEN;
         let last = self.orders.iter_before(end).next().map(|(_, order)| order);
         let Some(last) = last.filter(|last| end <= self.counters.order + 1 && last.placed_at <= before) else {
             return false;
         };
-        self.old = Old { orders: end, holds: last.hold.counter() };
+        self.compression = Watermarks { orders: end, holds: last.hold.counter() };
         true
     }
 }

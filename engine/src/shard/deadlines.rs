@@ -33,7 +33,7 @@ pub(crate) enum Due {
     /// More orders of a showtime that was called off are paid back.
     Repayment(ShowtimeId),
     /// More ticket holders are told news, or more contacts are removed.
-    Post(ShowtimeId),
+    Notifications(ShowtimeId),
 }
 
 /// The ordered set of deadlines. Derived from the rest of the state, and rebuilt at load.

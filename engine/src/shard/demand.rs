@@ -5,9 +5,9 @@ use super::Shard;
 use super::hold::count;
 use super::queue::Progress;
 use super::showtime::Showtime;
-use crate::incremental::{Effort, cost};
+use crate::incremental::{QueryBudget, cost};
 use crate::{
-    Demand, Funnel, Look, Method, OrderState, OrderView, Places, QueueState, ShardAnswer, ShowtimeId, Stage,
+    Demand, Funnel, QueryStep, Method, OrderState, OrderView, Places, QueueState, ShardAnswer, ShowtimeId, FunnelStage,
     TicketNumber, Timestamp, UserId,
 };
 
@@ -16,7 +16,7 @@ const FLAGS_PER_UNIT: u64 = 16;
 
 /// A count that is under way.
 #[derive(Default)]
-struct Count {
+struct DemandScan {
     demand: Demand,
     /// Places of the orders counted so far.
     sold: u64,
@@ -24,20 +24,20 @@ struct Count {
     tickets_counted: u64,
     funnel: Funnel,
     unclaimed: u64,
-    chose: Stage,
+    chose: FunnelStage,
     /// Whether a ticket has ordered of which no choice is recorded.
     lacks_choices: bool,
 }
 
 /// The furthest that some orders got.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Ordered {
+enum OrderProgress {
     Unpaid,
     Paying,
     Paid,
 }
 
-impl Ordered {
+impl OrderProgress {
     fn of(order: &OrderView) -> Self {
         match order.state {
             OrderState::PendingPayment => Self::Paying,
@@ -51,7 +51,7 @@ impl Ordered {
 
 impl Shard {
     /// Records that something is held with a ticket.
-    pub(super) fn note_choice(&mut self, id: ShowtimeId, ticket: TicketNumber) {
+    pub(super) fn record_choice(&mut self, id: ShowtimeId, ticket: TicketNumber) {
         if self.state.rules().counts_choices {
             let chose = &mut self.showtime_mut(id).chose;
             if chose.get(ticket.0).is_none() {
@@ -60,8 +60,8 @@ impl Shard {
         }
     }
 
-    pub(super) fn demand(&self, id: ShowtimeId) -> Look<Self> {
-        let mut count = Count::default();
+    pub(super) fn demand(&self, id: ShowtimeId) -> QueryStep<Self> {
+        let mut count = DemandScan::default();
         for category in self.showtimes.get(&id).map(Showtime::category_counts).unwrap_or_default() {
             count.demand.for_sale +=
                 [category.available, category.held, category.sold].map(u64::from).iter().sum::<u64>();
@@ -69,13 +69,13 @@ impl Shard {
         self.count_demand(id, count)
     }
 
-    fn count_demand(&self, id: ShowtimeId, mut count: Count) -> Look<Self> {
-        let Some(showtime) = self.showtimes.get(&id) else { return Look::Answer(ShardAnswer::Demand(None)) };
-        let mut effort = Effort::new(&self.state.bounds);
-        let has_line = matches!(showtime.sale().method, Method::Draw | Method::Fifo);
+    fn count_demand(&self, id: ShowtimeId, mut count: DemandScan) -> QueryStep<Self> {
+        let Some(showtime) = self.showtimes.get(&id) else { return QueryStep::Answer(ShardAnswer::Demand(None)) };
+        let mut effort = QueryBudget::new(&self.state.bounds);
+        let has_queue = matches!(showtime.sale().method, Method::Draw | Method::Fifo);
         loop {
             if effort.is_spent() {
-                return Look::More(Box::new(move |shard: &Self| shard.count_demand(id, count)));
+                return QueryStep::More(Box::new(move |shard: &Self| shard.count_demand(id, count)));
             }
             let number = TicketNumber(count.tickets_counted + 1);
             if let Some(&counter) = showtime.orders.get(count.orders_counted) {
@@ -83,11 +83,11 @@ impl Shard {
                 effort.spend(self.orders.read_cost(counter));
                 if let Some(order) = self.orders.get(counter) {
                     count.add_sale(showtime, order);
-                    if !has_line || order.ticket.is_none() {
-                        self.count_direct(showtime, order, has_line, &mut count, &mut effort);
+                    if !has_queue || order.ticket.is_none() {
+                        self.count_direct(showtime, order, has_queue, &mut count, &mut effort);
                     }
                 }
-            } else if let Some(progress) = showtime.line.progress(number).filter(|_| has_line) {
+            } else if let Some(progress) = showtime.queue.progress(number).filter(|_| has_queue) {
                 count.tickets_counted += 1;
                 effort.spend(usize::from(number.0.is_multiple_of(FLAGS_PER_UNIT)));
                 self.count_ticket(showtime, number, progress, &mut count, &mut effort);
@@ -95,8 +95,8 @@ impl Shard {
                 break;
             }
         }
-        let [waiting, called, missed] = showtime.line.split_unclaimed(count.unclaimed);
-        let Count { mut demand, mut funnel, chose, sold, lacks_choices, .. } = count;
+        let [waiting, called, missed] = showtime.queue.split_unclaimed(count.unclaimed);
+        let DemandScan { mut demand, mut funnel, chose, sold, lacks_choices, .. } = count;
         (funnel.queued.still, funnel.called.still) = (waiting, called);
         funnel.called.gave_up += missed;
         if self.state.rules().counts_choices && !lacks_choices {
@@ -105,14 +105,14 @@ impl Shard {
             funnel.entered.still += chose.still;
             funnel.entered.gave_up += chose.gave_up;
         }
-        let is_ahead = matches!(showtime.line.head.state, QueueState::Scheduled | QueueState::Prequeue);
+        let is_ahead = matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Prequeue);
         demand.opened_at = demand.opened_at.or_else(|| opening(showtime, self.state.now).filter(|_| !is_ahead));
-        (demand.line, demand.sold, demand.for_sale) = (has_line.then_some(funnel), sold, demand.for_sale.max(sold));
-        Look::Answer(ShardAnswer::Demand(Some(Box::new(demand))))
+        (demand.line, demand.sold, demand.for_sale) = (has_queue.then_some(funnel), sold, demand.for_sale.max(sold));
+        QueryStep::Answer(ShardAnswer::Demand(Some(Box::new(demand))))
     }
 
     /// The orders of a buyer, in order.
-    fn orders_by(&self, showtime: &Showtime, user: UserId, effort: &mut Effort) -> Vec<&OrderView> {
+    fn orders_by(&self, showtime: &Showtime, user: UserId, effort: &mut QueryBudget) -> Vec<&OrderView> {
         let ids = showtime.buyers.get(&user).map(|buyer| &*buyer.orders).unwrap_or_default();
         effort.spend(cost::READ * (1 + ids.len()));
         ids.iter().filter_map(|id| self.orders.get(id.counter())).collect()
@@ -123,16 +123,16 @@ impl Shard {
         &self,
         showtime: &Showtime,
         order: &OrderView,
-        has_line: bool,
-        count: &mut Count,
-        effort: &mut Effort,
+        has_queue: bool,
+        count: &mut DemandScan,
+        effort: &mut QueryBudget,
     ) {
         let mut orders = self.orders_by(showtime, order.user, effort);
-        orders.retain(|order| !has_line || order.ticket.is_none());
+        orders.retain(|order| !has_queue || order.ticket.is_none());
         if orders.first().is_some_and(|first| first.order == order.order) {
-            match orders.into_iter().map(Ordered::of).max() {
-                Some(Ordered::Paid) => count.demand.direct_paid += 1,
-                furthest => add(&mut count.demand.direct_unpaid, furthest == Some(Ordered::Paying)),
+            match orders.into_iter().map(OrderProgress::of).max() {
+                Some(OrderProgress::Paid) => count.demand.direct_paid += 1,
+                furthest => add(&mut count.demand.direct_unpaid, furthest == Some(OrderProgress::Paying)),
             }
         }
     }
@@ -142,8 +142,8 @@ impl Shard {
         showtime: &Showtime,
         number: TicketNumber,
         progress: Progress,
-        count: &mut Count,
-        effort: &mut Effort,
+        count: &mut DemandScan,
+        effort: &mut QueryBudget,
     ) {
         let funnel = &mut count.funnel;
         match progress {
@@ -152,13 +152,13 @@ impl Shard {
             Progress::LeftCalled => funnel.called.gave_up += 1,
             Progress::Claimed { by, is_inside } => {
                 let orders = self.orders_by(showtime, by, effort).into_iter();
-                let furthest = orders.filter(|order| order.ticket == Some(number)).map(Ordered::of).max();
+                let furthest = orders.filter(|order| order.ticket == Some(number)).map(OrderProgress::of).max();
                 let has_chosen = showtime.chose.get(number.0).is_some();
                 effort.spend(cost::READ);
                 count.lacks_choices |= furthest.is_some() && !has_chosen;
                 match furthest {
-                    Some(Ordered::Paid) => funnel.paid += 1,
-                    Some(ordered) => add(&mut funnel.ordered, is_inside || ordered == Ordered::Paying),
+                    Some(OrderProgress::Paid) => funnel.paid += 1,
+                    Some(ordered) => add(&mut funnel.ordered, is_inside || ordered == OrderProgress::Paying),
                     None if has_chosen => add(&mut count.chose, is_inside),
                     None => add(&mut funnel.entered, is_inside),
                 }
@@ -167,7 +167,7 @@ impl Shard {
     }
 }
 
-impl Count {
+impl DemandScan {
     /// Adds the money and the places of the next order.
     fn add_sale(&mut self, showtime: &Showtime, order: &OrderView) {
         let demand = &mut self.demand;
@@ -192,10 +192,10 @@ impl Count {
 
 /// The last opening up to this time. The record of calls begins with the first one, which may have been undone.
 fn opening(showtime: &Showtime, until: Timestamp) -> Option<Timestamp> {
-    let recorded = showtime.line.calls.as_ref().map(|calls| calls.since);
+    let recorded = showtime.queue.calls.as_ref().map(|calls| calls.since);
     recorded.into_iter().chain(showtime.sale().opens_at).filter(|&at| at <= until).max()
 }
 
-fn add(stage: &mut Stage, can_go_on: bool) {
+fn add(stage: &mut FunnelStage, can_go_on: bool) {
     *if can_go_on { &mut stage.still } else { &mut stage.gave_up } += 1;
 }

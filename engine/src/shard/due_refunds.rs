@@ -22,7 +22,7 @@ const RETRY_MIN: u64 = 5_000;
 const RETRY_MAX: u64 = 24 * 60 * 60 * 1_000;
 
 /// The pause after this many failures.
-pub(super) fn retry_pause(failures: u32) -> u64 {
+pub(super) fn retry_backoff(failures: u32) -> u64 {
     match failures.checked_sub(1) {
         Some(more) => RETRY_MIN.saturating_mul(4_u64.saturating_pow(more)).min(RETRY_MAX),
         None => 0,
@@ -56,7 +56,7 @@ impl Shard {
         let next = next_due(order);
         self.drop_planned_refund(id);
         if let Some(amount) = next {
-            let from = self.state.now + crate::Millis(retry_pause(failures));
+            let from = self.state.now + crate::Millis(retry_backoff(failures));
             let refund = refund_id(id, self.state.journal.last_sequence(), amount, failures);
             self.due_refunds.insert(id.counter(), DueRefund { refund, amount, from, failures });
         }
@@ -64,7 +64,7 @@ impl Shard {
 
     pub(super) fn drop_planned_refund(&mut self, id: OrderId) {
         self.due_refunds.remove(id.counter());
-        self.transactions.set_look(id, TransactionKind::Refund, None);
+        self.transactions.set_next_poll(id, TransactionKind::Refund, None);
     }
 
     /// Plans refunds for all money that became due before the group planned any.
@@ -77,13 +77,13 @@ impl Shard {
     pub(super) fn payments_under_way(&self, after: Option<OrderId>, limit: u32) -> Vec<MoneyUnderWay> {
         let first = after.map_or(0, |order| order.counter().saturating_add(1));
         let limit = PAGE_MAX.min(limit as usize);
-        let begun = self.under_way.iter_from(first).map(|(counter, _)| counter).take(limit);
+        let begun = self.pending_payments.iter_from(first).map(|(counter, _)| counter).take(limit);
         let owing = self.due_refunds.iter_from(first).map(|(counter, _)| counter).take(limit);
         let counters: BTreeSet<u64> = begun.chain(owing).collect();
         let view = |counter| {
             Some(MoneyUnderWay {
                 order: self.orders.get(counter)?.clone(),
-                payment: self.under_way.get(counter).map(|begun| (begun.payment, begun.begun_at)),
+                payment: self.pending_payments.get(counter).map(|begun| (begun.payment, begun.begun_at)),
                 refund: self.due_refunds.get(counter).copied(),
             })
         };

@@ -101,7 +101,7 @@ impl Shard {
     }
 
     /// Makes a hold of free places. The caller has decided.
-    pub(super) fn make_hold(
+    pub(super) fn create_hold(
         &mut self,
         showtime_id: ShowtimeId,
         user: UserId,
@@ -122,8 +122,8 @@ impl Shard {
         showtime.change_taken(user, |taken| taken + count(&places)).holds.push(id);
         showtime.live_holds += 1;
         if let Some(ticket) = ticket {
-            showtime.line.note_hold(ticket, now);
-            self.note_choice(showtime_id, ticket);
+            showtime.queue.record_hold(ticket, now);
+            self.record_choice(showtime_id, ticket);
         }
         self.deadlines.insert(expires_at, Due::Hold(id));
 
@@ -161,7 +161,7 @@ impl Shard {
         if let Some(ticket) = hold.ticket
             && !self.holds_with(hold.showtime, hold.user, ticket)
         {
-            self.showtime_mut(hold.showtime).line.note_last_hold_ended(ticket);
+            self.showtime_mut(hold.showtime).queue.record_last_hold_ended(ticket);
         }
         let is_new = id.counter() + self.state.bounds.past_holders_max > self.counters.hold;
         if self.state.rules().keeps_holders && is_new {
@@ -178,14 +178,14 @@ impl Shard {
         showtime.change_taken(hold.user, |taken| taken - count(&hold.places));
         showtime.tidy_buyer(hold.user);
         if let Some(order) = hold.order {
-            self.change_address(order, |taken| taken - count(&hold.places));
+            self.update_address_count(order, |taken| taken - count(&hold.places));
         }
         self.freed.insert(hold.showtime);
         hold
     }
 
     /// Reports which of the released seats fell under their block again: they are not free for everybody.
-    pub(super) fn tell_blocked_again(&self, showtime_id: ShowtimeId, seats: &[SeatId], events: &mut Events) {
+    pub(super) fn emit_blocked_again(&self, showtime_id: ShowtimeId, seats: &[SeatId], events: &mut Events) {
         let showtime = &self.showtimes[&showtime_id];
         let mut blocked: Vec<(BlockId, Vec<SeatId>)> = Vec::new();
         for &seat in seats.iter().filter(|&&seat| showtime.seats.state(seat) == SeatState::Blocked) {
@@ -205,7 +205,7 @@ impl Shard {
     pub(super) fn give_back(&mut self, id: HoldId, events: &mut Events) {
         let hold = self.free_hold(id);
         events.push(hold.showtime, Event::HoldReleased { hold: id, places: hold.places.clone() });
-        self.tell_blocked_again(hold.showtime, &hold.places.seats, events);
+        self.emit_blocked_again(hold.showtime, &hold.places.seats, events);
         self.end_offer(hold.offer, |entry, user| Event::WaitlistLeft { entry, user }, events);
         self.end_admission_if_bought(&hold, events);
     }
@@ -216,7 +216,7 @@ impl Shard {
         self.deadlines.insert(expires_at, Due::Hold(id));
         let hold = self.free_hold(id);
         events.push(hold.showtime, Event::HoldExpired { hold: id, places: hold.places.clone() });
-        self.tell_blocked_again(hold.showtime, &hold.places.seats, events);
+        self.emit_blocked_again(hold.showtime, &hold.places.seats, events);
         self.end_offer(hold.offer, |entry, user| Event::WaitlistExpired { entry, user }, events);
         self.end_admission_if_bought(&hold, events);
     }

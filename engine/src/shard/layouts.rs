@@ -11,7 +11,7 @@ pub(crate) type MapDigest = [u8; 32];
 
 /// A seat map, and its layout. Clones share both.
 #[derive(Debug, Clone)]
-pub(crate) struct LaidOut {
+pub(crate) struct SharedLayout {
     pub(crate) digest: MapDigest,
     pub(crate) map: Arc<SeatMap>,
     pub(crate) layout: Arc<Layout>,
@@ -20,18 +20,18 @@ pub(crate) struct LaidOut {
 /// Derived.
 #[derive(Debug, Default)]
 pub(crate) struct Layouts {
-    known: BTreeMap<MapDigest, LaidOut>,
+    known: BTreeMap<MapDigest, SharedLayout>,
     share: Option<ShareSeatMap>,
 }
 
 impl Layouts {
     /// The copy of a map that has been checked.
-    pub(crate) fn of(&mut self, map: &Arc<SeatMap>, rules: Rules) -> LaidOut {
-        self.again(Sha256::digest(codec::encode(&**map)).into(), map, rules)
+    pub(crate) fn intern(&mut self, map: &Arc<SeatMap>, rules: Rules) -> SharedLayout {
+        self.get_or_insert(Sha256::digest(codec::encode(&**map)).into(), map, rules)
     }
 
     /// The copy of a stored map.
-    pub(crate) fn load(&mut self, bytes: &[u8], rules: Rules) -> Result<LaidOut, String> {
+    pub(crate) fn load(&mut self, bytes: &[u8], rules: Rules) -> Result<SharedLayout, String> {
         let digest = Sha256::digest(bytes).into();
         if let Some(known) = self.known.get(&digest) {
             return Ok(known.clone());
@@ -41,24 +41,24 @@ impl Layouts {
         Ok(self.add(digest, Arc::new(map), rules))
     }
 
-    fn add(&mut self, digest: MapDigest, map: Arc<SeatMap>, rules: Rules) -> LaidOut {
+    fn add(&mut self, digest: MapDigest, map: Arc<SeatMap>, rules: Rules) -> SharedLayout {
         let map = if let Some(share) = self.share { share(digest, map) } else { map };
         let layout = Arc::new(Layout::new(&map, rules.seats_by_place));
-        self.known.entry(digest).or_insert(LaidOut { digest, map, layout }).clone()
+        self.known.entry(digest).or_insert(SharedLayout { digest, map, layout }).clone()
     }
 
     /// The copy of a map that was returned with this digest, as it is now.
-    pub(crate) fn again(&mut self, digest: MapDigest, map: &Arc<SeatMap>, rules: Rules) -> LaidOut {
+    pub(crate) fn get_or_insert(&mut self, digest: MapDigest, map: &Arc<SeatMap>, rules: Rules) -> SharedLayout {
         self.known.get(&digest).cloned().unwrap_or_else(|| self.add(digest, Arc::clone(map), rules))
     }
 
     /// Forgets the layouts of which all showtimes rest.
-    pub(crate) fn forget_unused(&mut self) {
+    pub(crate) fn evict_unused(&mut self) {
         self.known.retain(|_, known| Arc::strong_count(&known.layout) > 1);
     }
 
     /// Lays out all maps by other rules.
-    pub(crate) fn follow(&mut self, rules: Rules) {
+    pub(crate) fn rebuild(&mut self, rules: Rules) {
         for known in self.known.values_mut() {
             known.layout = Arc::new(Layout::new(&known.map, rules.seats_by_place));
         }

@@ -8,26 +8,26 @@
 use super::Shard;
 use super::showtime::Showtime;
 use crate::group_state::Events;
-use crate::sale::LOTS_FOR;
+use crate::sale::LOTTERY_WINDOW;
 use crate::{Event, Method, QueueState, Rules, ShowtimeId, Timestamp};
 
 impl Showtime {
     /// Whether somebody who joins now gets a place by lot, although the line is in join order.
     pub(crate) fn joins_by_lot(&self, rules: Rules) -> bool {
-        let (line, sale) = (&self.line, self.sale());
+        let (queue, sale) = (&self.queue, self.sale());
         rules.draws_first_joiners
             && sale.method == Method::Fifo
             && sale.prequeue_at.is_some()
-            && line.head.state == QueueState::Prequeue
-            && line.head.draw.is_none()
-            && line.takes_entrants()
+            && queue.head.state == QueueState::Prequeue
+            && queue.head.draw.is_none()
+            && queue.takes_entrants()
     }
 
     /// When the places of those who joined first are drawn, if there are any and that is still to come: a function of
     /// the state alone.
     pub(super) fn wanted_lots(&self, rules: Rules) -> Option<Timestamp> {
-        let is_wanted = self.line.head.joined > 0 && self.joins_by_lot(rules);
-        self.sale().prequeue_at.filter(|_| is_wanted).map(|joins_at| joins_at + LOTS_FOR)
+        let is_wanted = self.queue.head.joined > 0 && self.joins_by_lot(rules);
+        self.sale().prequeue_at.filter(|_| is_wanted).map(|joins_at| joins_at + LOTTERY_WINDOW)
     }
 }
 
@@ -41,14 +41,14 @@ impl Shard {
 
     /// Remembers when the list of entrants was closed, unless that was earlier. It closes at its planned time, however
     /// late the group finds out: whoever joined later is not on it.
-    pub(super) fn note_closing(&mut self, id: ShowtimeId) {
+    pub(super) fn record_entrants_closed(&mut self, id: ShowtimeId) {
         let (rules, now) = (self.state.rules(), self.state.now);
         let showtime = self.showtime_mut(id);
         if !rules.draws_on_time || showtime.draw_times().closed_at.is_some() {
             return;
         }
         let sale = showtime.sale();
-        let lots = sale.prequeue_at.filter(|_| sale.method == Method::Fifo).map(|joins_at| joins_at + LOTS_FOR);
+        let lots = sale.prequeue_at.filter(|_| sale.method == Method::Fifo).map(|joins_at| joins_at + LOTTERY_WINDOW);
         let planned = [sale.opens_at, lots].into_iter().flatten().filter(|&at| at <= now).min();
         let closed_at = planned.map_or(now, |at| at.max(showtime.updated_at));
         showtime.set_closed_at(closed_at);
@@ -56,10 +56,10 @@ impl Shard {
 
     /// Draws the places of all entrants, and publishes how.
     pub(super) fn draw_places(&mut self, id: ShowtimeId, events: &mut Events) {
-        self.note_closing(id);
+        self.record_entrants_closed(id);
         let showtime = self.showtime_mut(id);
         let (secret, beacon) = (*showtime.draw_secret(), showtime.beacon().cloned());
-        showtime.line.draw(&secret, beacon.as_ref());
+        showtime.queue.draw(&secret, beacon.as_ref());
         let bundle = showtime.draw_bundle().expect("it was drawn just now");
         events.push(id, Event::DrawPublished(Box::new(bundle)));
     }

@@ -50,11 +50,11 @@ mod waitlist;
 mod tests;
 
 use crate::bounds::Bounds;
-use crate::group_state::{Events, GroupState, Recalled};
+use crate::group_state::{Events, GroupState, ReplyLookup};
 use crate::row::{RowWriter, digest_rows};
 use crate::table::Table;
 use crate::{
-    DirtyRows, DueRefund, Envelope, EventRecord, GroupId, Growth, HoldId, Holder, Level, Loader, Look, Needs,
+    DirtyRows, DueRefund, Envelope, EventRecord, GroupId, Growth, HoldId, Holder, Level, Loader, QueryStep, Needs,
     OrderView, Outcome, Places, RaiseLevel, Refusal, Reply, Row, Sequence, ShardAnswer, ShardCommand, ShardQuery,
     ShareSeatMap, ShowtimeId, StateMachine, Timestamp, codec,
 };
@@ -97,13 +97,13 @@ pub struct Shard {
     /// Buyers of the newest holds that have ended, by the counters of the holds.
     past_holders: Table<Holder>,
     /// Payments under way, by the counters of their orders.
-    under_way: Table<PaymentUnderWay>,
+    pending_payments: Table<PaymentUnderWay>,
     /// The next refund of each order that owes money, by the counters of the orders.
     due_refunds: Table<DueRefund>,
     transactions: transactions::Transactions,
     relays: relays::Relays,
-    post: notifications::Post,
-    people: identity::People,
+    notifications: notifications::Notifications,
+    identity: identity::IdentityState,
     /// Live entries of waitlists by counter.
     entries: Table<Entry>,
     counters: Counters,
@@ -117,7 +117,7 @@ pub struct Shard {
     /// Events of the current command.
     events: Events,
     /// What is packed. It differs between replicas.
-    old: compression::Old,
+    compression: compression::Watermarks,
 }
 
 /// The counters of the ids made last.
@@ -155,12 +155,12 @@ impl Shard {
             notes: Table::default(),
             paid_back: Table::default(),
             past_holders: Table::default(),
-            under_way: Table::default(),
+            pending_payments: Table::default(),
             due_refunds: Table::default(),
             transactions: transactions::Transactions::default(),
             relays: relays::Relays::default(),
-            post: notifications::Post::default(),
-            people: identity::People::default(),
+            notifications: notifications::Notifications::default(),
+            identity: identity::IdentityState::default(),
             entries: Table::default(),
             counters: Counters::default(),
             counters_dirty: false,
@@ -168,22 +168,22 @@ impl Shard {
             freed: BTreeSet::new(),
             offers_left: 0,
             events: Events::default(),
-            old: compression::Old::default(),
+            compression: compression::Watermarks::default(),
         }
     }
 
     fn apply_one(&mut self, envelope: &Envelope<ShardCommand>) -> Reply {
         self.run_due();
         let command = &envelope.command;
-        let reply = match self.state.recall(envelope.request, |bytes| codec::encode_into(command, bytes)) {
-            Recalled::Answered(reply) => reply,
-            Recalled::New(request) => {
+        let reply = match self.state.look_up_reply(envelope.request, |bytes| codec::encode_into(command, bytes)) {
+            ReplyLookup::Answered(reply) => reply,
+            ReplyLookup::New(request) => {
                 let result = self.execute(command);
                 self.state.reply(request, result)
             }
         };
-        self.state.forget_requests();
-        self.state.forget_events();
+        self.state.evict_requests();
+        self.state.evict_events();
         reply
     }
 
@@ -193,7 +193,7 @@ impl Shard {
         let mut events = std::mem::take(&mut self.events);
         let result = self.dispatch(command, &mut events);
         self.make_offers(&mut events);
-        self.follow_seats(&events);
+        self.reschedule_admission(&events);
         assert!(result.is_ok() || events.0.is_empty(), "a refused command leaves no trace");
         self.record(&mut events);
         self.events = events;
@@ -206,18 +206,18 @@ impl Shard {
         let outcome = self.state.raise_level(ask)?;
         let (rules, now) = (self.state.rules(), self.state.now);
         if rules.seats_by_place != before.seats_by_place {
-            self.layouts.follow(rules);
+            self.layouts.rebuild(rules);
         }
         // Levels 2 and 3 migrate every showtime and order, which decompresses them. Later levels must not need that.
         if level_before < 3 && rules != before {
             for id in self.showtimes.keys().copied().collect::<Vec<_>>() {
                 let Showtime { map_digest, seat_map, .. } = &self.showtimes[&id];
-                let layout = self.layouts.again(*map_digest, seat_map, rules).layout;
+                let layout = self.layouts.get_or_insert(*map_digest, seat_map, rules).layout;
                 let showtime = self.showtime_mut(id);
-                showtime.line.follow(rules);
-                showtime.line.measure_by_rules(now);
+                showtime.queue.set_rules(rules);
+                showtime.queue.measure_by_rules(now);
                 if showtime.has_free_seats() {
-                    showtime.line.note_open_sale();
+                    showtime.queue.record_public_sale();
                 }
                 if rules.seats_by_place != before.seats_by_place {
                     showtime.seats.lay_out(layout);
@@ -258,27 +258,27 @@ impl Shard {
                 Due::Lots(showtime) => self.draw_lots(showtime, &mut events),
                 Due::Opening(showtime) => self.open_on_time(showtime, &mut events),
                 Due::Closing(showtime) => self.close_on_time(showtime, &mut events),
-                Due::Order(_) | Due::Hold(_) if self.keep_while_still(due, &mut events) => {}
+                Due::Order(_) | Due::Hold(_) if self.extend_while_frozen(due, &mut events) => {}
                 Due::Order(order) => self.expire_order(order, &mut events),
                 Due::Hold(hold) => self.expire_hold(hold, &mut events),
                 Due::Session(showtime, ticket) => self.expire_session(showtime, ticket, &mut events),
                 Due::Claims(showtime, segment) => self.expire_claims(showtime, segment, &mut events),
                 Due::ClaimAgain(showtime, ticket) => self.expire_claim_again(showtime, ticket, &mut events),
                 Due::Admission(showtime) => self.admit(showtime, &mut events),
-                Due::Offers(showtime) => self.go_on_offering(showtime),
-                Due::Resumption(showtime) => self.end_standstill(showtime),
-                Due::Repayment(showtime) => self.repay(showtime, &mut events),
-                Due::Post(showtime) => self.do_post(showtime, &mut events),
+                Due::Offers(showtime) => self.resume_offers(showtime),
+                Due::Resumption(showtime) => self.end_freeze(showtime),
+                Due::Repayment(showtime) => self.refund_next_batch(showtime, &mut events),
+                Due::Notifications(showtime) => self.process_notifications(showtime, &mut events),
             }
             self.make_offers(&mut events);
-            self.follow_seats(&events);
+            self.reschedule_admission(&events);
             self.record(&mut events);
             self.events = events;
         }
     }
 
     /// Updates the next step of each line whose free seats may have changed: it calls no more buyers than find one.
-    fn follow_seats(&mut self, events: &Events) {
+    fn reschedule_admission(&mut self, events: &Events) {
         if !self.state.rules().calls_for_free_seats {
             return;
         }
@@ -287,7 +287,7 @@ impl Shard {
             if last.replace(id) != Some(id) {
                 let showtime = self.showtime_mut(id);
                 if showtime.has_free_seats() {
-                    showtime.line.note_open_sale();
+                    showtime.queue.record_public_sale();
                 }
                 self.schedule_step(id);
             }
@@ -314,21 +314,21 @@ impl StateMachine for Shard {
     type Answer = ShardAnswer;
 
     fn new(group: GroupId) -> Self {
-        Self::with_bounds(group, Bounds::PRODUCT)
+        Self::with_bounds(group, Bounds::PRODUCTION)
     }
 
     fn apply(&mut self, at: Timestamp, batch: &[Envelope<ShardCommand>]) -> Vec<Reply> {
         self.state.advance(at);
-        self.bridge_outage();
+        self.compensate_outage();
         self.run_due();
-        self.state.forget_events();
+        self.state.evict_events();
         batch.iter().map(|envelope| self.apply_one(envelope)).collect()
     }
 
     fn share_seat_maps(&mut self, share: ShareSeatMap) {
         self.layouts.share(share);
         for showtime in self.showtimes.unchanged_mut() {
-            showtime.seat_map = self.layouts.again(showtime.map_digest, &showtime.seat_map, self.state.rules()).map;
+            showtime.seat_map = self.layouts.get_or_insert(showtime.map_digest, &showtime.seat_map, self.state.rules()).map;
         }
     }
 
@@ -336,12 +336,12 @@ impl StateMachine for Shard {
         self.look(query).finish(self)
     }
 
-    fn look(&self, query: &ShardQuery) -> Look<Self> {
-        self.look_for(query)
+    fn look(&self, query: &ShardQuery) -> QueryStep<Self> {
+        self.start_query(query)
     }
 
     fn as_of(&self, at: Timestamp, answer: ShardAnswer) -> ShardAnswer {
-        self.put_off(at, answer)
+        self.adjust_for_outage(at, answer)
     }
 
     fn tick() -> ShardCommand {
@@ -389,7 +389,7 @@ impl StateMachine for Shard {
     }
 
     fn loader(group: GroupId) -> impl Loader<Self> + Send + 'static {
-        rows::ShardLoader::new(group, Bounds::PRODUCT)
+        rows::ShardLoader::new(group, Bounds::PRODUCTION)
     }
 
     fn digest(&self) -> [u8; 32] {
@@ -412,16 +412,16 @@ impl StateMachine for Shard {
         let growth = ask.command.growth()?;
         // Who has a ticket may come back to it at any time, and a request that comes again gets its first answer.
         let has_ticket = match &ask.command {
-            ShardCommand::JoinQueue(join) => self.showtime(join.showtime).ok()?.line.ticket_of(join.user).is_some(),
+            ShardCommand::JoinQueue(join) => self.showtime(join.showtime).ok()?.queue.ticket_of(join.user).is_some(),
             ShardCommand::People(ask) => match **ask {
                 crate::PeopleCommand::Qualify { showtime, user, .. } => {
-                    self.showtime(showtime).ok()?.line.ticket_of(user).is_some()
+                    self.showtime(showtime).ok()?.queue.ticket_of(user).is_some()
                 }
                 _ => false,
             },
             _ => false,
         };
-        let is_new = !ask.request.is_some_and(|request| self.state.remembers(request));
+        let is_new = !ask.request.is_some_and(|request| self.state.has_cached_reply(request));
         (is_new && !has_ticket).then_some(growth)
     }
 

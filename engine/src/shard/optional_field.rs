@@ -5,18 +5,18 @@ use serde::{Serialize, de::DeserializeOwned};
 
 /// A fact about one showtime. `None` is what a showtime starts with.
 #[derive(Debug)]
-pub(super) struct Fact<T> {
+pub(super) struct OptionalField<T> {
     value: Option<T>,
     is_dirty: bool,
 }
 
-impl<T> Default for Fact<T> {
+impl<T> Default for OptionalField<T> {
     fn default() -> Self {
         Self { value: None, is_dirty: false }
     }
 }
 
-impl<T: Serialize + DeserializeOwned> Fact<T> {
+impl<T: Serialize + DeserializeOwned> OptionalField<T> {
     pub(super) fn get(&self) -> Option<T>
     where
         T: Copy,

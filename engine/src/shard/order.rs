@@ -25,7 +25,7 @@ pub(super) fn captured_in(order: &OrderView, currency: crate::Currency) -> i64 {
 }
 
 /// Whether this currency would be one more than an order may have.
-pub(super) fn has_many_currencies(order: &OrderView, currency: crate::Currency) -> bool {
+pub(super) fn exceeds_currency_limit(order: &OrderView, currency: crate::Currency) -> bool {
     let is_known = |foreign: &ForeignMoney| foreign.captured.currency == currency;
     currency != order.total.currency && order.foreign.len() >= FOREIGN_MAX && !order.foreign.iter().any(is_known)
 }
@@ -40,7 +40,7 @@ pub(super) fn due_in(order: &OrderView, currency: crate::Currency) -> i64 {
 }
 
 /// Money of its own currency that an order has taken, and that is neither refunded nor due for refund.
-pub(super) fn kept(order: &OrderView) -> i64 {
+pub(super) fn net_captured(order: &OrderView) -> i64 {
     order.captured.amount - order.refunded.amount - order.refund_due.amount
 }
 
@@ -97,7 +97,7 @@ impl Shard {
         let (showtime, user, places, total) = (order.showtime, order.user, order.places.clone(), order.total);
         events.push(showtime, Event::OrderExpired { order: id, user, places, total });
         events.push(showtime, Event::HoldExpired { hold: hold_id, places: hold.places.clone() });
-        self.tell_blocked_again(showtime, &hold.places.seats, events);
+        self.emit_blocked_again(showtime, &hold.places.seats, events);
         self.end_admission_if_bought(&hold, events);
     }
 
@@ -106,7 +106,7 @@ impl Shard {
         let hold_id = self.order_mut(id).hold;
         let hold = self.close_hold(hold_id);
         self.showtime_mut(hold.showtime).sell(&hold.places);
-        self.tell_completed(id, events);
+        self.mark_completed(id, events);
         self.end_admission_if_bought(&hold, events);
     }
 
@@ -120,7 +120,7 @@ impl Shard {
 
     /// Ends the admission of a ticket that has bought, unless something is held with it.
     fn end_bought_admission(&mut self, id: ShowtimeId, user: UserId, ticket: TicketNumber, events: &mut Events) {
-        if !self.holds_with(id, user, ticket) && self.showtimes[&id].line.has_bought(ticket) {
+        if !self.holds_with(id, user, ticket) && self.showtimes[&id].queue.has_bought(ticket) {
             self.finish_admission(id, ticket, events);
         }
     }
@@ -132,29 +132,29 @@ impl Shard {
             return Err("the order was refunded");
         }
         let showtime = self.showtimes.get(&order.showtime).ok_or("the seats were gone")?;
-        showtime.must_take_place().map_err(|_| "the show is cancelled")?;
+        showtime.require_not_cancelled().map_err(|_| "the show is cancelled")?;
         if self.state.rules().ends_are_final {
             if order.state == OrderState::Canceled
                 || self.transactions.of(order.order).is_some_and(|it| it.was_canceled)
             {
                 return Err("the order was cancelled");
             }
-            if showtime.line.head.state == QueueState::Closed {
+            if showtime.queue.head.state == QueueState::Closed {
                 return Err("the sale has closed");
             }
         }
         let fits = |&(area, count): &(crate::AreaId, u32)| {
             usize::from(area.0) < showtime.areas.len() && showtime.free_places(area) >= count
         };
-        let are_free = showtime.in_the_way(&order.places.seats, order.channel.as_deref()).is_empty();
+        let are_free = showtime.unavailable_seats(&order.places.seats, order.channel.as_deref()).is_empty();
         if !are_free || !order.places.areas.iter().all(fits) {
             return Err("the seats were gone");
         }
-        let taken = self.taken_by_family(showtime, order.user);
+        let taken = self.taken_by_linked_ids(showtime, order.user);
         if taken.saturating_add(count(&order.places)) > showtime.sale().seats_per_buyer_max {
             return Err("the buyer has as many seats as the sale allows");
         }
-        self.check_address(order.showtime, &order.email, count(&order.places))
+        self.check_address_limit(order.showtime, &order.email, count(&order.places))
             .map_err(|_| "the address has as many seats as the sale allows")
     }
 
@@ -166,21 +166,21 @@ impl Shard {
         showtime.hold(&places);
         showtime.sell(&places);
         showtime.change_taken(user, |taken| taken + count(&places));
-        self.change_address(id, |taken| taken + count(&places));
-        self.tell_completed(id, events);
+        self.update_address_count(id, |taken| taken + count(&places));
+        self.mark_completed(id, events);
         if let Some(ticket) = ticket {
             self.end_bought_admission(showtime_id, user, ticket, events);
         }
     }
 
     /// Completes an order: reports it, and marks its ticket as having bought.
-    fn tell_completed(&mut self, id: OrderId, events: &mut Events) {
+    fn mark_completed(&mut self, id: OrderId, events: &mut Events) {
         let order = self.order_mut(id);
         order.state = OrderState::Completed;
         let (showtime, ticket, user, total) = (order.showtime, order.ticket, order.user, order.total);
         let places = order.places.clone();
         if let Some(ticket) = ticket {
-            self.showtime_mut(showtime).line.mark_bought(ticket);
+            self.showtime_mut(showtime).queue.mark_bought(ticket);
         }
         events.push(showtime, Event::SeatsPurchased { order: id, places: places.clone() });
         events.push(showtime, Event::OrderCompleted { order: id, user, places, total });

@@ -8,13 +8,13 @@ const NOTES_MAX: usize = 20;
 
 impl Shard {
     /// Records a change of an order that the caller found.
-    pub(super) fn note_order(&mut self, order: OrderId, change: OrderChanged) {
+    pub(super) fn record_order_change(&mut self, order: OrderId, change: OrderChanged) {
         if self.state.rules().keeps_order_notes {
-            self.keep_note(order, OrderNote { at: self.state.now, change });
+            self.append_order_note(order, OrderNote { at: self.state.now, change });
         }
     }
 
-    pub(super) fn keep_note(&mut self, order: OrderId, note: OrderNote) {
+    pub(super) fn append_order_note(&mut self, order: OrderId, note: OrderNote) {
         let mut notes = self.notes.remove(order.counter()).unwrap_or_default();
         notes.push(note);
         notes.drain(..notes.len().saturating_sub(NOTES_MAX));

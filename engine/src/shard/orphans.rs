@@ -12,7 +12,7 @@ impl Showtime {
 
     /// The free seats that a pick would leave alone, in order: both neighbours are taken or missing, one of them
     /// because of this pick. `pick` and `given_back` are in order too, and seats `given_back` count as free.
-    pub(crate) fn left_alone(&self, pick: &[SeatId], channel: Option<&str>, given_back: &[SeatId]) -> Vec<SeatId> {
+    pub(crate) fn orphaned_by(&self, pick: &[SeatId], channel: Option<&str>, given_back: &[SeatId]) -> Vec<SeatId> {
         let layout = self.seats.layout();
         let stays_open =
             |&spot: &u32| self.is_open(spot, channel, given_back) && pick.binary_search(&layout.seat(spot)).is_err();
@@ -25,14 +25,14 @@ impl Showtime {
     }
 
     /// Whether a seat is free to a buyer with this channel and no seat beside it is.
-    pub(crate) fn is_alone(&self, seat: SeatId, channel: Option<&str>) -> bool {
+    pub(crate) fn is_orphan(&self, seat: SeatId, channel: Option<&str>) -> bool {
         let layout = self.seats.layout();
         self.is_free(seat, channel) && !layout.beside(layout.spot(seat)).any(|spot| self.is_open(spot, channel, &[]))
     }
 
     /// Whether any pick of `quantity` seats free to a buyer with this channel leaves none alone. Seats `given_back`, in
     /// order, count as free.
-    pub(crate) fn can_spare_alone(&self, quantity: u32, channel: Option<&str>, given_back: &[SeatId]) -> bool {
+    pub(crate) fn can_avoid_orphans(&self, quantity: u32, channel: Option<&str>, given_back: &[SeatId]) -> bool {
         // Of L free seats side by side, any number but L - 1 can be taken without leaving one alone. Bit n: n is
         // possible.
         let all: u128 = (1 << (quantity + 1)) - 1;

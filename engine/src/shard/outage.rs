@@ -40,7 +40,7 @@ impl Shift {
 
 impl Shard {
     /// Moves the deadlines of buyers if the group had no leader until now.
-    pub(super) fn bridge_outage(&mut self) {
+    pub(super) fn compensate_outage(&mut self) {
         let shift = Shift::after(self.deadlines.first(), self.state.now);
         if let Some(shift) = shift.filter(|_| self.state.rules().outages_stop_time) {
             let mut events = std::mem::take(&mut self.events);
@@ -57,7 +57,7 @@ impl Shard {
             let is_wanted = self.showtime_of(due).is_some_and(|showtime| only.is_none_or(|only| only == showtime));
             let at = if is_wanted { shift.of(at) } else { at };
             if is_wanted {
-                self.end_at(due, at, shift.by);
+                self.set_expiry(due, at, shift.by);
                 has_moved = true;
             }
             moved.push((at, due));
@@ -79,12 +79,12 @@ impl Shard {
             Due::Hold(hold) => self.live_hold(hold).map(|hold| hold.showtime),
             Due::Session(showtime, _) | Due::Claims(showtime, _) | Due::ClaimAgain(showtime, _) => Some(showtime),
             Due::Prequeue(_) | Due::Lots(_) | Due::Opening(_) | Due::Closing(_) => None,
-            Due::Admission(_) | Due::Offers(_) | Due::Resumption(_) | Due::Repayment(_) | Due::Post(_) => None,
+            Due::Admission(_) | Due::Offers(_) | Due::Resumption(_) | Due::Repayment(_) | Due::Notifications(_) => None,
         }
     }
 
     /// Lets something end at another time. The caller moves the deadline.
-    pub(super) fn end_at(&mut self, due: Due, at: Timestamp, by: Millis) {
+    pub(super) fn set_expiry(&mut self, due: Due, at: Timestamp, by: Millis) {
         let now = self.state.now;
         let hold = match due {
             Due::Order(id) => {
@@ -93,11 +93,11 @@ impl Shard {
                 order.hold
             }
             Due::Hold(id) => id,
-            Due::Session(showtime, ticket) => return self.showtime_mut(showtime).line.move_session(ticket, at),
-            Due::Claims(showtime, segment) => return self.showtime_mut(showtime).line.move_claims(segment, at),
-            Due::ClaimAgain(showtime, ticket) => return self.showtime_mut(showtime).line.move_call_again(ticket, at),
+            Due::Session(showtime, ticket) => return self.showtime_mut(showtime).queue.move_session(ticket, at),
+            Due::Claims(showtime, segment) => return self.showtime_mut(showtime).queue.move_claims(segment, at),
+            Due::ClaimAgain(showtime, ticket) => return self.showtime_mut(showtime).queue.move_call_again(ticket, at),
             Due::Prequeue(_) | Due::Lots(_) | Due::Opening(_) | Due::Closing(_) => return,
-            Due::Admission(_) | Due::Offers(_) | Due::Resumption(_) | Due::Repayment(_) | Due::Post(_) => return,
+            Due::Admission(_) | Due::Offers(_) | Due::Resumption(_) | Due::Repayment(_) | Due::Notifications(_) => return,
         };
         let hold = self.holds.get_mut(hold.counter()).expect("a live hold has a deadline");
         hold.expires_at = at;
@@ -107,7 +107,7 @@ impl Shard {
 
     /// An answer as of `at`. While the group has no leader, what is overdue has not ended: it will end later by at least
     /// the time that has passed.
-    pub(super) fn put_off(&self, at: Timestamp, mut answer: ShardAnswer) -> ShardAnswer {
+    pub(super) fn adjust_for_outage(&self, at: Timestamp, mut answer: ShardAnswer) -> ShardAnswer {
         let shift = Shift::after(self.deadlines.first(), at).filter(|_| self.state.rules().outages_stop_time);
         if let Some(shift) = shift {
             match &mut answer {

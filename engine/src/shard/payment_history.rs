@@ -30,12 +30,12 @@ pub(super) struct OlderPayment {
 pub(super) struct OlderPayments {
     table: Table<OlderPayment>,
     /// Derived.
-    of_orders: BTreeMap<OrderId, OfOrder>,
+    of_orders: BTreeMap<OrderId, OrderIndex>,
 }
 
 /// The index of one order.
 #[derive(Debug, Default)]
-struct OfOrder {
+struct OrderIndex {
     numbers: BTreeMap<PaymentId, u64>,
     /// How many of them are refunds.
     refunds: u64,
@@ -63,12 +63,12 @@ impl OlderPayments {
         let number = self.table.len() + 1;
         assert_eq!(self.number(order, payment.payment), None, "{} of {order} is here already", payment.payment);
         let older = OlderPayment { order, payment };
-        self.find(number, &older);
+        self.add_to_index(number, &older);
         self.table.insert(number, older);
     }
 
     /// Adds one to the index.
-    fn find(&mut self, number: u64, older: &OlderPayment) {
+    fn add_to_index(&mut self, number: u64, older: &OlderPayment) {
         let of_order = self.of_orders.entry(older.order).or_default();
         of_order.numbers.insert(older.payment.payment, number);
         of_order.refunds += u64::from(older.payment.refund);
@@ -107,7 +107,7 @@ impl OlderPayments {
     /// Rebuilds the index.
     pub(super) fn finish_load(&mut self) {
         let table = std::mem::take(&mut self.table);
-        table.iter().for_each(|(number, older)| self.find(number, older));
+        table.iter().for_each(|(number, older)| self.add_to_index(number, older));
         self.table = table;
     }
 
@@ -155,7 +155,7 @@ fn successes(payments: &[PaymentView]) -> impl Iterator<Item = (usize, &PaymentV
 /// Whether there is no room for one more failure. It is answered all the same and leaves no trace, so it has no effect
 /// however often it is reported. Dropping the oldest failure instead would make that one count as new when it is
 /// reported again.
-pub(super) fn forgets_failures(order: &OrderView) -> bool {
+pub(super) fn is_at_failure_limit(order: &OrderView) -> bool {
     failures(&order.payments) >= FAILURES_MAX
 }
 
@@ -165,7 +165,7 @@ pub(super) fn failures(payments: &[PaymentView]) -> usize {
 }
 
 /// Refuses an order that lists more successes than it may.
-pub(super) fn check_named(order: &OrderView, listed_max: usize) -> Result<(), String> {
+pub(super) fn check_listed(order: &OrderView, listed_max: usize) -> Result<(), String> {
     if successes(&order.payments).count() > listed_max { Err("it names too many payments".into()) } else { Ok(()) }
 }
 
@@ -190,7 +190,7 @@ impl Shard {
 
     /// Records that a successful refund has bounced. It is kept with the older ones for good, and in the list of the
     /// order as long as that has room for one more failure.
-    pub(super) fn note_bounce(&mut self, id: OrderId, known: Option<usize>, refund: PaymentView) {
+    pub(super) fn record_refund_bounce(&mut self, id: OrderId, known: Option<usize>, refund: PaymentView) {
         let Some(index) = known else { return self.older_payments.bounce(id, &refund) };
         let order = self.order_mut(id);
         if failures(&order.payments) >= FAILURES_MAX {
@@ -202,14 +202,14 @@ impl Shard {
     }
 
     /// Whether one more successful payment, or refund, would be more than an order may have.
-    pub(super) fn has_many_successes(&self, order: &OrderView, refund: bool) -> bool {
+    pub(super) fn is_at_success_limit(&self, order: &OrderView, refund: bool) -> bool {
         let named = successes(&order.payments).filter(|(_, payment)| payment.refund == refund).count() as u64;
         named + self.older_payments.count(order.order, refund) >= self.state.bounds.successes_max
     }
 
     /// Adds a payment to the end of the order's list, in place of an earlier result of the same id. If the list has too
     /// many successes, the oldest moves to the older ones.
-    pub(super) fn note_payment(&mut self, id: OrderId, known: Option<usize>, payment: PaymentView) {
+    pub(super) fn append_payment(&mut self, id: OrderId, known: Option<usize>, payment: PaymentView) {
         let listed_max = self.state.bounds.payments_listed_max;
         let order = self.order_mut(id);
         if let Some(index) = known {

@@ -1,9 +1,9 @@
 //! Queries about money: what is under way, what a provider's reference stands for, and the ledger.
 
 use super::Shard;
-use crate::incremental::{Effort, cost};
+use crate::incremental::{QueryBudget, cost};
 use crate::{
-    LedgerFilter, LedgerLine, Look, Money, MoneyFilter, MoneyPage, MoneyView, OrderId, OrderView, PaymentId,
+    LedgerFilter, LedgerLine, QueryStep, Money, MoneyFilter, MoneyPage, MoneyView, OrderId, OrderView, PaymentId,
     PaymentOutcome, REFERENCES_MAX, ShardAnswer, ShowtimeId, Timestamp, Transaction, TransactionKind as Kind,
 };
 use std::collections::BTreeSet;
@@ -11,12 +11,12 @@ use std::collections::BTreeSet;
 /// The most orders in a page of what is under way.
 const PAGE_LEN: usize = 50;
 /// The most payments, and the most refunds, that are looked at for one such page.
-const LOOKED_MAX: usize = 1_000;
+const SCANNED_MAX: usize = 1_000;
 /// A page of the ledger ends after the order with which it has this many lines.
 const LINES_MAX: usize = 2_000;
 
 /// A page of the ledger that is being made.
-struct Reading {
+struct LedgerScan {
     filter: LedgerFilter,
     showtimes: BTreeSet<ShowtimeId>,
     /// Only orders before this one are still to be read.
@@ -31,31 +31,31 @@ impl Shard {
         MoneyView {
             order: order.clone(),
             dealings: self.transactions.of(order.order).cloned().unwrap_or_default(),
-            payment: self.under_way.get(counter).map(|begun| (begun.payment, begun.begun_at)),
+            payment: self.pending_payments.get(counter).map(|begun| (begun.payment, begun.begun_at)),
             refund: self.due_refunds.get(counter).copied(),
         }
     }
 
     pub(super) fn money_due(&self, filter: &MoneyFilter) -> MoneyPage {
         let first = filter.after.map_or(0, |order| order.counter().saturating_add(1));
-        let begun = self.under_way.iter_from(first).map(|(counter, _)| counter).take(LOOKED_MAX + 1);
-        let owing = self.due_refunds.iter_from(first).map(|(counter, _)| counter).take(LOOKED_MAX + 1);
+        let begun = self.pending_payments.iter_from(first).map(|(counter, _)| counter).take(SCANNED_MAX + 1);
+        let owing = self.due_refunds.iter_from(first).map(|(counter, _)| counter).take(SCANNED_MAX + 1);
         let counters: BTreeSet<u64> = begun.chain(owing).collect();
         let has_come = |at: Option<Timestamp>| filter.due_at.zip(at).is_none_or(|(now, at)| at <= now);
         let mut page = MoneyPage { owing: self.due_refunds.len(), ..MoneyPage::default() };
         for (looked, &counter) in counters.iter().enumerate() {
-            if looked == LOOKED_MAX || page.orders.len() == PAGE_LEN {
+            if looked == SCANNED_MAX || page.orders.len() == PAGE_LEN {
                 page.next = Some(OrderId::new(self.state.group, counter - 1));
                 break;
             }
             let Some(order) = self.orders.get(counter) else { continue };
-            let is_theirs = |house| self.showtimes.is_of_house(order.showtime, house);
+            let is_theirs = |organisation| self.showtimes.is_of_organisation(order.showtime, organisation);
             let has_payment = filter.owed_by.is_none()
-                && self.under_way.get(counter).is_some()
-                && has_come(self.transactions.look_at(counter, Kind::Payment));
+                && self.pending_payments.get(counter).is_some()
+                && has_come(self.transactions.next_poll(counter, Kind::Payment));
             let has_refund = filter.owed_by.is_none_or(is_theirs)
                 && self.due_refunds.get(counter).is_some_and(|planned| has_come(Some(planned.from)))
-                && has_come(self.transactions.look_at(counter, Kind::Refund));
+                && has_come(self.transactions.next_poll(counter, Kind::Refund));
             if has_payment || has_refund {
                 let view = self.money_view(order);
                 let (payment, refund) = (view.payment.filter(|_| has_payment), view.refund.filter(|_| has_refund));
@@ -65,40 +65,40 @@ impl Shard {
         page
     }
 
-    pub(super) fn referenced(&self, references: &[String]) -> Vec<Option<(OrderId, PaymentId)>> {
+    pub(super) fn resolve_references(&self, references: &[String]) -> Vec<Option<(OrderId, PaymentId)>> {
         let found = references.iter().take(REFERENCES_MAX).map(|reference| self.transactions.referenced(reference));
         found.map(|found| found.map(|(counter, id)| (OrderId::new(self.state.group, counter), id))).collect()
     }
 
-    pub(super) fn ledger(&self, filter: LedgerFilter) -> Look<Self> {
-        let showtimes: BTreeSet<ShowtimeId> = self.showtimes.of_house(filter.organisation).collect();
+    pub(super) fn ledger(&self, filter: LedgerFilter) -> QueryStep<Self> {
+        let showtimes: BTreeSet<ShowtimeId> = self.showtimes.of_organisation(filter.organisation).collect();
         let before = if showtimes.is_empty() { 0 } else { filter.before.map_or(u64::MAX, |order| order.counter()) };
-        self.read_ledger(Reading { filter, showtimes, before, looked: 0, lines: Vec::new() })
+        self.read_ledger(LedgerScan { filter, showtimes, before, looked: 0, lines: Vec::new() })
     }
 
-    fn read_ledger(&self, mut reading: Reading) -> Look<Self> {
-        let (mut effort, mut next) = (Effort::new(&self.state.bounds), None);
+    fn read_ledger(&self, mut reading: LedgerScan) -> QueryStep<Self> {
+        let (mut effort, mut next) = (QueryBudget::new(&self.state.bounds), None);
         for (counter, order) in self.orders.iter_before(reading.before) {
-            if reading.looked == self.state.bounds.orders_looked_max || reading.lines.len() >= LINES_MAX {
+            if reading.looked == self.state.bounds.orders_scanned_max || reading.lines.len() >= LINES_MAX {
                 next = Some(OrderId::new(self.state.group, reading.before));
                 break;
             }
             if effort.is_spent() {
-                return Look::More(Box::new(move |shard: &Self| shard.read_ledger(reading)));
+                return QueryStep::More(Box::new(move |shard: &Self| shard.read_ledger(reading)));
             }
             (reading.looked, reading.before) = (reading.looked + 1, counter);
             effort.spend(self.orders.read_cost(counter));
             if reading.showtimes.contains(&order.showtime) {
-                let (lines, span) = (self.lines_of(order), reading.filter.from..reading.filter.until);
+                let (lines, span) = (self.ledger_lines_of(order), reading.filter.from..reading.filter.until);
                 effort.spend(cost::COPY * lines.len());
                 reading.lines.extend(lines.into_iter().filter(|line| span.contains(&line.at)));
             }
         }
-        Look::Answer(ShardAnswer::Ledger { lines: reading.lines, next })
+        QueryStep::Answer(ShardAnswer::Ledger { lines: reading.lines, next })
     }
 
     /// All money of an order that has moved. A refund that bounced has two lines, so that a past day never changes.
-    fn lines_of(&self, order: &OrderView) -> Vec<LedgerLine> {
+    fn ledger_lines_of(&self, order: &OrderView) -> Vec<LedgerLine> {
         let line = |of: &Transaction, at, sign: i64| LedgerLine {
             at,
             order: order.order,
@@ -112,7 +112,7 @@ impl Shard {
             memo: of.memo.clone(),
         };
         let sign = |kind| if kind == Kind::Payment { 1 } else { -1 };
-        let transactions = self.transactions.of(order.order).map_or(&[][..], |dealings| &dealings.transactions);
+        let transactions = self.transactions.of(order.order).map_or(&[][..], |payment_history| &payment_history.transactions);
         let mut lines = Vec::new();
         for payment in self.older_payments.of(order.order).chain(&order.payments) {
             let kind = if payment.refund { Kind::Refund } else { Kind::Payment };

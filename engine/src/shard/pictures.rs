@@ -9,7 +9,7 @@ use std::sync::Arc;
 /// One row for each picture.
 pub(super) const TABLE_PICTURES: u8 = 0x3b;
 /// What a picture counts for at least, so that the quotas bound their number too.
-const COUNTS_FOR_MIN: usize = 1 << 10;
+const QUOTA_SIZE_MIN: usize = 1 << 10;
 
 type Key = (OrganisationId, EventId);
 
@@ -22,23 +22,23 @@ pub(super) struct Pictures {
     dirty: BTreeSet<Key>,
 }
 
-fn counts_for(picture: &Picture) -> usize {
-    picture.size().max(COUNTS_FOR_MIN)
+fn quota_size(picture: &Picture) -> usize {
+    picture.size().max(QUOTA_SIZE_MIN)
 }
 
 impl Pictures {
-    pub(super) fn get(&self, house: OrganisationId, event: EventId) -> Option<&Arc<Picture>> {
-        self.all.get(&(house, event))
+    pub(super) fn get(&self, organisation: OrganisationId, event: EventId) -> Option<&Arc<Picture>> {
+        self.all.get(&(organisation, event))
     }
 
-    fn taken_by(&self, house: OrganisationId) -> usize {
-        self.all.range((house, EventId(0))..=(house, EventId(u64::MAX))).map(|(_, picture)| counts_for(picture)).sum()
+    fn taken_by(&self, organisation: OrganisationId) -> usize {
+        self.all.range((organisation, EventId(0))..=(organisation, EventId(u64::MAX))).map(|(_, picture)| quota_size(picture)).sum()
     }
 
     fn put(&mut self, key: Key, picture: Option<Picture>) {
-        self.taken -= self.all.remove(&key).map_or(0, |before| counts_for(&before));
+        self.taken -= self.all.remove(&key).map_or(0, |before| quota_size(&before));
         if let Some(picture) = picture {
-            self.taken += counts_for(&picture);
+            self.taken += quota_size(&picture);
             self.all.insert(key, Arc::new(picture));
         }
     }
@@ -60,8 +60,8 @@ impl Pictures {
     }
 
     pub(super) fn load(&mut self, row: &Row) -> Result<(), CorruptRow> {
-        let [house, event] = row.key_parts()?;
-        self.put((OrganisationId(house), EventId(event)), Some(row.decode()?));
+        let [organisation, event] = row.key_parts()?;
+        self.put((OrganisationId(organisation), EventId(event)), Some(row.decode()?));
         Ok(())
     }
 }
@@ -72,9 +72,9 @@ impl Shard {
             return Err(Refusal::out_of_bounds("picture", format!("{size} bytes are more than {PICTURE_LEN_MAX}")));
         }
         let (pictures, bounds) = (&self.pictures, &self.state.bounds);
-        let before = pictures.get(ask.organisation, ask.event).map_or(0, |picture| counts_for(picture));
-        let more = ask.picture.as_ref().map_or(0, counts_for).saturating_sub(before);
-        if more > 0 && pictures.taken_by(ask.organisation) + more > bounds.house_pictures_len_max {
+        let before = pictures.get(ask.organisation, ask.event).map_or(0, |picture| quota_size(picture));
+        let more = ask.picture.as_ref().map_or(0, quota_size).saturating_sub(before);
+        if more > 0 && pictures.taken_by(ask.organisation) + more > bounds.organisation_pictures_len_max {
             return Err(Refusal::AtCapacity { what: "pictures of the organisation".into() });
         }
         if more > 0 && pictures.taken + more > bounds.pictures_len_max {

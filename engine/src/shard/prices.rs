@@ -3,7 +3,7 @@
 
 use super::check_prices;
 use super::showtime::Showtime;
-use crate::{CategoryId, EarlierPrices, HoldId, Money, Particulars, Places, SeatState};
+use crate::{CategoryId, EarlierPrices, HoldId, Money, ShowtimeTerms, Places, SeatState};
 
 impl Showtime {
     pub(crate) fn earlier_prices(&self) -> &[EarlierPrices] {
@@ -25,7 +25,7 @@ impl Showtime {
     /// The price of these seats and places in a hold. Damaged rows may list any number of places. So the sum saturates,
     /// and the check of the total finds the damage.
     pub(crate) fn price_of(&self, hold: HoldId, places: &Places) -> Money {
-        let (prices, mut total) = (self.prices_of(hold), self.no_money());
+        let (prices, mut total) = (self.prices_of(hold), self.zero_amount());
         for (category, count) in self.categories_of(places) {
             let price = prices[usize::from(category.0)].amount;
             total.amount = total.amount.saturating_add(price.saturating_mul(i64::from(count)));
@@ -33,12 +33,12 @@ impl Showtime {
         total
     }
 
-    pub(super) fn particulars(&self) -> Particulars {
+    pub(super) fn terms(&self) -> ShowtimeTerms {
         let mut counts = self.seats.counts.iter();
-        Particulars {
+        ShowtimeTerms {
             prices: self.prices().to_vec(),
             earlier: self.earlier_prices().to_vec(),
-            cancellation: self.called_off.as_ref().map(|called_off| called_off.cancellation.clone()),
+            cancellation: self.cancellation.as_ref().map(|called_off| called_off.cancellation.clone()),
             is_sold_out: counts.all(|counts| counts.of(SeatState::Available) == 0 && counts.of(SeatState::Held) == 0),
             lets_codes_pass: self.lets_codes_pass(),
             transfer: self.transfer.get(),

@@ -1,11 +1,11 @@
 //! Answers to queries. Nothing here changes the state.
 
 use super::Shard;
-use super::queue::Standing;
+use super::queue::TicketStanding;
 use super::showtime::Showtime;
-use crate::incremental::{Effort, cost};
+use crate::incremental::{QueryBudget, cost};
 use crate::{
-    Belongings, BoughtView, BuyerView, DrawView, HoldAnswer, HoldId, Holder, Look, Method, OrderView, PlannedBeacon,
+    BuyerHoldings, BoughtView, BuyerView, DrawView, HoldAnswer, HoldId, Holder, QueryStep, Method, OrderView, PlannedBeacon,
     QueueState, SeatsView, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeView, TicketNumber, TicketState, TicketView,
     UserId,
 };
@@ -19,42 +19,42 @@ const BEACONS_MAX: usize = 1_000;
 
 impl Shard {
     /// Begins to answer a query.
-    pub(super) fn look_for(&self, query: &ShardQuery) -> Look<Self> {
+    pub(super) fn start_query(&self, query: &ShardQuery) -> QueryStep<Self> {
         let of = |id| self.showtimes.get(id);
-        Look::Answer(match query {
+        QueryStep::Answer(match query {
             ShardQuery::Report(id) => return self.report(*id),
             ShardQuery::Belongings(user) => {
-                return self.belongings(self.people.selves(*user).collect(), None, Belongings::default());
+                return self.holdings(self.identity.with_merged_guests(*user).collect(), None, BuyerHoldings::default());
             }
-            ShardQuery::People(query) => return self.look_for_people(query),
+            ShardQuery::People(query) => return self.query_identity(query),
             ShardQuery::Beacons => return self.planned_beacons(None, Vec::new()),
             ShardQuery::Orders(filter) => return self.find_orders(filter),
             ShardQuery::Sales { showtime, days } => return self.sales(*showtime, days),
             ShardQuery::Takings { showtime, days } => return self.takings(*showtime, days),
             ShardQuery::Repayment(id) => return self.repayment(*id),
             ShardQuery::Particulars(id) => {
-                ShardAnswer::Particulars(of(id).map(|showtime| Box::new(showtime.particulars())))
+                ShardAnswer::Particulars(of(id).map(|showtime| Box::new(showtime.terms())))
             }
-            &ShardQuery::Link(order) => ShardAnswer::Link(self.link_of(order).ok()),
-            &ShardQuery::Picture(house, event) => ShardAnswer::Picture(self.pictures.get(house, event).cloned()),
+            &ShardQuery::Link(order) => ShardAnswer::Link(self.link_generation(order).ok()),
+            &ShardQuery::Picture(organisation, event) => ShardAnswer::Picture(self.pictures.get(organisation, event).cloned()),
             ShardQuery::Demand(id) => return self.demand(*id),
             ShardQuery::OrderNotes(id) => ShardAnswer::OrderNotes(self.order_notes(*id)),
             ShardQuery::Money(id) => ShardAnswer::Money(self.order(*id).ok().map(|it| Box::new(self.money_view(it)))),
             ShardQuery::MoneyDue(filter) => ShardAnswer::MoneyDue(self.money_due(filter)),
-            ShardQuery::Referenced(references) => ShardAnswer::Referenced(self.referenced(references)),
+            ShardQuery::Referenced(references) => ShardAnswer::Referenced(self.resolve_references(references)),
             ShardQuery::Ledger(filter) => return self.ledger(*filter),
             ShardQuery::Sinks(only) => ShardAnswer::Sinks(self.sinks_view(only.as_deref())),
             ShardQuery::Lanes(filter) => ShardAnswer::Lanes(self.lane_views(filter)),
             ShardQuery::Parked { sink, lane, limit } => ShardAnswer::Parked(self.parked_view(sink, *lane, *limit)),
-            ShardQuery::Tries { sink, receiver } => ShardAnswer::Tries(self.relays.tries_of(sink, *receiver).to_vec()),
+            ShardQuery::Tries { sink, receiver } => ShardAnswer::Tries(self.relays.attempts_of(sink, *receiver).to_vec()),
             &ShardQuery::Reachable { showtime, from, to } => return self.reachable(showtime, from, to),
             &ShardQuery::Contact { showtime, number } => {
                 ShardAnswer::Contact(self.contact_of(showtime, number).map(Box::new))
             }
             ShardQuery::Addressee(id) => ShardAnswer::Addressee(self.addressee(*id).map(Box::new)),
-            ShardQuery::Messages(id) => ShardAnswer::Messages(self.post.messages_of(*id).cloned().collect()),
+            ShardQuery::Messages(id) => ShardAnswer::Messages(self.notifications.messages_of(*id).cloned().collect()),
             ShardQuery::SoldByChannel(id) => return self.sold_by_channel(*id),
-            &ShardQuery::Remembers(request) => ShardAnswer::Remembers(self.state.remembers(request)),
+            &ShardQuery::Remembers(request) => ShardAnswer::Remembers(self.state.has_cached_reply(request)),
             ShardQuery::AreaSizes(id) => {
                 ShardAnswer::AreaSizes(of(id).into_iter().flat_map(Showtime::area_sizes).collect())
             }
@@ -71,14 +71,14 @@ impl Shard {
             })),
             ShardQuery::Ticket { showtime, number } => ShardAnswer::Ticket(
                 of(showtime)
-                    .filter(|showtime| showtime.line.owner(*number).is_some())
+                    .filter(|showtime| showtime.queue.owner(*number).is_some())
                     .map(|showtime| self.ticket_view(showtime, *number)),
             ),
             ShardQuery::TicketOf { showtime, user } => ShardAnswer::Ticket(
-                of(showtime).and_then(|showtime| Some(self.ticket_view(showtime, showtime.line.ticket_of(*user)?))),
+                of(showtime).and_then(|showtime| Some(self.ticket_view(showtime, showtime.queue.ticket_of(*user)?))),
             ),
             ShardQuery::TicketAt { showtime, place } => ShardAnswer::Ticket(of(showtime).and_then(|showtime| {
-                Some(self.ticket_view(showtime, showtime.line.ticket_at(*place, showtime.sale().method)?))
+                Some(self.ticket_view(showtime, showtime.queue.ticket_at(*place, showtime.sale().method)?))
             })),
             ShardQuery::Hold(id) => ShardAnswer::Hold(self.hold_answer(*id)),
             ShardQuery::Order(id) => ShardAnswer::Order(self.order(*id).ok().cloned().map(Box::new)),
@@ -89,7 +89,7 @@ impl Shard {
                 bundle: showtime.draw_bundle().map(Box::new),
             })),
             ShardQuery::Receipt { showtime, number } => {
-                ShardAnswer::Receipt(of(showtime).and_then(|showtime| showtime.line.receipt(*number)).map(Box::new))
+                ShardAnswer::Receipt(of(showtime).and_then(|showtime| showtime.queue.receipt(*number)).map(Box::new))
             }
             ShardQuery::Waitlist(id) => ShardAnswer::Waitlist(self.waitlist_view(*id)),
             ShardQuery::Buyer { showtime, user } => ShardAnswer::Buyer(of(showtime).map(|showtime| {
@@ -102,16 +102,16 @@ impl Shard {
             ShardQuery::History => {
                 ShardAnswer::History { history: self.state.history(), sequence: self.state.journal.last_sequence() }
             }
-            ShardQuery::Entrants(id) => ShardAnswer::Entrants(of(id).and_then(|showtime| showtime.line.entrants())),
+            ShardQuery::Entrants(id) => ShardAnswer::Entrants(of(id).and_then(|showtime| showtime.queue.entrants())),
             ShardQuery::Inclusion { showtime, number } => {
-                ShardAnswer::Inclusion(of(showtime).and_then(|showtime| showtime.line.inclusion(*number)).map(Box::new))
+                ShardAnswer::Inclusion(of(showtime).and_then(|showtime| showtime.queue.inclusion(*number)).map(Box::new))
             }
             ShardQuery::Holder(id) => ShardAnswer::Holder(self.holder(*id)),
             ShardQuery::AccessibleHours(id) => {
                 ShardAnswer::AccessibleHours(of(id).and_then(|showtime| showtime.accessible_hours()))
             }
             ShardQuery::KeptSeats { showtime, channel } => {
-                ShardAnswer::KeptSeats(of(showtime).map(|showtime| showtime.kept_for(channel)).unwrap_or_default())
+                ShardAnswer::KeptSeats(of(showtime).map(|showtime| showtime.reserved_for_channel(channel)).unwrap_or_default())
             }
             &ShardQuery::PaymentsUnderWay { after, limit } => {
                 ShardAnswer::PaymentsUnderWay(self.payments_under_way(after, limit))
@@ -124,9 +124,9 @@ impl Shard {
             ShardQuery::CountsAddresses(id) => {
                 ShardAnswer::CountsAddresses(of(id).is_some_and(|showtime| showtime.counts_addresses()))
             }
-            ShardQuery::Calls(id) => ShardAnswer::Calls(of(id).and_then(|showtime| showtime.line.calls.clone())),
+            ShardQuery::Calls(id) => ShardAnswer::Calls(of(id).and_then(|showtime| showtime.queue.calls.clone())),
             &ShardQuery::KeepsPlace { showtime, number } => {
-                let is_kept = of(&showtime).is_some_and(|showtime| showtime.line.has_missed_call(number));
+                let is_kept = of(&showtime).is_some_and(|showtime| showtime.queue.has_missed_call(number));
                 ShardAnswer::KeepsPlace(is_kept && self.state.rules().keeps_missed_places)
             }
         })
@@ -141,77 +141,77 @@ impl Shard {
 
     /// A ticket as it is now; it must exist.
     pub(super) fn ticket_view(&self, showtime: &Showtime, number: TicketNumber) -> TicketView {
-        let standing = showtime.line.standing(number);
-        let place = showtime.line.public_place(number, showtime.sale().method);
+        let standing = showtime.queue.standing(number);
+        let place = showtime.queue.public_place(number, showtime.sale().method);
         let is_closed = self.state.rules().may_reopen
-            && showtime.line.head.state == QueueState::Closed
-            && matches!(standing, Standing::Waiting | Standing::Called { .. });
-        let ahead = place.filter(|_| !is_closed).map(|place| showtime.line.ahead(place));
+            && showtime.queue.head.state == QueueState::Closed
+            && matches!(standing, TicketStanding::Waiting | TicketStanding::Called { .. });
+        let ahead = place.filter(|_| !is_closed).map(|place| showtime.queue.ahead(place));
         let stands_still = showtime.free_to_call() == 0;
         let eta = |ahead| match stands_still {
             true => None,
-            false => showtime.line.eta_secs(ahead, self.state.now, showtime.sale()),
+            false => showtime.queue.eta_secs(ahead, self.state.now, showtime.sale()),
         };
         TicketView {
             showtime: showtime.id,
             number,
-            user: showtime.line.owner(number).unwrap_or_default(),
+            user: showtime.queue.owner(number).unwrap_or_default(),
             state: if is_closed { TicketState::Closed } else { standing.state() },
             place,
             ahead,
-            eta_secs: ahead.filter(|_| standing == Standing::Waiting).and_then(eta),
+            eta_secs: ahead.filter(|_| standing == TicketStanding::Waiting).and_then(eta),
             claim_by: match standing {
-                Standing::Called { claim_by, .. } if !is_closed => Some(claim_by),
+                TicketStanding::Called { claim_by, .. } if !is_closed => Some(claim_by),
                 _ => None,
             },
-            session_expires_at: if let Standing::Shopping { until } = standing { Some(until) } else { None },
+            session_expires_at: if let TicketStanding::Shopping { until } = standing { Some(until) } else { None },
         }
     }
 
     /// The public randomness for draws of lines that have not opened yet. `planned` has that of the showtimes up to
     /// `after`.
-    fn planned_beacons(&self, after: Option<ShowtimeId>, mut planned: Vec<PlannedBeacon>) -> Look<Self> {
-        let mut effort = Effort::new(&self.state.bounds);
+    fn planned_beacons(&self, after: Option<ShowtimeId>, mut planned: Vec<PlannedBeacon>) -> QueryStep<Self> {
+        let mut effort = QueryBudget::new(&self.state.bounds);
         // A showtime whose opening is ahead does not rest.
         for (id, showtime, cost) in self.showtimes.after(after, None) {
             if let Some(showtime) = showtime
-                && matches!(showtime.line.head.state, QueueState::Scheduled | QueueState::Prequeue)
+                && matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Prequeue)
                 && let Some(plan) = showtime.sale().beacon.as_ref().filter(|_| showtime.lacks_beacon())
             {
                 planned.push(PlannedBeacon { showtime: id, opens_at: showtime.sale().opens_at, plan: plan.clone() });
             }
             effort.spend(cost);
             if effort.is_spent() {
-                return Look::More(Box::new(move |shard: &Self| shard.planned_beacons(Some(id), planned)));
+                return QueryStep::More(Box::new(move |shard: &Self| shard.planned_beacons(Some(id), planned)));
             }
         }
         planned.sort_by_key(|beacon| (beacon.opens_at, beacon.showtime));
         planned.truncate(BEACONS_MAX);
-        Look::Answer(ShardAnswer::Beacons(planned))
+        QueryStep::Answer(ShardAnswer::Beacons(planned))
     }
 
     /// What a buyer has in all showtimes, under each of these ids. `found` has that of the last id up to `after`.
-    fn belongings(&self, mut users: Vec<UserId>, mut after: Option<ShowtimeId>, mut found: Belongings) -> Look<Self> {
-        let mut effort = Effort::new(&self.state.bounds);
+    fn holdings(&self, mut users: Vec<UserId>, mut after: Option<ShowtimeId>, mut found: BuyerHoldings) -> QueryStep<Self> {
+        let mut effort = QueryBudget::new(&self.state.bounds);
         while let Some(&user) = users.last() {
             for (id, showtime, cost) in self.showtimes.after(after.take(), Some(user)) {
-                effort.spend(cost + showtime.map_or(0, |showtime| self.add_belongings(showtime, user, &mut found)));
+                effort.spend(cost + showtime.map_or(0, |showtime| self.add_holdings(showtime, user, &mut found)));
                 if effort.is_spent() {
-                    return Look::More(Box::new(move |shard: &Self| shard.belongings(users, Some(id), found)));
+                    return QueryStep::More(Box::new(move |shard: &Self| shard.holdings(users, Some(id), found)));
                 }
             }
             users.pop();
         }
         found.places.sort_unstable();
         found.places.dedup();
-        Look::Answer(ShardAnswer::Belongings(Box::new(found)))
+        QueryStep::Answer(ShardAnswer::Belongings(Box::new(found)))
     }
 
     /// Adds what a buyer has in one showtime, and returns the cost of that.
-    fn add_belongings(&self, showtime: &Showtime, user: UserId, found: &mut Belongings) -> usize {
+    fn add_holdings(&self, showtime: &Showtime, user: UserId, found: &mut BuyerHoldings) -> usize {
         let buyer = showtime.buyers.get(&user);
-        let ticket = showtime.line.ticket_of(user);
-        let is_there = ticket.is_some_and(|number| !showtime.line.standing(number).is_over());
+        let ticket = showtime.queue.ticket_of(user);
+        let is_there = ticket.is_some_and(|number| !showtime.queue.standing(number).is_over());
         if is_there || buyer.is_some_and(|buyer| buyer.holds.iter().next().is_some()) {
             found.places.push(showtime.id);
         }
@@ -237,17 +237,17 @@ impl Shard {
     }
 
     fn showtime_view(&self, showtime: &Showtime) -> ShowtimeView {
-        let line = &showtime.line.head;
-        let has_line = matches!(showtime.sale().method, Method::Draw | Method::Fifo);
+        let head = &showtime.queue.head;
+        let has_queue = matches!(showtime.sale().method, Method::Draw | Method::Fifo);
         ShowtimeView {
             showtime: showtime.id,
             organisation: showtime.organisation(),
-            state: line.state,
-            entrants: line.entrants,
-            joined: line.joined,
-            cursor: line.cursor,
-            active: if has_line { showtime.line.present() } else { 0 },
-            rate_achieved: showtime.line.rate_achieved(self.state.now, showtime.sale()),
+            state: head.state,
+            entrants: head.entrants,
+            joined: head.joined,
+            cursor: head.cursor,
+            active: if has_queue { showtime.queue.present() } else { 0 },
+            rate_achieved: showtime.queue.rate_achieved(self.state.now, showtime.sale()),
             message: showtime.message().cloned(),
             availability: showtime.category_counts(),
             sale: showtime.sale().clone(),

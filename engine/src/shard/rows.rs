@@ -1,11 +1,11 @@
 //! The shard as rows, and back.
 
-use super::closing::STILL_FOR;
+use super::closing::FREEZE_MAX;
 use super::deadlines::Deadlines;
 use super::hold::count;
 use super::pictures::TABLE_PICTURES;
 use super::showtime::{self, Loading, TABLE_SEAT_MAP, TABLE_SETTINGS};
-use super::transactions::{TABLE_DEALINGS, TABLE_LOOKS};
+use super::transactions::{TABLE_PAYMENT_HISTORY, TABLE_POLLS};
 use super::{Counters, Due, Shard, identity, notifications, relays};
 use crate::bounds::Bounds;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
@@ -23,7 +23,7 @@ const TABLE_ORDERS: u8 = 0x31;
 /// Pages of older payments, which the orders no longer list.
 const TABLE_OLDER_PAYMENTS: u8 = 0x33;
 /// Pages of payments under way.
-const TABLE_UNDER_WAY: u8 = 0x34;
+const TABLE_PENDING_PAYMENTS: u8 = 0x34;
 /// Pages of refunded places.
 const TABLE_REFUNDED: u8 = 0x35;
 /// Pages of planned refunds.
@@ -39,7 +39,7 @@ const TABLE_LINKS: u8 = 0x3a;
 /// Pages of what organisers did to orders.
 const TABLE_NOTES: u8 = 0x3f;
 
-fn whole(reason: impl Into<String>) -> CorruptRow {
+fn corrupt_state(reason: impl Into<String>) -> CorruptRow {
     CorruptRow { key: String::new(), reason: reason.into() }
 }
 
@@ -88,7 +88,7 @@ impl Shard {
         self.orders.write_all(TABLE_ORDERS, &[], rows);
         self.entries.write_all(TABLE_ENTRIES, &[], rows);
         self.older_payments.write_all(TABLE_OLDER_PAYMENTS, rows);
-        self.under_way.write_all(TABLE_UNDER_WAY, &[], rows);
+        self.pending_payments.write_all(TABLE_PENDING_PAYMENTS, &[], rows);
         self.refunded.write_all(TABLE_REFUNDED, &[], rows);
         self.due_refunds.write_all(TABLE_DUE_REFUNDS, &[], rows);
         self.paid_back.write_all(TABLE_PAID_BACK, &[], rows);
@@ -99,8 +99,8 @@ impl Shard {
         self.notes.write_all(TABLE_NOTES, &[], rows);
         self.transactions.write_all(rows);
         self.relays.write_all(rows);
-        self.post.write_all(rows);
-        self.people.write_all(rows);
+        self.notifications.write_all(rows);
+        self.identity.write_all(rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -113,7 +113,7 @@ impl Shard {
         self.orders.write_dirty(TABLE_ORDERS, &[], rows);
         self.entries.write_dirty(TABLE_ENTRIES, &[], rows);
         self.older_payments.write_dirty(TABLE_OLDER_PAYMENTS, rows);
-        self.under_way.write_dirty(TABLE_UNDER_WAY, &[], rows);
+        self.pending_payments.write_dirty(TABLE_PENDING_PAYMENTS, &[], rows);
         self.refunded.write_dirty(TABLE_REFUNDED, &[], rows);
         self.due_refunds.write_dirty(TABLE_DUE_REFUNDS, &[], rows);
         self.paid_back.write_dirty(TABLE_PAID_BACK, &[], rows);
@@ -124,14 +124,14 @@ impl Shard {
         self.notes.write_dirty(TABLE_NOTES, &[], rows);
         self.transactions.write_dirty(rows);
         self.relays.write_dirty(rows);
-        self.post.write_dirty(rows);
-        self.people.write_dirty(rows);
+        self.notifications.write_dirty(rows);
+        self.identity.write_dirty(rows);
     }
 
     fn finish_showtimes(&mut self, loading: &mut BTreeMap<ShowtimeId, Loading>) -> Result<(), CorruptRow> {
         for (id, loading) in std::mem::take(loading) {
             let showtime = loading.finish(&mut self.layouts, self.state.rules(), &self.state.bounds);
-            let showtime = showtime.map_err(|reason| whole(format!("{id}: {reason}")))?;
+            let showtime = showtime.map_err(|reason| corrupt_state(format!("{id}: {reason}")))?;
             self.showtimes.insert(id, showtime);
         }
         Ok(())
@@ -173,9 +173,9 @@ impl Shard {
                 let [page] = row.key_parts()?;
                 self.older_payments.load_page(page, row)?;
             }
-            TABLE_UNDER_WAY => {
+            TABLE_PENDING_PAYMENTS => {
                 let [page] = row.key_parts()?;
-                self.under_way.load_page(page, row)?;
+                self.pending_payments.load_page(page, row)?;
             }
             TABLE_REFUNDED => {
                 let [page] = row.key_parts()?;
@@ -198,10 +198,10 @@ impl Shard {
                 self.links.load_page(page, row)?;
             }
             TABLE_PICTURES => self.pictures.load(row)?,
-            TABLE_DEALINGS | TABLE_LOOKS => self.transactions.load(table, row)?,
+            TABLE_PAYMENT_HISTORY | TABLE_POLLS => self.transactions.load(table, row)?,
             _ if relays::TABLES.contains(&table) => self.relays.load(table, row)?,
-            _ if notifications::TABLES.contains(&table) => self.post.load(table, row)?,
-            _ if identity::TABLES.contains(&table) => self.people.load(table, row)?,
+            _ if notifications::TABLES.contains(&table) => self.notifications.load(table, row)?,
+            _ if identity::TABLES.contains(&table) => self.identity.load(table, row)?,
             TABLE_NOTES => {
                 let [page] = row.key_parts()?;
                 self.notes.load_page(page, row)?;
@@ -224,36 +224,36 @@ impl Shard {
         self.state.finish_load()?;
         let rules = self.state.rules();
         for (id, showtime) in self.showtimes.loading() {
-            showtime.finish_load().map_err(|reason| whole(format!("{id}: {reason}")))?;
-            showtime.line.follow(rules);
+            showtime.finish_load().map_err(|reason| corrupt_state(format!("{id}: {reason}")))?;
+            showtime.queue.set_rules(rules);
         }
         let group = self.state.group;
         for (counter, hold) in self.holds.iter() {
             let id = HoldId::new(group, counter);
             if id.counter() != counter {
-                return Err(whole(format!("there is no hold of number {counter}")));
+                return Err(corrupt_state(format!("there is no hold of number {counter}")));
             }
             // Checked before there are deadlines: two holds of one order would have the same deadline.
             if let Some(order) = hold.order
                 && self.orders.get(order.counter()).is_none_or(|order| order.hold != id)
             {
-                return Err(whole(format!("{id} and {order} contradict each other")));
+                return Err(corrupt_state(format!("{id} and {order} contradict each other")));
             }
             let showtime = self.showtimes.get_mut(&hold.showtime);
-            let showtime = showtime.ok_or_else(|| whole(format!("the showtime of {id} is missing")))?;
+            let showtime = showtime.ok_or_else(|| corrupt_state(format!("the showtime of {id} is missing")))?;
             let buyer = showtime.buyers.entry(hold.user).or_default();
             buyer.taken = buyer.taken.saturating_add(count(&hold.places));
             buyer.holds.push(id);
             showtime.live_holds += 1;
             if let Some(ticket) = hold.ticket {
-                showtime.line.load_holder(ticket);
+                showtime.queue.load_holder(ticket);
             }
         }
         for (counter, order) in self.orders.iter() {
             let showtime = self.showtimes.get_mut(&order.showtime);
-            let showtime = showtime.ok_or_else(|| whole(format!("the showtime of {} is missing", order.order)))?;
+            let showtime = showtime.ok_or_else(|| corrupt_state(format!("the showtime of {} is missing", order.order)))?;
             if order.order != OrderId::new(group, counter) {
-                return Err(whole(format!("order {counter} calls itself {}", order.order)));
+                return Err(corrupt_state(format!("order {counter} calls itself {}", order.order)));
             }
             let buyer = showtime.buyers.entry(order.user).or_default();
             buyer.orders.push(order.order);
@@ -261,40 +261,40 @@ impl Shard {
                 buyer.taken = buyer.taken.saturating_add(count(&order.places));
             }
             showtime.orders.push(counter);
-            self.people.index_order(order, showtime.organisation(), true);
+            self.identity.index_order(order, showtime.organisation(), true);
         }
         for (counter, entry) in self.entries.iter() {
             let showtime = self.showtimes.get_mut(&entry.showtime);
-            let showtime = showtime.ok_or_else(|| whole(format!("the showtime of entry {counter} is missing")))?;
-            entry.check(showtime).map_err(|reason| whole(format!("entry {counter} of the waitlist: {reason}")))?;
+            let showtime = showtime.ok_or_else(|| corrupt_state(format!("the showtime of entry {counter} is missing")))?;
+            entry.check(showtime).map_err(|reason| corrupt_state(format!("entry {counter} of the waitlist: {reason}")))?;
             showtime.waitlist.add(counter, entry, showtime.taken_by(entry.user));
         }
         self.older_payments.finish_load();
         self.transactions.finish_load();
         self.relays.finish_load();
-        self.audit_relays().and_then(|()| self.audit_post()).map_err(whole)?;
+        self.audit_relays().and_then(|()| self.audit_notifications()).map_err(corrupt_state)?;
         for (_, showtime) in self.showtimes.loading() {
             showtime.step_due = Self::wanted_step(showtime);
             showtime.lots_due = showtime.wanted_lots(rules);
         }
         self.load_addresses();
         self.deadlines = self.wanted_deadlines();
-        self.audit_holds().map_err(whole)?;
-        self.audit_waitlists().map_err(whole)
+        self.audit_holds().map_err(corrupt_state)?;
+        self.audit_waitlists().map_err(corrupt_state)
     }
 
     /// Every deadline that follows from the state.
     pub(super) fn wanted_deadlines(&self) -> Deadlines {
-        let mut deadlines = Deadlines::from_all(self.post.deadlines().collect());
+        let mut deadlines = Deadlines::from_all(self.notifications.deadlines().collect());
         for (counter, hold) in self.holds.iter() {
             deadlines.insert(hold.expires_at, hold.order.map_or(Due::Hold(self.hold_id(counter)), Due::Order));
         }
         for (&id, showtime) in self.showtimes.iter() {
-            let (state, sale) = (showtime.line.head.state, showtime.sale());
+            let (state, sale) = (showtime.queue.head.state, showtime.sale());
             let is_ahead = matches!(state, QueueState::Scheduled | QueueState::Prequeue);
             for (at, due) in [
                 (sale.prequeue_at.filter(|_| state == QueueState::Scheduled), Due::Prequeue(id)),
-                (sale.opens_at.filter(|_| is_ahead && !showtime.line.head.awaits_beacon), Due::Opening(id)),
+                (sale.opens_at.filter(|_| is_ahead && !showtime.queue.head.awaits_beacon), Due::Opening(id)),
                 (sale.closes_at.filter(|_| state != QueueState::Closed), Due::Closing(id)),
                 (showtime.step_due, Due::Admission(id)),
                 (showtime.lots_due, Due::Lots(id)),
@@ -304,8 +304,8 @@ impl Shard {
                 deadlines.replace(None, at, due);
             }
             match showtime.still_since() {
-                Some(since) => deadlines.insert(since + STILL_FOR, Due::Resumption(id)),
-                None => showtime.ends_inside().into_iter().for_each(|(at, due)| deadlines.insert(at, due)),
+                Some(since) => deadlines.insert(since + FREEZE_MAX, Due::Resumption(id)),
+                None => showtime.admission_deadlines().into_iter().for_each(|(at, due)| deadlines.insert(at, due)),
             }
         }
         deadlines

@@ -2,11 +2,11 @@
 
 use super::address_limit::Addresses;
 use super::closing::Closing;
-use super::commands::cancel_showtime::CalledOff;
+use super::commands::cancel_showtime::CancellationProgress;
 use super::commands::transfers::check_terms;
-use super::optional_field::Fact;
-use super::layouts::{LaidOut, Layouts, MapDigest};
-use super::queue::{Line, LineHead, LineTables, Standing};
+use super::optional_field::OptionalField;
+use super::layouts::{SharedLayout, Layouts, MapDigest};
+use super::queue::{Queue, QueueHead, QueueTables, TicketStanding};
 use super::seating::{BlockId, Seats};
 use super::waitlist::Waitlist;
 use crate::bounds::Bounds;
@@ -55,7 +55,7 @@ pub(super) const TABLE_AREA_SIZES: u8 = 0x1c;
 /// The prices before each change.
 pub(super) const TABLE_EARLIER_PRICES: u8 = 0x1d;
 /// That it was called off.
-pub(super) const TABLE_CALLED_OFF: u8 = 0x1e;
+pub(super) const TABLE_CANCELLATION: u8 = 0x1e;
 /// Pages of tickets.
 pub(super) const TABLE_TICKETS: u8 = 0x20;
 /// Pages of segments.
@@ -78,7 +78,7 @@ pub(super) const TABLE_TRANSFER: u8 = 0x27;
 pub(super) const TABLE_CHOSE: u8 = 0x2f;
 
 /// The tables of the line.
-const LINE_TABLES: LineTables = LineTables {
+const QUEUE_TABLES: QueueTables = QueueTables {
     tickets: TABLE_TICKETS,
     segments: TABLE_SEGMENTS,
     roots: TABLE_ROOTS,
@@ -158,7 +158,7 @@ struct Settings {
 struct Progress {
     chain: [u8; 32],
     updated_at: Timestamp,
-    line: LineHead,
+    line: QueueHead,
 }
 
 /// One showtime on sale.
@@ -171,7 +171,7 @@ pub(crate) struct Showtime {
     pub(crate) seats: Seats,
     pub(crate) areas: Vec<AreaCounts>,
     pub(crate) blocks: BTreeMap<BlockId, Block>,
-    pub(crate) line: Line,
+    pub(crate) queue: Queue,
     pub(crate) chain: [u8; 32],
     pub(crate) updated_at: Timestamp,
     /// Iterated only where the order does not matter.
@@ -185,16 +185,16 @@ pub(crate) struct Showtime {
     pub(crate) step_due: Option<Timestamp>,
     /// When the places of those who joined first are drawn: the same time as in the deadlines.
     pub(crate) lots_due: Option<Timestamp>,
-    offers_due: Fact<Timestamp>,
-    accessible_hours: Fact<u32>,
-    draw_times: Fact<DrawTimes>,
-    counts_addresses: Fact<bool>,
-    sized_areas: Fact<BTreeMap<u16, AreaSize>>,
-    pub(super) earlier_prices: Fact<Vec<EarlierPrices>>,
-    pub(super) called_off: Fact<CalledOff>,
-    pub(super) transfer: Fact<TransferTerms>,
+    offers_due: OptionalField<Timestamp>,
+    accessible_hours: OptionalField<u32>,
+    draw_times: OptionalField<DrawTimes>,
+    counts_addresses: OptionalField<bool>,
+    sized_areas: OptionalField<BTreeMap<u16, AreaSize>>,
+    pub(super) earlier_prices: OptionalField<Vec<EarlierPrices>>,
+    pub(super) cancellation: OptionalField<CancellationProgress>,
+    pub(super) transfer: OptionalField<TransferTerms>,
     /// How the line was closed, if it is.
-    pub(super) closing: Fact<Closing>,
+    pub(super) closing: OptionalField<Closing>,
     /// Derived.
     pub(super) addresses: Addresses,
     /// The time that was given to sessions beyond their first end, by ticket number.
@@ -215,7 +215,7 @@ pub(crate) fn content_hash(ask: &CreateShowtime) -> [u8; 32] {
 
 impl Showtime {
     /// A new showtime. The caller has checked every bound.
-    pub(crate) fn new(ask: &CreateShowtime, laid_out: LaidOut, bounds: &Bounds) -> Self {
+    pub(crate) fn new(ask: &CreateShowtime, laid_out: SharedLayout, bounds: &Bounds) -> Self {
         let settings = Settings {
             organisation: ask.organisation,
             prices: ask.prices.clone(),
@@ -228,8 +228,8 @@ impl Showtime {
         Self { is_new: true, ..Self::empty(ask.showtime, settings, laid_out, bounds) }
     }
 
-    fn empty(id: ShowtimeId, settings: Settings, laid_out: LaidOut, bounds: &Bounds) -> Self {
-        let LaidOut { digest: map_digest, map: seat_map, layout } = laid_out;
+    fn empty(id: ShowtimeId, settings: Settings, laid_out: SharedLayout, bounds: &Bounds) -> Self {
+        let SharedLayout { digest: map_digest, map: seat_map, layout } = laid_out;
         let areas = seat_map.areas.iter().map(|area| AreaCounts { capacity: area.capacity, held: 0, sold: 0 });
         Self {
             id,
@@ -239,7 +239,7 @@ impl Showtime {
             seat_map,
             map_digest,
             blocks: BTreeMap::new(),
-            line: Line::new(bounds),
+            queue: Queue::new(bounds),
             chain: [0; 32],
             updated_at: Timestamp::default(),
             buyers: HashMap::with_hasher(crate::lookup::hasher(0x6275_7965)),
@@ -248,15 +248,15 @@ impl Showtime {
             waitlist: Waitlist::default(),
             step_due: None,
             lots_due: None,
-            offers_due: Fact::default(),
-            accessible_hours: Fact::default(),
-            draw_times: Fact::default(),
-            counts_addresses: Fact::default(),
-            sized_areas: Fact::default(),
-            earlier_prices: Fact::default(),
-            called_off: Fact::default(),
-            transfer: Fact::default(),
-            closing: Fact::default(),
+            offers_due: OptionalField::default(),
+            accessible_hours: OptionalField::default(),
+            draw_times: OptionalField::default(),
+            counts_addresses: OptionalField::default(),
+            sized_areas: OptionalField::default(),
+            earlier_prices: OptionalField::default(),
+            cancellation: OptionalField::default(),
+            transfer: OptionalField::default(),
+            closing: OptionalField::default(),
             addresses: Addresses::new(),
             extended: Table::default(),
             chose: Table::default(),
@@ -347,7 +347,7 @@ impl Showtime {
 
     /// Notes that another opening is announced than `before`. One that was moved to a later time is not remembered:
     /// nobody comes too late for it.
-    pub(crate) fn note_opening(&mut self, before: Option<Timestamp>, now: Timestamp) {
+    pub(crate) fn record_opening_change(&mut self, before: Option<Timestamp>, now: Timestamp) {
         let times = self.draw_times();
         let latest = before.max(times.moved.map(|moved| moved.from));
         let opens_at = self.sale().opens_at;
@@ -372,9 +372,9 @@ impl Showtime {
 
     /// The published draw.
     pub(crate) fn draw_bundle(&self) -> Option<DrawBundle> {
-        let drawn = self.line.head.draw.as_ref()?;
+        let drawn = self.queue.head.draw.as_ref()?;
         Some(DrawBundle {
-            entrants: self.line.head.entrants,
+            entrants: self.queue.head.entrants,
             commitment: self.commitment(),
             secret: self.settings.draw_secret,
             merkle_root: drawn.merkle_root,
@@ -408,7 +408,7 @@ impl Showtime {
     }
 
     /// The free seats that are blocked for everybody but this channel, in order.
-    pub(crate) fn kept_for(&self, channel: &str) -> Vec<SeatId> {
+    pub(crate) fn reserved_for_channel(&self, channel: &str) -> Vec<SeatId> {
         let is_theirs = |block: &Block| block.channel.as_deref() == Some(channel);
         let theirs: BTreeSet<BlockId> =
             self.blocks.iter().filter(|(_, block)| is_theirs(block)).map(|(&number, _)| number).collect();
@@ -439,7 +439,7 @@ impl Showtime {
     }
 
     /// An amount of 0 in the currency of the showtime.
-    pub(crate) fn no_money(&self) -> Money {
+    pub(crate) fn zero_amount(&self) -> Money {
         Money::zero(self.settings.prices.first().map_or(crate::Currency(*b"XXX"), |price| price.currency))
     }
 
@@ -475,7 +475,7 @@ impl Showtime {
 
     /// The seats of the list that a buyer with this channel cannot have: those not free, and those reserved for the
     /// waitlist.
-    pub(crate) fn in_the_way(&self, seats: &[SeatId], channel: Option<&str>) -> Vec<SeatId> {
+    pub(crate) fn unavailable_seats(&self, seats: &[SeatId], channel: Option<&str>) -> Vec<SeatId> {
         let promised = self.promised();
         let is_free = |&seat: &SeatId| self.is_free(seat, channel) && !self.is_promised(&promised, seat);
         seats.iter().copied().filter(|seat| !is_free(seat)).collect()
@@ -552,10 +552,10 @@ impl Showtime {
 
     /// Free seats and places for those in line. Seats that only a channel sells do not count, unless nothing else was
     /// ever on sale: most who wait have no code for them.
-    fn free_for_line(&self) -> u64 {
+    fn free_for_queue(&self) -> u64 {
         let count = |state| self.seats.counts.iter().map(|counts| u64::from(counts.of(state))).sum::<u64>();
         let available = count(SeatState::Available);
-        if available > 0 || self.line.sells_openly() {
+        if available > 0 || self.queue.sells_openly() {
             return available;
         }
         let of_nobody = self.blocks.values().filter(|block| block.channel.is_none());
@@ -564,7 +564,7 @@ impl Showtime {
 
     /// How many free seats there are for the line to call buyers to.
     pub(crate) fn free_to_call(&self) -> u64 {
-        if self.line.calls_for_free_seats() { self.free_for_line() } else { u64::MAX }
+        if self.queue.calls_for_free_seats() { self.free_for_queue() } else { u64::MAX }
     }
 
     /// Counts and prices by category.
@@ -589,7 +589,7 @@ impl Showtime {
 
     fn progress(&self) -> Vec<u8> {
         let (chain, updated_at) = (self.chain, self.updated_at);
-        row_value(&Progress { chain, updated_at, line: self.line.head.clone() })
+        row_value(&Progress { chain, updated_at, line: self.queue.head.clone() })
     }
 
     pub(crate) fn write_all(&self, rows: &mut RowWriter) {
@@ -612,11 +612,11 @@ impl Showtime {
         self.closing.write_all(TABLE_CLOSING, id, rows);
         self.sized_areas.write_all(TABLE_AREA_SIZES, id, rows);
         self.earlier_prices.write_all(TABLE_EARLIER_PRICES, id, rows);
-        self.called_off.write_all(TABLE_CALLED_OFF, id, rows);
+        self.cancellation.write_all(TABLE_CANCELLATION, id, rows);
         self.transfer.write_all(TABLE_TRANSFER, id, rows);
         self.extended.write_all(TABLE_EXTENDED, &[id], rows);
         self.chose.write_all(TABLE_CHOSE, &[id], rows);
-        self.line.write_all(LINE_TABLES, id, rows);
+        self.queue.write_all(QUEUE_TABLES, id, rows);
     }
 
     pub(crate) fn write_dirty(&mut self, rows: &mut RowWriter) {
@@ -627,7 +627,7 @@ impl Showtime {
         if std::mem::take(&mut self.settings_dirty) {
             rows.put(row_key(TABLE_SETTINGS, &[id]), row_value(&self.settings));
         }
-        if std::mem::take(&mut self.progress_dirty) | std::mem::take(&mut self.line.head_dirty) {
+        if std::mem::take(&mut self.progress_dirty) | std::mem::take(&mut self.queue.head_dirty) {
             rows.put(row_key(TABLE_PROGRESS, &[id]), self.progress());
         }
         self.seats.write_dirty(TABLE_SEATS, id, rows);
@@ -644,11 +644,11 @@ impl Showtime {
         self.closing.write_dirty(TABLE_CLOSING, id, rows);
         self.sized_areas.write_dirty(TABLE_AREA_SIZES, id, rows);
         self.earlier_prices.write_dirty(TABLE_EARLIER_PRICES, id, rows);
-        self.called_off.write_dirty(TABLE_CALLED_OFF, id, rows);
+        self.cancellation.write_dirty(TABLE_CANCELLATION, id, rows);
         self.transfer.write_dirty(TABLE_TRANSFER, id, rows);
         self.extended.write_dirty(TABLE_EXTENDED, &[id], rows);
         self.chose.write_dirty(TABLE_CHOSE, &[id], rows);
-        self.line.write_dirty(LINE_TABLES, id, rows);
+        self.queue.write_dirty(QUEUE_TABLES, id, rows);
     }
 }
 
@@ -677,7 +677,7 @@ impl Loading {
     }
 
     /// The showtime of the rows that [`Showtime::write_own`] wrote, in order.
-    pub(super) fn whole(rows: &[Row], laid_out: LaidOut, bounds: &Bounds) -> Result<Showtime, CorruptRow> {
+    pub(super) fn from_rows(rows: &[Row], laid_out: SharedLayout, bounds: &Bounds) -> Result<Showtime, CorruptRow> {
         let (id, Self { settings, .. }) = Self::begin(&rows[0])?;
         let mut showtime = Showtime::empty(id, settings, laid_out, bounds);
         for row in &rows[1..] {
@@ -710,7 +710,7 @@ impl Loading {
 pub(super) fn parse_key(table: u8, row: &Row) -> Result<(ShowtimeId, u64), CorruptRow> {
     let (id, page) = match table {
         TABLE_PROGRESS | TABLE_AREAS | TABLE_BLOCKS | TABLE_OFFERS | TABLE_ACCESSIBLE | TABLE_DRAW_TIMES
-        | TABLE_ADDRESSES | TABLE_CLOSING | TABLE_AREA_SIZES | TABLE_EARLIER_PRICES | TABLE_CALLED_OFF
+        | TABLE_ADDRESSES | TABLE_CLOSING | TABLE_AREA_SIZES | TABLE_EARLIER_PRICES | TABLE_CANCELLATION
         | TABLE_TRANSFER | TABLE_CALLS | TABLE_ATTENDANCE => (row.key_parts::<1>()?[0], 0),
         TABLE_SEATS | TABLE_EXTENDED | TABLE_TICKETS | TABLE_SEGMENTS | TABLE_ROOTS | TABLE_HEARD | TABLE_RETURNED
         | TABLE_CHOSE => row.key_parts::<2>()?.into(),
@@ -727,7 +727,7 @@ impl Showtime {
                 let progress: Progress = row.decode()?;
                 self.chain = progress.chain;
                 self.updated_at = progress.updated_at;
-                self.line.head = progress.line;
+                self.queue.head = progress.line;
                 self.progress_dirty = false;
             }
             TABLE_SEATS => self.seats.load_page(page, row)?,
@@ -761,17 +761,17 @@ impl Showtime {
             TABLE_CLOSING => self.closing.load(row)?,
             TABLE_AREA_SIZES => self.sized_areas.load(row)?,
             TABLE_EARLIER_PRICES => self.earlier_prices.load(row)?,
-            TABLE_CALLED_OFF => self.called_off.load(row)?,
+            TABLE_CANCELLATION => self.cancellation.load(row)?,
             TABLE_TRANSFER => self.transfer.load(row)?,
             TABLE_CHOSE => self.chose.load_page(page, row)?,
             TABLE_EXTENDED => self.extended.load_page(page, row)?,
-            TABLE_TICKETS => self.line.load_tickets(page, row)?,
-            TABLE_SEGMENTS => self.line.load_segments(page, row)?,
-            TABLE_ROOTS => self.line.load_roots(page, row)?,
-            TABLE_CALLS => self.line.load_calls(row)?,
-            TABLE_ATTENDANCE => self.line.load_attendance(row)?,
-            TABLE_HEARD => self.line.load_heard(page, row)?,
-            TABLE_RETURNED => self.line.load_returned_tickets(page, row)?,
+            TABLE_TICKETS => self.queue.load_tickets(page, row)?,
+            TABLE_SEGMENTS => self.queue.load_segments(page, row)?,
+            TABLE_ROOTS => self.queue.load_roots(page, row)?,
+            TABLE_CALLS => self.queue.load_calls(row)?,
+            TABLE_ATTENDANCE => self.queue.load_attendance(row)?,
+            TABLE_HEARD => self.queue.load_heard(page, row)?,
+            TABLE_RETURNED => self.queue.load_returned_tickets(page, row)?,
             _ => return Err(row.corrupt("an unknown table")),
         }
         Ok(())
@@ -794,7 +794,7 @@ impl Showtime {
         }
         self.check_earlier_prices()?;
         check_terms(self.transfer.get()).map_err(|refusal| refusal.to_string())?;
-        self.line.finish_load()
+        self.queue.finish_load()
     }
 
     /// Recounts everything that the showtime keeps counts of.
@@ -819,14 +819,14 @@ impl Showtime {
         self.check_best()?;
         let is_inside = |number| {
             let number = crate::TicketNumber(number);
-            self.line.owner(number).is_some() && matches!(self.line.standing(number), Standing::Shopping { .. })
+            self.queue.owner(number).is_some() && matches!(self.queue.standing(number), TicketStanding::Shopping { .. })
         };
         if self.extended.iter().any(|(number, given)| given.0 == 0 || !is_inside(number)) {
             return Err("a session that is over was extended, or one for no time".into());
         }
-        if self.draw_times().closed_at.is_some() && self.line.entrants().is_none() {
+        if self.draw_times().closed_at.is_some() && self.queue.entrants().is_none() {
             return Err("a draw has closed whose entrants are not fixed".into());
         }
-        self.line.audit(self.sale(), self.draw_secret(), self.beacon())
+        self.queue.audit(self.sale(), self.draw_secret(), self.beacon())
     }
 }

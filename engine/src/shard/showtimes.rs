@@ -1,7 +1,7 @@
 //! The showtimes of a shard. They remember which of them changed, so that a checkpoint looks only at those. Some
 //! [rest](super::resting), which nobody outside can tell.
 
-use super::compressed_showtime::Resting;
+use super::compressed_showtime::CompressedShowtime;
 use super::showtime::Showtime;
 use crate::bounds::Bounds;
 use crate::incremental::cost;
@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, Index};
 
 /// How many showtimes one step of tidying looks at.
-const TIDIED_MAX: usize = 512;
+const SCANNED_PER_STEP_MAX: usize = 512;
 /// How many openings on each side of a time are looked at for one whose sale has not ended.
 const OPENINGS_MAX: usize = 128;
 
@@ -21,7 +21,7 @@ pub(crate) struct Showtimes {
     map: BTreeMap<ShowtimeId, Slot>,
     bounds: Bounds,
     /// Those of each organisation.
-    of_house: BTreeSet<(OrganisationId, ShowtimeId)>,
+    of_organisation: BTreeSet<(OrganisationId, ShowtimeId)>,
     /// Those with an announced opening.
     openings: BTreeSet<(Timestamp, ShowtimeId)>,
     /// Those that may have changed since they were last written.
@@ -34,28 +34,28 @@ pub(crate) struct Showtimes {
 
 #[derive(Debug)]
 enum Slot {
-    Awake(Box<Showtime>),
-    Resting(Box<Resting>),
+    Active(Box<Showtime>),
+    Compressed(Box<CompressedShowtime>),
 }
 
 impl Slot {
     fn get(&self, bounds: &Bounds) -> &Showtime {
         match self {
-            Self::Awake(showtime) => showtime,
-            Self::Resting(resting) => resting.get(bounds),
+            Self::Active(showtime) => showtime,
+            Self::Compressed(compressed) => compressed.get(bounds),
         }
     }
 
     fn get_mut(&mut self, bounds: &Bounds) -> &mut Showtime {
-        if let Self::Resting(resting) = self {
-            *self = Self::Awake(resting.wake(bounds));
+        if let Self::Compressed(compressed) = self {
+            *self = Self::Active(compressed.take_decompressed(bounds));
         }
-        let Self::Awake(showtime) = self else { unreachable!("it was woken") };
+        let Self::Active(showtime) = self else { unreachable!("it was woken") };
         showtime
     }
 
-    fn awake(&self) -> Option<&Showtime> {
-        if let Self::Awake(showtime) = self { Some(showtime) } else { None }
+    fn as_active(&self) -> Option<&Showtime> {
+        if let Self::Active(showtime) = self { Some(showtime) } else { None }
     }
 }
 
@@ -69,8 +69,8 @@ impl Index<&ShowtimeId> for Showtimes {
 
 impl Showtimes {
     pub(crate) fn new(bounds: Bounds) -> Self {
-        let (map, of_house, openings, dirty) = Default::default();
-        Self { map, bounds, of_house, openings, dirty, last: None, tidy_from: ShowtimeId(0) }
+        let (map, of_organisation, openings, dirty) = Default::default();
+        Self { map, bounds, of_organisation, openings, dirty, last: None, tidy_from: ShowtimeId(0) }
     }
 
     pub(crate) fn len(&self) -> usize {
@@ -103,11 +103,11 @@ impl Showtimes {
     ) -> impl Iterator<Item = (ShowtimeId, Option<&Showtime>, usize)> {
         let rest = self.map.range((after.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded));
         rest.map(move |(&id, slot)| match slot {
-            Slot::Resting(resting) if user.is_some_and(|user| resting.may_know(user)) => {
-                let cost = if resting.has_copy() { cost::READ } else { cost::UNPACKED };
-                (id, Some(resting.get(&self.bounds)), cost)
+            Slot::Compressed(compressed) if user.is_some_and(|user| compressed.may_contain_user(user)) => {
+                let cost = if compressed.has_copy() { cost::READ } else { cost::DECOMPRESS_SHOWTIME };
+                (id, Some(compressed.get(&self.bounds)), cost)
             }
-            slot => (id, slot.awake(), cost::READ),
+            slot => (id, slot.as_active(), cost::READ),
         })
     }
 
@@ -120,9 +120,9 @@ impl Showtimes {
 
     pub(crate) fn insert(&mut self, id: ShowtimeId, showtime: Showtime) {
         self.touch(id);
-        self.of_house.insert((showtime.organisation(), id));
+        self.of_organisation.insert((showtime.organisation(), id));
         self.move_opening(id, None, showtime.sale().opens_at);
-        self.map.insert(id, Slot::Awake(Box::new(showtime)));
+        self.map.insert(id, Slot::Active(Box::new(showtime)));
     }
 
     /// Notes that a showtime has another announced opening.
@@ -136,7 +136,7 @@ impl Showtimes {
     /// The announced opening that is nearest to this time, of a sale that has not ended.
     pub(crate) fn opening_near(&self, at: Timestamp) -> Option<Timestamp> {
         let is_on = |&&(_, id): &&(Timestamp, ShowtimeId)| {
-            self.map[&id].awake().is_some_and(|showtime| showtime.line.head.state != QueueState::Closed)
+            self.map[&id].as_active().is_some_and(|showtime| showtime.queue.head.state != QueueState::Closed)
         };
         let before = self.openings.range(..(at, ShowtimeId(0))).rev().take(OPENINGS_MAX).find(is_on);
         let after = self.openings.range((at, ShowtimeId(0))..).take(OPENINGS_MAX).find(is_on);
@@ -144,13 +144,13 @@ impl Showtimes {
     }
 
     /// The showtimes of an organisation, in order.
-    pub(crate) fn of_house(&self, house: OrganisationId) -> impl Iterator<Item = ShowtimeId> {
-        let all = (house, ShowtimeId(0))..=(house, ShowtimeId(u64::MAX));
-        self.of_house.range(all).map(|&(_, id)| id)
+    pub(crate) fn of_organisation(&self, organisation: OrganisationId) -> impl Iterator<Item = ShowtimeId> {
+        let all = (organisation, ShowtimeId(0))..=(organisation, ShowtimeId(u64::MAX));
+        self.of_organisation.range(all).map(|&(_, id)| id)
     }
 
-    pub(crate) fn is_of_house(&self, id: ShowtimeId, house: OrganisationId) -> bool {
-        self.of_house.contains(&(house, id))
+    pub(crate) fn is_of_organisation(&self, id: ShowtimeId, organisation: OrganisationId) -> bool {
+        self.of_organisation.contains(&(organisation, id))
     }
 
     /// A showtime, to be changed.
@@ -162,8 +162,8 @@ impl Showtimes {
     pub(crate) fn write_all(&self, rows: &mut RowWriter) {
         for (&id, slot) in &self.map {
             match slot {
-                Slot::Awake(showtime) => showtime.write_all(rows),
-                Slot::Resting(resting) => resting.write_all(id, rows),
+                Slot::Active(showtime) => showtime.write_all(rows),
+                Slot::Compressed(compressed) => compressed.write_all(id, rows),
             }
         }
     }
@@ -182,13 +182,13 @@ impl Showtimes {
         for (looked, (&id, slot)) in self.map.range_mut(self.tidy_from..).enumerate() {
             self.tidy_from = id;
             let has_worked = match slot {
-                _ if looked == TIDIED_MAX => true,
-                Slot::Awake(showtime) if showtime.may_rest(before) && !self.dirty.contains(&id) => {
-                    *slot = Slot::Resting(Box::new(Resting::of(showtime, rules)));
+                _ if looked == SCANNED_PER_STEP_MAX => true,
+                Slot::Active(showtime) if showtime.can_compress(before) && !self.dirty.contains(&id) => {
+                    *slot = Slot::Compressed(Box::new(CompressedShowtime::of(showtime, rules)));
                     true
                 }
-                Slot::Awake(_) => false,
-                Slot::Resting(resting) => resting.compress() || resting.drop_unread(),
+                Slot::Active(_) => false,
+                Slot::Compressed(compressed) => compressed.compress() || compressed.drop_unread(),
             };
             if has_worked {
                 return true;
@@ -201,7 +201,7 @@ impl Showtimes {
     /// How many take all their memory.
     #[cfg(test)]
     pub(crate) fn unpacked(&self) -> usize {
-        self.map.values().filter(|slot| !matches!(slot, Slot::Resting(resting) if !resting.has_copy())).count()
+        self.map.values().filter(|slot| !matches!(slot, Slot::Compressed(compressed) if !compressed.has_copy())).count()
     }
 
     /// All of them, for a change that no row shows.

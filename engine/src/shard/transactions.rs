@@ -1,33 +1,33 @@
 //! The transactions of all orders, with an index of their references, and when gateways next ask about them.
 
 use super::Shard;
-use crate::group_state::{check_text, check_typed};
+use crate::group_state::{check_text, check_user_text};
 use crate::row::{CorruptRow, Row, RowWriter};
 use crate::table::Table;
 use crate::{
-    Dealings, MEMO_LEN_MAX, Money, OrderId, Outcome, PaymentId, PaymentOutcome, Refusal, Rules, Timestamp, Transaction,
+    PaymentHistory, MEMO_LEN_MAX, Money, OrderId, Outcome, PaymentId, PaymentOutcome, Refusal, Rules, Timestamp, Transaction,
     TransactionKind, TransactionState, WAY_LEN_MAX,
 };
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 
 /// Pages of the dealings of orders.
-pub(super) const TABLE_DEALINGS: u8 = 0x40;
+pub(super) const TABLE_PAYMENT_HISTORY: u8 = 0x40;
 /// Pages of the times at which gateways next ask a provider.
-pub(super) const TABLE_LOOKS: u8 = 0x41;
+pub(super) const TABLE_POLLS: u8 = 0x41;
 
 /// All that is stored by the counters of orders about their transactions.
 #[derive(Debug, Default)]
 pub(super) struct Transactions {
-    dealings: Table<Dealings>,
+    histories: Table<PaymentHistory>,
     /// Two numbers for each order: see [`look_number`].
-    looks: Table<Timestamp>,
+    polls: Table<Timestamp>,
     /// The hash of each reference and charge, with the counter of its order. Derived.
     references: BTreeSet<(u64, u64)>,
 }
 
 /// An order has at most one payment under way and one planned refund.
-fn look_number(counter: u64, kind: TransactionKind) -> u64 {
+fn poll_key(counter: u64, kind: TransactionKind) -> u64 {
     2 * counter + u64::from(kind == TransactionKind::Refund)
 }
 
@@ -35,22 +35,22 @@ fn hash(reference: &str) -> u64 {
     Sha256::digest(reference).iter().take(8).fold(0, |hash, &byte| hash << 8 | u64::from(byte))
 }
 
-fn index_of(counter: u64, dealings: &Dealings) -> impl Iterator<Item = (u64, u64)> {
-    let names = dealings.transactions.iter().flat_map(|transaction| [&transaction.reference, &transaction.charge]);
+fn index_of(counter: u64, history: &PaymentHistory) -> impl Iterator<Item = (u64, u64)> {
+    let names = history.transactions.iter().flat_map(|transaction| [&transaction.reference, &transaction.charge]);
     names.filter(|name| !name.is_empty()).map(move |name| (hash(name), counter))
 }
 
 /// Whether it is over and has moved no money, so that it may be forgotten.
-fn is_spent(transaction: &Transaction) -> bool {
+fn is_evictable(transaction: &Transaction) -> bool {
     !transaction.is_under_way() && transaction.moved_at.is_none()
 }
 
-pub(super) fn check_way(way: &str) -> Result<(), Refusal> {
+pub(super) fn check_payment_method(way: &str) -> Result<(), Refusal> {
     check_text("way", way, 1, WAY_LEN_MAX)
 }
 
 pub(super) fn check_memo(rules: Rules, memo: &str) -> Result<(), Refusal> {
-    check_typed(rules, "memo", memo, 0, MEMO_LEN_MAX)
+    check_user_text(rules, "memo", memo, 0, MEMO_LEN_MAX)
 }
 
 pub(super) fn transacted(transaction: Transaction) -> Outcome {
@@ -58,8 +58,8 @@ pub(super) fn transacted(transaction: Transaction) -> Outcome {
 }
 
 impl Transactions {
-    pub(super) fn of(&self, order: OrderId) -> Option<&Dealings> {
-        self.dealings.get(order.counter())
+    pub(super) fn of(&self, order: OrderId) -> Option<&PaymentHistory> {
+        self.histories.get(order.counter())
     }
 
     pub(super) fn get(&self, order: OrderId, id: PaymentId) -> Option<&Transaction> {
@@ -67,58 +67,58 @@ impl Transactions {
     }
 
     /// Changes the dealings of an order, and keeps the index in step.
-    pub(super) fn change(&mut self, order: OrderId, change: impl FnOnce(&mut Dealings)) {
+    pub(super) fn change(&mut self, order: OrderId, change: impl FnOnce(&mut PaymentHistory)) {
         let counter = order.counter();
-        let mut dealings = self.dealings.remove(counter).unwrap_or_default();
-        for entry in index_of(counter, &dealings) {
+        let mut history = self.histories.remove(counter).unwrap_or_default();
+        for entry in index_of(counter, &history) {
             self.references.remove(&entry);
         }
-        change(&mut dealings);
-        dealings.transactions.shrink_to_fit();
-        self.references.extend(index_of(counter, &dealings));
-        self.dealings.insert(counter, dealings);
+        change(&mut history);
+        history.transactions.shrink_to_fit();
+        self.references.extend(index_of(counter, &history));
+        self.histories.insert(counter, history);
     }
 
     /// The first transaction with this reference or charge, and the counter of its order.
     pub(super) fn referenced(&self, reference: &str) -> Option<(u64, PaymentId)> {
         let hash = hash(reference);
         self.references.range((hash, 0)..=(hash, u64::MAX)).find_map(|&(_, counter)| {
-            let mut all = self.dealings.get(counter)?.transactions.iter();
+            let mut all = self.histories.get(counter)?.transactions.iter();
             Some((counter, all.find(|it| it.reference == reference || it.charge == reference)?.id))
         })
     }
 
     /// When a gateway next asks about the payment or the refund of an order, if one has said so.
-    pub(super) fn look_at(&self, counter: u64, kind: TransactionKind) -> Option<Timestamp> {
-        self.looks.get(look_number(counter, kind)).copied()
+    pub(super) fn next_poll(&self, counter: u64, kind: TransactionKind) -> Option<Timestamp> {
+        self.polls.get(poll_key(counter, kind)).copied()
     }
 
-    pub(super) fn set_look(&mut self, order: OrderId, kind: TransactionKind, at: Option<Timestamp>) {
-        let number = look_number(order.counter(), kind);
-        self.looks.remove(number);
+    pub(super) fn set_next_poll(&mut self, order: OrderId, kind: TransactionKind, at: Option<Timestamp>) {
+        let number = poll_key(order.counter(), kind);
+        self.polls.remove(number);
         if let Some(at) = at {
-            self.looks.insert(number, at);
+            self.polls.insert(number, at);
         }
     }
 
     /// See [`Table::pack_below`].
-    pub(super) fn pack_below(&mut self, counter: u64) -> bool {
-        self.dealings.pack_below(counter)
+    pub(super) fn compress_below(&mut self, counter: u64) -> bool {
+        self.histories.compress_below(counter)
     }
 
     pub(super) fn write_all(&self, rows: &mut RowWriter) {
-        self.dealings.write_all(TABLE_DEALINGS, &[], rows);
-        self.looks.write_all(TABLE_LOOKS, &[], rows);
+        self.histories.write_all(TABLE_PAYMENT_HISTORY, &[], rows);
+        self.polls.write_all(TABLE_POLLS, &[], rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
-        self.dealings.write_dirty(TABLE_DEALINGS, &[], rows);
-        self.looks.write_dirty(TABLE_LOOKS, &[], rows);
+        self.histories.write_dirty(TABLE_PAYMENT_HISTORY, &[], rows);
+        self.polls.write_dirty(TABLE_POLLS, &[], rows);
     }
 
     pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
         let [page] = row.key_parts()?;
-        if table == TABLE_LOOKS { self.looks.load_page(page, row) } else { self.dealings.load_page(page, row) }
+        if table == TABLE_POLLS { self.polls.load_page(page, row) } else { self.histories.load_page(page, row) }
     }
 
     /// Rebuilds the index.
@@ -127,7 +127,7 @@ impl Transactions {
     }
 
     fn index(&self) -> BTreeSet<(u64, u64)> {
-        self.dealings.iter().flat_map(|(counter, dealings)| index_of(counter, dealings)).collect()
+        self.histories.iter().flat_map(|(counter, history)| index_of(counter, history)).collect()
     }
 }
 
@@ -141,10 +141,10 @@ impl Shard {
     }
 
     /// Refuses a transaction that is new and for which the order has no room.
-    pub(super) fn check_room(&self, order: OrderId, id: PaymentId) -> Result<(), Refusal> {
-        let all = self.transactions.of(order).map_or(&[][..], |dealings| &dealings.transactions);
+    pub(super) fn check_transaction_limit(&self, order: OrderId, id: PaymentId) -> Result<(), Refusal> {
+        let all = self.transactions.of(order).map_or(&[][..], |history| &history.transactions);
         let has_room =
-            all.len() < self.state.bounds.transactions_max || all.iter().any(|it| it.id == id || is_spent(it));
+            all.len() < self.state.bounds.transactions_max || all.iter().any(|it| it.id == id || is_evictable(it));
         if has_room { Ok(()) } else { Err(Refusal::AtCapacity { what: "transactions of the order".into() }) }
     }
 
@@ -154,11 +154,11 @@ impl Shard {
             transaction.url = String::new();
         }
         let (stored, len_max) = (transaction.clone(), self.state.bounds.transactions_max);
-        self.transactions.change(order, |Dealings { transactions: all, .. }| {
+        self.transactions.change(order, |PaymentHistory { transactions: all, .. }| {
             if let Some(known) = all.iter_mut().find(|known| known.id == stored.id) {
                 return *known = stored;
             }
-            if let Some(spent) = all.iter().position(is_spent).filter(|_| all.len() >= len_max) {
+            if let Some(spent) = all.iter().position(is_evictable).filter(|_| all.len() >= len_max) {
                 all.remove(spent);
             }
             all.push(stored);
@@ -193,21 +193,21 @@ impl Shard {
 
     /// Checks that transactions and looks belong to something, and that the index has every reference.
     pub(super) fn audit_transactions(&self) -> Result<(), String> {
-        for (counter, Dealings { transactions, .. }) in self.transactions.dealings.iter() {
+        for (counter, PaymentHistory { transactions, .. }) in self.transactions.histories.iter() {
             let ids: BTreeSet<PaymentId> = transactions.iter().map(|transaction| transaction.id).collect();
             if self.orders.get(counter).is_none() || ids.len() != transactions.len() {
                 return Err(format!("order {counter} has transactions and is missing, or has one twice"));
             }
-            let begun = self.under_way.get(counter).map(|begun| begun.payment);
+            let begun = self.pending_payments.get(counter).map(|begun| begun.payment);
             let is_lost =
                 |it: &Transaction| it.kind == TransactionKind::Payment && it.is_under_way() && begun != Some(it.id);
             if transactions.iter().any(is_lost) {
                 return Err(format!("a payment of order {counter} is open, and nobody would ask for its outcome"));
             }
         }
-        for (number, _) in self.transactions.looks.iter() {
+        for (number, _) in self.transactions.polls.iter() {
             let (counter, is_refund) = (number / 2, number % 2 == 1);
-            if !if is_refund { self.due_refunds.get(counter).is_some() } else { self.under_way.get(counter).is_some() }
+            if !if is_refund { self.due_refunds.get(counter).is_some() } else { self.pending_payments.get(counter).is_some() }
             {
                 return Err(format!("there is nothing to ask about order {counter}"));
             }

@@ -32,7 +32,7 @@ const OFFERS_STEP: Millis = Millis(20);
 
 /// What an entry waits for. Entries with the same wish are satisfied by the same seats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) struct Wish {
+pub(crate) struct SeatRequest {
     quantity: u32,
     category: Option<u16>,
     together: bool,
@@ -43,7 +43,7 @@ pub(crate) struct Wish {
 pub(crate) struct Entry {
     pub(crate) showtime: ShowtimeId,
     pub(crate) user: UserId,
-    wish: Wish,
+    wish: SeatRequest,
     /// The hold offered.
     pub(crate) hold: Option<HoldId>,
 }
@@ -51,7 +51,7 @@ pub(crate) struct Entry {
 impl Entry {
     /// Refuses an entry that does not fit the limits or the seat map.
     pub(super) fn check(&self, showtime: &Showtime) -> Result<(), String> {
-        let Wish { quantity, category, .. } = self.wish;
+        let SeatRequest { quantity, category, .. } = self.wish;
         // The sale may have lowered its own limit since.
         if !(1..=SEATS_PER_HOLD_MAX).contains(&quantity) {
             return Err(format!("it is for {quantity} seats"));
@@ -67,17 +67,17 @@ impl Entry {
 
 /// Everything that decides whether an entry gets an offer. Among entries with the same want the earliest is first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Want {
-    wish: Wish,
+struct MatchKey {
+    wish: SeatRequest,
     /// Seats and places that the buyer has already.
     taken: u32,
 }
 
 /// The entry of a buyer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Standing {
+struct BuyerEntry {
     counter: u64,
-    wish: Wish,
+    wish: SeatRequest,
     /// While it waits: how many places the buyer has already.
     waits_with: Option<u32>,
 }
@@ -86,64 +86,64 @@ struct Standing {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Waitlist {
     /// Counters of waiting entries, by want. So entries that may have nothing now are skipped together.
-    waiting: BTreeMap<Want, BTreeSet<u64>>,
+    waiting: BTreeMap<MatchKey, BTreeSet<u64>>,
     /// The first entry of each want, the earliest first.
-    heads: BTreeSet<(u64, Want)>,
+    heads: BTreeSet<(u64, MatchKey)>,
     /// Counters of waiting entries, by position.
     ranks: Ranks,
     /// Entries that wait or have an offer, by buyer.
-    by_user: BTreeMap<UserId, Standing>,
+    by_user: BTreeMap<UserId, BuyerEntry>,
 }
 
 impl Waitlist {
     /// Adds an entry. `taken` is how many places the buyer has already.
     pub(super) fn add(&mut self, counter: u64, entry: &Entry, taken: u32) {
         let waits_with = entry.hold.is_none().then_some(taken);
-        self.by_user.insert(entry.user, Standing { counter, wish: entry.wish, waits_with });
+        self.by_user.insert(entry.user, BuyerEntry { counter, wish: entry.wish, waits_with });
         if waits_with.is_some() {
-            self.line_up(Want { wish: entry.wish, taken }, counter);
+            self.enqueue(MatchKey { wish: entry.wish, taken }, counter);
             self.ranks.push(counter);
         }
     }
 
-    fn line_up(&mut self, want: Want, counter: u64) {
-        let waiting = self.waiting.entry(want).or_default();
+    fn enqueue(&mut self, key: MatchKey, counter: u64) {
+        let waiting = self.waiting.entry(key).or_default();
         let first = waiting.first().copied();
         waiting.insert(counter);
         if first.is_none_or(|first| counter < first) {
-            first.into_iter().for_each(|first| assert!(self.heads.remove(&(first, want)), "a head was missing"));
-            self.heads.insert((counter, want));
+            first.into_iter().for_each(|first| assert!(self.heads.remove(&(first, key)), "a head was missing"));
+            self.heads.insert((counter, key));
         }
     }
 
-    fn step_out(&mut self, want: Want, counter: u64) {
-        let waiting = self.waiting.get_mut(&want).expect("an entry waits among those of its want");
+    fn dequeue(&mut self, key: MatchKey, counter: u64) {
+        let waiting = self.waiting.get_mut(&key).expect("an entry waits among those of its want");
         assert!(waiting.remove(&counter), "entry {counter} did not wait");
-        if self.heads.remove(&(counter, want)) {
-            self.heads.extend(waiting.first().map(|&next| (next, want)));
+        if self.heads.remove(&(counter, key)) {
+            self.heads.extend(waiting.first().map(|&next| (next, key)));
         }
         if waiting.is_empty() {
-            self.waiting.remove(&want);
+            self.waiting.remove(&key);
         }
     }
 
     /// Called when a buyer has more or fewer places than before.
     pub(super) fn taken_changed(&mut self, user: UserId, taken: u32) {
         let Some(standing) = self.by_user.get_mut(&user) else { return };
-        let Standing { counter, wish, waits_with: Some(before) } = *standing else { return };
+        let BuyerEntry { counter, wish, waits_with: Some(before) } = *standing else { return };
         standing.waits_with = Some(taken);
         if before != taken {
-            self.step_out(Want { wish, taken: before }, counter);
-            self.line_up(Want { wish, taken }, counter);
+            self.dequeue(MatchKey { wish, taken: before }, counter);
+            self.enqueue(MatchKey { wish, taken }, counter);
         }
     }
 
     fn stop_waiting(&mut self, user: UserId) {
         let standing = self.by_user.get_mut(&user).expect("the buyer has an entry");
-        let Standing { counter, wish, waits_with } = *standing;
+        let BuyerEntry { counter, wish, waits_with } = *standing;
         if let Some(taken) = waits_with {
             standing.waits_with = None;
-            self.step_out(Want { wish, taken }, counter);
+            self.dequeue(MatchKey { wish, taken }, counter);
             self.ranks.remove(counter);
         }
     }
@@ -158,10 +158,10 @@ impl Waitlist {
         let mut heads = self.heads.clone();
         let mut found = Vec::new();
         while found.len() < count
-            && let Some((counter, want)) = heads.pop_first()
+            && let Some((counter, key)) = heads.pop_first()
         {
             found.push(counter);
-            heads.extend(self.waiting[&want].range(counter + 1..).next().map(|&next| (next, want)));
+            heads.extend(self.waiting[&key].range(counter + 1..).next().map(|&next| (next, key)));
         }
         found
     }
@@ -191,7 +191,7 @@ struct Room {
 }
 
 impl Room {
-    fn has(&self, wish: Wish) -> bool {
+    fn has(&self, wish: SeatRequest) -> bool {
         let seats = if wish.together { self.together } else { self.seats };
         wish.quantity <= seats.max(self.places)
     }
@@ -213,7 +213,7 @@ impl Showtime {
             return promised;
         }
         let mut rooms: BTreeMap<Option<u16>, Room> = BTreeMap::new();
-        for &Want { wish, taken } in self.waitlist.waiting.keys() {
+        for &MatchKey { wish, taken } in self.waitlist.waiting.keys() {
             if !promised.contains(&wish.category)
                 && self.may_take_beside(taken, wish.quantity)
                 && rooms.entry(wish.category).or_insert_with(|| self.room(wish.category)).has(wish)
@@ -242,7 +242,7 @@ impl Showtime {
     fn offers(&self) -> bool {
         self.sale().waitlist
             && self.sale().method != Method::Reject
-            && matches!(self.line.head.state, QueueState::Open | QueueState::Paused)
+            && matches!(self.queue.head.state, QueueState::Open | QueueState::Paused)
     }
 
     /// Free seats and places of a category, or of all.
@@ -255,7 +255,7 @@ impl Showtime {
     }
 
     /// Free seats or places that satisfy a wish.
-    fn satisfy(&self, wish: Wish) -> Option<Places> {
+    fn satisfy(&self, wish: SeatRequest) -> Option<Places> {
         if self.available(wish.category) < wish.quantity {
             return None;
         }
@@ -303,8 +303,8 @@ impl Shard {
             return Err(Refusal::out_of_bounds("quantity", reason));
         }
         let category = showtime.category_named("category", ask.category.as_deref())?;
-        let wish = Wish { quantity: ask.quantity, category, together: ask.together };
-        if let Some(&Standing { counter, wish: before, .. }) = showtime.waitlist.by_user.get(&ask.user) {
+        let wish = SeatRequest { quantity: ask.quantity, category, together: ask.together };
+        if let Some(&BuyerEntry { counter, wish: before, .. }) = showtime.waitlist.by_user.get(&ask.user) {
             let is_same = before == wish;
             let ahead = showtime.waitlist.ahead(counter);
             let entry = OfferId::new(self.state.group, counter);
@@ -319,11 +319,11 @@ impl Shard {
         if !showtime.offers() {
             return Err(self.wrong_queue_state(ask.showtime));
         }
-        if !showtime.has_place(ask.user) {
+        if !showtime.has_active_ticket(ask.user) {
             self.check_gate(ask.showtime, ask.user)?;
         }
         self.check_one_place(ask.user, |other| showtime.waitlist.has(other))?;
-        let taken = self.taken_by_family(showtime, ask.user);
+        let taken = self.taken_by_linked_ids(showtime, ask.user);
         if !showtime.may_take_beside(taken, ask.quantity) {
             return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
         }
@@ -379,7 +379,7 @@ impl Shard {
         if ended.is_empty() {
             return;
         }
-        showtime.line.note_step(now);
+        showtime.queue.record_step(now);
         for counter in ended {
             let entry = self.remove_entry(counter);
             let offer = OfferId::new(self.state.group, counter);
@@ -391,17 +391,17 @@ impl Shard {
     pub(super) fn end_offer(
         &mut self,
         offer: Option<OfferId>,
-        tell: impl FnOnce(OfferId, UserId) -> Event,
+        to_event: impl FnOnce(OfferId, UserId) -> Event,
         events: &mut Events,
     ) {
         if let Some(id) = offer {
             let entry = self.remove_entry(id.counter());
-            events.push(entry.showtime, tell(id, entry.user));
+            events.push(entry.showtime, to_event(id, entry.user));
         }
     }
 
     /// The first entry that free seats satisfy.
-    fn next_offer(showtime: &Showtime) -> Option<(u64, Wish)> {
+    fn next_offer(showtime: &Showtime) -> Option<(u64, SeatRequest)> {
         if !showtime.offers() {
             return None;
         }
@@ -410,7 +410,7 @@ impl Shard {
         // searched only if there is room.
         let mut available: BTreeMap<Option<u16>, u32> = BTreeMap::new();
         let mut rooms: BTreeMap<Option<u16>, Room> = BTreeMap::new();
-        showtime.waitlist.heads.iter().find_map(|&(counter, Want { wish, taken })| {
+        showtime.waitlist.heads.iter().find_map(|&(counter, MatchKey { wish, taken })| {
             let available = *available.entry(wish.category).or_insert_with(|| showtime.available(wish.category));
             if available < wish.quantity || !showtime.may_take_beside(taken, wish.quantity) {
                 return None;
@@ -427,7 +427,7 @@ impl Shard {
     fn refresh_rooms(showtime: &mut Showtime) {
         let mut available: BTreeMap<Option<u16>, u32> = BTreeMap::new();
         let mut wanted = BTreeSet::new();
-        for &(_, Want { wish, taken }) in &showtime.waitlist.heads {
+        for &(_, MatchKey { wish, taken }) in &showtime.waitlist.heads {
             let available = *available.entry(wish.category).or_insert_with(|| showtime.available(wish.category));
             if available >= wish.quantity && showtime.may_take_beside(taken, wish.quantity) {
                 wanted.insert(wish.category);
@@ -443,7 +443,7 @@ impl Shard {
     }
 
     /// Continues the offers that the step before could not make. The deadline is already removed.
-    pub(super) fn go_on_offering(&mut self, id: ShowtimeId) {
+    pub(super) fn resume_offers(&mut self, id: ShowtimeId) {
         self.set_offers_due(id, None);
         self.freed.insert(id);
     }
@@ -469,16 +469,16 @@ impl Shard {
                 let user = self.entries.get(counter).expect("it was found just now").user;
                 // The waitlist knows only what one id has. An entry ends if the buyer has too much under the others.
                 let showtime = &self.showtimes[&id];
-                if !showtime.may_take_beside(self.taken_by_family(showtime, user), wish.quantity) {
+                if !showtime.may_take_beside(self.taken_by_linked_ids(showtime, user), wish.quantity) {
                     self.remove_entry(counter);
                     events.push(id, Event::WaitlistExpired { entry: offer, user });
                     continue;
                 }
                 let showtime = self.showtime_mut(id);
-                showtime.remember_best(wish.quantity);
+                showtime.cache_best_runs(wish.quantity);
                 let places = showtime.satisfy(wish).expect("there is room for it");
                 let ttl = self.showtimes[&id].sale().hold_ttl;
-                let hold = self.make_hold(id, user, None, places.clone(), ttl, events);
+                let hold = self.create_hold(id, user, None, places.clone(), ttl, events);
                 self.holds.get_mut(hold.counter()).expect("it was made just now").offer = Some(offer);
                 self.entries.get_mut(counter).expect("it was found just now").hold = Some(hold);
                 self.showtime_mut(id).waitlist.stop_waiting(user);
@@ -542,9 +542,9 @@ impl Shard {
             if let Some(at) = showtime.offers_due() {
                 // Since the last step made offers, the line may have closed, the organiser may have switched the
                 // waitlist off, and everybody who waited may have left it.
-                let state = showtime.line.head.state;
+                let state = showtime.queue.head.state;
                 let is_ahead =
-                    matches!(state, QueueState::Scheduled | QueueState::Prequeue) && showtime.line.calls.is_none();
+                    matches!(state, QueueState::Scheduled | QueueState::Prequeue) && showtime.queue.calls.is_none();
                 if at > self.state.now + OFFERS_STEP || is_ahead || self.counters.offer == 0 {
                     return Err(format!("offers of {id} are due, and no step can have left any"));
                 }

@@ -1,6 +1,6 @@
 //! The clients of one stream: each message is written once for all of them.
 
-use super::seats::Rendered;
+use super::seats::RenderedSeats;
 use bytes::Bytes;
 use parking_lot::Mutex;
 use tokio::sync::broadcast::{self, Receiver, Sender, WeakSender};
@@ -9,44 +9,44 @@ use tokio::sync::broadcast::{self, Receiver, Sender, WeakSender};
 const MESSAGES_MAX: usize = 64;
 
 /// The clients of both streams of one showtime.
-pub(crate) struct Rooms {
+pub(crate) struct Broadcasters {
     /// Only the newest status waits for a client.
-    pub(crate) queue: Room<StatusEvent>,
-    pub(crate) seats: Room<Rendered>,
+    pub(crate) queue: Broadcaster<StatusEvent>,
+    pub(crate) seats: Broadcaster<RenderedSeats>,
 }
 
-impl Rooms {
+impl Broadcasters {
     pub(crate) fn new() -> Self {
-        Self { queue: Room::new(1), seats: Room::new(MESSAGES_MAX) }
+        Self { queue: Broadcaster::new(1), seats: Broadcaster::new(MESSAGES_MAX) }
     }
 }
 
 /// The clients of one stream. While there are any, a task writes for all of them.
-pub(crate) struct Room<T> {
+pub(crate) struct Broadcaster<T> {
     /// Only the task owns the sender: if it fails, its clients are disconnected, and the next one starts a new task.
     sender: Mutex<Option<WeakSender<T>>>,
-    waiting_max: usize,
+    capacity: usize,
 }
 
-impl<T: Clone> Room<T> {
+impl<T: Clone> Broadcaster<T> {
     fn new(waiting_max: usize) -> Self {
-        Self { sender: Mutex::new(None), waiting_max }
+        Self { sender: Mutex::new(None), capacity: waiting_max }
     }
 
     /// Adds a client. If no task writes, `start` must spawn one.
-    pub(crate) fn join(&self, start: impl FnOnce(Sender<T>)) -> Receiver<T> {
+    pub(crate) fn subscribe(&self, start: impl FnOnce(Sender<T>)) -> Receiver<T> {
         let mut current = self.sender.lock();
         if let Some(sender) = current.as_ref().and_then(WeakSender::upgrade) {
             return sender.subscribe();
         }
-        let (sender, receiver) = broadcast::channel(self.waiting_max);
+        let (sender, receiver) = broadcast::channel(self.capacity);
         *current = Some(sender.downgrade());
         start(sender);
         receiver
     }
 
     /// Whether the task should go on writing. If not, the next client starts a new one.
-    pub(crate) fn is_wanted(&self, sender: &Sender<T>) -> bool {
+    pub(crate) fn has_subscribers(&self, sender: &Sender<T>) -> bool {
         let mut current = self.sender.lock();
         if sender.receiver_count() == 0 {
             *current = None;

@@ -10,7 +10,7 @@
 //! Nothing is read while nobody searches. A search waits shortly for what is being read. Then it takes the copy as it
 //! is; while there is none, it asks the directory.
 
-use crate::common::error::Fault;
+use crate::common::error::ServiceError;
 use crate::common::shared_body::SharedBody;
 use crate::common::time_zones;
 use jiff::civil::Date;
@@ -27,46 +27,46 @@ use tokio::time::Instant;
 use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{
     CatalogueEvent, CataloguePart, DirectoryQuery, EventEntry, EventFilter, EventId, EventText, Millis, Sequence,
-    Timestamp, Wanted, codec,
+    Timestamp, EventMatcher, codec,
 };
 
 /// From this age on, the copy is brought up to date before a search.
-const FRESH: Duration = Duration::from_millis(250);
+const TTL: Duration = Duration::from_millis(250);
 /// How long a search waits for that.
 const WAIT_MAX: Duration = Duration::from_millis(250);
 /// The pause after the directory did not answer.
-const PAUSE: Duration = Duration::from_secs(1);
+const BACKOFF: Duration = Duration::from_secs(1);
 /// The pause after a node of an older version answered, which has no parts of the catalogue.
-const UPGRADE_PAUSE: Duration = Duration::from_secs(10);
+const UPGRADE_BACKOFF: Duration = Duration::from_secs(10);
 /// A larger catalogue is not copied, in bytes. The directory searches it.
 const SIZE_MAX: usize = 256 << 20;
 /// The pause until it may have become smaller.
-const SIZE_PAUSE: Duration = Duration::from_secs(600);
+const OVERSIZE_BACKOFF: Duration = Duration::from_secs(600);
 /// What an event takes in memory besides its texts, in bytes: rather too much than too little.
 const OVERHEAD: usize = 400;
 /// How many events a search looks at before other requests have their turn: less than a millisecond of work.
-const EVENTS_A_LOOK: usize = 1_000;
+const SCAN_BATCH_LEN: usize = 1_000;
 /// That holds for a search text of up to this many bytes. A longer text gets proportionally fewer events.
 const USUAL_TEXT_LEN: usize = 200;
 
 /// How many searches are remembered with what they found, and the longest list that is.
 const SEARCHES_MAX: NonZeroUsize = NonZeroUsize::new(64).expect("it is not 0");
-const REMEMBERED_LEN_MAX: u32 = 50;
+const CACHED_RESULT_LEN_MAX: u32 = 50;
 
 /// The most cities or categories that are offered as a list.
 const FACETS_MAX: usize = 100;
 
 /// So long after its last show has begun, an event leaves the list of what is on. A search still finds it.
-const OVER_AFTER: Millis = Millis(24 * 60 * 60 * 1_000);
+const DELIST_AFTER: Millis = Millis(24 * 60 * 60 * 1_000);
 
 /// A cheap handle on the copy.
 #[derive(Clone)]
-pub(crate) struct Catalogue(Arc<Inner>);
+pub(crate) struct CatalogueCache(Arc<Inner>);
 
 struct Inner {
     cluster: ClusterCalls,
-    copy: RwLock<Option<Copied>>,
-    reading: Mutex<Reading>,
+    copy: RwLock<Option<CatalogueSnapshot>>,
+    reading: Mutex<RefreshState>,
     /// Changes whenever a task has ended.
     ended: watch::Sender<()>,
     /// Long searches take turns, so that they use one processor at most.
@@ -74,12 +74,12 @@ struct Inner {
     /// The last version that was given to a copy.
     versions: AtomicU64,
     /// All who ask the same of the same copy share one search.
-    searches: Mutex<LruCache<Question, Arc<OnceCell<EventsFound>>>>,
+    searches: Mutex<LruCache<SearchKey, Arc<OnceCell<EventsFound>>>>,
 }
 
 /// All on which the result of a search depends.
 #[derive(PartialEq, Eq, Hash)]
-struct Question {
+struct SearchKey {
     filter: Vec<u8>,
     days: [Option<Date>; 2],
     next_after_secs: Option<u64>,
@@ -88,24 +88,24 @@ struct Question {
 
 /// Whether a task reads from the directory now, and the earliest time for the next one.
 #[derive(Default)]
-struct Reading {
-    is_under_way: bool,
+struct RefreshState {
+    is_running: bool,
     not_before: Option<Instant>,
 }
 
 /// The task that reads. When it is dropped, for whatever reason, another may begin.
-struct Reader(Arc<Inner>);
+struct RefreshGuard(Arc<Inner>);
 
-impl Drop for Reader {
+impl Drop for RefreshGuard {
     fn drop(&mut self) {
-        self.0.reading.lock().is_under_way = false;
+        self.0.reading.lock().is_running = false;
         self.0.ended.send_replace(());
     }
 }
 
 /// The catalogue as it was.
-struct Copied {
-    events: BTreeMap<EventId, Listed>,
+struct CatalogueSnapshot {
+    events: BTreeMap<EventId, IndexedEvent>,
     /// Another one after each change, also of `planned`, for which there is no event.
     version: u64,
     /// Events that only their organisation may see.
@@ -121,7 +121,7 @@ struct Copied {
     facets: [BTreeMap<String, usize>; 2],
 }
 
-struct Listed {
+struct IndexedEvent {
     event: CatalogueEvent,
     text: EventText,
     /// The day of each start, at its venue.
@@ -130,14 +130,14 @@ struct Listed {
 
 /// What only a search in the copy can do. The directory knows neither time zones nor another order than that of the ids.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct Calendar {
+pub(crate) struct DateOptions {
     /// The first and the last day, at the venue. They stand for `from` and `to` of the filter.
     pub(crate) days: [Option<Date>; 2],
     /// The time now, if the next show is to come first.
     pub(crate) next_after: Option<Timestamp>,
 }
 
-impl Calendar {
+impl DateOptions {
     /// With the days that these texts name, if they are days and not times.
     pub(crate) fn new(days: [Option<&str>; 2], next_after: Option<Timestamp>) -> Self {
         Self { days: days.map(|text| text.filter(|text| text.len() == "2027-03-13".len())?.parse().ok()), next_after }
@@ -145,7 +145,7 @@ impl Calendar {
 }
 
 /// Where an event stands in a list.
-type Rank = (Timestamp, EventId);
+type SortKey = (Timestamp, EventId);
 
 /// Events that were found.
 #[derive(Debug, Clone, Default)]
@@ -162,16 +162,16 @@ pub(crate) struct EventsFound {
 /// A search that is under way.
 struct Search<'a> {
     filter: &'a EventFilter,
-    calendar: Calendar,
-    wanted: Wanted,
+    calendar: DateOptions,
+    wanted: EventMatcher,
     /// The last event that was looked at.
     after: Option<EventId>,
     /// The first of those that were found, and one more.
-    best: BTreeSet<Rank>,
+    best: BTreeSet<SortKey>,
     found: EventsFound,
 }
 
-impl Catalogue {
+impl CatalogueCache {
     pub(crate) fn new(cluster: ClusterCalls) -> Self {
         let (copy, reading, ended) = (RwLock::default(), Mutex::default(), watch::Sender::new(()));
         let searches = Mutex::new(LruCache::new(SEARCHES_MAX));
@@ -187,14 +187,14 @@ impl Catalogue {
     }
 
     /// Searches the copy. `None` if there is none, or if it lacks a change that was made through this gateway.
-    pub(crate) async fn find(&self, filter: &EventFilter, calendar: Calendar) -> Option<EventsFound> {
+    pub(crate) async fn find(&self, filter: &EventFilter, calendar: DateOptions) -> Option<EventsFound> {
         // What is being read may be older than a change made through this gateway. Then the next attempt has it.
         for _ in 0..2 {
-            if self.is_fresh() || !self.bring_up_to_date().await {
+            if self.is_fresh() || !self.refresh().await {
                 break;
             }
         }
-        if filter.limit > REMEMBERED_LEN_MAX {
+        if filter.limit > CACHED_RESULT_LEN_MAX {
             return self.search(filter, calendar).await;
         }
         let (version, age) = {
@@ -203,23 +203,23 @@ impl Catalogue {
             (copy.version, copy.read_at.elapsed())
         };
         let next_after_secs = calendar.next_after.map(|now| now.0 / 1_000);
-        let question = Question { filter: codec::encode(filter), days: calendar.days, next_after_secs, version };
-        let shared = Arc::clone(self.0.searches.lock().get_or_insert(question, Arc::default));
+        let key = SearchKey { filter: codec::encode(filter), days: calendar.days, next_after_secs, version };
+        let shared = Arc::clone(self.0.searches.lock().get_or_insert(key, Arc::default));
         let found = shared.get_or_try_init(|| async { self.search(filter, calendar).await.ok_or(()) }).await.ok()?;
         Some(EventsFound { age, ..found.clone() })
     }
 
-    async fn search(&self, filter: &EventFilter, calendar: Calendar) -> Option<EventsFound> {
+    async fn search(&self, filter: &EventFilter, calendar: DateOptions) -> Option<EventsFound> {
         let (after, best) = (filter.after.filter(|_| calendar.next_after.is_none()), BTreeSet::new());
         let mut search =
-            Search { filter, calendar, wanted: Wanted::new(filter), after, best, found: EventsFound::default() };
-        if self.look(&mut search)? {
+            Search { filter, calendar, wanted: EventMatcher::new(filter), after, best, found: EventsFound::default() };
+        if self.scan_batch(&mut search)? {
             return Some(search.found);
         }
         loop {
             tokio::task::yield_now().await;
             let _turn = self.0.turns.acquire().await;
-            if self.look(&mut search)? {
+            if self.scan_batch(&mut search)? {
                 return Some(search.found);
             }
         }
@@ -236,20 +236,20 @@ impl Catalogue {
 
     fn is_fresh(&self) -> bool {
         let index = self.0.cluster.directory_index();
-        self.0.copy.read().as_ref().is_some_and(|copy| copy.index >= index && copy.read_at.elapsed() < FRESH)
+        self.0.copy.read().as_ref().is_some_and(|copy| copy.index >= index && copy.read_at.elapsed() < TTL)
     }
 
     /// Starts to read from the directory, unless that is under way, and waits a little. Whether it has ended.
-    async fn bring_up_to_date(&self) -> bool {
+    async fn refresh(&self) -> bool {
         let mut ended = self.0.ended.subscribe();
         {
             let mut reading = self.0.reading.lock();
             if reading.not_before.is_some_and(|at| Instant::now() < at) {
                 return false;
             }
-            if !reading.is_under_way {
-                reading.is_under_way = true;
-                let reader = Reader(Arc::clone(&self.0));
+            if !reading.is_running {
+                reading.is_running = true;
+                let reader = RefreshGuard(Arc::clone(&self.0));
                 tokio::spawn(async move {
                     let pause = reader.0.read().await.err();
                     reader.0.reading.lock().not_before = pause.map(|pause| Instant::now() + pause);
@@ -261,23 +261,23 @@ impl Catalogue {
     }
 
     /// Looks at some more events. `true` when the search is over, `None` if there is no copy to search.
-    fn look(&self, search: &mut Search<'_>) -> Option<bool> {
+    fn scan_batch(&self, search: &mut Search<'_>) -> Option<bool> {
         let copy = self.0.copy.read();
         let copy = copy.as_ref().filter(|copy| copy.index >= self.0.cluster.directory_index())?;
         search.found.age = copy.read_at.elapsed();
         let limit = search.filter.limit as usize;
         // If the last event of the page before is gone, the list begins again.
-        let last = search.filter.after.and_then(|id| copy.events.get(&id)?.rank(search));
+        let last = search.filter.after.and_then(|id| copy.events.get(&id)?.sort_key(search));
         let from = search.after.map_or(Bound::Unbounded, Bound::Excluded);
         let text_len = search.filter.text.as_ref().map_or(0, String::len);
-        let events_max = (EVENTS_A_LOOK * USUAL_TEXT_LEN / text_len.max(USUAL_TEXT_LEN)).max(1);
+        let events_max = (SCAN_BATCH_LEN * USUAL_TEXT_LEN / text_len.max(USUAL_TEXT_LEN)).max(1);
         for (looked, (&id, listed)) in copy.events.range((from, Bound::Unbounded)).enumerate() {
             if looked == events_max {
                 return Some(false);
             }
             search.after = Some(id);
             let is_hidden = search.filter.organisation.is_none() && copy.planned.contains(&id);
-            search.best.extend(listed.rank(search).filter(|rank| !is_hidden && Some(*rank) > last));
+            search.best.extend(listed.sort_key(search).filter(|rank| !is_hidden && Some(*rank) > last));
             if search.best.len() > limit + 1 {
                 search.best.pop_last();
             }
@@ -292,7 +292,7 @@ impl Catalogue {
     }
 }
 
-impl Listed {
+impl IndexedEvent {
     fn new(event: CatalogueEvent) -> Self {
         let zones: BTreeMap<_, _> =
             event.venues.iter().map(|venue| (venue.venue, time_zones::named(venue.time_zone.as_deref()))).collect();
@@ -315,9 +315,9 @@ impl Listed {
     }
 
     /// `None` if the search does not find it.
-    fn rank(&self, search: &Search<'_>) -> Option<Rank> {
+    fn sort_key(&self, search: &Search<'_>) -> Option<SortKey> {
         let (EventFilter { organisation, from, to, .. }, entry) = (search.filter, &self.event.entry);
-        let Calendar { days: [first, last], next_after } = search.calendar;
+        let DateOptions { days: [first, last], next_after } = search.calendar;
         let is_then = |(at, day): &(Timestamp, &Date)| {
             first.map_or(from.is_none_or(|from| *at >= from), |first| **day >= first)
                 && last.map_or(to.is_none_or(|to| *at < to), |last| **day <= last)
@@ -334,7 +334,7 @@ impl Listed {
         let at = match (starts().find(|at| *at > now), self.event.starts.last()) {
             (Some(at), _) => at,
             (None, None) => Timestamp(u64::MAX - 1),
-            (None, Some((at, _))) if *at + OVER_AFTER < now && is_any_time && search.filter.text.is_none() => {
+            (None, Some((at, _))) if *at + DELIST_AFTER < now && is_any_time && search.filter.text.is_none() => {
                 return None;
             }
             (None, Some(_)) => Timestamp(u64::MAX),
@@ -351,9 +351,9 @@ impl Inner {
             let known = self.copy.read().as_ref().map(|copy| (copy.history, copy.sequence));
             let Some((history, sequence)) = known else { return self.read_all().await };
             let query = DirectoryQuery::CatalogueSince { history, sequence };
-            let Some(part) = self.part(&query, index).await? else { return self.read_all().await };
+            let Some(part) = self.fetch_page(&query, index).await? else { return self.read_all().await };
             let has_more = part.has_more;
-            let listed: Vec<Listed> = part.events.into_iter().map(Listed::new).collect();
+            let listed: Vec<IndexedEvent> = part.events.into_iter().map(IndexedEvent::new).collect();
             let mut copy = self.copy.write();
             let Some(known) = copy.as_mut() else { continue };
             let planned: BTreeSet<EventId> = part.planned.into_iter().collect();
@@ -365,7 +365,7 @@ impl Inner {
             (known.sequence, known.planned) = (part.sequence, planned);
             if known.size > SIZE_MAX {
                 *copy = None;
-                return Err(SIZE_PAUSE);
+                return Err(OVERSIZE_BACKOFF);
             }
             if !has_more {
                 (known.read_at, known.index) = (read_at, index);
@@ -381,7 +381,7 @@ impl Inner {
     /// Makes a new copy.
     async fn read_all(&self) -> Result<(), Duration> {
         let (read_at, index) = (Instant::now(), self.cluster.directory_index());
-        let mut copy = Copied {
+        let mut copy = CatalogueSnapshot {
             events: BTreeMap::new(),
             version: self.next_version(),
             planned: BTreeSet::new(),
@@ -394,15 +394,15 @@ impl Inner {
         };
         loop {
             let after = copy.events.keys().next_back().copied();
-            let part = self.part(&DirectoryQuery::Catalogue { after }, index).await?.ok_or(PAUSE)?;
+            let part = self.fetch_page(&DirectoryQuery::Catalogue { after }, index).await?.ok_or(BACKOFF)?;
             // Parts may come from several replicas. Changes since the oldest of them are read again.
             copy.sequence = copy.sequence.min(part.sequence);
             (copy.history, copy.planned) = (part.history, part.planned.into_iter().collect());
-            part.events.into_iter().for_each(|event| copy.put(Listed::new(event)));
+            part.events.into_iter().for_each(|event| copy.put(IndexedEvent::new(event)));
             if copy.size > SIZE_MAX {
                 tracing::info!("the catalogue is too large for a copy, so the directory answers searches");
                 *self.copy.write() = None;
-                return Err(SIZE_PAUSE);
+                return Err(OVERSIZE_BACKOFF);
             }
             if !part.has_more {
                 *self.copy.write() = Some(copy);
@@ -412,35 +412,35 @@ impl Inner {
     }
 
     /// Asks any replica that has applied `index`. `Ok(None)`: the changes are not known any more.
-    async fn part(&self, query: &DirectoryQuery, index: u64) -> Result<Option<Box<CataloguePart>>, Duration> {
+    async fn fetch_page(&self, query: &DirectoryQuery, index: u64) -> Result<Option<Box<CataloguePart>>, Duration> {
         match self.cluster.catalogue(query, index).await {
             Ok(Some(part)) => Ok(part),
-            Ok(None) => Err(UPGRADE_PAUSE),
+            Ok(None) => Err(UPGRADE_BACKOFF),
             Err(error) => {
-                tracing::debug!(code = %Fault::from(error).code(), "the catalogue cannot be read");
-                Err(PAUSE)
+                tracing::debug!(code = %ServiceError::from(error).code(), "the catalogue cannot be read");
+                Err(BACKOFF)
             }
         }
     }
 }
 
-impl Copied {
-    fn put(&mut self, event: Listed) {
+impl CatalogueSnapshot {
+    fn put(&mut self, event: IndexedEvent) {
         let id = event.event.entry.event;
         self.remove(id);
         self.size += event.size();
-        self.count(&event, |count| count + 1);
+        self.update_facets(&event, |count| count + 1);
         self.events.insert(id, event);
     }
 
     fn remove(&mut self, id: EventId) {
         if let Some(event) = self.events.remove(&id) {
             self.size -= event.size();
-            self.count(&event, |count| count.saturating_sub(1));
+            self.update_facets(&event, |count| count.saturating_sub(1));
         }
     }
 
-    fn count(&mut self, Listed { event, .. }: &Listed, change: fn(usize) -> usize) {
+    fn update_facets(&mut self, IndexedEvent { event, .. }: &IndexedEvent, change: fn(usize) -> usize) {
         let details = &event.entry.details;
         let names = [details.city.trim().to_owned(), details.category.trim().to_lowercase()];
         for (counts, name) in self.facets.iter_mut().zip(names) {

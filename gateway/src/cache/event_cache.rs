@@ -1,7 +1,7 @@
 //! Single events with their showtimes, and the cache of those that pages show.
 
-use crate::common::error::{Fault, no_such_event};
-use crate::common::single_flight::Flights;
+use crate::common::error::{ServiceError, no_such_event};
+use crate::common::single_flight::SingleFlight;
 use lru::LruCache;
 use parking_lot::Mutex;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,26 +16,26 @@ use vestibule_engine::{
 };
 
 /// How many events are cached for pages.
-const BILL_MAX: usize = 1_024;
+const CAPACITY: usize = 1_024;
 
 /// How long an event is cached.
-const BILL_AGE_MAX: Duration = Duration::from_secs(10);
+const TTL: Duration = Duration::from_secs(10);
 
 /// For how many venues of one event the time zone is looked up. Times at other venues are shown in UTC.
 const ZONES_MAX: usize = 100;
 
 /// Events as they were last read, and when.
-type Bills = Mutex<LruCache<EventId, (Arc<OnTheBill>, Instant)>>;
+type Entries = Mutex<LruCache<EventId, (Arc<CachedEvent>, Instant)>>;
 
 /// Events that were shown lately. Every page of a showtime needs its event, which seldom changes.
-pub(crate) struct Playbill {
-    known: Arc<Bills>,
-    reading: Flights<EventId, Arc<OnTheBill>>,
+pub(crate) struct EventCache {
+    entries: Arc<Entries>,
+    reading: SingleFlight<EventId, Arc<CachedEvent>>,
 }
 
 /// An event with its showtimes, by start.
 #[derive(Debug)]
-pub(crate) struct OnTheBill {
+pub(crate) struct CachedEvent {
     pub(crate) event: Box<EventEntry>,
     pub(crate) showtimes: Vec<ShowtimeRecord>,
     /// The name of its organisation.
@@ -45,7 +45,7 @@ pub(crate) struct OnTheBill {
     profiles: BTreeMap<ProfileOf, Profile>,
 }
 
-impl OnTheBill {
+impl CachedEvent {
     /// The showtimes that buyers may choose from: not those that others have replaced.
     pub(crate) fn on_offer(&self) -> impl Iterator<Item = &ShowtimeRecord> {
         self.showtimes.iter().filter(|showtime| showtime.state != ShowtimeState::Archived)
@@ -66,65 +66,65 @@ impl OnTheBill {
     }
 }
 
-impl Default for Playbill {
+impl Default for EventCache {
     fn default() -> Self {
-        let known = LruCache::new(NonZeroUsize::new(BILL_MAX).unwrap_or(NonZeroUsize::MIN));
-        Self { known: Arc::new(Mutex::new(known)), reading: Flights::default() }
+        let known = LruCache::new(NonZeroUsize::new(CAPACITY).unwrap_or(NonZeroUsize::MIN));
+        Self { entries: Arc::new(Mutex::new(known)), reading: SingleFlight::default() }
     }
 }
 
-impl Playbill {
+impl EventCache {
     /// An event with its showtimes as pages show them: up to ten seconds old, and older while the directory does not
     /// answer.
-    pub(crate) async fn event(&self, cluster: &ClusterCalls, id: EventId) -> Result<Arc<OnTheBill>, Fault> {
-        let known = self.known.lock().get(&id).cloned();
-        if let Some((bill, read_at)) = &known
-            && (read_at.elapsed() < BILL_AGE_MAX || cluster.is_silent(GroupId::DIRECTORY))
+    pub(crate) async fn event(&self, cluster: &ClusterCalls, id: EventId) -> Result<Arc<CachedEvent>, ServiceError> {
+        let known = self.entries.lock().get(&id).cloned();
+        if let Some((entry, read_at)) = &known
+            && (read_at.elapsed() < TTL || cluster.is_silent(GroupId::DIRECTORY))
         {
-            return Ok(Arc::clone(bill));
+            return Ok(Arc::clone(entry));
         }
-        let (cluster, bills) = (cluster.clone(), Arc::clone(&self.known));
+        let (cluster, entries) = (cluster.clone(), Arc::clone(&self.entries));
         let read = || async move {
-            let bill = Arc::new(read_bill(&cluster, id, Consistency::AppliedMin(0)).await?);
-            bills.lock().put(id, (Arc::clone(&bill), Instant::now()));
-            Ok(bill)
+            let entry = Arc::new(load_entry(&cluster, id, Consistency::AppliedMin(0)).await?);
+            entries.lock().put(id, (Arc::clone(&entry), Instant::now()));
+            Ok(entry)
         };
         match (self.reading.join(id, read).await, known) {
-            (Ok(bill), _) => Ok(bill),
+            (Ok(entry), _) => Ok(entry),
             // An old version is better than none. It is kept as long as a fresh one before the next try.
-            (Err(fault), Some((bill, _))) if fault.is_accident() => {
-                self.known.lock().put(id, (Arc::clone(&bill), Instant::now()));
-                Ok(bill)
+            (Err(error), Some((entry, _))) if error.is_server_error() => {
+                self.entries.lock().put(id, (Arc::clone(&entry), Instant::now()));
+                Ok(entry)
             }
-            (Err(fault), _) => {
-                self.known.lock().pop(&id);
-                Err(fault)
+            (Err(error), _) => {
+                self.entries.lock().pop(&id);
+                Err(error)
             }
         }
     }
 
     /// An event with its showtimes as of now. Pages show that from now on.
-    pub(crate) async fn event_now(&self, cluster: &ClusterCalls, id: EventId) -> Result<Arc<OnTheBill>, Fault> {
-        let bill = Arc::new(read_bill(cluster, id, Consistency::Linearizable).await?);
-        self.known.lock().put(id, (Arc::clone(&bill), Instant::now()));
-        Ok(bill)
+    pub(crate) async fn refresh(&self, cluster: &ClusterCalls, id: EventId) -> Result<Arc<CachedEvent>, ServiceError> {
+        let entry = Arc::new(load_entry(cluster, id, Consistency::Linearizable).await?);
+        self.entries.lock().put(id, (Arc::clone(&entry), Instant::now()));
+        Ok(entry)
     }
 
     /// Drops an event, because it has changed.
-    pub(crate) fn forget(&self, id: EventId) {
-        self.reading.forget(&id);
-        self.known.lock().pop(&id);
+    pub(crate) fn evict(&self, id: EventId) {
+        self.reading.invalidate(&id);
+        self.entries.lock().pop(&id);
     }
 
     /// Drops all events, because a seller or a venue has changed.
-    pub(crate) fn forget_all(&self) {
-        let mut known = self.known.lock();
-        known.iter().for_each(|(id, _)| self.reading.forget(id));
+    pub(crate) fn evict_all(&self) {
+        let mut known = self.entries.lock();
+        known.iter().for_each(|(id, _)| self.reading.invalidate(id));
         known.clear();
     }
 }
 
-async fn read_bill(cluster: &ClusterCalls, id: EventId, consistency: Consistency) -> Result<OnTheBill, Fault> {
+async fn load_entry(cluster: &ClusterCalls, id: EventId, consistency: Consistency) -> Result<CachedEvent, ServiceError> {
     let (event, showtimes) = read_event_at(cluster, id, consistency, |_| false).await?;
     let venues: BTreeSet<VenueId> = showtimes.iter().map(|showtime| showtime.venue).collect();
     let mut found = BTreeMap::new();
@@ -143,7 +143,7 @@ async fn read_bill(cluster: &ClusterCalls, id: EventId, consistency: Consistency
     let wanted = [ProfileOf::Event(id), ProfileOf::Organisation(event.organisation)];
     let wanted = wanted.into_iter().chain(found.keys().copied().map(ProfileOf::Venue)).collect();
     let profiles = cluster.profiles(wanted, consistency).await?;
-    Ok(OnTheBill { event, showtimes, seller, venues: found, profiles })
+    Ok(CachedEvent { event, showtimes, seller, venues: found, profiles })
 }
 
 /// An event with its showtimes, by start, without those that are still being set up. An event that has only drafts is found
@@ -152,7 +152,7 @@ pub(crate) async fn read_event(
     cluster: &ClusterCalls,
     id: EventId,
     is_own: impl FnOnce(OrganisationId) -> bool,
-) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), Fault> {
+) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), ServiceError> {
     read_event_at(cluster, id, Consistency::AppliedMin(0), is_own).await
 }
 
@@ -161,7 +161,7 @@ async fn read_event_at(
     id: EventId,
     consistency: Consistency,
     is_own: impl FnOnce(OrganisationId) -> bool,
-) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), Fault> {
+) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), ServiceError> {
     let pick = |answer| match answer {
         DirectoryAnswer::Event(event) => event,
         _ => None,
@@ -178,7 +178,7 @@ async fn read_event_at(
     };
     let ((event, consistency), query) = (found.ok_or_else(no_such_event)?, DirectoryQuery::Showtimes(id));
     let DirectoryAnswer::Showtimes(mut showtimes) = cluster.ask_directory(&query, consistency).await? else {
-        return Err(Fault::internal("asking for showtimes gave something else"));
+        return Err(ServiceError::internal("asking for showtimes gave something else"));
     };
 
     if showtimes.is_empty() && !is_own(event.organisation) && !is_listed(cluster, id, consistency).await? {
@@ -189,10 +189,10 @@ async fn read_event_at(
 }
 
 /// Whether an event is in the public list.
-async fn is_listed(cluster: &ClusterCalls, id: EventId, consistency: Consistency) -> Result<bool, Fault> {
+async fn is_listed(cluster: &ClusterCalls, id: EventId, consistency: Consistency) -> Result<bool, ServiceError> {
     let just_this = EventFilter { after: Some(EventId(id.0.saturating_sub(1))), limit: 1, ..EventFilter::default() };
     match cluster.ask_directory(&DirectoryQuery::Events(just_this), consistency).await? {
         DirectoryAnswer::Events { events, .. } => Ok(events.iter().any(|event| event.event == id)),
-        _ => Err(Fault::internal("asking for events gave something else")),
+        _ => Err(ServiceError::internal("asking for events gave something else")),
     }
 }

@@ -1,7 +1,7 @@
 //! What this gateway knows of the events of one group: to which history they belong, and which were applied.
 
-use super::holders::Holders;
-use crate::common::single_flight::Flights;
+use super::holders::HolderCache;
+use crate::common::single_flight::SingleFlight;
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,23 +16,23 @@ const HISTORY_AGE_MAX: Duration = Duration::from_secs(1);
 
 /// A client may have seen later events than this gateway. The group is then asked for its last event, at most this
 /// often.
-const REACH_AGE_MAX: Duration = Duration::from_millis(100);
+const HEAD_AGE_MAX: Duration = Duration::from_millis(100);
 
 pub(crate) struct GroupEvents {
     group: GroupId,
     cluster: ClusterCalls,
     /// The number of the history, and when it was read.
     history: Mutex<Option<(u64, Instant)>>,
-    asking: Flights<(), Option<u64>>,
-    reach: Mutex<Reach>,
+    history_fetch: SingleFlight<(), Option<u64>>,
+    head: Mutex<LogHead>,
     /// The last event that the feed has applied to its showtimes.
     applied: watch::Sender<Sequence>,
-    holders: Arc<Holders>,
+    holders: Arc<HolderCache>,
 }
 
 /// The last event of the group itself: the feed may lag.
 #[derive(Default)]
-struct Reach {
+struct LogHead {
     last: Sequence,
     asked_at: Option<Instant>,
     /// Whether the last question is still open, or got no answer.
@@ -40,26 +40,26 @@ struct Reach {
 }
 
 impl GroupEvents {
-    pub(super) fn new(group: GroupId, cluster: ClusterCalls, holders: Arc<Holders>) -> Self {
+    pub(super) fn new(group: GroupId, cluster: ClusterCalls, holders: Arc<HolderCache>) -> Self {
         Self {
             group,
             cluster,
             history: Mutex::new(None),
-            asking: Flights::default(),
-            reach: Mutex::default(),
+            history_fetch: SingleFlight::default(),
+            head: Mutex::default(),
             applied: watch::Sender::new(0),
             holders,
         }
     }
 
     /// The feed has received an event, of any showtime.
-    pub(super) fn received(&self, record: &EventRecord) {
-        self.holders.received(record);
+    pub(super) fn record_event(&self, record: &EventRecord) {
+        self.holders.record_event(record);
     }
 
     /// Call this when the feed has found that another history has begun.
     pub(super) fn begin_history(&self) {
-        *self.reach.lock() = Reach::default();
+        *self.head.lock() = LogHead::default();
         self.holders.clear();
     }
 
@@ -72,12 +72,12 @@ impl GroupEvents {
             return history;
         }
         let events = Arc::clone(self);
-        let asked = self.asking.join((), || async move { Ok(events.ask_history().await) }).await;
+        let asked = self.history_fetch.join((), || async move { Ok(events.fetch_history().await) }).await;
         asked.ok().flatten().or(known.map(|(history, _)| history)).unwrap_or(0)
     }
 
     /// The number of the history, as any replica has it now.
-    pub(super) async fn ask_history(&self) -> Option<u64> {
+    pub(super) async fn fetch_history(&self) -> Option<u64> {
         let answer = self.cluster.history(self.group, Consistency::AppliedMin(0)).await.ok()?;
         let history = answer.map_or(0, |(history, _)| history);
         *self.history.lock() = Some((history, Instant::now()));
@@ -97,29 +97,29 @@ impl GroupEvents {
     /// The last event that may exist, whether or not the feed has applied it. While the group does not say, a client is
     /// believed: otherwise it would be shown older seats than it has seen.
     pub(super) fn last_possible(&self) -> Sequence {
-        let reach = self.reach.lock();
-        if reach.is_unanswered { Sequence::MAX } else { self.applied().max(reach.last) }
+        let head = self.head.lock();
+        if head.is_unanswered { Sequence::MAX } else { self.applied().max(head.last) }
     }
 
     /// Finds out whether this event exists in the group, if the feed has not applied it. A sequence that is ahead of
     /// the group belongs to another history.
-    pub(super) async fn look_for(&self, sequence: Sequence) {
+    pub(super) async fn refresh_head(&self, sequence: Sequence) {
         {
-            let mut reach = self.reach.lock();
-            let is_fresh = reach.asked_at.is_some_and(|at| at.elapsed() < REACH_AGE_MAX);
-            if sequence <= self.applied().max(reach.last) || is_fresh {
+            let mut head = self.head.lock();
+            let is_fresh = head.asked_at.is_some_and(|at| at.elapsed() < HEAD_AGE_MAX);
+            if sequence <= self.applied().max(head.last) || is_fresh {
                 return;
             }
-            (reach.asked_at, reach.is_unanswered) = (Some(Instant::now()), true);
+            (head.asked_at, head.is_unanswered) = (Some(Instant::now()), true);
         }
         if let Ok(answer) = self.cluster.history(self.group, Consistency::Linearizable).await {
-            let mut reach = self.reach.lock();
-            (reach.last, reach.is_unanswered) = (answer.map_or(reach.last, |(_, last)| last), false);
+            let mut head = self.head.lock();
+            (head.last, head.is_unanswered) = (answer.map_or(head.last, |(_, last)| last), false);
         }
     }
 
     /// Waits until this event was applied.
-    pub(super) async fn reaches(&self, sequence: Sequence) {
+    pub(super) async fn wait_applied(&self, sequence: Sequence) {
         // The sender lives as long as `self`.
         let _ = self.applied.subscribe().wait_for(|applied| *applied >= sequence).await;
     }

@@ -12,7 +12,7 @@
 
 use super::events::GroupEvents;
 use super::showtime::Showtime;
-use crate::common::error::Fault;
+use crate::common::error::ServiceError;
 use crate::common::metrics::Metrics;
 use futures::StreamExt;
 use parking_lot::Mutex;
@@ -25,16 +25,16 @@ use vestibule_cluster::{ClusterCalls, Consistency, WatchError};
 use vestibule_engine::{GroupId, SeatsView, Sequence, ShardAnswer, ShardQuery, ShowtimeId};
 
 /// The pause before a broken watch or a failed snapshot is retried; it doubles up to the maximum.
-const PAUSE_MIN: Duration = Duration::from_millis(20);
-const PAUSE_MAX: Duration = Duration::from_secs(1);
+const BACKOFF_MIN: Duration = Duration::from_millis(20);
+const BACKOFF_MAX: Duration = Duration::from_secs(1);
 /// How often a watch is checked against the group's leader.
-const SILENCE_MAX: Duration = Duration::from_secs(1);
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
 /// A cheap handle on the task that follows a group.
 #[derive(Clone)]
 pub(super) struct Feed {
     /// It needs no bound of its own: a showtime in the cache is sent once.
-    newcomers: mpsc::UnboundedSender<Arc<Showtime>>,
+    subscribe_tx: mpsc::UnboundedSender<Arc<Showtime>>,
     /// When the feed was last known to have all events.
     complete_at: Arc<Mutex<Instant>>,
 }
@@ -48,19 +48,19 @@ impl Feed {
             cluster,
             metrics,
             events,
-            arriving,
+            subscribe_rx: arriving,
             followed: BTreeMap::new(),
             next: None,
             history: 0,
             complete_at: Arc::clone(&complete_at),
         };
         tokio::spawn(task.run());
-        Self { newcomers, complete_at }
+        Self { subscribe_tx: newcomers, complete_at }
     }
 
     /// Follows one more showtime. `false` if the task has ended.
     pub(super) fn follow(&self, showtime: Arc<Showtime>) -> bool {
-        self.newcomers.send(showtime).is_ok()
+        self.subscribe_tx.send(showtime).is_ok()
     }
 
     /// How long ago the feed was last known to have all events.
@@ -74,7 +74,7 @@ struct Task {
     cluster: ClusterCalls,
     metrics: Metrics,
     events: Arc<GroupEvents>,
-    arriving: mpsc::UnboundedReceiver<Arc<Showtime>>,
+    subscribe_rx: mpsc::UnboundedReceiver<Arc<Showtime>>,
     followed: BTreeMap<ShowtimeId, Weak<Showtime>>,
     /// The next event to watch; `None` before the first snapshot.
     next: Option<Sequence>,
@@ -87,14 +87,14 @@ struct Task {
 type Snapshot = (u64, Box<SeatsView>);
 
 /// The answer to a request for a snapshot.
-struct Loaded {
+struct SnapshotResult {
     showtime: ShowtimeId,
-    answer: Result<Option<Snapshot>, Fault>,
+    answer: Result<Option<Snapshot>, ServiceError>,
     pause: Duration,
 }
 
 /// The last event of the group, according to its leader.
-struct Checked {
+struct LeaderPosition {
     /// `None` if the leader runs an older version that does not know histories.
     history: Option<u64>,
     last: Sequence,
@@ -103,26 +103,26 @@ struct Checked {
 impl Task {
     /// Runs until all handles are dropped.
     async fn run(mut self) {
-        let mut pause = PAUSE_MIN;
+        let mut pause = BACKOFF_MIN;
         loop {
             let from = match self.next {
                 Some(next) => next,
                 None => {
-                    let Some(from) = self.begin().await else {
+                    let Some(from) = self.load_first_snapshot().await else {
                         return;
                     };
                     from
                 }
             };
             match self.watch(from, &mut pause).await {
-                Ended::Nobody => return,
-                Ended::Broken(error) => {
+                WatchEnd::HandlesDropped => return,
+                WatchEnd::Broken(error) => {
                     tracing::debug!(group = %self.group, %error, "a feed broke");
                     if let WatchError::TooOld(_) = error {
                         self.next = None;
                     } else {
                         tokio::time::sleep(pause).await;
-                        pause = (pause * 2).min(PAUSE_MAX);
+                        pause = (pause * 2).min(BACKOFF_MAX);
                     }
                 }
             }
@@ -130,14 +130,14 @@ impl Task {
     }
 
     /// Takes the snapshot with which the watch begins. `None` when all handles are dropped.
-    async fn begin(&mut self) -> Option<Sequence> {
-        let mut pause = PAUSE_MIN;
+    async fn load_first_snapshot(&mut self) -> Option<Sequence> {
+        let mut pause = BACKOFF_MIN;
         loop {
             self.followed.retain(|_, showtime| showtime.strong_count() > 0);
             let first = match self.followed.values().find_map(Weak::upgrade) {
                 Some(showtime) => showtime,
                 None => {
-                    let showtime = self.arriving.recv().await?;
+                    let showtime = self.subscribe_rx.recv().await?;
                     self.followed.insert(showtime.id(), Arc::downgrade(&showtime));
                     showtime
                 }
@@ -156,22 +156,22 @@ impl Task {
                     self.followed.remove(&first.id());
                     first.stop_following();
                 }
-                Err(fault) => {
-                    tracing::debug!(group = %self.group, code = %fault.code(), "no snapshot of the seats");
+                Err(error) => {
+                    tracing::debug!(group = %self.group, code = %error.code(), "no snapshot of the seats");
                     drop(first);
                     tokio::time::sleep(pause).await;
-                    pause = (pause * 2).min(PAUSE_MAX);
+                    pause = (pause * 2).min(BACKOFF_MAX);
                 }
             }
         }
     }
 
     /// Follows the group from `from` on until the watch breaks.
-    async fn watch(&mut self, from: Sequence, pause: &mut Duration) -> Ended {
+    async fn watch(&mut self, from: Sequence, pause: &mut Duration) -> WatchEnd {
         let mut next = from;
         let mut events = self.cluster.watch(self.group, from);
         // Each showtime has one snapshot under way at most.
-        let (loads, mut loaded) = mpsc::unbounded_channel::<Loaded>();
+        let (loads, mut loaded) = mpsc::unbounded_channel::<SnapshotResult>();
         // A showtime whose seats do not reach up to `from` needs a new snapshot.
         for showtime in self.followed.values().filter_map(Weak::upgrade) {
             let joins = |(history, sequence)| history == self.history && sequence + 1 >= from;
@@ -179,31 +179,31 @@ impl Task {
                 self.load(&showtime, from, &loads, Duration::ZERO);
             }
         }
-        let (checks, mut checked) = mpsc::channel::<Checked>(1);
-        let mut silent = tokio::time::interval_at(Instant::now() + SILENCE_MAX, SILENCE_MAX);
+        let (checks, mut checked) = mpsc::channel::<LeaderPosition>(1);
+        let mut silent = tokio::time::interval_at(Instant::now() + CHECK_INTERVAL, CHECK_INTERVAL);
         silent.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let mut missed = None;
         loop {
             tokio::select! {
                 _ = silent.tick() => self.check(&checks),
-                Some(Checked { history, last }) = checked.recv() => {
+                Some(LeaderPosition { history, last }) = checked.recv() => {
                     if history.is_some_and(|history| history != self.history) {
                         // The group was restored from a backup, or got its first history number: sequences of the old
                         // history mean nothing in the new one.
                         self.next = None;
                         self.events.begin_history();
-                        return Ended::Broken(WatchError::Interrupted("another history has begun".to_owned()));
+                        return WatchEnd::Broken(WatchError::Interrupted("another history has begun".to_owned()));
                     }
                     if last < next {
                         *self.complete_at.lock() = Instant::now();
                         missed = None;
                     } else if missed.replace(next) == Some(next) {
                         // The last check missed the same event: the watch does not deliver it.
-                        return Ended::Broken(WatchError::Interrupted(format!("event {next} does not come")));
+                        return WatchEnd::Broken(WatchError::Interrupted(format!("event {next} does not come")));
                     }
                 }
-                newcomer = self.arriving.recv() => {
-                    let Some(showtime) = newcomer else { return Ended::Nobody };
+                newcomer = self.subscribe_rx.recv() => {
+                    let Some(showtime) = newcomer else { return WatchEnd::HandlesDropped };
                     self.followed.retain(|_, showtime| showtime.strong_count() > 0);
                     self.followed.insert(showtime.id(), Arc::downgrade(&showtime));
                     self.load(&showtime, next, &loads, Duration::ZERO);
@@ -223,28 +223,28 @@ impl Task {
                     if joined {
                         self.metrics.snapshot_loaded();
                     } else {
-                        self.ask(&showtime, &loads, (load.pause * 2).clamp(PAUSE_MIN, PAUSE_MAX));
+                        self.request_snapshot(&showtime, &loads, (load.pause * 2).clamp(BACKOFF_MIN, BACKOFF_MAX));
                     }
                 }
                 event = events.next() => match event {
                     Some(Ok(record)) if record.sequence < next => {}
                     Some(Ok(record)) if record.sequence > next => {
                         let gap = format!("event {next} is missing before {}", record.sequence);
-                        return Ended::Broken(WatchError::Interrupted(gap));
+                        return WatchEnd::Broken(WatchError::Interrupted(gap));
                     }
                     Some(Ok(record)) => {
-                        *pause = PAUSE_MIN;
+                        *pause = BACKOFF_MIN;
                         next = record.sequence + 1;
                         self.next = Some(next);
-                        self.events.received(&record);
+                        self.events.record_event(&record);
                         let showtime = record.showtime.and_then(|showtime| self.followed.get(&showtime));
                         if let Some(showtime) = showtime.and_then(Weak::upgrade) {
                             showtime.apply(&record);
                         }
                         self.events.set_applied(record.sequence);
                     }
-                    Some(Err(error)) => return Ended::Broken(error),
-                    None => return Ended::Broken(WatchError::Interrupted("the stream ended".to_owned())),
+                    Some(Err(error)) => return WatchEnd::Broken(error),
+                    None => return WatchEnd::Broken(WatchError::Interrupted("the stream ended".to_owned())),
                 }
             }
         }
@@ -252,24 +252,24 @@ impl Task {
 
     /// Asks the leader, in the background, for the last event. A watch that delivers nothing may have nothing to
     /// deliver, or come from a replica that is cut off. A query to any replica afterwards must be at least as new.
-    fn check(&self, checks: &mpsc::Sender<Checked>) {
+    fn check(&self, checks: &mpsc::Sender<LeaderPosition>) {
         let Some(showtime) = self.followed.values().find_map(Weak::upgrade) else {
             // No showtime is in use, so nothing shown can be out of date.
             *self.complete_at.lock() = Instant::now();
             return;
         };
         // One check at a time.
-        let Ok(place) = checks.clone().try_reserve_owned() else { return };
+        let Ok(permit) = checks.clone().try_reserve_owned() else { return };
         let cluster = self.cluster.clone();
         tokio::spawn(async move {
             let group = showtime.group();
             match cluster.history(group, Consistency::Linearizable).await {
-                Ok(Some((history, last))) => drop(place.send(Checked { history: Some(history), last })),
+                Ok(Some((history, last))) => drop(permit.send(LeaderPosition { history: Some(history), last })),
                 Ok(None) => {
                     let query = ShardQuery::Showtime(showtime.id());
                     let answer = cluster.ask_shard(group, &query, Consistency::Linearizable).await;
                     if let Ok((ShardAnswer::Showtime(Some(view)), _)) = answer {
-                        place.send(Checked { history: None, last: view.sequence });
+                        permit.send(LeaderPosition { history: None, last: view.sequence });
                     }
                 }
                 Err(_) => {}
@@ -278,12 +278,12 @@ impl Task {
     }
 
     /// Buffers the events of a showtime from `next` on, and asks for the snapshot to which they are applied.
-    fn load(&self, showtime: &Arc<Showtime>, next: Sequence, loads: &mpsc::UnboundedSender<Loaded>, pause: Duration) {
+    fn load(&self, showtime: &Arc<Showtime>, next: Sequence, loads: &mpsc::UnboundedSender<SnapshotResult>, pause: Duration) {
         showtime.start_loading(next);
-        self.ask(showtime, loads, pause);
+        self.request_snapshot(showtime, loads, pause);
     }
 
-    fn ask(&self, showtime: &Arc<Showtime>, loads: &mpsc::UnboundedSender<Loaded>, pause: Duration) {
+    fn request_snapshot(&self, showtime: &Arc<Showtime>, loads: &mpsc::UnboundedSender<SnapshotResult>, pause: Duration) {
         let (cluster, events, loads) = (self.cluster.clone(), Arc::clone(&self.events), loads.clone());
         let (id, showtime) = (showtime.id(), Arc::downgrade(showtime));
         tokio::spawn(async move {
@@ -291,15 +291,15 @@ impl Task {
             let Some(showtime) = showtime.upgrade() else { return };
             let answer = snapshot(&cluster, &events, &showtime).await;
             // If the watch has ended, the next one asks again.
-            let _ = loads.send(Loaded { showtime: id, answer, pause });
+            let _ = loads.send(SnapshotResult { showtime: id, answer, pause });
         });
     }
 }
 
 /// Why a watch ended.
-enum Ended {
+enum WatchEnd {
     /// All handles are dropped.
-    Nobody,
+    HandlesDropped,
     /// The watch must be started again.
     Broken(WatchError),
 }
@@ -308,9 +308,9 @@ async fn snapshot(
     cluster: &ClusterCalls,
     events: &GroupEvents,
     showtime: &Showtime,
-) -> Result<Option<Snapshot>, Fault> {
+) -> Result<Option<Snapshot>, ServiceError> {
     // Read before the seats: if another history begins in between, the next check finds this one outdated.
-    let history = events.ask_history().await.unwrap_or(0);
+    let history = events.fetch_history().await.unwrap_or(0);
     let query = ShardQuery::Seats(showtime.id());
     let pick = |answer| if let ShardAnswer::Seats(view) = answer { view } else { None };
     let found = cluster.find_in_shard(showtime.group(), &query, 0, pick).await?;

@@ -9,15 +9,15 @@ use vestibule_engine::{Event, EventRecord, HoldId, Holder};
 const HOLDS_MAX: usize = 100_000;
 
 /// Holders of holds that were made here, or that a feed has reported.
-pub(super) struct Holders(Mutex<LruCache<HoldId, Holder>>);
+pub(super) struct HolderCache(Mutex<LruCache<HoldId, Holder>>);
 
-impl Default for Holders {
+impl Default for HolderCache {
     fn default() -> Self {
         Self(Mutex::new(LruCache::new(NonZeroUsize::new(HOLDS_MAX).unwrap_or(NonZeroUsize::MIN))))
     }
 }
 
-impl Holders {
+impl HolderCache {
     pub(super) fn get(&self, hold: HoldId) -> Option<Holder> {
         self.0.lock().get(&hold).copied()
     }
@@ -27,7 +27,7 @@ impl Holders {
     }
 
     /// Call this for each event that a feed receives.
-    pub(super) fn received(&self, record: &EventRecord) {
+    pub(super) fn record_event(&self, record: &EventRecord) {
         if let (Event::SeatsHeld { hold, user, .. }, Some(showtime)) = (&record.event, record.showtime) {
             self.put(*hold, Holder { showtime, user: *user });
         }

@@ -1,6 +1,6 @@
 //! The immutable layout of a venue, prepared for the gateway: look-ups, and parts of response bodies that never change.
 
-use crate::common::error::Fault;
+use crate::common::error::ServiceError;
 use crate::common::shared_body::TaggedBody;
 use serde_json::Value;
 use std::sync::Arc;
@@ -22,7 +22,7 @@ pub(crate) struct Layout {
     /// As it is stored. New showtimes use it.
     pub(crate) map: Arc<SeatMap>,
     /// The same map, with all aisles marked.
-    pub(crate) shown: Arc<SeatMap>,
+    pub(crate) display_map: Arc<SeatMap>,
     pub(crate) index: SeatIndex,
     /// Wheelchair spaces and companion seats, in order.
     pub(crate) accessible: Vec<SeatId>,
@@ -35,7 +35,7 @@ pub(crate) struct Layout {
 }
 
 impl Layout {
-    pub(crate) fn new(record: &VenueRecord) -> Result<Self, Fault> {
+    pub(crate) fn new(record: &VenueRecord) -> Result<Self, ServiceError> {
         let map = Arc::clone(&record.map);
         let shown = record.map.with_aisles();
         let record = &VenueRecord { map: Arc::clone(&shown), ..record.clone() };
@@ -48,8 +48,8 @@ impl Layout {
             seat_keys.push(':');
             seat_key_ends.push(seat_keys.len() as u32);
         }
-        let full = TaggedBody::new(serde_json::to_vec(&SeatMapBody::new(record, &index)).map_err(Fault::internal)?);
-        let compact = TaggedBody::new(serde_json::to_vec(&CompactSeatMap::new(record)).map_err(Fault::internal)?);
+        let full = TaggedBody::new(serde_json::to_vec(&SeatMapBody::new(record, &index)).map_err(ServiceError::internal)?);
+        let compact = TaggedBody::new(serde_json::to_vec(&CompactSeatMap::new(record)).map_err(ServiceError::internal)?);
         Ok(Self {
             organisation: record.organisation,
             name: record.name.clone(),
@@ -57,7 +57,7 @@ impl Layout {
             seat_map_version: record.seat_map_version,
             accessible: (0..).map(SeatId).zip(map.seats()).filter(is_accessible).map(|(seat, _)| seat).collect(),
             map,
-            shown,
+            display_map: shown,
             index,
             seat_keys: seat_keys.into_boxed_str(),
             seat_key_ends,
@@ -81,7 +81,7 @@ impl Layout {
     }
 
     /// The whole layout, as `media`.
-    pub(crate) fn described(&self, media: Media) -> &TaggedBody {
+    pub(crate) fn body(&self, media: Media) -> &TaggedBody {
         if media == Media::CompactSeatMap { &self.compact } else { &self.full }
     }
 

@@ -17,13 +17,13 @@ const PAGES_MAX: NonZeroUsize = NonZeroUsize::new(256).expect("it is not 0");
 const LEN_MAX: usize = 256 << 10;
 
 /// The newest page for each address and language.
-pub(crate) struct PreparedPages {
+pub(crate) struct PageCache {
     /// Random, so that it stands in nobody's text.
-    mark: String,
-    pages: Mutex<LruCache<(String, &'static str), Arc<Prepared>>>,
+    placeholder: String,
+    pages: Mutex<LruCache<(String, &'static str), Arc<CachedPage>>>,
 }
 
-struct Prepared {
+struct CachedPage {
     view: View,
     frame: Frame,
     details: Details,
@@ -40,55 +40,55 @@ enum Text {
 pub(crate) enum PageBody {
     /// It has no secret, and may be compressed.
     Public(SharedBody),
-    Own(String),
+    Private(String),
 }
 
-impl PreparedPages {
+impl PageCache {
     pub(crate) fn new(mark: u128) -> Self {
-        Self { mark: format!("key-{mark:032x}"), pages: Mutex::new(LruCache::new(PAGES_MAX)) }
+        Self { placeholder: format!("key-{mark:032x}"), pages: Mutex::new(LruCache::new(PAGES_MAX)) }
     }
 
     /// Renders a page, unless that was done before.
     pub(crate) fn render(&self, view: &View, mut frame: Frame, details: &Details) -> Result<PageBody, RenderError> {
         // The query stands in the links of a page, and may differ for each visitor.
-        if !is_for_all(view, details) || frame.path.contains('?') {
-            return vestibule_web::render_with(view, &frame, details).map(PageBody::Own);
+        if !is_cacheable(view, details) || frame.path.contains('?') {
+            return vestibule_web::render_with(view, &frame, details).map(PageBody::Private);
         }
-        let key = std::mem::replace(&mut frame.key, self.mark.clone());
+        let key = std::mem::replace(&mut frame.key, self.placeholder.clone());
         let name = (frame.path.clone(), frame.language.code());
         let known = self.pages.lock().get(&name).cloned();
         if let Some(known) =
             known.filter(|known| (&known.view, &known.frame, &known.details) == (view, &frame, details))
         {
-            return Ok(known.text.with(&key));
+            return Ok(known.text.with_key(&key));
         }
         let page = vestibule_web::render_with(view, &frame, details)?;
         let len = page.len() + frame.path.len();
-        let text = match page.contains(&self.mark) {
-            true => Text::AroundKeys(page.split(&self.mark).map(str::to_owned).collect()),
+        let text = match page.contains(&self.placeholder) {
+            true => Text::AroundKeys(page.split(&self.placeholder).map(str::to_owned).collect()),
             false => Text::Whole(SharedBody::new(page)),
         };
-        let rendered = text.with(&key);
+        let rendered = text.with_key(&key);
         if len <= LEN_MAX {
             self.pages
                 .lock()
-                .put(name, Arc::new(Prepared { view: view.clone(), frame, details: details.clone(), text }));
+                .put(name, Arc::new(CachedPage { view: view.clone(), frame, details: details.clone(), text }));
         }
         Ok(rendered)
     }
 }
 
 impl Text {
-    fn with(&self, key: &str) -> PageBody {
+    fn with_key(&self, key: &str) -> PageBody {
         match self {
             Self::Whole(body) => PageBody::Public(body.clone()),
-            Self::AroundKeys(parts) => PageBody::Own(parts.join(key)),
+            Self::AroundKeys(parts) => PageBody::Private(parts.join(key)),
         }
     }
 }
 
 /// Whether nothing on the page is about its visitor.
-fn is_for_all(view: &View, details: &Details) -> bool {
+fn is_cacheable(view: &View, details: &Details) -> bool {
     let is_public = match view {
         View::Home(_) | View::Event(_) | View::Canceled(_) => true,
         View::Line(line) => line.ticket.is_none() && line.link.is_none(),

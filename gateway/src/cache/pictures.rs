@@ -1,7 +1,7 @@
 //! The pictures of events that were shown lately.
 
-use crate::common::error::Fault;
-use crate::common::single_flight::Flights;
+use crate::common::error::ServiceError;
+use crate::common::single_flight::SingleFlight;
 use crate::common::idempotency::digest;
 use bytes::Bytes;
 use lru::LruCache;
@@ -13,7 +13,7 @@ use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{EventId, GroupId, OrganisationId, Picture};
 
 /// How many are cached: 40 MiB at most.
-const KNOWN_MAX: NonZeroUsize = NonZeroUsize::new(256).expect("it is not 0");
+const CAPACITY: NonZeroUsize = NonZeroUsize::new(256).expect("it is not 0");
 
 /// Where a picture lies, and a hash of it. The profile of its event has it as text, and so has its address.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -47,7 +47,7 @@ impl fmt::Display for PictureName {
 
 /// A picture, ready to be sent.
 #[derive(Clone)]
-pub(crate) struct Shown {
+pub(crate) struct CachedPicture {
     /// It may be newer than the one that was asked for.
     pub(crate) name: PictureName,
     pub(crate) small: Bytes,
@@ -56,34 +56,34 @@ pub(crate) struct Shown {
 
 type Key = (EventId, PictureName);
 
-pub(crate) struct Pictures {
-    known: Arc<Mutex<LruCache<Key, Shown>>>,
-    reading: Flights<Key, Option<Shown>>,
+pub(crate) struct PictureCache {
+    entries: Arc<Mutex<LruCache<Key, CachedPicture>>>,
+    reading: SingleFlight<Key, Option<CachedPicture>>,
 }
 
-impl Default for Pictures {
+impl Default for PictureCache {
     fn default() -> Self {
-        Self { known: Arc::new(Mutex::new(LruCache::new(KNOWN_MAX))), reading: Flights::default() }
+        Self { entries: Arc::new(Mutex::new(LruCache::new(CAPACITY))), reading: SingleFlight::default() }
     }
 }
 
-impl Pictures {
+impl PictureCache {
     /// The picture that the profile of an event names.
     pub(crate) async fn get(
         &self,
         cluster: &ClusterCalls,
-        house: OrganisationId,
+        organisation: OrganisationId,
         key @ (event, name): Key,
-    ) -> Result<Option<Shown>, Fault> {
-        if let Some(shown) = self.known.lock().get(&key) {
+    ) -> Result<Option<CachedPicture>, ServiceError> {
+        if let Some(shown) = self.entries.lock().get(&key) {
             return Ok(Some(shown.clone()));
         }
-        let (cluster, known) = (cluster.clone(), Arc::clone(&self.known));
+        let (cluster, known) = (cluster.clone(), Arc::clone(&self.entries));
         let read = || async move {
-            let Some(picture) = cluster.picture(name.group, house, event).await? else { return Ok(None) };
+            let Some(picture) = cluster.picture(name.group, organisation, event).await? else { return Ok(None) };
             let name = PictureName::of(name.group, &picture);
             let Picture { small, large } = Arc::unwrap_or_clone(picture);
-            let shown = Shown { name, small: small.into(), large: large.into() };
+            let shown = CachedPicture { name, small: small.into(), large: large.into() };
             known.lock().put(key, shown.clone());
             Ok(Some(shown))
         };

@@ -17,7 +17,7 @@ const AWAITED_MAX: usize = 8_192;
 
 /// A change that a feed delivers exactly once.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Fact {
+pub(crate) enum SeatWrite {
     /// This hold was created.
     Held(HoldId),
     /// This hold has other seats or places. It may be changed again, also through another gateway: then the first
@@ -31,7 +31,7 @@ pub(crate) enum Fact {
     Canceled(OrderId),
 }
 
-impl Fact {
+impl SeatWrite {
     fn of(event: &Event) -> Option<Self> {
         match event {
             Event::SeatsHeld { hold, .. } => Some(Self::Held(*hold)),
@@ -48,37 +48,37 @@ impl Fact {
 #[derive(Debug, Default)]
 pub(super) struct OwnWrites {
     next: u64,
-    awaited: BTreeMap<u64, (Fact, Instant)>,
-    by_fact: BTreeMap<Fact, u64>,
+    awaited: BTreeMap<u64, (SeatWrite, Instant)>,
+    by_write: BTreeMap<SeatWrite, u64>,
     /// Changes that the feed delivered before the reply, oldest first, and the sequence of each.
-    delivered: VecDeque<Fact>,
-    delivered_at: BTreeMap<Fact, Sequence>,
+    delivered: VecDeque<SeatWrite>,
+    delivered_at: BTreeMap<SeatWrite, Sequence>,
     /// The last event that shows a change made through this gateway.
     sequence: Sequence,
 }
 
 impl OwnWrites {
     /// This gateway has confirmed this change to a client.
-    pub(super) fn answered(&mut self, fact: Fact) {
-        self.forget_old();
-        if let Some(sequence) = self.delivered_at.remove(&fact) {
+    pub(super) fn record_confirmed(&mut self, write: SeatWrite) {
+        self.evict_expired();
+        if let Some(sequence) = self.delivered_at.remove(&write) {
             self.sequence = self.sequence.max(sequence);
             return;
         }
-        if self.by_fact.contains_key(&fact) || self.awaited.len() >= AWAITED_MAX {
+        if self.by_write.contains_key(&write) || self.awaited.len() >= AWAITED_MAX {
             return;
         }
-        self.awaited.insert(self.next, (fact, Instant::now()));
-        self.by_fact.insert(fact, self.next);
+        self.awaited.insert(self.next, (write, Instant::now()));
+        self.by_write.insert(write, self.next);
         self.next += 1;
     }
 
     /// The feed has delivered an event.
     pub(super) fn delivered(&mut self, record: &EventRecord) {
-        let Some(fact) = Fact::of(&record.event) else {
+        let Some(write) = SeatWrite::of(&record.event) else {
             return;
         };
-        if let Some(turn) = self.by_fact.remove(&fact) {
+        if let Some(turn) = self.by_write.remove(&write) {
             self.awaited.remove(&turn);
             self.sequence = record.sequence;
             return;
@@ -88,14 +88,14 @@ impl OwnWrites {
         {
             self.delivered_at.remove(&oldest);
         }
-        self.delivered.push_back(fact);
-        self.delivered_at.insert(fact, record.sequence);
+        self.delivered.push_back(write);
+        self.delivered_at.insert(write, record.sequence);
     }
 
     /// A snapshot as of `sequence` replaces events, which the feed will not deliver any more.
     pub(super) fn clear(&mut self, sequence: Sequence) {
         self.awaited.clear();
-        self.by_fact.clear();
+        self.by_write.clear();
         self.sequence = sequence;
     }
 
@@ -105,24 +105,24 @@ impl OwnWrites {
     }
 
     /// Higher than the turn of every change confirmed so far.
-    pub(super) fn turn(&self) -> u64 {
+    pub(super) fn watermark(&self) -> u64 {
         self.next
     }
 
     /// Whether every change before `turn` was delivered, or is not waited for any longer.
     pub(super) fn is_delivered(&mut self, turn: u64) -> bool {
-        self.forget_old();
+        self.evict_expired();
         self.awaited.first_key_value().is_none_or(|(&first, _)| first >= turn)
     }
 
-    fn forget_old(&mut self) {
+    fn evict_expired(&mut self) {
         while let Some(entry) = self.awaited.first_entry() {
-            let (fact, since) = *entry.get();
+            let (write, since) = *entry.get();
             if since.elapsed() < AWAIT_MAX {
                 return;
             }
             entry.remove();
-            self.by_fact.remove(&fact);
+            self.by_write.remove(&write);
         }
     }
 }

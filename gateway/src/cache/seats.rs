@@ -47,15 +47,15 @@ pub(crate) struct Seats {
     /// Orders with places in areas that lost their hold: a late payment takes free places for them, not held ones.
     lost_orders: BTreeSet<OrderId>,
     /// The last rendered bodies that show all seats.
-    full: Option<Written>,
-    compact: Option<Written>,
+    full: Option<CachedBody>,
+    compact: Option<CachedBody>,
     /// The history and sequence of the last message in the live stream.
     live: (u64, Sequence),
 }
 
 /// A rendered body, and the state that it shows.
 #[derive(Debug, Clone)]
-pub(crate) struct Rendered {
+pub(crate) struct RenderedSeats {
     pub(crate) history: u64,
     pub(crate) sequence: Sequence,
     pub(crate) body: SharedBody,
@@ -63,8 +63,8 @@ pub(crate) struct Rendered {
 
 /// A body that shows all seats, and when it was rendered.
 #[derive(Debug)]
-struct Written {
-    rendered: Rendered,
+struct CachedBody {
+    rendered: RenderedSeats,
     at: Instant,
 }
 
@@ -108,7 +108,7 @@ impl Seats {
     }
 
     /// Whether something is free, and nothing but some of these seats.
-    pub(crate) fn has_only(&self, seats: &[SeatId]) -> bool {
+    pub(crate) fn has_only_available(&self, seats: &[SeatId]) -> bool {
         let free = seats.iter().filter(|seat| self.states.get(seat.0 as usize) == Some(&AVAILABLE)).count();
         free > 0
             && free == self.counts[usize::from(AVAILABLE)] as usize
@@ -163,13 +163,13 @@ impl Seats {
         };
         let returned = |area: &mut AreaCounts, places: u32| area.sold = area.sold.saturating_sub(places);
         match &record.event {
-            Event::SeatsHeld { places, .. } => self.turn(places, HELD, held),
+            Event::SeatsHeld { places, .. } => self.set_places(places, HELD, held),
             Event::HoldChanged { added, removed, .. } => {
-                self.turn(removed, AVAILABLE, freed);
-                self.turn(added, HELD, held);
+                self.set_places(removed, AVAILABLE, freed);
+                self.set_places(added, HELD, held);
             }
             Event::HoldReleased { places, .. } | Event::HoldExpired { places, .. } => {
-                self.turn(places, AVAILABLE, freed);
+                self.set_places(places, AVAILABLE, freed);
             }
             Event::OrderCanceled { order, places, .. } | Event::OrderExpired { order, places, .. }
                 if !places.areas.is_empty() && self.lost_orders.len() < LOST_ORDERS_MAX =>
@@ -178,27 +178,27 @@ impl Seats {
             }
             Event::SeatsPurchased { order, places } => {
                 if self.lost_orders.remove(order) {
-                    self.turn(places, SOLD, held);
+                    self.set_places(places, SOLD, held);
                 }
-                self.turn(places, SOLD, sold);
+                self.set_places(places, SOLD, sold);
             }
-            Event::SeatsReleased { places, .. } => self.turn(places, AVAILABLE, returned),
+            Event::SeatsReleased { places, .. } => self.set_places(places, AVAILABLE, returned),
             Event::AreaSized { area, size } => {
                 let places = Places { areas: vec![(*area, size.on_sale())], ..Places::default() };
-                self.turn(&places, AVAILABLE, |area, on_sale| area.capacity = on_sale);
+                self.set_places(&places, AVAILABLE, |area, on_sale| area.capacity = on_sale);
             }
             Event::SeatsBlocked { seats, .. } => {
                 for &seat in seats {
-                    self.turn_seat(seat, BLOCKED);
+                    self.set_seat(seat, BLOCKED);
                 }
             }
             _ => {}
         }
     }
 
-    fn turn(&mut self, places: &Places, state: u8, area: impl Fn(&mut AreaCounts, u32)) {
+    fn set_places(&mut self, places: &Places, state: u8, area: impl Fn(&mut AreaCounts, u32)) {
         for &seat in &places.seats {
-            self.turn_seat(seat, state);
+            self.set_seat(seat, state);
         }
         for &(id, quantity) in &places.areas {
             if let Some(counts) = self.areas.get_mut(usize::from(id.0)) {
@@ -208,7 +208,7 @@ impl Seats {
         }
     }
 
-    fn turn_seat(&mut self, seat: SeatId, state: u8) {
+    fn set_seat(&mut self, seat: SeatId, state: u8) {
         let Some(old) = self.states.get_mut(seat.0 as usize) else {
             return;
         };
@@ -218,10 +218,10 @@ impl Seats {
         self.counts[usize::from(*old)] -= 1;
         self.counts[usize::from(state)] += 1;
         *old = state;
-        self.remember(self.sequence, seat);
+        self.record_change(self.sequence, seat);
     }
 
-    fn remember(&mut self, sequence: Sequence, seat: SeatId) {
+    fn record_change(&mut self, sequence: Sequence, seat: SeatId) {
         if self.changes.len() >= self.changes_max
             && let Some((forgotten, _)) = self.changes.pop_front()
         {
@@ -232,7 +232,7 @@ impl Seats {
 
     /// The body that shows all seats, as of `sequence_min` or later if this has got that far. Rendered again only if
     /// something has changed and `age_max` has passed.
-    pub(crate) fn everything(&mut self, media: Media, sequence_min: Sequence, age_max: Duration) -> Rendered {
+    pub(crate) fn render_all(&mut self, media: Media, sequence_min: Sequence, age_max: Duration) -> RenderedSeats {
         let is_compact = media == Media::CompactSeats;
         let written = if is_compact { &self.compact } else { &self.full };
         // A client that joins the live stream gets the changes since the stream's last message, so this must not be
@@ -249,10 +249,10 @@ impl Seats {
             self.write_all_compact()
         } else {
             let seats = (0..self.states.len()).map(|seat| seat as u32);
-            self.write(None, seats, self.layout.described(Media::FullJson).plain().len() / 2)
+            self.write(None, seats, self.layout.body(Media::FullJson).plain().len() / 2)
         };
         let rendered = self.rendered(self.sequence, text);
-        let written = Some(Written { rendered: rendered.clone(), at: Instant::now() });
+        let written = Some(CachedBody { rendered: rendered.clone(), at: Instant::now() });
         if is_compact {
             self.compact = written
         } else {
@@ -261,13 +261,13 @@ impl Seats {
         rendered
     }
 
-    fn rendered(&self, sequence: Sequence, text: String) -> Rendered {
-        Rendered { history: self.history, sequence, body: SharedBody::new(text) }
+    fn rendered(&self, sequence: Sequence, text: String) -> RenderedSeats {
+        RenderedSeats { history: self.history, sequence, body: SharedBody::new(text) }
     }
 
     /// The body that shows what changed after `since`; `None` if that is not known. The group may have events up to
     /// `last`, so clients may know sequences up to there from another gateway.
-    pub(crate) fn changes(&self, media: Media, since: Since, last: Sequence) -> Option<Rendered> {
+    pub(crate) fn changes(&self, media: Media, since: Since, last: Sequence) -> Option<RenderedSeats> {
         let is_known = since.is_of(self.history) && since.sequence <= last.max(self.sequence);
         if !is_known || since.sequence < self.changes_after {
             return None;
@@ -295,11 +295,11 @@ impl Seats {
 
     /// The next message of the live stream: what changed since the last one, or all seats if that is not known. `None`
     /// if nothing changed, unless `is_due`.
-    pub(crate) fn next_live(&mut self, is_due: bool) -> Option<Rendered> {
+    pub(crate) fn next_live(&mut self, is_due: bool) -> Option<RenderedSeats> {
         let (history, since) = self.live;
         if history != self.history || since < self.changes_after {
             self.begin_live();
-            return Some(self.everything(Media::CompactSeats, self.sequence, Duration::ZERO));
+            return Some(self.render_all(Media::CompactSeats, self.sequence, Duration::ZERO));
         }
         let changed = self.changed_after(since);
         if !is_due && changed.is_empty() && !self.areas_changed.iter().any(|&changed| changed > since) {

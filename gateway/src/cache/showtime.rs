@@ -2,17 +2,17 @@
 
 mod mutable_details;
 
-pub(super) use mutable_details::as_scheduled;
+pub(super) use mutable_details::initial_terms;
 
-use self::mutable_details::Amended;
+use self::mutable_details::MutableDetails;
 use super::events::GroupEvents;
 use super::layout::Layout;
-use super::read_your_writes::{AWAIT_MAX, Fact, OwnWrites};
-use super::broadcast::Rooms;
-use super::seats::{Rendered, Seats};
+use super::read_your_writes::{AWAIT_MAX, SeatWrite, OwnWrites};
+use super::broadcast::Broadcasters;
+use super::seats::{RenderedSeats, Seats};
 use crate::common::config::GatewayConfig;
-use crate::common::error::{Fault, no_such_showtime};
-use crate::common::single_flight::Flights;
+use crate::common::error::{ServiceError, no_such_showtime};
+use crate::common::single_flight::SingleFlight;
 use crate::common::shared_body::SharedBody;
 use parking_lot::Mutex;
 use std::sync::Arc;
@@ -65,25 +65,25 @@ pub(crate) struct Showtime {
     pub(crate) info: ShowtimeInfo,
     pub(crate) layout: Arc<Layout>,
     /// The clients of the live streams.
-    pub(crate) rooms: Rooms,
-    amended: Amended,
+    pub(crate) broadcasters: Broadcasters,
+    mutable: MutableDetails,
     pub(super) cluster: ClusterCalls,
     config: Arc<GatewayConfig>,
     events: Arc<GroupEvents>,
-    seats: Mutex<Followed>,
+    seats: Mutex<FeedState>,
     /// Whether `seats` are loaded.
     ready: watch::Sender<bool>,
     /// Notified after each event that was applied.
     applied: Notify,
     status: Mutex<Option<Status>>,
     /// By the log index that the new status must reflect.
-    fetching: Flights<u64, Status>,
+    fetching: SingleFlight<u64, Status>,
     /// The next status must reflect this log index.
     index_min: Mutex<u64>,
 }
 
 #[derive(Default)]
-struct Followed {
+struct FeedState {
     seats: Option<Seats>,
     loading: Option<Loading>,
     followed: bool,
@@ -112,7 +112,7 @@ pub(crate) struct Status {
 
 impl Status {
     /// How old it is, if the group does not answer and there is no newer one.
-    pub(crate) fn overage(&self) -> Option<Duration> {
+    pub(crate) fn stale_age(&self) -> Option<Duration> {
         Some(self.fetched_at.elapsed()).filter(|age| *age > self.age_max)
     }
 }
@@ -127,9 +127,9 @@ impl Showtime {
     ) -> Arc<Self> {
         Arc::new(Self {
             info: record.into(),
-            amended: Amended::new(record, &layout.name, &layout.city),
+            mutable: MutableDetails::new(record, &layout.name, &layout.city),
             layout,
-            rooms: Rooms::new(),
+            broadcasters: Broadcasters::new(),
             cluster,
             config,
             events,
@@ -137,7 +137,7 @@ impl Showtime {
             ready: watch::Sender::new(false),
             applied: Notify::new(),
             status: Mutex::new(None),
-            fetching: Flights::default(),
+            fetching: SingleFlight::default(),
             index_min: Mutex::new(0),
         })
     }
@@ -157,7 +157,7 @@ impl Showtime {
 
     /// The public status, at most a little older than configured. However many clients ask, only one query is under
     /// way. While the group does not answer, this is the last status, which says its [age](Status::overage).
-    pub(crate) async fn status(self: &Arc<Self>) -> Result<Status, Fault> {
+    pub(crate) async fn status(self: &Arc<Self>) -> Result<Status, ServiceError> {
         let (age_max, index_min) = (self.config.status_age_max, *self.index_min.lock());
         let known = self.status.lock().clone();
         let fetch = || {
@@ -171,18 +171,18 @@ impl Showtime {
                 return Ok(status.clone());
             }
             if is_current && age < age_max * STALE_FACTOR {
-                drop(self.fetching.begin(index_min, fetch));
+                drop(self.fetching.start(index_min, fetch));
                 return Ok(status.clone());
             }
         }
         match (self.fetching.join(index_min, fetch).await, known) {
-            (Err(fault), Some(status)) if fault.is_accident() => Ok(status),
+            (Err(error), Some(status)) if error.is_server_error() => Ok(status),
             (fetched, _) => fetched,
         }
     }
 
     /// The body of the public status, if that is not due to be read again.
-    pub(crate) fn status_at_hand(&self) -> Option<SharedBody> {
+    pub(crate) fn cached_status(&self) -> Option<SharedBody> {
         let index_min = *self.index_min.lock();
         let status = self.status.lock();
         let is_fresh = |it: &&Status| it.index >= index_min && it.fetched_at.elapsed() < self.config.status_age_max;
@@ -190,28 +190,28 @@ impl Showtime {
     }
 
     /// The status as of now.
-    pub(crate) async fn status_now(&self) -> Result<Status, Fault> {
+    pub(crate) async fn status_now(&self) -> Result<Status, ServiceError> {
         let query = ShardQuery::Showtime(self.id());
         let asked = self.cluster.ask_shard(self.group(), &query, Consistency::Linearizable);
         match futures::join!(asked, self.events.history()) {
-            (Ok((ShardAnswer::Showtime(Some(view)), position)), history) => self.keep(view, history, position).await,
+            (Ok((ShardAnswer::Showtime(Some(view)), position)), history) => self.store_status(view, history, position).await,
             (Ok(_), _) => Err(no_such_showtime()),
             (Err(error), _) => Err(error.into()),
         }
     }
 
-    async fn fetch(&self, index: u64) -> Result<Status, Fault> {
+    async fn fetch(&self, index: u64) -> Result<Status, ServiceError> {
         let query = ShardQuery::Showtime(self.id());
         let pick = |answer| if let ShardAnswer::Showtime(view) = answer { view } else { None };
         let found = self.cluster.find_in_shard(self.group(), &query, index, pick);
         let (found, history) = futures::join!(found, self.events.history());
         let (view, position) = found?.ok_or_else(no_such_showtime)?;
-        self.keep(view, history, position).await
+        self.store_status(view, history, position).await
     }
 
-    async fn keep(&self, view: Box<ShowtimeView>, history: u64, position: Position) -> Result<Status, Fault> {
-        self.follow_status(&view, position.index).await?;
-        let body = serde_json::to_vec(&StatusBody::new(&view, history)).map_err(Fault::internal)?;
+    async fn store_status(&self, view: Box<ShowtimeView>, history: u64, position: Position) -> Result<Status, ServiceError> {
+        self.refresh_terms_if_changed(&view, position.index).await?;
+        let body = serde_json::to_vec(&StatusBody::new(&view, history)).map_err(ServiceError::internal)?;
         let (view, body) = (Arc::from(view), SharedBody::new(body));
         let (index, fetched_at) = (position.index, Instant::now());
         let age_max = self.config.status_age_max * STALE_FACTOR + LATE_MIN;
@@ -225,7 +225,7 @@ impl Showtime {
     }
 
     /// A command through this gateway changed the showtime: the next status must reflect it.
-    pub(crate) fn changed(&self, index: u64) {
+    pub(crate) fn record_change(&self, index: u64) {
         let mut index_min = self.index_min.lock();
         *index_min = index.max(*index_min);
     }
@@ -238,36 +238,36 @@ impl Showtime {
     }
 
     /// Waits until the seats are loaded, but no longer than `patience`, and not for a group that does not answer.
-    pub(crate) async fn seats_ready(&self, patience: Duration) -> Result<(), Fault> {
+    pub(crate) async fn seats_ready(&self, timeout: Duration) -> Result<(), ServiceError> {
         let mut ready = self.ready.subscribe();
         let is_ready = tokio::select! {
             biased;
             ready = ready.wait_for(|ready| *ready) => ready.is_ok(),
             () = self.cluster.falls_silent(self.group()) => false,
-            () = tokio::time::sleep(patience) => false,
+            () = tokio::time::sleep(timeout) => false,
         };
-        let fault = || Fault::Unavailable("the seats of this showtime are not loaded yet".to_owned());
-        if is_ready { Ok(()) } else { Err(fault()) }
+        let error = || ServiceError::Unavailable("the seats of this showtime are not loaded yet".to_owned());
+        if is_ready { Ok(()) } else { Err(error()) }
     }
 
     /// This gateway has confirmed a change to a client: whoever asks it for the seats from now on must see it.
-    pub(crate) fn answered(&self, fact: Fact) {
+    pub(crate) fn record_write(&self, write: SeatWrite) {
         let mut followed = self.seats.lock();
         if followed.seats.is_some() {
-            followed.own_writes.answered(fact);
+            followed.own_writes.record_confirmed(write);
         }
     }
 
     /// Waits until the feed has delivered what this gateway has confirmed so far, and what the client has seen
     /// elsewhere, but no longer than [`AWAIT_MAX`].
-    pub(crate) async fn caught_up(&self, since: Option<Since>) {
+    pub(crate) async fn wait_for_feed(&self, since: Option<Since>) {
         let (turn, history) = {
             let followed = self.seats.lock();
-            (followed.own_writes.turn(), followed.seats.as_ref().map_or(0, Seats::history))
+            (followed.own_writes.watermark(), followed.seats.as_ref().map_or(0, Seats::history))
         };
         let caught_up = async {
             if let Some(since) = since.filter(|since| since.is_of(history)) {
-                self.events.reaches(since.sequence).await;
+                self.events.wait_applied(since.sequence).await;
             }
             loop {
                 let applied = self.applied.notified();
@@ -281,12 +281,12 @@ impl Showtime {
         if tokio::time::timeout(AWAIT_MAX, caught_up).await.is_err()
             && let Some(since) = since.filter(|since| since.is_of(history))
         {
-            self.events.look_for(since.sequence).await;
+            self.events.refresh_head(since.sequence).await;
         }
     }
 
     /// A body with all seats, or with those that changed after `since`. `None` before the seats are loaded.
-    pub(crate) fn rendered(&self, media: Media, since: Option<Since>) -> Option<Rendered> {
+    pub(crate) fn render_seats(&self, media: Media, since: Option<Since>) -> Option<RenderedSeats> {
         let mut followed = self.seats.lock();
         let answered = followed.own_writes.sequence();
         let last = self.events.last_possible();
@@ -295,7 +295,7 @@ impl Showtime {
         Some(changed.unwrap_or_else(|| {
             // A client that has seen later seats through another gateway must not get an older body.
             let seen = since.filter(|since| since.is_of(seats.history())).map_or(0, |since| since.sequence);
-            seats.everything(media, answered.max(seen), self.config.seats_age_max)
+            seats.render_all(media, answered.max(seen), self.config.seats_age_max)
         }))
     }
 
@@ -307,7 +307,7 @@ impl Showtime {
     }
 
     /// The next message of the live stream: see [`Seats::next_live`]. Waits for a change until `due`.
-    pub(crate) async fn next_live(&self, due: Instant) -> Option<Rendered> {
+    pub(crate) async fn next_live(&self, due: Instant) -> Option<RenderedSeats> {
         loop {
             let applied = self.applied.notified();
             let message = self.seats.lock().seats.as_mut().and_then(|seats| seats.next_live(false));
@@ -327,7 +327,7 @@ impl Showtime {
 
     /// Whether all that is free are wheelchair spaces and companion seats, as far as the seats are followed.
     pub(crate) fn has_only_accessible(&self) -> bool {
-        self.seats.lock().seats.as_ref().is_some_and(|seats| seats.has_only(&self.layout.accessible))
+        self.seats.lock().seats.as_ref().is_some_and(|seats| seats.has_only_available(&self.layout.accessible))
     }
 
     /// Whether this call is the first to ask for the seats to be followed.
@@ -348,7 +348,7 @@ impl Showtime {
     /// Takes over a snapshot. `false` if it ends before the buffered events begin: then another is needed.
     pub(super) fn finish_loading(&self, history: u64, view: SeatsView) -> bool {
         let mut followed = self.seats.lock();
-        let Followed { seats, loading, own_writes, .. } = &mut *followed;
+        let FeedState { seats, loading, own_writes, .. } = &mut *followed;
         let buffer = match loading.take() {
             Some(Loading { from, buffer }) if view.sequence + 1 < from => {
                 *loading = Some(Loading { from, buffer });

@@ -2,13 +2,13 @@
 
 use super::events::GroupEvents;
 use super::feed::Feed;
-use super::holders::Holders;
+use super::holders::HolderCache;
 use super::layout::Layout;
-use super::read_your_writes::Fact;
+use super::read_your_writes::SeatWrite;
 use super::showtime::Showtime;
 use crate::common::config::GatewayConfig;
-use crate::common::error::{Fault, no_such_showtime};
-use crate::common::single_flight::Flights;
+use crate::common::error::{ServiceError, no_such_showtime};
+use crate::common::single_flight::SingleFlight;
 use crate::common::metrics::Metrics;
 use lru::LruCache;
 use parking_lot::Mutex;
@@ -28,93 +28,93 @@ use vestibule_engine::{
 const ABSENT_AGE_MAX: Duration = Duration::from_secs(1);
 const ABSENT_MAX: usize = 10_000;
 /// Tickets whose last change through this gateway is remembered.
-const POSITIONS_MAX: usize = 200_000;
+const TICKET_INDEXES_MAX: usize = 200_000;
 /// When somebody names an unknown group, the number of groups is asked for at most this often.
 const GROUPS_AGE_MIN: Duration = Duration::from_secs(1);
 
 /// The cache of a gateway.
-pub(crate) struct Mirror {
+pub(crate) struct ShowtimeCache {
     cluster: ClusterCalls,
     config: Arc<GatewayConfig>,
     metrics: Metrics,
     showtimes: Mutex<LruCache<ShowtimeId, Arc<Showtime>>>,
     /// Showtimes that are in use, for instance by open streams, even if they have dropped out of `showtimes`. Loading a
     /// second copy would take the feed away from the first.
-    held: Mutex<BTreeMap<ShowtimeId, Weak<Showtime>>>,
+    in_use: Mutex<BTreeMap<ShowtimeId, Weak<Showtime>>>,
     absent: Mutex<LruCache<ShowtimeId, Instant>>,
     layouts: Mutex<LruCache<VenueId, Arc<Layout>>>,
-    showtimes_loading: Flights<ShowtimeId, Arc<Showtime>>,
-    layouts_loading: Flights<VenueId, Arc<Layout>>,
+    showtimes_loading: SingleFlight<ShowtimeId, Arc<Showtime>>,
+    layouts_loading: SingleFlight<VenueId, Arc<Layout>>,
     feeds: Mutex<BTreeMap<GroupId, Feed>>,
     events: Mutex<BTreeMap<GroupId, Arc<GroupEvents>>>,
     /// The last group that is known to exist, and when the directory was last asked for more.
     groups: AtomicU32,
     groups_asked_at: Mutex<Option<Instant>>,
     /// The log index of the last change of a ticket made through this gateway.
-    positions: Mutex<LruCache<TicketId, u64>>,
-    holders: Arc<Holders>,
+    ticket_indexes: Mutex<LruCache<TicketId, u64>>,
+    holders: Arc<HolderCache>,
 }
 
 fn bounded<K: std::hash::Hash + Eq, V>(max: usize) -> Mutex<LruCache<K, V>> {
     Mutex::new(LruCache::new(NonZeroUsize::new(max).unwrap_or(NonZeroUsize::MIN)))
 }
 
-impl Mirror {
+impl ShowtimeCache {
     pub(crate) fn new(cluster: ClusterCalls, config: Arc<GatewayConfig>, metrics: Metrics) -> Self {
         Self {
             cluster,
             metrics,
             showtimes: bounded(config.showtimes_max),
-            held: Mutex::default(),
+            in_use: Mutex::default(),
             absent: bounded(ABSENT_MAX),
             layouts: bounded(config.layouts_max),
-            showtimes_loading: Flights::default(),
-            layouts_loading: Flights::default(),
+            showtimes_loading: SingleFlight::default(),
+            layouts_loading: SingleFlight::default(),
             feeds: Mutex::default(),
             events: Mutex::default(),
             groups: AtomicU32::new(0),
             groups_asked_at: Mutex::new(None),
-            positions: bounded(POSITIONS_MAX),
+            ticket_indexes: bounded(TICKET_INDEXES_MAX),
             holders: Arc::default(),
             config,
         }
     }
 
     /// A showtime that is on sale, or was.
-    pub(crate) async fn showtime(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, Fault> {
-        let showtime = match self.known_showtime(id)? {
+    pub(crate) async fn showtime(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, ServiceError> {
+        let showtime = match self.lookup_showtime(id)? {
             Some(showtime) => showtime,
             None => {
-                let mirror = Arc::clone(self);
-                self.showtimes_loading.join(id, || async move { mirror.load_showtime(id).await }).await?
+                let cache = Arc::clone(self);
+                self.showtimes_loading.join(id, || async move { cache.load_showtime(id).await }).await?
             }
         };
-        showtime.keep_billing_current().await;
+        showtime.refresh_schedule_if_stale().await;
         Ok(showtime)
     }
 
     /// The same, if it is in memory. Its billing may be old.
-    pub(crate) fn showtime_at_hand(&self, id: ShowtimeId) -> Option<Arc<Showtime>> {
+    pub(crate) fn cached_showtime(&self, id: ShowtimeId) -> Option<Arc<Showtime>> {
         self.showtimes.lock().get(&id).cloned()
     }
 
     /// A showtime that is in memory. Fails if it did not exist a moment ago.
-    fn known_showtime(&self, id: ShowtimeId) -> Result<Option<Arc<Showtime>>, Fault> {
-        if let Some(showtime) = self.showtime_at_hand(id) {
+    fn lookup_showtime(&self, id: ShowtimeId) -> Result<Option<Arc<Showtime>>, ServiceError> {
+        if let Some(showtime) = self.cached_showtime(id) {
             return Ok(Some(showtime));
         }
         if self.absent.lock().get(&id).is_some_and(|since| since.elapsed() < ABSENT_AGE_MAX) {
             return Err(no_such_showtime());
         }
-        let held = self.held.lock().get(&id).and_then(Weak::upgrade);
+        let held = self.in_use.lock().get(&id).and_then(Weak::upgrade);
         if let Some(showtime) = &held {
             self.showtimes.lock().put(id, Arc::clone(showtime));
         }
         Ok(held)
     }
 
-    async fn load_showtime(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, Fault> {
-        if let Some(showtime) = self.known_showtime(id)? {
+    async fn load_showtime(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, ServiceError> {
+        if let Some(showtime) = self.lookup_showtime(id)? {
             return Ok(showtime);
         }
         let on_sale = |answer| match answer {
@@ -130,7 +130,7 @@ impl Mirror {
         let layout = self.layout(record.venue).await?;
         let (cluster, config) = (self.cluster.clone(), Arc::clone(&self.config));
         let showtime = Showtime::new(&record, layout, cluster, config, self.events(id.group()));
-        let mut held = self.held.lock();
+        let mut held = self.in_use.lock();
         held.retain(|_, showtime| showtime.strong_count() > 0);
         // Another request may have loaded it meanwhile, if this one began before the showtime appeared.
         let showtime = held.get(&id).and_then(Weak::upgrade).unwrap_or(showtime);
@@ -141,8 +141,8 @@ impl Mirror {
     }
 
     /// A showtime now exists. Forget that it did not.
-    pub(crate) fn appeared(&self, id: ShowtimeId) {
-        self.showtimes_loading.forget(&id);
+    pub(crate) fn record_created(&self, id: ShowtimeId) {
+        self.showtimes_loading.invalidate(&id);
         self.absent.lock().pop(&id);
     }
 
@@ -154,15 +154,15 @@ impl Mirror {
     }
 
     /// The layout of a venue.
-    pub(crate) async fn layout(self: &Arc<Self>, venue: VenueId) -> Result<Arc<Layout>, Fault> {
+    pub(crate) async fn layout(self: &Arc<Self>, venue: VenueId) -> Result<Arc<Layout>, ServiceError> {
         if let Some(layout) = self.layouts.lock().get(&venue) {
             return Ok(Arc::clone(layout));
         }
-        let mirror = Arc::clone(self);
-        self.layouts_loading.join(venue, || async move { mirror.load_layout(venue).await }).await
+        let cache = Arc::clone(self);
+        self.layouts_loading.join(venue, || async move { cache.load_layout(venue).await }).await
     }
 
-    async fn load_layout(&self, venue: VenueId) -> Result<Arc<Layout>, Fault> {
+    async fn load_layout(&self, venue: VenueId) -> Result<Arc<Layout>, ServiceError> {
         if let Some(layout) = self.layouts.lock().get(&venue) {
             return Ok(Arc::clone(layout));
         }
@@ -178,20 +178,20 @@ impl Mirror {
     }
 
     /// Drops the layout of a venue, because it has changed.
-    pub(crate) fn forget_layout(&self, venue: VenueId) {
-        self.layouts_loading.forget(&venue);
+    pub(crate) fn evict_layout(&self, venue: VenueId) {
+        self.layouts_loading.invalidate(&venue);
         self.layouts.lock().pop(&venue);
     }
 
     /// The name or the city of a venue has changed.
-    pub(crate) fn forget_venue(&self, venue: VenueId) {
-        self.forget_layout(venue);
-        let held: Vec<_> = self.held.lock().values().filter_map(Weak::upgrade).collect();
-        held.iter().filter(|showtime| showtime.info.venue == venue).for_each(|showtime| showtime.forget_billing());
+    pub(crate) fn evict_venue(&self, venue: VenueId) {
+        self.evict_layout(venue);
+        let held: Vec<_> = self.in_use.lock().values().filter_map(Weak::upgrade).collect();
+        held.iter().filter(|showtime| showtime.info.venue == venue).for_each(|showtime| showtime.invalidate_schedule());
     }
 
     /// A showtime whose seats are followed by a feed.
-    pub(crate) async fn seats(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, Fault> {
+    pub(crate) async fn seats(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, ServiceError> {
         let showtime = self.showtime(id).await?;
         if showtime.start_following() {
             let group = showtime.group();
@@ -209,9 +209,9 @@ impl Mirror {
     }
 
     /// Call this when this gateway has made a hold.
-    pub(crate) fn hold_made(&self, hold: HoldId, user: UserId, showtime: &Showtime) {
+    pub(crate) fn record_hold(&self, hold: HoldId, user: UserId, showtime: &Showtime) {
         self.holders.put(hold, Holder { showtime: showtime.id(), user });
-        showtime.answered(Fact::Held(hold));
+        showtime.record_write(SeatWrite::Held(hold));
     }
 
     /// Who has or had a hold, if this gateway knows it.
@@ -220,15 +220,15 @@ impl Mirror {
     }
 
     /// Call this when this gateway has released a hold.
-    pub(crate) fn hold_released(&self, hold: HoldId) {
+    pub(crate) fn record_release(&self, hold: HoldId) {
         let showtime = self.holder(hold).and_then(|holder| self.showtimes.lock().get(&holder.showtime).cloned());
         if let Some(showtime) = showtime {
-            showtime.answered(Fact::Released(hold));
+            showtime.record_write(SeatWrite::Released(hold));
         }
     }
 
     /// How many shard groups there are.
-    pub(crate) async fn group_count(&self) -> Result<u32, Fault> {
+    pub(crate) async fn group_count(&self) -> Result<u32, ServiceError> {
         let last = |answer| match answer {
             DirectoryAnswer::Groups(groups) => groups.iter().map(|record| record.group.0).max(),
             _ => None,
@@ -238,7 +238,7 @@ impl Mirror {
     }
 
     /// Refuses a group that does not exist, since no node could answer for it.
-    pub(crate) async fn check_group(&self, group: GroupId, absent: fn() -> Fault) -> Result<(), Fault> {
+    pub(crate) async fn check_group(&self, group: GroupId, absent: fn() -> ServiceError) -> Result<(), ServiceError> {
         if group == GroupId::DIRECTORY {
             return Err(absent());
         }
@@ -258,20 +258,20 @@ impl Mirror {
     }
 
     /// Call this when a ticket was changed through this gateway.
-    pub(crate) fn ticket_changed(&self, ticket: TicketId, index: u64) {
-        let mut positions = self.positions.lock();
+    pub(crate) fn record_ticket_change(&self, ticket: TicketId, index: u64) {
+        let mut positions = self.ticket_indexes.lock();
         let index = positions.get(&ticket).map_or(index, |&known| known.max(index));
         positions.put(ticket, index);
     }
 
     /// The log index of the last change of a ticket made through this gateway, 0 if there was none.
-    pub(crate) fn ticket_position(&self, ticket: TicketId) -> u64 {
-        self.positions.lock().get(&ticket).copied().unwrap_or(0)
+    pub(crate) fn ticket_log_index(&self, ticket: TicketId) -> u64 {
+        self.ticket_indexes.lock().get(&ticket).copied().unwrap_or(0)
     }
 
     /// Updates the metrics of this cache.
-    pub(crate) fn measure(&self) {
+    pub(crate) fn update_metrics(&self) {
         let age = self.feeds.lock().values().map(Feed::age).max().unwrap_or_default();
-        self.metrics.mirror(age, self.showtimes.lock().len());
+        self.metrics.set_cache_stats(age, self.showtimes.lock().len());
     }
 }

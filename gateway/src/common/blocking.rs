@@ -1,18 +1,18 @@
 //! Expensive work that would hold up other requests: where it runs, and how much of it at once.
 
 use super::config::HeavyWork;
-use super::error::Fault;
+use super::error::ServiceError;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 
 /// Runs expensive work where the configuration wants it. Cheap to clone.
 #[derive(Clone)]
-pub(crate) struct Heavy {
+pub(crate) struct BlockingPool {
     /// `None` if work runs inline.
     permits: Option<Arc<Semaphore>>,
 }
 
-impl Heavy {
+impl BlockingPool {
     pub(crate) fn new(config: HeavyWork) -> Self {
         let permits = match config {
             HeavyWork::Pool(count) => Some(Arc::new(Semaphore::new(count.clamp(1, Semaphore::MAX_PERMITS)))),
@@ -26,19 +26,19 @@ impl Heavy {
         self.permits.as_ref().is_some_and(|permits| permits.available_permits() == 0)
     }
 
-    pub(crate) async fn run<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Result<T, Fault> {
+    pub(crate) async fn run<T: Send + 'static>(&self, work: impl FnOnce() -> T + Send + 'static) -> Result<T, ServiceError> {
         let Some(permits) = &self.permits else {
             return Ok(work());
         };
         // The permit moves into the work, so that a caller who stops waiting does not make room for more.
-        let permit = Arc::clone(permits).acquire_owned().await.map_err(Fault::internal)?;
+        let permit = Arc::clone(permits).acquire_owned().await.map_err(ServiceError::internal)?;
         let (sender, result) = tokio::sync::oneshot::channel();
         // Boxed, so that tokio's task code is compiled once and not for each caller.
         let job: Box<dyn FnOnce() + Send> = Box::new(move || {
             let _permit = permit;
             let _ = sender.send(work());
         });
-        tokio::task::spawn_blocking(job).await.map_err(Fault::internal)?;
-        result.await.map_err(Fault::internal)
+        tokio::task::spawn_blocking(job).await.map_err(ServiceError::internal)?;
+        result.await.map_err(ServiceError::internal)
     }
 }

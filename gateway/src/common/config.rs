@@ -61,17 +61,17 @@ pub struct GatewayConfig {
 impl GatewayConfig {
     /// How long a request waits for a payment provider: three quarters of its own time, so that the buyer is still told not to
     /// pay again. At most 30 seconds.
-    pub fn provider_patience(&self) -> Duration {
+    pub fn provider_timeout(&self) -> Duration {
         (self.request_timeout * 3 / 4).min(PROVIDER_CALL_MAX)
     }
 
     /// Refuses a time limit for requests that leaves a payment provider no time.
     pub(crate) fn check(&self) -> Result<(), String> {
-        if self.provider_patience() >= PROVIDER_PATIENCE_MIN {
+        if self.provider_timeout() >= PROVIDER_TIMEOUT_MIN {
             return Ok(());
         }
         Err(format!(
-            "a request has {:?}, which leaves a payment provider less than {PROVIDER_PATIENCE_MIN:?}",
+            "a request has {:?}, which leaves a payment provider less than {PROVIDER_TIMEOUT_MIN:?}",
             self.request_timeout
         ))
     }
@@ -79,7 +79,7 @@ impl GatewayConfig {
 
 /// How long any call to a payment provider may take, also when no request waits for it.
 pub(crate) const PROVIDER_CALL_MAX: Duration = Duration::from_secs(30);
-const PROVIDER_PATIENCE_MIN: Duration = Duration::from_secs(2);
+const PROVIDER_TIMEOUT_MIN: Duration = Duration::from_secs(2);
 
 /// Where work runs that takes a quarter of a millisecond or more.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -14,17 +14,17 @@ use vestibule_engine::{GroupId, Outcome, Refusal, SeatIndex, ShowtimeId, Timesta
 ///
 /// `replayed` tells whether it follows from the remembered reply to an earlier command under the same key.
 #[derive(Debug, Clone, PartialEq, thiserror::Error)]
-pub(crate) enum Fault {
+pub(crate) enum ServiceError {
     /// The engine has refused, or would. `seats` are the names of those that the refusal is about.
-    #[error("{}", in_units_of_callers(.refusal))]
+    #[error("{}", refusal_message(.refusal))]
     Refused { refusal: Refusal, seats: Vec<String>, replayed: bool },
     /// Another fault, which is about this field of the input.
-    #[error("{fault}")]
-    OfField { field: &'static str, fault: Box<Fault> },
+    #[error("{error}")]
+    InField { field: &'static str, error: Box<ServiceError> },
 
     // Who asks.
     #[error(transparent)]
-    Token(#[from] TokenFault),
+    Token(#[from] TokenError),
     #[error("{0}")]
     WrongToken(&'static str),
     #[error("{0}")]
@@ -46,7 +46,7 @@ pub(crate) enum Fault {
     Busy(#[from] vestibule_auth::password::Busy),
     /// It may be tried again in so many seconds.
     #[error("there were too many tries for this address")]
-    TooOften(u32),
+    Throttled(u32),
     #[error("this belongs to another organisation")]
     WrongOrganisation,
     #[error("{0}")]
@@ -56,24 +56,24 @@ pub(crate) enum Fault {
     #[error("this code does not exist, or has expired")]
     NoSuchCode,
     #[error("this link has been used, or has ended")]
-    SignInOver,
+    SignInLinkExpired,
     #[error("this link was replaced by a new one")]
     LinkReplaced,
 
     // What they ask for.
     #[error("this needs an Idempotency-Key header, so that repeating it is safe")]
-    KeyRequired,
+    IdempotencyKeyRequired,
     #[error("{0}")]
     Malformed(String),
     #[error("one request names {max} seats at most")]
-    TooManyNamed { max: usize },
+    TooManySeats { max: usize },
     #[error("a seat is named more than once")]
-    NamedTwice { seats: Vec<String> },
+    DuplicateSeats { seats: Vec<String> },
     #[error("{} of the seats do not exist here", .seats.len())]
     UnknownSeats { seats: Vec<String> },
     /// A line of a text that names seats.
     #[error("{line}: {reason}")]
-    UnreadSeats { line: String, reason: String },
+    InvalidSeatList { line: String, reason: String },
     #[error("there is no area called {area:?}")]
     UnknownArea { area: String },
     #[error(
@@ -97,11 +97,11 @@ pub(crate) enum Fault {
     #[error("there is no such account, or no such payment of the sandbox")]
     NoSuchAccount,
     #[error("the notice is refused: {0}")]
-    BadNotice(vestibule_payments::BadNotice),
+    InvalidWebhook(vestibule_payments::InvalidWebhook),
     #[error("the file cannot be used: {0}")]
     BadFile(vestibule_payments::bank::statement::BadFile),
     #[error("the file makes no picture: {0}")]
-    NoPicture(vestibule_picture::Unfit),
+    InvalidImage(vestibule_picture::ImageError),
 
     // How things stand.
     #[error("this ticket does not take part in a draw yet")]
@@ -146,7 +146,7 @@ pub(crate) enum Fault {
 
     // What operators ask of the nodes.
     #[error("this gateway is not configured to manage the cluster")]
-    NoWayToNodes,
+    AdminNotConfigured,
     #[error("this gateway can view the cluster, but not change it: use `{command}`")]
     UseCommand { command: String },
     #[error("{0}")]
@@ -156,7 +156,7 @@ pub(crate) enum Fault {
     #[error("{reason}")]
     TooFewNodes { reason: String, left: u32 },
     #[error("{0}")]
-    NotDone(String),
+    AdminFailed(String),
 
     // Accidents.
     #[error(transparent)]
@@ -164,7 +164,7 @@ pub(crate) enum Fault {
     #[error("{0}")]
     Unavailable(String),
     #[error("the payment provider does not answer")]
-    ProviderSilent,
+    ProviderTimeout,
     #[error("the payment provider cannot be reached just now")]
     ProviderUnavailable,
     #[error("there are more orders than a report can list")]
@@ -178,7 +178,7 @@ pub(crate) enum Fault {
 
 /// Why a token is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum TokenFault {
+pub(crate) enum TokenError {
     #[error("the token is not a signed token of ours")]
     Malformed,
     #[error("the token is signed with a key that is not known here")]
@@ -188,7 +188,7 @@ pub(crate) enum TokenFault {
     #[error("the token has expired")]
     Expired,
     #[error("the token is not valid yet")]
-    NotYet,
+    NotYetValid,
     #[error("the token is for another service")]
     WrongAudience,
     #[error("the token is from another issuer")]
@@ -196,12 +196,12 @@ pub(crate) enum TokenFault {
     #[error("the token is signed with a key that was retired")]
     RetiredKey,
     #[error("the membership or API key behind the token has ended")]
-    Withdrawn,
+    Revoked,
     #[error("guests are not allowed here")]
     Guest,
 }
 
-impl Fault {
+impl ServiceError {
     /// A bug of ours. The cause goes to the log, not to whoever asked.
     pub(crate) fn internal(what: impl Display) -> Self {
         tracing::error!(%what, "a request met a mistake of ours");
@@ -220,17 +220,17 @@ impl Fault {
     }
 
     /// The same fault, as one of this field of the input.
-    pub(crate) fn of_field(self, field: &'static str) -> Self {
-        Self::OfField { field, fault: Box::new(self) }
+    pub(crate) fn for_field(self, field: &'static str) -> Self {
+        Self::InField { field, error: Box::new(self) }
     }
 
     /// Its code in the public contract.
     pub(crate) fn code(&self) -> Code {
         match self {
             Self::Refused { refusal, .. } => Code::of(refusal),
-            Self::OfField { fault, .. } => fault.code(),
-            Self::Token(TokenFault::Guest) => Code::GuestsNotAllowed,
-            Self::Token(TokenFault::Expired) => Code::TokenExpired,
+            Self::InField { error: service_error, .. } => service_error.code(),
+            Self::Token(TokenError::Guest) => Code::GuestsNotAllowed,
+            Self::Token(TokenError::Expired) => Code::TokenExpired,
             Self::Token(_) => Code::InvalidToken,
             Self::WrongToken(_) => Code::WrongToken,
             Self::WrongRole(_) | Self::LacksScope(_) => Code::WrongRole,
@@ -240,19 +240,19 @@ impl Fault {
             Self::NoSuchKey => Code::NoSuchKey,
             Self::OAuth(code, _) => *code,
             Self::Busy(_) => Code::Overloaded,
-            Self::TooOften(_) => Code::TooManyTries,
+            Self::Throttled(_) => Code::TooManyTries,
             Self::WrongOrganisation => Code::WrongOrganisation,
             Self::NotAdmitted(_) => Code::NotAdmitted,
             Self::CodeRequired => Code::CodeRequired,
             Self::NoSuchCode => Code::NoSuchCode,
-            Self::SignInOver => Code::NoSuchSignIn,
+            Self::SignInLinkExpired => Code::NoSuchSignIn,
             Self::LinkReplaced => Code::LinkOver,
-            Self::NoPicture(_) => Code::NoPicture,
-            Self::KeyRequired => Code::IdempotencyKeyRequired,
+            Self::InvalidImage(_) => Code::NoPicture,
+            Self::IdempotencyKeyRequired => Code::IdempotencyKeyRequired,
             Self::Malformed(_) => Code::MalformedRequest,
-            Self::TooManyNamed { .. } => Code::TooManySeats,
-            Self::NamedTwice { .. } => Code::SeatNamedTwice,
-            Self::UnknownSeats { .. } | Self::UnreadSeats { .. } => Code::NoSuchSeat,
+            Self::TooManySeats { .. } => Code::TooManySeats,
+            Self::DuplicateSeats { .. } => Code::SeatNamedTwice,
+            Self::UnknownSeats { .. } | Self::InvalidSeatList { .. } => Code::NoSuchSeat,
             Self::UnknownArea { .. } => Code::NoSuchArea,
             Self::NeedNotStated { .. } => Code::NeedNotStated,
             Self::UnknownTimeZone { .. } => Code::UnknownTimeZone,
@@ -263,7 +263,7 @@ impl Fault {
             Self::UnknownCard => Code::UnknownCard,
             Self::PaymentRefused => Code::PaymentRefused,
             Self::NoSuchAccount => Code::NotFound,
-            Self::BadNotice(_) => Code::InvalidNotice,
+            Self::InvalidWebhook(_) => Code::InvalidNotice,
             Self::BadFile(_) => Code::UnreadableFile,
             Self::ProviderUnavailable => Code::ProviderUnavailable,
             Self::NoReceipt => Code::NoReceipt,
@@ -280,14 +280,14 @@ impl Fault {
             Self::CannotMove(_) => Code::CannotMove,
             Self::NotRelayed(_) => Code::NotRelayed,
             Self::NoSuchEndpoint => Code::NoSuchEndpoint,
-            Self::NoWayToNodes => Code::NoWayToNodes,
+            Self::AdminNotConfigured => Code::NoWayToNodes,
             Self::UseCommand { .. } | Self::OnlyOperators(_) => Code::OnlyOperators,
             Self::NoSuchNode(_) => Code::NoSuchNode,
             Self::TooFewNodes { .. } => Code::TooFewNodes,
-            Self::NotDone(_) => Code::NotDone,
+            Self::AdminFailed(_) => Code::NotDone,
             Self::Cluster(error) => code_of_call(error),
             Self::Unavailable(_) => Code::Unavailable,
-            Self::ProviderSilent => Code::OutcomeUnknown,
+            Self::ProviderTimeout => Code::OutcomeUnknown,
             Self::TooManyOrders => Code::AtCapacity,
             Self::TooManyStreams => Code::TooManyStreams,
             Self::Internal => Code::Internal,
@@ -295,29 +295,29 @@ impl Fault {
     }
 
     /// Whether the request was all right, and failed on our side.
-    pub(crate) fn is_accident(&self) -> bool {
-        self.code().is_accident()
+    pub(crate) fn is_server_error(&self) -> bool {
+        self.code().is_server_error()
     }
 
     /// Whether what was named does not exist, or belongs to somebody else.
-    pub(crate) fn is_absence(&self) -> bool {
+    pub(crate) fn is_not_found(&self) -> bool {
         self.code().is_absence()
     }
 }
 
-impl From<Refusal> for Fault {
+impl From<Refusal> for ServiceError {
     fn from(refusal: Refusal) -> Self {
         Self::refused(refusal, None, false)
     }
 }
 
-impl From<vestibule_engine::Denial> for Fault {
+impl From<vestibule_engine::Denial> for ServiceError {
     fn from(denial: vestibule_engine::Denial) -> Self {
         Refusal::from(denial).into()
     }
 }
 
-impl From<CallError> for Fault {
+impl From<CallError> for ServiceError {
     fn from(error: CallError) -> Self {
         match error {
             CallError::Refused { refusal, replayed } => Self::refused(refusal, None, replayed),
@@ -328,16 +328,16 @@ impl From<CallError> for Fault {
     }
 }
 
-impl From<vestibule_notifications::LetterError> for Fault {
-    fn from(error: vestibule_notifications::LetterError) -> Self {
+impl From<vestibule_notifications::ComposeError> for ServiceError {
+    fn from(error: vestibule_notifications::ComposeError) -> Self {
         match error {
-            vestibule_notifications::LetterError::Cluster(error) => error.into(),
+            vestibule_notifications::ComposeError::Cluster(error) => error.into(),
             error => Self::internal(error),
         }
     }
 }
 
-impl From<AdminError> for Fault {
+impl From<AdminError> for ServiceError {
     fn from(error: AdminError) -> Self {
         let reason = error.to_string();
         match error {
@@ -347,7 +347,7 @@ impl From<AdminError> for Fault {
             AdminError::NotRead(error) => CallError::from(error).into(),
             AdminError::NoSuchNode(_) => Self::NoSuchNode(reason),
             AdminError::TooFewNodes { left, .. } => Self::TooFewNodes { reason, left },
-            AdminError::Failed(_) => Self::NotDone(reason),
+            AdminError::Failed(_) => Self::AdminFailed(reason),
             AdminError::Isolated(_) => Self::Unavailable(reason),
         }
     }
@@ -376,37 +376,37 @@ pub(crate) fn code_of_call(error: &CallError) -> Code {
 }
 
 /// The value of a field is not allowed.
-pub(crate) fn out_of_bounds(field: &str, reason: impl Into<String>) -> Fault {
+pub(crate) fn out_of_bounds(field: &str, reason: impl Into<String>) -> ServiceError {
     Refusal::out_of_bounds(field, reason).into()
 }
 
 /// An outcome that does not belong to its command.
-pub(crate) fn unexpected(outcome: &Outcome) -> Fault {
-    Fault::internal(format!("a command gave {outcome:?}"))
+pub(crate) fn unexpected(outcome: &Outcome) -> ServiceError {
+    ServiceError::internal(format!("a command gave {outcome:?}"))
 }
 
-pub(crate) fn no_such_event() -> Fault {
+pub(crate) fn no_such_event() -> ServiceError {
     Refusal::NoSuchEvent.into()
 }
 
-pub(crate) fn no_such_showtime() -> Fault {
+pub(crate) fn no_such_showtime() -> ServiceError {
     Refusal::NoSuchShowtime.into()
 }
 
-pub(crate) fn no_such_ticket() -> Fault {
+pub(crate) fn no_such_ticket() -> ServiceError {
     Refusal::NoSuchTicket.into()
 }
 
-pub(crate) fn no_such_hold() -> Fault {
+pub(crate) fn no_such_hold() -> ServiceError {
     Refusal::NoSuchHold.into()
 }
 
-pub(crate) fn no_such_order() -> Fault {
+pub(crate) fn no_such_order() -> ServiceError {
     Refusal::NoSuchOrder.into()
 }
 
 /// The text of a refusal. The engine counts in milliseconds; for fields whose name ends in `Seconds`, callers do not.
-fn in_units_of_callers(refusal: &Refusal) -> String {
+fn refusal_message(refusal: &Refusal) -> String {
     let Refusal::OutOfBounds { field, reason } = refusal else { return refusal.to_string() };
     if !field.ends_with("Seconds") {
         return refusal.to_string();
@@ -424,7 +424,7 @@ mod tests {
 
     #[test]
     fn bounds_are_told_in_the_units_in_which_callers_set_a_field() {
-        let refused = |sale: Sale| Fault::from(sale.validate().expect_err("it is out of bounds"));
+        let refused = |sale: Sale| ServiceError::from(sale.validate().expect_err("it is out of bounds"));
         let says = |sale| refused(sale).to_string();
         let hold = |secs| Sale { hold_ttl: Millis::from_secs(secs), ..Sale::default() };
         assert_eq!(says(hold(90_000)), "holdSeconds is out of bounds: 90000 is not between 1 and 86400");

@@ -1,6 +1,6 @@
 //! Idempotency keys, and the request ids that follow from them.
 
-use super::error::Fault;
+use super::error::ServiceError;
 use sha2::{Digest, Sha256};
 use vestibule_api::hex::hex;
 use vestibule_cluster::seams::IdSource;
@@ -28,7 +28,7 @@ impl IdempotencyKey {
 
     /// The request id for this user and key: always the same, on every gateway. The engine compares the commands under
     /// one request id, so a key that is reused for something else is refused. Without a key: a fresh id.
-    pub(crate) fn request(&self, ids: &dyn IdSource, subject: UserId) -> RequestId {
+    pub(crate) fn request_id(&self, ids: &dyn IdSource, subject: UserId) -> RequestId {
         match &self.0 {
             Some(key) => derive(&[subject.to_string().as_bytes(), key.as_bytes()]),
             None => RequestId(ids.draw()),
@@ -36,8 +36,8 @@ impl IdempotencyKey {
     }
 
     /// The key itself, where one is required.
-    pub(crate) fn required(&self) -> Result<&str, Fault> {
-        self.0.as_deref().ok_or(Fault::KeyRequired)
+    pub(crate) fn required(&self) -> Result<&str, ServiceError> {
+        self.0.as_deref().ok_or(ServiceError::IdempotencyKeyRequired)
     }
 }
 

@@ -14,7 +14,7 @@ use std::time::Duration;
 use vestibule_cluster::calls::CallCounter;
 use vestibule_cluster::ids::NodeId;
 use vestibule_cluster::seams::Clock;
-use vestibule_cluster::tls::CertificateFigures;
+use vestibule_cluster::tls::CertificateMetrics;
 use vestibule_cluster::{Applied, CallError};
 use vestibule_engine::PaymentOutcome;
 
@@ -36,16 +36,16 @@ struct Counters {
     clock_ahead: Gauge,
     proposals: Family<ResultLabels, Counter>,
     queries: Family<ResultLabels, Counter>,
-    mirror_age: Gauge<f64, AtomicU64>,
-    mirror_showtimes: Gauge,
-    mirror_snapshots: Counter,
+    cache_age: Gauge<f64, AtomicU64>,
+    cache_showtimes: Gauge,
+    cache_snapshots: Counter,
     streams: Family<StreamLabels, Gauge>,
     streams_ended: Family<StreamEndLabels, Counter>,
     reconciled: Family<ReconciledLabels, Counter>,
     refunds_due: Gauge,
     provider_errors: Family<AccountLabels, Counter>,
-    notices: Family<AccountLabels, Counter>,
-    certificates: CertificateFigures,
+    provider_webhooks: Family<AccountLabels, Counter>,
+    certificates: CertificateMetrics,
 }
 
 /// The kinds of streams.
@@ -177,7 +177,7 @@ impl Metrics {
         }
         let reconciled = Family::<ReconciledLabels, Counter>::default();
         registry.register("money_settled", "Charges and refunds under way that were reconciled", reconciled.clone());
-        for outcome in Reconciled::ALL {
+        for outcome in ReconcileOutcome::ALL {
             drop(reconciled.get_or_create(&ReconciledLabels { outcome: outcome.as_str() }));
         }
         let refunds_due = Gauge::default();
@@ -185,7 +185,7 @@ impl Metrics {
         let [provider_errors, notices] = [(); 2].map(|()| Family::<AccountLabels, Counter>::default());
         registry.register("provider_errors", "Calls to payment providers without a result", provider_errors.clone());
         registry.register("payment_notices", "Notices of payment providers", notices.clone());
-        let certificates = CertificateFigures::new(clock);
+        let certificates = CertificateMetrics::new(clock);
         registry.register_collector(Box::new(certificates.clone()));
         Self(Arc::new(Counters {
             registry,
@@ -201,26 +201,26 @@ impl Metrics {
             clock_ahead,
             proposals,
             queries,
-            mirror_age,
-            mirror_showtimes,
-            mirror_snapshots,
+            cache_age: mirror_age,
+            cache_showtimes: mirror_showtimes,
+            cache_snapshots: mirror_snapshots,
             streams,
             streams_ended,
             reconciled,
             refunds_due,
             provider_errors,
-            notices,
+            provider_webhooks: notices,
             certificates,
         }))
     }
 
     /// The metrics of the certificates that this gateway presents.
-    pub(crate) fn certificates(&self) -> &CertificateFigures {
+    pub(crate) fn certificates(&self) -> &CertificateMetrics {
         &self.0.certificates
     }
 
     /// Counts an answered request.
-    pub(crate) fn answered(&self, method: &str, route: &Arc<str>, status: u16, took: Duration) {
+    pub(crate) fn record_response(&self, method: &str, route: &Arc<str>, status: u16, took: Duration) {
         let method = method_label(method);
         let labels = RequestLabels { method, route: Arc::clone(route), status };
         self.0.requests.get_or_create(&labels).inc();
@@ -229,29 +229,29 @@ impl Metrics {
     }
 
     /// The metrics of one kind of answer, for who counts so many that looking them up would show.
-    pub(crate) fn answers(&self, method: &'static str, route: &str, status: u16) -> Answers {
+    pub(crate) fn for_route(&self, method: &'static str, route: &str, status: u16) -> RouteMetrics {
         let requests = self.0.requests.get_or_create(&RequestLabels { method, route: route.into(), status }).clone();
         let seconds = self.0.seconds.get_or_create(&RouteLabels { method, route: route.into() }).clone();
-        Answers { requests, seconds }
+        RouteMetrics { requests, seconds }
     }
 
     /// Counts a request as under way while the value lives.
-    pub(crate) fn in_flight(&self) -> Counted {
+    pub(crate) fn in_flight(&self) -> GaugeGuard {
         self.0.in_flight.inc();
-        Counted(self.0.in_flight.clone())
+        GaugeGuard(self.0.in_flight.clone())
     }
 
     /// Counts a connection as open while the value lives.
-    pub(crate) fn connected(&self) -> Counted {
+    pub(crate) fn connected(&self) -> GaugeGuard {
         self.0.connections.inc();
-        Counted(self.0.connections.clone())
+        GaugeGuard(self.0.connections.clone())
     }
 
     /// Counts a stream as open while the value lives.
-    pub(crate) fn stream_opened(&self, stream: &'static str) -> Counted {
+    pub(crate) fn stream_opened(&self, stream: &'static str) -> GaugeGuard {
         let streams = self.0.streams.get_or_create(&StreamLabels { stream }).clone();
         streams.inc();
-        Counted(streams)
+        GaugeGuard(streams)
     }
 
     /// A stream ended, or was refused.
@@ -260,7 +260,7 @@ impl Metrics {
     }
 
     /// A payment or refund was reconciled, or an attempt failed.
-    pub(crate) fn reconciled(&self, outcome: Reconciled) {
+    pub(crate) fn reconciled(&self, outcome: ReconcileOutcome) {
         self.0.reconciled.get_or_create(&ReconciledLabels { outcome: outcome.as_str() }).inc();
     }
 
@@ -271,7 +271,7 @@ impl Metrics {
             drop(self.0.provider_errors.get_or_create(&labels(outcome)));
         }
         for outcome in ["accepted", "refused"] {
-            drop(self.0.notices.get_or_create(&labels(outcome)));
+            drop(self.0.provider_webhooks.get_or_create(&labels(outcome)));
         }
     }
 
@@ -279,9 +279,9 @@ impl Metrics {
         self.0.provider_errors.get_or_create(&AccountLabels { account: account.to_owned(), outcome }).inc();
     }
 
-    pub(crate) fn notice(&self, account: &str, is_accepted: bool) {
+    pub(crate) fn record_provider_webhook(&self, account: &str, is_accepted: bool) {
         let outcome = if is_accepted { "accepted" } else { "refused" };
-        self.0.notices.get_or_create(&AccountLabels { account: account.to_owned(), outcome }).inc();
+        self.0.provider_webhooks.get_or_create(&AccountLabels { account: account.to_owned(), outcome }).inc();
     }
 
     pub(crate) fn refunds_due(&self, orders: u64) {
@@ -289,9 +289,9 @@ impl Metrics {
     }
 
     /// A request got no place.
-    pub(crate) fn shed(&self, full: Full) {
+    pub(crate) fn shed(&self, full: ShedReason) {
         self.0.shed.inc();
-        if full == Full::Share {
+        if full == ShedReason::Share {
             self.0.shed_from_share.inc();
         }
     }
@@ -301,7 +301,7 @@ impl Metrics {
     }
 
     /// Which nodes there are, and whether each cannot be reached.
-    pub(crate) fn nodes(&self, nodes: impl Iterator<Item = (NodeId, bool)>) {
+    pub(crate) fn set_unreachable_nodes(&self, nodes: impl Iterator<Item = (NodeId, bool)>) {
         // A node that was removed has no figure any more.
         self.0.nodes_unreached.clear();
         for (node, is_unreached) in nodes {
@@ -313,17 +313,17 @@ impl Metrics {
         self.0.clock_ahead.set(millis);
     }
 
-    pub(crate) fn limited(&self) {
+    pub(crate) fn record_rate_limited(&self) {
         self.0.limited.inc();
     }
 
     pub(crate) fn snapshot_loaded(&self) {
-        self.0.mirror_snapshots.inc();
+        self.0.cache_snapshots.inc();
     }
 
-    pub(crate) fn mirror(&self, age: Duration, showtimes: usize) {
-        self.0.mirror_age.set(age.as_secs_f64());
-        self.0.mirror_showtimes.set(i64::try_from(showtimes).unwrap_or(i64::MAX));
+    pub(crate) fn set_cache_stats(&self, age: Duration, showtimes: usize) {
+        self.0.cache_age.set(age.as_secs_f64());
+        self.0.cache_showtimes.set(i64::try_from(showtimes).unwrap_or(i64::MAX));
     }
 
     /// Everything in the text format of Prometheus.
@@ -340,22 +340,22 @@ impl Metrics {
 }
 
 /// The metrics of one kind of answer.
-pub(crate) struct Answers {
+pub(crate) struct RouteMetrics {
     requests: Counter,
     seconds: Histogram,
 }
 
-impl Answers {
-    pub(crate) fn count(&self, took: Duration) {
+impl RouteMetrics {
+    pub(crate) fn record(&self, took: Duration) {
         self.requests.inc();
         self.seconds.observe(took.as_secs_f64());
     }
 }
 
 /// Counts as one in a gauge while it exists.
-pub(crate) struct Counted(Gauge);
+pub(crate) struct GaugeGuard(Gauge);
 
-impl Drop for Counted {
+impl Drop for GaugeGuard {
     fn drop(&mut self) {
         self.0.dec();
     }
@@ -376,7 +376,7 @@ fn method_label(method: &str) -> &'static str {
 
 impl CallCounter for Metrics {
     fn proposed(&self, result: Result<&Applied, &CallError>) {
-        super::effects::note(result);
+        super::effects::record(result);
         let result = match result {
             Ok(Applied { result: Ok(_), .. }) => "done",
             Ok(_) => "refused",
@@ -393,7 +393,7 @@ impl CallCounter for Metrics {
 
 /// Why there is no place.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Full {
+pub(crate) enum ShedReason {
     /// All places are taken.
     Gateway,
     /// The show, or its group, has its share.
@@ -402,7 +402,7 @@ pub(crate) enum Full {
 
 /// What became of a payment or refund under way.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Reconciled {
+pub(crate) enum ReconcileOutcome {
     /// The card had been charged.
     Charged,
     /// The card had been declined.
@@ -417,7 +417,7 @@ pub(crate) enum Reconciled {
     Unanswered,
 }
 
-impl Reconciled {
+impl ReconcileOutcome {
     /// All of them.
     pub(crate) const ALL: [Self; 6] =
         [Self::Charged, Self::Declined, Self::GivenUp, Self::Refunded, Self::RefundFailed, Self::Unanswered];

@@ -8,24 +8,24 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// How many people may come again to one gateway in a second.
-pub(crate) const RETURNS_PER_SECOND: u32 = 2_000;
+pub(crate) const RETRIES_PER_SECOND: u32 = 2_000;
 /// Nobody is sent away for longer. When all moments until then are given away, they are given a second time.
-const PAUSE_MAX: Duration = Duration::from_secs(60);
+const DELAY_MAX: Duration = Duration::from_secs(60);
 
 /// The moments at which clients come again.
 #[derive(Debug, Default)]
-pub(crate) struct Returns {
+pub(crate) struct RetrySchedule {
     /// The last moment that was given away.
     last: Mutex<Option<Instant>>,
 }
 
-impl Returns {
+impl RetrySchedule {
     /// After how many seconds the next client that is turned away may come again.
     pub(crate) fn next_secs(&self) -> u32 {
         let now = Instant::now();
         let mut last = self.last.lock();
-        let begin = last.filter(|last| (now..now + PAUSE_MAX).contains(last)).unwrap_or(now);
-        let next = begin + Duration::from_secs(1) / RETURNS_PER_SECOND;
+        let begin = last.filter(|last| (now..now + DELAY_MAX).contains(last)).unwrap_or(now);
+        let next = begin + Duration::from_secs(1) / RETRIES_PER_SECOND;
         *last = Some(next);
         1 + (next - now).as_secs() as u32
     }
@@ -39,19 +39,19 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_crowd_that_is_turned_away_comes_back_bit_by_bit() {
-        let returns = Returns::default();
+        let schedule = RetrySchedule::default();
         let mut by_second = BTreeMap::<u32, u32>::new();
         for _ in 0..100_000 {
-            *by_second.entry(returns.next_secs()).or_default() += 1;
+            *by_second.entry(schedule.next_secs()).or_default() += 1;
         }
         assert_eq!(by_second.keys().copied().collect::<Vec<_>>(), (1..=51).collect::<Vec<_>>());
-        assert!(by_second.values().all(|&count| count <= RETURNS_PER_SECOND), "{by_second:?}");
+        assert!(by_second.values().all(|&count| count <= RETRIES_PER_SECOND), "{by_second:?}");
         // More than can come within a minute are spread over that minute all the same.
         for _ in 0..140_000 {
-            *by_second.entry(returns.next_secs()).or_default() += 1;
+            *by_second.entry(schedule.next_secs()).or_default() += 1;
         }
-        assert!(by_second.len() <= 61 && by_second.values().all(|&count| count <= 2 * RETURNS_PER_SECOND + 1));
+        assert!(by_second.len() <= 61 && by_second.values().all(|&count| count <= 2 * RETRIES_PER_SECOND + 1));
         advance(Duration::from_secs(60)).await;
-        assert_eq!(returns.next_secs(), 1, "the crowd is gone");
+        assert_eq!(schedule.next_secs(), 1, "the crowd is gone");
     }
 }

@@ -3,8 +3,8 @@
 //! Only public data is compressed. If a secret were compressed together with somebody else's input, the length would
 //! reveal parts of the secret.
 
-use super::blocking::Heavy;
-use super::error::Fault;
+use super::blocking::BlockingPool;
+use super::error::ServiceError;
 use bytes::Bytes;
 use flate2::Compression;
 use flate2::write::GzEncoder;
@@ -16,7 +16,7 @@ use vestibule_api::hex::hex;
 /// Shorter bodies are not compressed: it would save next to nothing.
 const GZIP_LEN_MIN: usize = 512;
 /// Longer bodies are compressed by [`Heavy`]; up to this length it takes less than a quarter of a millisecond.
-const LIGHT_LEN_MAX: usize = 16 << 10;
+const INLINE_GZIP_LEN_MAX: usize = 16 << 10;
 
 /// A body for many responses. Clones share the bytes.
 #[derive(Debug, Clone)]
@@ -43,21 +43,21 @@ impl SharedBody {
     }
 
     /// The compressed bytes, if the client accepts them and they are shorter.
-    pub(crate) async fn gzip_for(&self, takes_gzip: bool, heavy: &Heavy) -> Result<Option<Bytes>, Fault> {
-        if let Some(gzip) = self.gzip_at_hand(takes_gzip) {
+    pub(crate) async fn gzip_for(&self, takes_gzip: bool, pool: &BlockingPool) -> Result<Option<Bytes>, ServiceError> {
+        if let Some(gzip) = self.try_gzip(takes_gzip) {
             return Ok(gzip);
         }
         let body = self.clone();
-        heavy.run(move || body.gzip()).await
+        pool.run(move || body.gzip()).await
     }
 
     /// The same, unless it is heavy work that is still to be done.
-    pub(crate) fn gzip_at_hand(&self, takes_gzip: bool) -> Option<Option<Bytes>> {
+    pub(crate) fn try_gzip(&self, takes_gzip: bool) -> Option<Option<Bytes>> {
         let len = self.0.plain.len();
         if len < GZIP_LEN_MIN || !takes_gzip {
             return Some(None);
         }
-        (len <= LIGHT_LEN_MAX || self.0.gzip.get().is_some()).then(|| self.gzip())
+        (len <= INLINE_GZIP_LEN_MAX || self.0.gzip.get().is_some()).then(|| self.gzip())
     }
 }
 

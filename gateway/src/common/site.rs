@@ -5,12 +5,12 @@
 pub(crate) struct Site {
     pub(crate) origin: String,
     /// Whether the address was configured. If not, it is that of the socket.
-    pub(crate) is_given: bool,
+    pub(crate) is_configured: bool,
 }
 
 impl Default for Site {
     fn default() -> Self {
-        Self { origin: "http://localhost".to_owned(), is_given: false }
+        Self { origin: "http://localhost".to_owned(), is_configured: false }
     }
 }
 
@@ -20,7 +20,7 @@ impl Site {
     }
 
     /// Whether others on the network can read what browsers send here.
-    pub(crate) fn is_exposed(&self) -> bool {
+    pub(crate) fn is_insecure(&self) -> bool {
         let host = self.origin.strip_prefix("http://");
         let is_loopback = |host: &str| ["localhost", "127.", "[::1]"].iter().any(|own| host.starts_with(own));
         host.is_some_and(|host| !is_loopback(host))

@@ -1,6 +1,6 @@
 //! Tables that people open in a spreadsheet. Text stays text there, never a formula, whoever wrote it.
 
-use super::error::Fault;
+use super::error::ServiceError;
 use jiff::civil::Date;
 use rust_xlsxwriter::{DocProperties, ExcelDateTime, Format, Workbook, XlsxError};
 use std::borrow::Cow;
@@ -27,12 +27,12 @@ pub(crate) struct Table {
 
 /// The file formats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub(crate) enum ExportFormat {
     Csv,
     Xlsx,
 }
 
-impl Kind {
+impl ExportFormat {
     /// The extension of the file's name.
     pub(crate) const fn as_str(self) -> &'static str {
         match self {
@@ -51,10 +51,10 @@ impl Kind {
 
 impl Table {
     /// The whole file. `now` is stored in it as its creation time.
-    pub(crate) fn write(&self, kind: Kind, now: Timestamp) -> Result<Vec<u8>, Fault> {
+    pub(crate) fn write(&self, kind: ExportFormat, now: Timestamp) -> Result<Vec<u8>, ServiceError> {
         match kind {
-            Kind::Csv => self.csv().map_err(Fault::internal),
-            Kind::Xlsx => self.xlsx(now).map_err(Fault::internal),
+            ExportFormat::Csv => self.csv().map_err(ServiceError::internal),
+            ExportFormat::Xlsx => self.xlsx(now).map_err(ServiceError::internal),
         }
     }
 
@@ -70,7 +70,7 @@ impl Table {
         for row in &self.rows {
             writer.write_record(row.iter().map(|cell| {
                 match cell {
-                    Cell::Text(text) => plain(text),
+                    Cell::Text(text) => escape_formula(text),
                     Cell::Number(number) => number.to_string().into(),
                     Cell::Money(money) => decimal(*money).replace('.', point).into(),
                     Cell::Day(day) => day.to_string().into(),
@@ -129,7 +129,7 @@ pub(crate) fn headers(export: &str, keys: &str, language: Language) -> Vec<Strin
 }
 
 /// A text that no spreadsheet takes for a formula, even without quotes: if needed, an apostrophe is put before it.
-fn plain(text: &str) -> Cow<'_, str> {
+fn escape_formula(text: &str) -> Cow<'_, str> {
     let first = text.trim_start_matches([' ', '\u{a0}']).chars().next();
     // Where people write Chinese or Japanese, the wide forms count as well.
     let begins_formula = matches!(first, Some('=' | '+' | '-' | '@' | '\t' | '\r' | '\n' | '＝' | '＋' | '－' | '＠'));

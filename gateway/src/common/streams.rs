@@ -1,9 +1,9 @@
 //! The streams that are open: how many there may be, and how they end when the gateway stops.
 
 use super::config::GatewayConfig;
-use super::error::Fault;
-use super::metrics::{Counted, Metrics, StreamEnd};
-use super::retry_after::RETURNS_PER_SECOND;
+use super::error::ServiceError;
+use super::metrics::{GaugeGuard, Metrics, StreamEnd};
+use super::retry_after::RETRIES_PER_SECOND;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
@@ -12,7 +12,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 /// After so much silence something is sent, so that either end notices when the other is gone.
 pub(crate) const HEARTBEAT: Duration = Duration::from_secs(20);
 /// The least time over which clients spread when they reconnect.
-const SPREAD_MIN: Duration = Duration::from_secs(5);
+const RECONNECT_WINDOW_MIN: Duration = Duration::from_secs(5);
 /// The most streams that a gateway can be told to allow.
 const STREAMS_MAX: u32 = 1 << 24;
 
@@ -23,7 +23,7 @@ pub(crate) struct Streams {
     metrics: Metrics,
     stopping: watch::Sender<bool>,
     /// The time over which the clients spread when the gateway stops.
-    last_spread: OnceLock<Duration>,
+    shutdown_window: OnceLock<Duration>,
 }
 
 impl Streams {
@@ -32,11 +32,11 @@ impl Streams {
         let count_max = (config.connections_max - config.connections_max / 5).clamp(1, STREAMS_MAX as usize) as u32;
         let permits = Arc::new(Semaphore::new(count_max as usize));
         let stopping = watch::Sender::new(false);
-        Self { permits, count_max: AtomicU32::new(count_max), metrics, stopping, last_spread: OnceLock::new() }
+        Self { permits, count_max: AtomicU32::new(count_max), metrics, stopping, shutdown_window: OnceLock::new() }
     }
 
     /// Sets how many streams may be open at once. It is called before there are any.
-    pub(crate) fn allow(&self, count: u32) {
+    pub(crate) fn set_limit(&self, count: u32) {
         let count = count.clamp(1, STREAMS_MAX);
         let before = self.count_max.swap(count, Ordering::Relaxed);
         self.permits.add_permits(count.saturating_sub(before) as usize);
@@ -45,12 +45,12 @@ impl Streams {
 
     /// The time over which the clients of this gateway spread when they reconnect to others. It follows their number,
     /// since they all lose their streams at once.
-    pub(crate) fn spread(&self) -> Duration {
-        if let Some(spread) = self.last_spread.get() {
+    pub(crate) fn reconnect_window(&self) -> Duration {
+        if let Some(spread) = self.shutdown_window.get() {
             return *spread;
         }
         let open = (self.count_max.load(Ordering::Relaxed) as usize).saturating_sub(self.permits.available_permits());
-        (Duration::from_secs(1) / RETURNS_PER_SECOND * open as u32).max(SPREAD_MIN)
+        (Duration::from_secs(1) / RETRIES_PER_SECOND * open as u32).max(RECONNECT_WINDOW_MIN)
     }
 
     /// Whether the next stream will be refused.
@@ -59,10 +59,10 @@ impl Streams {
     }
 
     /// Counts one more stream, if there is room for it.
-    pub(crate) fn enter(&self, kind: &'static str) -> Result<OpenStream, Fault> {
+    pub(crate) fn try_open(&self, kind: &'static str) -> Result<OpenStream, ServiceError> {
         let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() else {
             self.metrics.stream_ended(kind, StreamEnd::Refused);
-            return Err(Fault::TooManyStreams);
+            return Err(ServiceError::TooManyStreams);
         };
         let counted = self.metrics.stream_opened(kind);
         let (metrics, stopping) = (self.metrics.clone(), self.stopping.subscribe());
@@ -72,7 +72,7 @@ impl Streams {
     /// Ends all streams, also those that open later. Their clients are told to reconnect.
     pub(crate) fn stop(&self) {
         // From now on there are fewer with each one that is told.
-        let _ = self.last_spread.set(self.spread());
+        let _ = self.shutdown_window.set(self.reconnect_window());
         self.stopping.send_replace(true);
     }
 
@@ -90,7 +90,7 @@ pub(crate) struct OpenStream {
     stopping: watch::Receiver<bool>,
     /// The reason for the metrics. Until another is set: the client has left.
     pub(crate) end: StreamEnd,
-    _taken: (OwnedSemaphorePermit, Counted),
+    _taken: (OwnedSemaphorePermit, GaugeGuard),
 }
 
 impl OpenStream {
@@ -115,18 +115,18 @@ mod tests {
     #[tokio::test]
     async fn the_more_clients_there_are_the_longer_they_take_to_come_back() {
         let live = Streams::new(&GatewayConfig::default(), Metrics::new(Arc::new(SystemClock)));
-        let first = live.enter("queue").expect("there is room");
-        assert_eq!(live.spread(), SPREAD_MIN);
-        live.allow(60_000);
-        let mut permits: Vec<OpenStream> = (1..60_000).map(|_| live.enter("queue").expect("there is room")).collect();
-        assert!(live.enter("queue").is_err());
-        assert_eq!(live.spread(), Duration::from_secs(30));
+        let first = live.try_open("queue").expect("there is room");
+        assert_eq!(live.reconnect_window(), RECONNECT_WINDOW_MIN);
+        live.set_limit(60_000);
+        let mut permits: Vec<OpenStream> = (1..60_000).map(|_| live.try_open("queue").expect("there is room")).collect();
+        assert!(live.try_open("queue").is_err());
+        assert_eq!(live.reconnect_window(), Duration::from_secs(30));
         permits.push(first);
         drop(permits);
-        live.allow(2);
-        let few: Vec<_> = (0..3).map(|_| live.enter("seats").is_ok()).collect();
+        live.set_limit(2);
+        let few: Vec<_> = (0..3).map(|_| live.try_open("seats").is_ok()).collect();
         assert_eq!(few, [true; 3], "each has left before the next one came");
-        let _two = (live.enter("seats"), live.enter("seats"));
-        assert!(live.enter("seats").is_err());
+        let _two = (live.try_open("seats"), live.try_open("seats"));
+        assert!(live.try_open("seats").is_err());
     }
 }

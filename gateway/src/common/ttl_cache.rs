@@ -8,11 +8,11 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// For how long an answer is believed, from when it was asked for.
-const AGE_MAX: Duration = Duration::from_secs(2);
+const TTL: Duration = Duration::from_secs(2);
 
-pub(crate) struct Recent<K, T>(Mutex<LruCache<K, (T, Instant)>>);
+pub(crate) struct TtlCache<K, T>(Mutex<LruCache<K, (T, Instant)>>);
 
-impl<K: Hash + Eq, T: Clone> Recent<K, T> {
+impl<K: Hash + Eq, T: Clone> TtlCache<K, T> {
     pub(crate) fn new(len_max: usize) -> Self {
         Self(Mutex::new(LruCache::sparse(NonZeroUsize::new(len_max).unwrap_or(NonZeroUsize::MIN))))
     }
@@ -21,10 +21,10 @@ impl<K: Hash + Eq, T: Clone> Recent<K, T> {
     pub(crate) async fn get<E>(
         &self,
         key: K,
-        will_do: impl Fn(&T) -> bool,
+        is_usable: impl Fn(&T) -> bool,
         read: impl Future<Output = Result<T, E>>,
     ) -> Result<T, E> {
-        if let Some((value, _)) = self.0.lock().get(&key).filter(|(value, at)| at.elapsed() < AGE_MAX && will_do(value))
+        if let Some((value, _)) = self.0.lock().get(&key).filter(|(value, at)| at.elapsed() < TTL && is_usable(value))
         {
             return Ok(value.clone());
         }
@@ -33,11 +33,11 @@ impl<K: Hash + Eq, T: Clone> Recent<K, T> {
     }
 
     /// The last answer, however old.
-    pub(crate) fn last(&self, key: &K) -> Option<T> {
+    pub(crate) fn get_stale(&self, key: &K) -> Option<T> {
         self.0.lock().peek(key).map(|(value, _)| value.clone())
     }
 
-    pub(crate) fn forget(&self, key: &K) {
+    pub(crate) fn evict(&self, key: &K) {
         self.0.lock().pop(key);
     }
 

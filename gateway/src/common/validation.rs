@@ -1,11 +1,11 @@
 //! Checks for text that people type. They apply only to new input: stored data was accepted by the rules of its time.
 
-use super::error::{Fault, out_of_bounds};
+use super::error::{ServiceError, out_of_bounds};
 use vestibule_engine::BUYER_LEN_MAX;
 pub(crate) use vestibule_notifications::links::order_number;
 
 /// Refuses control characters in a name or title, and text of which nothing is visible.
-pub(crate) fn check_name(field: &str, text: &str) -> Result<(), Fault> {
+pub(crate) fn check_name(field: &str, text: &str) -> Result<(), ServiceError> {
     if !text.is_empty() && text.chars().all(is_blank) {
         return Err(out_of_bounds(field, "it contains no visible text"));
     }
@@ -13,16 +13,16 @@ pub(crate) fn check_name(field: &str, text: &str) -> Result<(), Fault> {
 }
 
 /// Refuses control characters in a text of one line.
-pub(crate) fn check_line(field: &str, text: &str) -> Result<(), Fault> {
+pub(crate) fn check_line(field: &str, text: &str) -> Result<(), ServiceError> {
     check(field, text, |_| false)
 }
 
 /// Refuses control characters in a text that may have several lines.
-pub(crate) fn check_lines(field: &str, text: &str) -> Result<(), Fault> {
+pub(crate) fn check_lines(field: &str, text: &str) -> Result<(), ServiceError> {
     check(field, text, |letter| matches!(letter, '\n' | '\r' | '\t'))
 }
 
-fn check(field: &str, text: &str, is_allowed: fn(char) -> bool) -> Result<(), Fault> {
+fn check(field: &str, text: &str, is_allowed: fn(char) -> bool) -> Result<(), ServiceError> {
     // The last two reverse the direction of all text after them.
     let is_control = |&letter: &char| letter.is_control() || matches!(letter, '\u{202d}' | '\u{202e}');
     match text.chars().filter(is_control).find(|&letter| !is_allowed(letter)) {
@@ -32,7 +32,7 @@ fn check(field: &str, text: &str, is_allowed: fn(char) -> bool) -> Result<(), Fa
 }
 
 /// The name of a buyer, trimmed.
-pub(crate) fn buyer(text: &str) -> Result<String, Fault> {
+pub(crate) fn parse_buyer_name(text: &str) -> Result<String, ServiceError> {
     let name = text.trim_matches(is_blank);
     check_line("name", name)?;
     match name.chars().count() {
@@ -44,7 +44,7 @@ pub(crate) fn buyer(text: &str) -> Result<String, Fault> {
 
 /// An e-mail address, without what keyboards and copying add: spaces, invisible characters, the wide forms of Japanese
 /// keyboards, and the name in `Ann <ann@example.org>`.
-pub(crate) fn address(text: &str) -> Result<String, Fault> {
+pub(crate) fn parse_email(text: &str) -> Result<String, ServiceError> {
     let narrow = |letter| match letter {
         '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
         '。' => '.',
@@ -78,20 +78,20 @@ const SIMILAR_HOSTS: [&str; 4] = ["mail.com", "email.com", "ymail.com", "cloud.c
 
 /// The address that somebody probably meant who typed this: with a comma for a dot, without the end of a common host, or
 /// with one slip in it.
-pub(crate) fn meant_address(text: &str) -> Option<String> {
+pub(crate) fn suggest_email(text: &str) -> Option<String> {
     let (name, typed) = text.trim().rsplit_once('@')?;
     let host = typed.trim_end_matches(['.', ',']).replace(',', ".").to_lowercase();
     let is_known = COMMON_HOSTS.contains(&&*host) || SIMILAR_HOSTS.contains(&&*host);
     // A short name is one slip away from many others.
     let is_meant = |common: &&str| {
-        common.split('.').next() == Some(&host) || common.len() > 8 && is_one_slip(host.as_bytes(), common.as_bytes())
+        common.split('.').next() == Some(&host) || common.len() > 8 && is_one_typo(host.as_bytes(), common.as_bytes())
     };
     let host = COMMON_HOSTS.into_iter().find(is_meant).filter(|_| !is_known).unwrap_or(&host);
-    address(&format!("{name}@{host}")).ok().filter(|_| *host != typed.to_lowercase())
+    parse_email(&format!("{name}@{host}")).ok().filter(|_| *host != typed.to_lowercase())
 }
 
 /// Whether one letter is wrong, missing or too many, or two are swapped.
-fn is_one_slip(typed: &[u8], right: &[u8]) -> bool {
+fn is_one_typo(typed: &[u8], right: &[u8]) -> bool {
     let same = typed.iter().zip(right).take_while(|(a, b)| a == b).count();
     match (&typed[same..], &right[same..]) {
         ([a, b, typed @ ..], [c, d, right @ ..]) if (a, b) == (d, c) && typed == right => true,
@@ -108,29 +108,29 @@ fn is_blank(letter: char) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{address, meant_address};
+    use super::{parse_email, suggest_email};
 
     #[test]
     fn a_slip_in_an_address_is_noticed() {
         for host in ["gmail", "gmail,com", "gmial.com", "gmai.com", "gmail.con", "gmaill.com", "Gmail.com."] {
-            assert_eq!(meant_address(&format!("Ann@{host}")).as_deref(), Some("Ann@gmail.com"), "{host}");
+            assert_eq!(suggest_email(&format!("Ann@{host}")).as_deref(), Some("Ann@gmail.com"), "{host}");
         }
-        assert_eq!(meant_address("ann@example,com").as_deref(), Some("ann@example.com"));
+        assert_eq!(suggest_email("ann@example,com").as_deref(), Some("ann@example.com"));
         for typed in
             ["ann@gmail.com", "Ann@GMAIL.com", "ann@mail.com", "ann@weg.de", "ann@yahoo.fr", "ann@example", "@", ""]
         {
-            assert_eq!(meant_address(typed), None, "{typed}");
+            assert_eq!(suggest_email(typed), None, "{typed}");
         }
     }
 
     #[test]
     fn an_address_is_one_to_which_mail_can_go() {
         for typed in ["Ann Example <ann@example.org>", "ann＠example．org", " ann@example.org\u{200b}"] {
-            assert_eq!(address(typed).ok().as_deref(), Some("ann@example.org"), "{typed}");
+            assert_eq!(parse_email(typed).ok().as_deref(), Some("ann@example.org"), "{typed}");
         }
-        assert!(address("o'neill+x@example.org").is_ok() && address("jörg@müller.example").is_ok());
+        assert!(parse_email("o'neill+x@example.org").is_ok() && parse_email("jörg@müller.example").is_ok());
         let wrong = "ann@example,org ann@example.org, mailto:ann@example.org ann@example a..b@example.org ann.@example.org \
                      ann@example.org/ a\u{202e}b@example.org <a@example.org>,<b@example.org>";
-        wrong.split(' ').for_each(|typed| assert!(address(typed).is_err(), "{typed}"));
+        wrong.split(' ').for_each(|typed| assert!(parse_email(typed).is_err(), "{typed}"));
     }
 }

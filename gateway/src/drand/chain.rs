@@ -80,7 +80,7 @@ impl Chain {
     }
 
     /// Whether a source names a chain of drand, known or not.
-    pub(crate) fn is_meant_by(source: &str) -> bool {
+    pub(crate) fn is_drand_source(source: &str) -> bool {
         source.starts_with(PREFIX)
     }
 

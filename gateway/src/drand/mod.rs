@@ -13,5 +13,5 @@ mod sources;
 
 pub use chain::{BadRound, Chain};
 pub(crate) use round::with_round;
-pub(crate) use sources::Sources;
+pub(crate) use sources::DrandSources;
 pub use vestibule_api::hex::bytes_of_hex;

@@ -1,15 +1,15 @@
 //! Which round a sale waits for.
 
 use super::chain::Chain;
-use crate::common::error::{Fault, out_of_bounds};
+use crate::common::error::{ServiceError, out_of_bounds};
 use vestibule_api::bodies::sale::RoundInput;
 use vestibule_engine::{BeaconPlan, Millis, Sale, SalePatch, Timestamp};
 
 /// The source that an organiser writes to get the default chain.
-const ANY: &str = "drand";
+const DEFAULT_SOURCE: &str = "drand";
 /// The time between the opening and the default round: long enough for everybody to see who takes part before the round
 /// is published, and much longer than clocks may differ.
-const LEAD: Millis = Millis(30_000);
+const ROUND_DELAY: Millis = Millis(30_000);
 
 /// Completes a change to a sale with its round, if one is asked for, or if the opening changes.
 ///
@@ -18,12 +18,12 @@ pub(crate) fn with_round(
     mut patch: SalePatch,
     asked: Option<Option<RoundInput>>,
     before: &Sale,
-) -> Result<SalePatch, Fault> {
+) -> Result<SalePatch, ServiceError> {
     let opens_at = patch.opens_at.unwrap_or(before.opens_at);
     patch.beacon = match asked {
         Some(None) => Some(None),
-        Some(Some(input)) => Some(Some(chosen(input, opens_at)?)),
-        None if patch.opens_at.is_some() => follow(before, opens_at).map(Some),
+        Some(Some(input)) => Some(Some(resolve_round(input, opens_at)?)),
+        None if patch.opens_at.is_some() => reschedule_round(before, opens_at).map(Some),
         None => None,
     };
     Ok(patch)
@@ -31,13 +31,13 @@ pub(crate) fn with_round(
 
 /// The default round for this opening.
 fn round_after(chain: &Chain, opens_at: Timestamp) -> u64 {
-    chain.round_from(Timestamp(opens_at.0.saturating_add(LEAD.0)))
+    chain.round_from(Timestamp(opens_at.0.saturating_add(ROUND_DELAY.0)))
 }
 
-fn chosen(RoundInput { source, round }: RoundInput, opens_at: Option<Timestamp>) -> Result<BeaconPlan, Fault> {
-    let chain = if source == ANY { Some(&Chain::KNOWN[0]) } else { Chain::of(&source) };
+fn resolve_round(RoundInput { source, round }: RoundInput, opens_at: Option<Timestamp>) -> Result<BeaconPlan, ServiceError> {
+    let chain = if source == DEFAULT_SOURCE { Some(&Chain::KNOWN[0]) } else { Chain::of(&source) };
     match (chain, round) {
-        (None, _) if Chain::is_meant_by(&source) => {
+        (None, _) if Chain::is_drand_source(&source) => {
             let known = Chain::KNOWN.map(|chain| format!("drand:{}", chain.name));
             Err(out_of_bounds("beacon.source", format!("{source:?} is no chain that is known: {}", known.join(", "))))
         }
@@ -61,7 +61,7 @@ fn chosen(RoundInput { source, round }: RoundInput, opens_at: Option<Timestamp>)
 
 /// The round of a sale that gets this opening without naming a round. If the opening stays the same, so does a round
 /// that the organiser chose.
-fn follow(before: &Sale, opens_at: Option<Timestamp>) -> Option<BeaconPlan> {
+fn reschedule_round(before: &Sale, opens_at: Option<Timestamp>) -> Option<BeaconPlan> {
     let (planned, opens_at) = (before.beacon.as_ref()?, opens_at?);
     let chain = Chain::of(&planned.source)?;
     let plan = BeaconPlan { source: chain.source(), round: round_after(chain, opens_at) };
@@ -90,7 +90,7 @@ mod tests {
         patch: SalePatch,
         asked: Option<Option<RoundInput>>,
     ) -> Result<Option<(String, u64)>, String> {
-        let patch = with_round(patch, asked, before).map_err(|fault| fault.to_string())?;
+        let patch = with_round(patch, asked, before).map_err(|error| error.to_string())?;
         Ok(patch.apply(before).beacon.map(|plan| (plan.source, plan.round)))
     }
 

@@ -1,15 +1,15 @@
 //! Fetches rounds from the configured addresses, and from no others.
 
 use super::chain::{BadRound, Chain};
-use crate::common::blocking::Heavy;
+use crate::common::blocking::BlockingPool;
 use std::time::Duration;
 use vestibule_outbound::{Address, Answer, Outbound, OutboundError};
 
 /// How long one address has to answer.
-const PATIENCE: Duration = Duration::from_secs(5);
+const FETCH_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Addresses that serve rounds by drand's HTTP interface.
-pub(crate) struct Sources {
+pub(crate) struct DrandSources {
     urls: Vec<String>,
     client: Outbound,
 }
@@ -17,7 +17,7 @@ pub(crate) struct Sources {
 /// Why an address cannot be used.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("rounds of drand are fetched from https:// addresses, or http:// ones of this machine, without ? and #: {0:?}")]
-pub(crate) struct NotASource(String);
+pub(crate) struct InvalidDrandUrl(String);
 
 /// Why a round could not be fetched from an address.
 #[derive(Debug, thiserror::Error)]
@@ -34,9 +34,9 @@ enum FetchError {
     Bad(#[from] BadRound),
 }
 
-impl Sources {
-    pub(crate) fn new(urls: &[String]) -> Result<Self, NotASource> {
-        let known = urls.iter().map(|url| base(url).ok_or_else(|| NotASource(url.clone())));
+impl DrandSources {
+    pub(crate) fn new(urls: &[String]) -> Result<Self, InvalidDrandUrl> {
+        let known = urls.iter().map(|url| parse_base_url(url).ok_or_else(|| InvalidDrandUrl(url.clone())));
         let urls = known.collect::<Result<Vec<_>, _>>()?;
         Ok(Self { urls, client: Outbound::new() })
     }
@@ -47,9 +47,9 @@ impl Sources {
     }
 
     /// What is recorded of a round, from the first address that has it. `None` if none has it; the log says why.
-    pub(crate) async fn fetch(&self, chain: &'static Chain, round: u64, heavy: &Heavy) -> Option<Vec<u8>> {
+    pub(crate) async fn fetch(&self, chain: &'static Chain, round: u64, pool: &BlockingPool) -> Option<Vec<u8>> {
         for url in &self.urls {
-            let fetched = tokio::time::timeout(PATIENCE, self.ask(url, chain, round, heavy)).await;
+            let fetched = tokio::time::timeout(FETCH_TIMEOUT, self.fetch_from(url, chain, round, pool)).await;
             match fetched.unwrap_or(Err(FetchError::TimedOut)) {
                 Ok(proof) => return Some(proof),
                 Err(error) => tracing::warn!(url, chain = chain.name, round, %error, "no round of drand from here"),
@@ -58,20 +58,20 @@ impl Sources {
         None
     }
 
-    async fn ask(&self, url: &str, chain: &'static Chain, round: u64, heavy: &Heavy) -> Result<Vec<u8>, FetchError> {
+    async fn fetch_from(&self, url: &str, chain: &'static Chain, round: u64, pool: &BlockingPool) -> Result<Vec<u8>, FetchError> {
         let unreadable = |error: &dyn std::fmt::Display| FetchError::Unreadable(error.to_string());
         let address = Address::of_operator(&format!("{url}/{}/public/{round}", chain.hash));
         let Answer { status, body: json, .. } = self.client.get(&address.map_err(|error| unreadable(&error))?).await?;
         if status != 200 {
             return Err(FetchError::Refused(status));
         }
-        let read = heavy.run(move || chain.read(round, &json)).await;
-        Ok(read.map_err(|fault| unreadable(&fault))??)
+        let read = pool.run(move || chain.read(round, &json)).await;
+        Ok(read.map_err(|service_error| unreadable(&service_error))??)
     }
 }
 
 /// The address without a trailing slash, if a path can follow it.
-fn base(url: &str) -> Option<String> {
+fn parse_base_url(url: &str) -> Option<String> {
     (Address::of_operator(url).is_ok() && !url.contains(['?', '@'])).then(|| url.trim_end_matches('/').to_owned())
 }
 
@@ -88,7 +88,7 @@ mod tests {
             "http://[::1]:9/",
             "http://localhost",
         ] {
-            let url = base(good).unwrap_or_else(|| panic!("{good}"));
+            let url = parse_base_url(good).unwrap_or_else(|| panic!("{good}"));
             assert!(!url.ends_with('/') && good.starts_with(&url));
         }
         for bad in [
@@ -102,7 +102,7 @@ mod tests {
             "https://",
             "http://127.0.0.1.example",
         ] {
-            assert_eq!(base(bad), None, "{bad}");
+            assert_eq!(parse_base_url(bad), None, "{bad}");
         }
     }
 }

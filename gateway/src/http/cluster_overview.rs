@@ -3,7 +3,7 @@
 use crate::services::ClusterOverview;
 use vestibule_api::bodies::cluster::{ClusterBody, FollowerBody, GroupBody, LedBody, NodeBody, ReportBody};
 use vestibule_api::time::Time;
-use vestibule_cluster::admin::{Led, Trouble, is_short_of_memory, version, voters};
+use vestibule_cluster::admin::{LeaderReport, HealthIssue, is_short_of_memory, version, voters};
 
 /// An overview in the form in which both the JSON call and the page show it.
 pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterBody {
@@ -27,7 +27,7 @@ pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterB
         });
         NodeBody { id, address, state, report }
     };
-    let led = |led: &Led<'_>| LedBody {
+    let led = |led: &LeaderReport<'_>| LedBody {
         term: led.status.term,
         level: led.status.level.max(1),
         last_log_index: led.status.last_log_index,
@@ -55,7 +55,7 @@ pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterB
         may_change,
         nodes: overview.present().into_iter().map(node).collect(),
         groups: groups.collect(),
-        troubles: troubles.map(|trouble: Trouble| trouble.to_string()).collect(),
+        troubles: troubles.map(|trouble: HealthIssue| trouble.to_string()).collect(),
         outdated: overview.outdated(),
     }
 }

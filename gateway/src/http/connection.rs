@@ -1,6 +1,6 @@
 //! What a request knows of its connection.
 
-use crate::common::metrics::Counted;
+use crate::common::metrics::GaugeGuard;
 use std::sync::Arc;
 use tokio::sync::OwnedSemaphorePermit;
 
@@ -8,5 +8,5 @@ use tokio::sync::OwnedSemaphorePermit;
 /// goes on counting.
 #[derive(Clone)]
 pub(crate) struct Connection {
-    pub(crate) _taken: Arc<(Counted, OwnedSemaphorePermit)>,
+    pub(crate) _taken: Arc<(GaugeGuard, OwnedSemaphorePermit)>,
 }

@@ -6,21 +6,21 @@ use http::{HeaderMap, HeaderValue, Uri, header};
 /// Why an address cannot be the public one.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("a public URL is http:// or https:// with a host, and a port if need be; nothing follows: {0:?}")]
-pub(crate) struct NotAnOrigin(String);
+pub(crate) struct InvalidOrigin(String);
 
 impl Site {
     /// A configured address.
-    pub(crate) fn new(url: &str) -> Result<Self, NotAnOrigin> {
-        origin(url).map(|origin| Self { origin, is_given: true }).ok_or_else(|| NotAnOrigin(url.to_owned()))
+    pub(crate) fn new(url: &str) -> Result<Self, InvalidOrigin> {
+        parse_origin(url).map(|origin| Self { origin, is_configured: true }).ok_or_else(|| InvalidOrigin(url.to_owned()))
     }
 
     /// The address of the socket. Browsers may reach it by other names as well, and those are accepted too.
-    pub(crate) fn listening(url: &str) -> Result<Self, NotAnOrigin> {
-        Self::new(url).map(|site| Self { is_given: false, ..site })
+    pub(crate) fn listening(url: &str) -> Result<Self, InvalidOrigin> {
+        Self::new(url).map(|site| Self { is_configured: false, ..site })
     }
 
     /// Whether a browser sent this request from one of our own pages. Pages of other sites cannot set these headers.
-    pub(crate) fn is_source_of(&self, headers: &HeaderMap) -> bool {
+    pub(crate) fn is_same_origin(&self, headers: &HeaderMap) -> bool {
         let text = |name| {
             let mut values = headers.get_all(name).iter();
             values.next().filter(|_| values.next().is_none()).and_then(|value: &HeaderValue| value.to_str().ok())
@@ -31,13 +31,13 @@ impl Site {
         let Some(origin) = text(header::ORIGIN) else { return false };
         // Without a configured address, the host to which the request was sent counts as ours: cookies belong to a host
         // too.
-        let is_asked =
+        let matches_host =
             || text(header::HOST).is_some_and(|host| origin == format!("http://{}", host.to_ascii_lowercase()));
-        origin == self.origin || (!self.is_given && is_asked())
+        origin == self.origin || (!self.is_configured && matches_host())
     }
 }
 
-fn origin(url: &str) -> Option<String> {
+fn parse_origin(url: &str) -> Option<String> {
     let uri: Uri = url.trim_end_matches('/').parse().ok()?;
     let scheme = uri.scheme_str()?;
     let own_port = match scheme {
@@ -86,7 +86,7 @@ mod tests {
             "https://tickets.example:",
             "https://tickets.example:99999",
         ] {
-            assert_eq!(Site::new(bad), Err(NotAnOrigin(bad.to_owned())), "{bad}");
+            assert_eq!(Site::new(bad), Err(InvalidOrigin(bad.to_owned())), "{bad}");
         }
     }
 
@@ -100,8 +100,8 @@ mod tests {
             headers
         };
         let site = Site::new("https://tickets.example").unwrap();
-        assert!(site.is_source_of(&headers(&[("origin", "https://tickets.example")])));
-        assert!(site.is_source_of(&headers(&[("sec-fetch-site", "same-origin"), ("origin", "null")])));
+        assert!(site.is_same_origin(&headers(&[("origin", "https://tickets.example")])));
+        assert!(site.is_same_origin(&headers(&[("sec-fetch-site", "same-origin"), ("origin", "null")])));
         for other in [
             &[][..],
             &[("origin", "null")],
@@ -112,12 +112,12 @@ mod tests {
             &[("origin", "https://evil.example"), ("host", "evil.example")],
             &[("referer", "https://tickets.example/")],
         ] {
-            assert!(!site.is_source_of(&headers(other)), "{other:?}");
+            assert!(!site.is_same_origin(&headers(other)), "{other:?}");
         }
 
         // A phone that reaches the socket by the machine's address.
         let phone = headers(&[("origin", "http://192.168.1.5:8080"), ("host", "192.168.1.5:8080")]);
-        assert!(Site::listening("http://0.0.0.0:8080").unwrap().is_source_of(&phone));
-        assert!(!Site::new("http://0.0.0.0:8080").unwrap().is_source_of(&phone));
+        assert!(Site::listening("http://0.0.0.0:8080").unwrap().is_same_origin(&phone));
+        assert!(!Site::new("http://0.0.0.0:8080").unwrap().is_same_origin(&phone));
     }
 }

@@ -13,7 +13,7 @@ pub(crate) fn dead_letters_body(found: DeadLetters) -> DeadLettersBody {
         parked,
         given_up,
     };
-    let lanes = found.lanes.into_iter().map(|(sink, name, LaneView { lane, len, kind, since, setback, .. })| {
+    let lanes = found.lanes.into_iter().map(|(sink, name, LaneView { lane, len, kind, since, setback: failure, .. })| {
         let is_of_order = [sinks::MAIL, sinks::MAIL_NEWS].contains(&sink.as_str()) && lane.showtime.is_some();
         LaneBody {
             lane_id: name.to_string(),
@@ -24,10 +24,10 @@ pub(crate) fn dead_letters_body(found: DeadLetters) -> DeadLettersBody {
             r#type: kind,
             since: Time(since),
             parked: len,
-            reason: setback.why,
-            next_try_at: setback.next_at.map(Time),
+            reason: failure.why,
+            next_try_at: failure.next_at.map(Time),
         }
     });
-    let silent_groups = found.silent.iter().map(|group| group.0).collect();
+    let silent_groups = found.unreachable_groups.iter().map(|group| group.0).collect();
     DeadLettersBody { sinks: found.sinks.into_iter().map(sink).collect(), lanes: lanes.collect(), silent_groups }
 }

@@ -4,13 +4,13 @@ use super::problem::Problem;
 use axum::extract::{FromRequestParts, Path};
 use http::request::Parts;
 use vestibule_api::Code;
-use vestibule_notifications::Kind;
+use vestibule_notifications::EmailKind;
 use vestibule_web::Language;
 
 /// `…/{kind}/{language}`
-pub(crate) struct WhichMail(pub(crate) (Kind, Language));
+pub(crate) struct EmailPath(pub(crate) (EmailKind, Language));
 
-impl<S: Send + Sync> FromRequestParts<S> for WhichMail {
+impl<S: Send + Sync> FromRequestParts<S> for EmailPath {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
@@ -18,6 +18,6 @@ impl<S: Send + Sync> FromRequestParts<S> for WhichMail {
         let Path((kind, language)) =
             Path::<(String, String)>::from_request_parts(parts, state).await.map_err(|_| missing())?;
         let language = Language::OFFERED.into_iter().find(|offered| offered.code() == language);
-        Kind::named(&kind).zip(language).map(Self).ok_or_else(missing)
+        EmailKind::named(&kind).zip(language).map(Self).ok_or_else(missing)
     }
 }

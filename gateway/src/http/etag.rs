@@ -10,21 +10,21 @@ use http::{HeaderMap, HeaderValue, header};
 /// it names the same state. Of several, the newest version that has existed is taken: so a repeated request asks for
 /// the same as the first.
 pub(crate) fn expected_version(headers: &HeaderMap, current: u64) -> Result<Option<u64>, Problem> {
-    let fault = || Problem::malformed("If-Match is not a list of ETags").with("field", "If-Match");
+    let error = || Problem::malformed("If-Match is not a list of ETags").with("field", "If-Match");
     let mut lines = headers.get_all(header::IF_MATCH).iter().peekable();
     if lines.peek().is_none() {
         return Ok(None);
     }
     let mut tags = Vec::new();
     for line in lines {
-        let line = line.to_str().map_err(|_| fault())?.trim();
+        let line = line.to_str().map_err(|_| error())?.trim();
         if line == "*" {
             return Ok(None);
         }
-        tags.extend(opaque_tags(line).ok_or_else(fault)?);
+        tags.extend(opaque_tags(line).ok_or_else(error)?);
     }
     if tags.is_empty() {
-        return Err(fault());
+        return Err(error());
     }
     // There is no version 0, so a tag that we never issued matches nothing.
     let versions = || tags.iter().map(|tag| tag.parse().unwrap_or(0));

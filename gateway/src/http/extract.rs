@@ -1,7 +1,7 @@
 //! What handlers take from a request, and the problems when it is missing or malformed.
 
 use super::problem::Problem;
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::common::idempotency::IdempotencyKey;
 use axum::extract::{FromRequest, FromRequestParts, RawPathParams, Request};
 use bytes::Bytes;
@@ -57,22 +57,22 @@ impl<S: Send + Sync> FromRequestParts<S> for IdempotencyKey {
 /// A body of JSON. Unknown members are refused by the types read from it.
 pub(crate) struct Body<T>(pub(crate) T);
 
-impl<T: DeserializeOwned> FromRequest<Arc<Desk>> for Body<T> {
+impl<T: DeserializeOwned> FromRequest<Arc<AppState>> for Body<T> {
     type Rejection = Problem;
 
-    async fn from_request(request: Request, desk: &Arc<Desk>) -> Result<Self, Problem> {
-        read_json(&read_body(request, desk, desk.config.body_len_max).await?).map(Self)
+    async fn from_request(request: Request, app: &Arc<AppState>) -> Result<Self, Problem> {
+        read_json(&read_body(request, app, app.config.body_len_max).await?).map(Self)
     }
 }
 
 /// A body of JSON that may be left out, which means the same as an empty object.
 pub(crate) struct OptionalBody<T>(pub(crate) T);
 
-impl<T: DeserializeOwned + Default> FromRequest<Arc<Desk>> for OptionalBody<T> {
+impl<T: DeserializeOwned + Default> FromRequest<Arc<AppState>> for OptionalBody<T> {
     type Rejection = Problem;
 
-    async fn from_request(request: Request, desk: &Arc<Desk>) -> Result<Self, Problem> {
-        let body = read_body(request, desk, desk.config.body_len_max).await?;
+    async fn from_request(request: Request, app: &Arc<AppState>) -> Result<Self, Problem> {
+        let body = read_body(request, app, app.config.body_len_max).await?;
         if body.is_empty() { Ok(Self(T::default())) } else { read_json(&body).map(Self) }
     }
 }
@@ -80,19 +80,19 @@ impl<T: DeserializeOwned + Default> FromRequest<Arc<Desk>> for OptionalBody<T> {
 /// No body, or an empty object.
 pub(crate) struct NoBody;
 
-impl FromRequest<Arc<Desk>> for NoBody {
+impl FromRequest<Arc<AppState>> for NoBody {
     type Rejection = Problem;
 
-    async fn from_request(request: Request, desk: &Arc<Desk>) -> Result<Self, Problem> {
+    async fn from_request(request: Request, app: &Arc<AppState>) -> Result<Self, Problem> {
         #[derive(Default, serde::Deserialize)]
         #[serde(deny_unknown_fields)]
         struct Empty {}
-        OptionalBody::<Empty>::from_request(request, desk).await.map(|_| Self)
+        OptionalBody::<Empty>::from_request(request, app).await.map(|_| Self)
     }
 }
 
 /// The whole body, unless it is longer than `len_max` or does not arrive in time.
-pub(crate) async fn read_body(request: Request, desk: &Desk, len_max: usize) -> Result<Bytes, Problem> {
+pub(crate) async fn read_body(request: Request, app: &AppState, len_max: usize) -> Result<Bytes, Problem> {
     let too_large = || {
         let detail = format!("the body is longer than {len_max} bytes");
         Problem::new(Code::BodyTooLarge, detail)
@@ -102,7 +102,7 @@ pub(crate) async fn read_body(request: Request, desk: &Desk, len_max: usize) -> 
         return Err(too_large());
     }
     let body = Limited::new(request.into_body(), len_max).collect();
-    match tokio::time::timeout(desk.config.body_timeout, body).await {
+    match tokio::time::timeout(app.config.body_timeout, body).await {
         Ok(Ok(body)) => Ok(body.to_bytes()),
         Ok(Err(error)) if error.is::<LengthLimitError>() => Err(too_large()),
         Ok(Err(error)) => Err(Problem::malformed(format!("the body was interrupted: {error}"))),
@@ -178,8 +178,8 @@ impl Query {
 
     /// A parameter that is parsed as a `T`.
     pub(crate) fn parsed<T: FromStr>(&self, name: &str) -> Result<Option<T>, Problem> {
-        let fault = || Problem::malformed(format!("the parameter {name} is not valid")).with("field", name);
-        self.text(name).map(|text| text.parse().map_err(|_| fault())).transpose()
+        let error = || Problem::malformed(format!("the parameter {name} is not valid")).with("field", name);
+        self.text(name).map(|text| text.parse().map_err(|_| error())).transpose()
     }
 
     /// A parameter that is a day, such as `2027-01-31`.
@@ -189,9 +189,9 @@ impl Query {
 
     /// A parameter that is a time in RFC 3339, or only a day, which `of_day` turns into a time.
     pub(crate) fn time(&self, name: &str, of_day: fn(&str) -> Option<Timestamp>) -> Result<Option<Timestamp>, Problem> {
-        let fault =
+        let error =
             || Problem::malformed(format!("the parameter {name} is neither a time nor a day")).with("field", name);
         let read = |text: &str| parse_time(text).or_else(|| of_day(text));
-        self.text(name).map(|text| read(text.trim()).ok_or_else(fault)).transpose()
+        self.text(name).map(|text| read(text.trim()).ok_or_else(error)).transpose()
     }
 }

@@ -1,7 +1,7 @@
 //! The language of a page: the one that was chosen, or the best one that the browser accepts.
 
 use super::session;
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::common::site::Site;
 use axum::extract::FromRequestParts;
 use http::request::Parts;
@@ -12,16 +12,16 @@ use std::sync::Arc;
 use vestibule_web::Language;
 
 /// How long a choice is remembered: a year.
-pub(crate) const LIVES_SECS: u64 = 365 * 24 * 60 * 60;
+pub(crate) const COOKIE_TTL_SECS: u64 = 365 * 24 * 60 * 60;
 
 /// The language that the address sets: `?lang=de`.
-pub(crate) fn asked_for(query: &str) -> Option<Language> {
+pub(crate) fn from_query(query: &str) -> Option<Language> {
     pairs(query).find(|(name, _)| name == "lang").and_then(|(_, code)| Language::from_code(&code))
 }
 
 /// The language of a request: the one in its address, the one chosen earlier, or the best one that the browser accepts.
-pub(crate) fn of(query: &str, headers: &HeaderMap, site: &Site) -> Language {
-    asked_for(query).unwrap_or_else(|| {
+pub(crate) fn negotiate(query: &str, headers: &HeaderMap, site: &Site) -> Language {
+    from_query(query).unwrap_or_else(|| {
         let accepted = headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
         Language::choose(session::cookie(headers, "lang", site).as_deref(), accepted)
     })
@@ -30,11 +30,11 @@ pub(crate) fn of(query: &str, headers: &HeaderMap, site: &Site) -> Language {
 /// The reader's language, also for responses that are not pages.
 pub(crate) struct ReaderLanguage(pub(crate) Language);
 
-impl FromRequestParts<Arc<Desk>> for ReaderLanguage {
+impl FromRequestParts<Arc<AppState>> for ReaderLanguage {
     type Rejection = Infallible;
 
-    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Infallible> {
-        Ok(Self(of(parts.uri.query().unwrap_or_default(), &parts.headers, &desk.site())))
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Infallible> {
+        Ok(Self(negotiate(parts.uri.query().unwrap_or_default(), &parts.headers, &app.site())))
     }
 }
 

@@ -1,7 +1,7 @@
 //! Links that open on another device what somebody has in a showtime.
 
-use crate::services::Desk;
-use crate::common::error::Fault;
+use crate::services::AppState;
+use crate::common::error::ServiceError;
 use crate::tokens::PlaceGrant;
 use vestibule_engine::{OrderId, Timestamp};
 
@@ -10,13 +10,13 @@ pub(crate) const SHORT_LINKS: &str = "/t/";
 
 /// The address of a link, and when it ends. With `order` it leads to the tickets of that order.
 pub(crate) async fn place_link(
-    desk: &Desk,
+    app: &AppState,
     grant: PlaceGrant,
     order: Option<OrderId>,
-) -> Result<(String, Timestamp), Fault> {
-    let (token, ends_at) = desk.tokens.place(grant).await?;
+) -> Result<(String, Timestamp), ServiceError> {
+    let (token, ends_at) = app.tokens.issue_place(grant).await?;
     let query = order.map(|order| format!("?order={order}")).unwrap_or_default();
-    Ok((desk.site().url(&format!("/place/{token}{query}")), ends_at))
+    Ok((app.site().url(&format!("/place/{token}{query}")), ends_at))
 }
 
 /// The path of the short link with this code.

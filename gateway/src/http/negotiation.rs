@@ -1,7 +1,7 @@
 //! Answers with a shared body, in the form and the encoding that a client asks for.
 
 use super::problem::Problem;
-use crate::common::blocking::Heavy;
+use crate::common::blocking::BlockingPool;
 use crate::common::shared_body::{SharedBody, TaggedBody};
 use axum::body::Body;
 use axum::response::Response;
@@ -11,37 +11,37 @@ use vestibule_api::media::Media;
 
 impl SharedBody {
     /// A response with this body, in the encoding that the request accepts.
-    pub(crate) async fn answer(
+    pub(crate) async fn respond(
         &self,
         headers: &HeaderMap,
-        heavy: &Heavy,
+        pool: &BlockingPool,
         media: Media,
         cache_control: &'static str,
     ) -> Result<Response, Problem> {
-        let mut response = self.answer_as(headers, heavy, media.name(), cache_control).await?;
+        let mut response = self.respond_as(headers, pool, media.name(), cache_control).await?;
         response.headers_mut().insert(header::VARY, HeaderValue::from_static(vary(media)));
         Ok(response)
     }
 
     /// The same for a body that has only one form.
-    pub(crate) async fn answer_as(
+    pub(crate) async fn respond_as(
         &self,
         headers: &HeaderMap,
-        heavy: &Heavy,
+        pool: &BlockingPool,
         content_type: &'static str,
         cache_control: &'static str,
     ) -> Result<Response, Problem> {
-        Ok(self.response(self.gzip_for(takes_gzip(headers), heavy).await?, content_type, cache_control))
+        Ok(self.response(self.gzip_for(accepts_gzip(headers), pool).await?, content_type, cache_control))
     }
 
     /// The same, if that needs no waiting.
-    pub(crate) fn answer_at_hand(
+    pub(crate) fn try_respond(
         &self,
         headers: &HeaderMap,
         content_type: &'static str,
         cache_control: &'static str,
     ) -> Option<Response> {
-        Some(self.response(self.gzip_at_hand(takes_gzip(headers))?, content_type, cache_control))
+        Some(self.response(self.try_gzip(accepts_gzip(headers))?, content_type, cache_control))
     }
 
     fn response(&self, gzip: Option<Bytes>, content_type: &'static str, cache_control: &'static str) -> Response {
@@ -61,14 +61,14 @@ impl SharedBody {
 
 impl TaggedBody {
     /// An answer with its `ETag`, and without the body where `If-None-Match` has that.
-    pub(crate) async fn answer(
+    pub(crate) async fn respond(
         &self,
         headers: &HeaderMap,
-        heavy: &Heavy,
+        pool: &BlockingPool,
         media: Media,
         cache_control: &'static str,
     ) -> Result<Response, Problem> {
-        let mut response = self.body.answer(headers, heavy, media, cache_control).await?;
+        let mut response = self.body.respond(headers, pool, media, cache_control).await?;
         let is_gzip = response.headers().contains_key(header::CONTENT_ENCODING);
         // Other bytes, another tag.
         let etag = format!("\"{}{}\"", self.tag, if is_gzip { "-gzip" } else { "" });
@@ -88,10 +88,10 @@ const fn vary(media: Media) -> &'static str {
 }
 
 /// The compact form, if the client names it and does not prefer plain JSON. `*/*` does not name it.
-pub(crate) fn media_asked(headers: &HeaderMap, compact: Media) -> Media {
-    let liking = |media: Media| weight(headers, &header::ACCEPT, media.name());
-    match liking(compact) {
-        Some(compact_liking) if compact_liking > 0.0 && compact_liking >= liking(Media::Json).unwrap_or(0.0) => compact,
+pub(crate) fn negotiate_media(headers: &HeaderMap, compact: Media) -> Media {
+    let quality = |media: Media| weight(headers, &header::ACCEPT, media.name());
+    match quality(compact) {
+        Some(compact_quality) if compact_quality > 0.0 && compact_quality >= quality(Media::Json).unwrap_or(0.0) => compact,
         _ => Media::FullJson,
     }
 }
@@ -106,7 +106,7 @@ fn matches_etag(headers: &HeaderMap, etag: &str) -> bool {
 }
 
 /// Whether the client names gzip. `*` does not count: such clients have always got the plain form.
-pub(crate) fn takes_gzip(headers: &HeaderMap) -> bool {
+pub(crate) fn accepts_gzip(headers: &HeaderMap) -> bool {
     weight(headers, &header::ACCEPT_ENCODING, "gzip").is_some_and(|weight| weight > 0.0)
 }
 
@@ -143,9 +143,9 @@ mod tests {
             ("identity", false),
             ("", false),
         ] {
-            assert_eq!(takes_gzip(&asking(header::ACCEPT_ENCODING, value)), wanted, "{value:?}");
+            assert_eq!(accepts_gzip(&asking(header::ACCEPT_ENCODING, value)), wanted, "{value:?}");
         }
-        assert!(!takes_gzip(&HeaderMap::new()));
+        assert!(!accepts_gzip(&HeaderMap::new()));
     }
 
     #[test]
@@ -161,7 +161,7 @@ mod tests {
             ("application/*".to_owned(), Media::FullJson),
             (Media::CompactSeatMap.name().to_owned(), Media::FullJson),
         ] {
-            assert_eq!(media_asked(&asking(header::ACCEPT, &value), compact), wanted, "{value:?}");
+            assert_eq!(negotiate_media(&asking(header::ACCEPT, &value), compact), wanted, "{value:?}");
         }
     }
 }

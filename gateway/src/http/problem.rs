@@ -1,6 +1,6 @@
 //! Problems (RFC 9457): the error responses, and the one place that makes them of faults.
 
-use crate::common::error::Fault;
+use crate::common::error::ServiceError;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use serde_json::{Map, Value, json};
@@ -11,7 +11,7 @@ use vestibule_engine::{Refusal, ShowtimeId};
 
 /// After how many seconds to try again to add something for which the nodes lack memory. It stays so until an operator has
 /// acted, and a client that repeats it sooner only adds to the load.
-const MEMORY_PAUSE_SECS: u32 = 60;
+const LOW_MEMORY_RETRY_SECS: u32 = 60;
 /// The member that says for how many seconds a group has not answered. Waiting does not help then.
 pub(crate) const SILENT_SECONDS: &str = "silentSeconds";
 
@@ -45,7 +45,7 @@ impl Problem {
 
     /// A bug of ours. The cause goes to the log, not to the client.
     pub(crate) fn internal(what: impl std::fmt::Display) -> Self {
-        Fault::internal(what).into()
+        ServiceError::internal(what).into()
     }
 
     /// Keeps the status with which hyper or axum has refused a request, instead of that of the code.
@@ -89,9 +89,9 @@ impl Problem {
     }
 
     /// Sets after how many seconds to retry, if the request is refused only for now and that is not set yet.
-    pub(crate) fn come_again(mut self, secs: impl FnOnce() -> u32) -> Self {
-        let is_for_now = matches!(self.0.status, StatusCode::SERVICE_UNAVAILABLE | StatusCode::TOO_MANY_REQUESTS);
-        if is_for_now && self.0.retry_after_secs.is_none() {
+    pub(crate) fn with_retry_after(mut self, secs: impl FnOnce() -> u32) -> Self {
+        let is_transient = matches!(self.0.status, StatusCode::SERVICE_UNAVAILABLE | StatusCode::TOO_MANY_REQUESTS);
+        if is_transient && self.0.retry_after_secs.is_none() {
             self.0.retry_after_secs = Some(secs());
         }
         self
@@ -126,43 +126,43 @@ impl Problem {
     }
 }
 
-impl From<Fault> for Problem {
-    fn from(fault: Fault) -> Self {
-        let problem = Self::new(fault.code(), fault.to_string());
-        match fault {
-            Fault::Refused { refusal, seats, replayed } => with_facts(problem, refusal, seats).replayed(replayed),
-            Fault::OfField { field, fault } => Self::from(*fault).with("field", field),
-            Fault::CodeRequired | Fault::NoSuchCode => problem.with("field", "code"),
-            Fault::LacksScope(scope) => problem.with("scope", scope.as_str()),
-            Fault::WeakPassword(weakness) => problem.with("field", "password").with("reason", weakness.as_str()),
-            Fault::OAuth(code, detail) => problem.with("error", code.as_str()).with("error_description", detail),
-            Fault::TooOften(secs) => problem.come_again(|| secs),
-            Fault::TooManyNamed { max } => problem.with("max", max),
-            Fault::NamedTwice { seats }
-            | Fault::UnknownSeats { seats }
-            | Fault::NeedNotStated { seats }
-            | Fault::SoldBefore { seats, .. } => problem.with("seats", seats),
-            Fault::UnreadSeats { line, .. } => problem.with("field", "words").with("line", line),
-            Fault::UnknownArea { area } => problem.with("area", area),
-            Fault::UnknownTimeZone { .. } => problem.with("field", "timeZone"),
-            Fault::PriceMissing { category } | Fault::UnknownCategory { category } => {
+impl From<ServiceError> for Problem {
+    fn from(service_error: ServiceError) -> Self {
+        let problem = Self::new(service_error.code(), service_error.to_string());
+        match service_error {
+            ServiceError::Refused { refusal, seats, replayed } => with_refusal_fields(problem, refusal, seats).replayed(replayed),
+            ServiceError::InField { field, error: service_error } => Self::from(*service_error).with("field", field),
+            ServiceError::CodeRequired | ServiceError::NoSuchCode => problem.with("field", "code"),
+            ServiceError::LacksScope(scope) => problem.with("scope", scope.as_str()),
+            ServiceError::WeakPassword(weakness) => problem.with("field", "password").with("reason", weakness.as_str()),
+            ServiceError::OAuth(code, detail) => problem.with("error", code.as_str()).with("error_description", detail),
+            ServiceError::Throttled(secs) => problem.with_retry_after(|| secs),
+            ServiceError::TooManySeats { max } => problem.with("max", max),
+            ServiceError::DuplicateSeats { seats }
+            | ServiceError::UnknownSeats { seats }
+            | ServiceError::NeedNotStated { seats }
+            | ServiceError::SoldBefore { seats, .. } => problem.with("seats", seats),
+            ServiceError::InvalidSeatList { line, .. } => problem.with("field", "words").with("line", line),
+            ServiceError::UnknownArea { area } => problem.with("area", area),
+            ServiceError::UnknownTimeZone { .. } => problem.with("field", "timeZone"),
+            ServiceError::PriceMissing { category } | ServiceError::UnknownCategory { category } => {
                 problem.with("field", format!("prices.{category}"))
             }
-            Fault::DraftIncomplete { field, .. } => problem.with("field", field),
-            Fault::OnlyAccessible { replayed } => problem.with("onlyAccessible", true).replayed(replayed),
-            Fault::SeatNotHeld { seats, replayed } => problem.with("seats", seats).replayed(replayed),
-            Fault::AreaNotHeld { replayed } | Fault::NotInOrder { replayed } => problem.replayed(replayed),
-            Fault::OpeningPassed(_) => problem.with("field", "sale.opensAt"),
-            Fault::VenueTaken(others) => {
+            ServiceError::DraftIncomplete { field, .. } => problem.with("field", field),
+            ServiceError::OnlyAccessible { replayed } => problem.with("onlyAccessible", true).replayed(replayed),
+            ServiceError::SeatNotHeld { seats, replayed } => problem.with("seats", seats).replayed(replayed),
+            ServiceError::AreaNotHeld { replayed } | ServiceError::NotInOrder { replayed } => problem.replayed(replayed),
+            ServiceError::OpeningPassed(_) => problem.with("field", "sale.opensAt"),
+            ServiceError::VenueTaken(others) => {
                 let named =
                     |(id, at): (ShowtimeId, _)| json!({"showtimeId": id.to_string(), "startsAt": time_text(at)});
                 problem.with("showtimes", others.into_iter().map(named).collect::<Vec<_>>())
             }
-            Fault::Replaced { successor } => problem.with("showtimeId", successor.to_string()),
-            Fault::UseCommand { command } => problem.with("command", command),
-            Fault::TooFewNodes { left, .. } => problem.with("left", left),
-            Fault::Cluster(_) if problem.code() == Code::ShortOfMemory => problem.come_again(|| MEMORY_PAUSE_SECS),
-            Fault::Cluster(error) => match error.silent_for() {
+            ServiceError::Replaced { successor } => problem.with("showtimeId", successor.to_string()),
+            ServiceError::UseCommand { command } => problem.with("command", command),
+            ServiceError::TooFewNodes { left, .. } => problem.with("left", left),
+            ServiceError::Cluster(_) if problem.code() == Code::ShortOfMemory => problem.with_retry_after(|| LOW_MEMORY_RETRY_SECS),
+            ServiceError::Cluster(error) => match error.silent_for() {
                 Some(silent) => problem.with(SILENT_SECONDS, silent.as_secs()),
                 None => problem,
             },
@@ -172,7 +172,7 @@ impl From<Fault> for Problem {
 }
 
 /// Adds what a refusal says as members. `seats` are the names of those that it is about.
-fn with_facts(problem: Problem, refusal: Refusal, seats: Vec<String>) -> Problem {
+fn with_refusal_fields(problem: Problem, refusal: Refusal, seats: Vec<String>) -> Problem {
     match refusal {
         Refusal::OutOfBounds { field, .. } => problem.with("field", field),
         Refusal::NoSuchSeat(_) | Refusal::SeatsUnavailable { .. } | Refusal::LeavesOrphan { .. } => {

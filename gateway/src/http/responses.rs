@@ -21,8 +21,8 @@ pub(crate) fn json_bytes(status: StatusCode, body: Bytes, cache_control: HeaderV
 }
 
 /// Adds the age of a status that is shown because its group gives no newer one.
-pub(crate) fn aged(mut response: Response, status: &Status) -> Response {
-    if let Some(age) = status.overage() {
+pub(crate) fn with_age(mut response: Response, status: &Status) -> Response {
+    if let Some(age) = status.stale_age() {
         response.headers_mut().insert(header::AGE, HeaderValue::from(age.as_secs()));
     }
     response

@@ -17,10 +17,10 @@
 //! cookies are ignored.
 
 use super::problem::Problem;
-use crate::services::Desk;
-use crate::common::error::Fault;
+use crate::services::AppState;
+use crate::common::error::ServiceError;
 use crate::common::site::Site;
-use crate::tokens::{Caller, Grant, Verified, Via};
+use crate::tokens::{Caller, Grant, Verified, AuthSource};
 use axum::extract::{FromRequestParts, RawPathParams};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -33,15 +33,15 @@ use std::str::FromStr;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::rights::Scope;
-use vestibule_engine::{GroupId, HoldId, OrderId, Role, SESSION_LIFE, ShowtimeId, Thing, TicketId, UserId};
+use vestibule_engine::{GroupId, HoldId, OrderId, Role, ACCOUNT_SESSION_TTL, ShowtimeId, ResourceId, TicketId, UserId};
 
 /// The longest that browsers keep a cookie, and that any gateway accepts a token: 400 days.
 const SESSION_SECS: u64 = 400 * 24 * 60 * 60;
 /// Replicas learn of a change after a moment. For so many seconds after one, the pages of its author are read from a
 /// replica that has applied it.
-const SEEN_SECS: u64 = 60;
+const READ_YOUR_WRITES_SECS: u64 = 60;
 /// The name of the cookie of organisers.
-const ORGANISER: &str = "organiser";
+const ORGANISER_COOKIE: &str = "organiser";
 /// Organisers who do nothing for so many seconds have to sign in again: an hour.
 const IDLE_SECS_MAX: u64 = 60 * 60;
 /// Organisers have to sign in again after so many seconds in any case: a day.
@@ -65,7 +65,7 @@ impl Session {
     pub(crate) fn read(headers: &HeaderMap, site: &Site) -> Self {
         let mut session = Self::default();
         for (name, value) in cookies(headers) {
-            let Some(name) = own_name(name, site) else { continue };
+            let Some(name) = strip_host_prefix(name, site) else { continue };
             let place = name.strip_prefix("place-").map(ShowtimeId::from_str);
             match place {
                 None if name == "session" => session.own = Some(value.to_owned()),
@@ -79,84 +79,84 @@ impl Session {
     }
 
     /// The person whose browser this is, if the token is valid.
-    pub(crate) async fn own(&self, desk: &Desk) -> Result<Option<Verified>, Problem> {
+    pub(crate) async fn own(&self, app: &AppState) -> Result<Option<Verified>, Problem> {
         let Some(token) = &self.own else { return Ok(None) };
-        let verified = believed(desk, token, false).await?;
+        let verified = verify_cookie(app, token, false).await?;
         Ok(verified.filter(|verified| matches!(verified.caller.grant, Grant::Access { .. })))
     }
 
     /// The owner of what was opened here in this showtime from another device.
-    async fn place(&self, desk: &Desk, showtime: ShowtimeId) -> Result<Option<Verified>, Problem> {
+    async fn place(&self, app: &AppState, showtime: ShowtimeId) -> Result<Option<Verified>, Problem> {
         let Some((_, token)) = self.places.iter().find(|(of, _)| *of == showtime) else { return Ok(None) };
-        let verified = believed(desk, token, false).await?;
+        let verified = verify_cookie(app, token, false).await?;
         Ok(verified.filter(|v| matches!(v.caller.grant, Grant::Place { showtime: of, .. } if of == showtime)))
     }
 
     /// The caller in a showtime that the path does not name.
-    pub(crate) async fn caller_in(&self, desk: &Desk, showtime: ShowtimeId) -> Result<Option<Caller>, Problem> {
-        let verified = match self.place(desk, showtime).await? {
+    pub(crate) async fn caller_in(&self, app: &AppState, showtime: ShowtimeId) -> Result<Option<Caller>, Problem> {
+        let verified = match self.place(app, showtime).await? {
             Some(verified) => Some(verified),
-            None => self.own(desk).await?,
+            None => self.own(app).await?,
         };
         let Some(Verified { caller, .. }) = verified else { return Ok(None) };
-        Ok(Some(desk.acting(caller, Thing::Showtime(showtime)).await?))
+        Ok(Some(app.resolve_acting_user(caller, ResourceId::Showtime(showtime)).await?))
     }
 
     /// The caller, for a request with these path parameters.
-    pub(crate) async fn caller(&self, desk: &Desk, params: &RawPathParams) -> Result<Option<Caller>, Problem> {
+    pub(crate) async fn caller(&self, app: &AppState, params: &RawPathParams) -> Result<Option<Caller>, Problem> {
         if !self.places.is_empty()
-            && let Some(showtime) = showtime_of(desk, params).await?
-            && let Some(verified) = self.place(desk, showtime).await?
+            && let Some(showtime) = showtime_of(app, params).await?
+            && let Some(verified) = self.place(app, showtime).await?
         {
             return Ok(Some(verified.caller));
         }
-        let Some(Verified { caller, .. }) = self.own(desk).await? else { return Ok(None) };
-        acting(desk, caller, params).await.map(Some)
+        let Some(Verified { caller, .. }) = self.own(app).await? else { return Ok(None) };
+        resolve_owner(app, caller, params).await.map(Some)
     }
 }
 
 /// An invalid token counts as none: the browser cannot do anything about it.
-async fn believed(desk: &Desk, token: &str, is_change: bool) -> Result<Option<Verified>, Problem> {
-    match desk.identify(token, is_change).await {
+async fn verify_cookie(app: &AppState, token: &str, is_change: bool) -> Result<Option<Verified>, Problem> {
+    match app.authenticate(token, is_change).await {
         Ok(verified) => Ok(Some(Verified { caller: Caller { by_cookie: true, ..verified.caller }, ..verified })),
-        Err(fault) if fault.is_accident() => Err(fault.into()),
+        Err(error) if error.is_server_error() => Err(error.into()),
         Err(_) => Ok(None),
     }
 }
 
 /// What a request is about, as far as its path says. A ticket stands after its showtime.
-fn thing_of(params: &RawPathParams) -> Option<Thing> {
-    let thing = |(name, value): (&str, &str)| match name {
-        "showtime" => value.parse().ok().map(Thing::Showtime),
-        "ticket" => value.parse::<TicketId>().ok().map(Thing::Ticket),
-        "hold" => value.parse::<HoldId>().ok().map(Thing::Hold),
-        "order" => value.parse::<OrderId>().ok().map(Thing::Order),
+fn path_resource(params: &RawPathParams) -> Option<ResourceId> {
+    let resource = |(name, value): (&str, &str)| match name {
+        "showtime" => value.parse().ok().map(ResourceId::Showtime),
+        "ticket" => value.parse::<TicketId>().ok().map(ResourceId::Ticket),
+        "hold" => value.parse::<HoldId>().ok().map(ResourceId::Hold),
+        "order" => value.parse::<OrderId>().ok().map(ResourceId::Order),
         _ => None,
     };
-    params.iter().filter_map(thing).last()
+    params.iter().filter_map(resource).last()
 }
 
 /// The showtime of that.
-pub(crate) async fn showtime_of(desk: &Desk, params: &RawPathParams) -> Result<Option<ShowtimeId>, Fault> {
-    match thing_of(params) {
-        Some(Thing::Showtime(showtime) | Thing::Ticket(TicketId { showtime, .. })) => Ok(Some(showtime)),
-        Some(Thing::Hold(hold)) => desk.showtime_of_hold(hold).await,
-        Some(Thing::Order(order)) => desk.showtime_of_order(order).await,
+pub(crate) async fn showtime_of(app: &AppState, params: &RawPathParams) -> Result<Option<ShowtimeId>, ServiceError> {
+    match path_resource(params) {
+        Some(ResourceId::Showtime(showtime) | ResourceId::Ticket(TicketId { showtime, .. })) => Ok(Some(showtime)),
+        Some(ResourceId::Hold(hold)) => app.showtime_of_hold(hold).await,
+        Some(ResourceId::Order(order)) => app.showtime_of_order(order).await,
         None => Ok(None),
     }
 }
 
 /// The caller under the id by which they have what the path names.
-pub(super) async fn acting(desk: &Desk, caller: Caller, params: &RawPathParams) -> Result<Caller, Problem> {
-    let thing = if matches!(caller.via, Via::Session(..)) { thing_of(params) } else { None };
-    let Some(thing) = thing else { return Ok(caller) };
-    Ok(Box::pin(desk.acting(caller, thing)).await?)
+pub(super) async fn resolve_owner(app: &AppState, caller: Caller, params: &RawPathParams) -> Result<Caller, Problem> {
+    let resource = if matches!(caller.via, AuthSource::Session(..)) { path_resource(params) } else { None };
+    let Some(resource) = resource else { return Ok(caller) };
+    Ok(Box::pin(app.resolve_acting_user(caller, resource)).await?)
 }
 
-impl FromRequestParts<Arc<Desk>> for Caller {
+impl FromRequestParts<Arc<AppState>> for Caller {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Problem> {
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Problem> {
         // The guard of the route may have checked this already.
         if let Some(caller) = parts.extensions.get::<Self>() {
             return Ok(*caller);
@@ -164,57 +164,57 @@ impl FromRequestParts<Arc<Desk>> for Caller {
         let missing = || Problem::new(Code::TokenRequired, "this needs a token: Authorization: Bearer …");
         if parts.headers.contains_key(header::AUTHORIZATION) {
             let token = bearer(&parts.headers)?.ok_or_else(missing)?;
-            let caller = desk.identify(token, !parts.method.is_safe()).await?.caller;
-            if caller.via == Via::Token {
+            let caller = app.authenticate(token, !parts.method.is_safe()).await?.caller;
+            if caller.via == AuthSource::Token {
                 return Ok(caller);
             }
-            let params = RawPathParams::from_request_parts(parts, desk).await;
-            return acting(desk, caller, &params.map_err(|error| Problem::malformed(error.body_text()))?).await;
+            let params = RawPathParams::from_request_parts(parts, app).await;
+            return resolve_owner(app, caller, &params.map_err(|error| Problem::malformed(error.body_text()))?).await;
         }
-        let site = desk.site();
+        let site = app.site();
         let session = Session::read(&parts.headers, &site);
         if session.own.is_none() && session.places.is_empty() {
             return Err(missing());
         }
         if !parts.method.is_safe() {
-            must_be_ours(&site, &parts.headers)?;
+            require_same_origin(&site, &parts.headers)?;
         }
-        let params = RawPathParams::from_request_parts(parts, desk).await;
+        let params = RawPathParams::from_request_parts(parts, app).await;
         let params = params.map_err(|error| Problem::malformed(error.body_text()))?;
-        session.caller(desk, &params).await?.ok_or_else(missing)
+        session.caller(app, &params).await?.ok_or_else(missing)
     }
 }
 
 /// The organiser who sends a request that anybody may send, if it is one: they see more of their own house.
-pub(crate) struct AnyOrganiser(pub(crate) Option<Caller>);
+pub(crate) struct OptionalOrganiser(pub(crate) Option<Caller>);
 
-impl FromRequestParts<Arc<Desk>> for AnyOrganiser {
+impl FromRequestParts<Arc<AppState>> for OptionalOrganiser {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Problem> {
-        if let Some((caller, _)) = organiser(desk, parts).await? {
-            return Ok(Self(Some(caller).filter(|caller| caller.may(Scope::Shows).is_ok())));
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Problem> {
+        if let Some((caller, _)) = organiser(app, parts).await? {
+            return Ok(Self(Some(caller).filter(|caller| caller.require_scope(Scope::Shows).is_ok())));
         }
         let has_token = parts.headers.contains_key(header::AUTHORIZATION);
         // A caller whose token is not valid sees what everybody sees.
-        let caller = if has_token { Caller::from_request_parts(parts, desk).await.ok() } else { None };
-        Ok(Self(caller.filter(|caller| caller.may(Scope::Shows).is_ok())))
+        let caller = if has_token { Caller::from_request_parts(parts, app).await.ok() } else { None };
+        Ok(Self(caller.filter(|caller| caller.require_scope(Scope::Shows).is_ok())))
     }
 }
 
 /// The organiser who is signed in here, and a new cookie if theirs is due for renewal. `None` if the request has a
 /// token, which takes precedence.
-pub(crate) async fn organiser(desk: &Desk, parts: &Parts) -> Result<Option<(Caller, Option<HeaderValue>)>, Problem> {
-    let site = desk.site();
-    let token = cookie(&parts.headers, ORGANISER, &site);
+pub(crate) async fn organiser(app: &AppState, parts: &Parts) -> Result<Option<(Caller, Option<HeaderValue>)>, Problem> {
+    let site = app.site();
+    let token = cookie(&parts.headers, ORGANISER_COOKIE, &site);
     let Some(token) = token.filter(|_| !parts.headers.contains_key(header::AUTHORIZATION)) else { return Ok(None) };
-    let Some(verified) = believed(desk, &token, !parts.method.is_safe()).await? else { return Ok(None) };
+    let Some(verified) = verify_cookie(app, &token, !parts.method.is_safe()).await? else { return Ok(None) };
     if !parts.method.is_safe() {
-        must_be_ours(&site, &parts.headers)?;
+        require_same_origin(&site, &parts.headers)?;
     }
-    let is_old = desk.tokens.now_secs() >= verified.issued_at.saturating_add(RENEW_SECS);
+    let is_old = app.tokens.now_secs() >= verified.issued_at.saturating_add(RENEW_SECS);
     let cookie = match verified.signed_in_at {
-        Some(signed_in_at) if is_old => organiser_cookie(desk, verified.caller, signed_in_at).await?,
+        Some(signed_in_at) if is_old => organiser_cookie(app, verified.caller, signed_in_at).await?,
         _ => None,
     };
     Ok(Some((verified.caller, cookie)))
@@ -222,22 +222,22 @@ pub(crate) async fn organiser(desk: &Desk, parts: &Parts) -> Result<Option<(Call
 
 /// The cookie of an organiser who signed in at that time, in seconds since 1970. `None` once that is too long ago.
 pub(crate) async fn organiser_cookie(
-    desk: &Desk,
+    app: &AppState,
     caller: Caller,
     signed_in_at: u64,
 ) -> Result<Option<HeaderValue>, Problem> {
-    let left = signed_in_at.saturating_add(SIGNED_IN_SECS_MAX).saturating_sub(desk.tokens.now_secs());
+    let left = signed_in_at.saturating_add(SIGNED_IN_SECS_MAX).saturating_sub(app.tokens.now_secs());
     if left == 0 {
         return Ok(None);
     }
-    let lives_secs = left.min(IDLE_SECS_MAX);
-    let token = desk.tokens.of_caller(caller, lives_secs, Some(signed_in_at)).await?;
-    strict_cookie(ORGANISER, &token, lives_secs, &desk.site()).map(Some)
+    let ttl_secs = left.min(IDLE_SECS_MAX);
+    let token = app.tokens.issue_for_caller(caller, ttl_secs, Some(signed_in_at)).await?;
+    strict_cookie(ORGANISER_COOKIE, &token, ttl_secs, &app.site()).map(Some)
 }
 
 /// A cookie that signs the organiser out.
-pub(crate) fn no_organiser(site: &Site) -> Result<HeaderValue, Problem> {
-    strict_cookie(ORGANISER, "", 0, site)
+pub(crate) fn clear_organiser_cookie(site: &Site) -> Result<HeaderValue, Problem> {
+    strict_cookie(ORGANISER_COOKIE, "", 0, site)
 }
 
 /// The bearer token, if the header has one. More than one header is refused.
@@ -252,86 +252,86 @@ pub(crate) fn bearer(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
 }
 
 /// Refuses requests that a page of another site made the browser send: the cookies come along with those too.
-pub(crate) fn must_be_ours(site: &Site, headers: &HeaderMap) -> Result<(), Problem> {
-    if site.is_source_of(headers) {
+pub(crate) fn require_same_origin(site: &Site, headers: &HeaderMap) -> Result<(), Problem> {
+    if site.is_same_origin(headers) {
         return Ok(());
     }
     Err(Problem::new(Code::ForeignOrigin, "this was not sent from a page of this site"))
 }
 
 /// The cookie with an access token of `user`, who is a guest.
-pub(crate) async fn guest_cookie(desk: &Desk, user: UserId) -> Result<HeaderValue, Problem> {
-    let token = desk.tokens.guest_cookie(SESSION_SECS, user).await?;
-    set_cookie("session", &token, SESSION_SECS, &desk.site())
+pub(crate) async fn guest_cookie(app: &AppState, user: UserId) -> Result<HeaderValue, Problem> {
+    let token = app.tokens.guest_cookie(SESSION_SECS, user).await?;
+    set_cookie("session", &token, SESSION_SECS, &app.site())
 }
 
 /// The cookie of a buyer who has signed in, or for whom a shop vouches.
-pub(crate) async fn buyer_cookie(desk: &Desk, caller: Caller) -> Result<HeaderValue, Problem> {
-    let (caller, lives_secs) = (Caller { by_cookie: true, ..caller.off_duty() }, SESSION_LIFE.0 / 1_000);
-    set_cookie("session", &desk.tokens.of_caller(caller, lives_secs, None).await?, lives_secs, &desk.site())
+pub(crate) async fn buyer_cookie(app: &AppState, caller: Caller) -> Result<HeaderValue, Problem> {
+    let (caller, ttl_secs) = (Caller { by_cookie: true, ..caller.as_customer() }, ACCOUNT_SESSION_TTL.0 / 1_000);
+    set_cookie("session", &app.tokens.issue_for_caller(caller, ttl_secs, None).await?, ttl_secs, &app.site())
 }
 
 /// A new cookie for a guest, once half of the token's lifetime is over, or its key signs no more.
 ///
 /// Everybody who came to the same sale a year ago comes to the next one with such a token, at the same moment. So until a
 /// tenth of its lifetime is left, it is renewed only while nobody waits for a signature.
-pub(crate) async fn renewed(desk: &Desk, own: &Verified) -> Result<Option<HeaderValue>, Problem> {
-    if own.has_former_key && !desk.heavy.is_busy() {
+pub(crate) async fn renew_cookie(app: &AppState, own: &Verified) -> Result<Option<HeaderValue>, Problem> {
+    if own.has_rotated_key && !app.blocking_pool.is_busy() {
         return match own.caller.via {
-            Via::Session(..) => buyer_cookie(desk, own.caller).await.map(Some),
-            _ if own.caller.is_guest => guest_cookie(desk, own.caller.user).await.map(Some),
+            AuthSource::Session(..) => buyer_cookie(app, own.caller).await.map(Some),
+            _ if own.caller.is_guest => guest_cookie(app, own.caller.user).await.map(Some),
             _ => Ok(None),
         };
     }
     let lives = own.expires_at.saturating_sub(own.issued_at);
-    let left = own.expires_at.saturating_sub(desk.tokens.now_secs());
+    let left = own.expires_at.saturating_sub(app.tokens.now_secs());
     let is_guest = matches!(own.caller.grant, Grant::Access { role: Role::Guest, .. });
-    if !is_guest || left > lives / 2 || (left > lives / 10 && desk.heavy.is_busy()) {
+    if !is_guest || left > lives / 2 || (left > lives / 10 && app.blocking_pool.is_busy()) {
         return Ok(None);
     }
-    guest_cookie(desk, own.caller.user).await.map(Some)
+    guest_cookie(app, own.caller.user).await.map(Some)
 }
 
 /// The cookie with a place token from another device. It lives as long as the token.
 pub(crate) fn place_cookie(
-    desk: &Desk,
+    app: &AppState,
     showtime: ShowtimeId,
     token: &str,
     expires_at: u64,
 ) -> Result<HeaderValue, Problem> {
-    let lives_secs = expires_at.saturating_sub(desk.tokens.now_secs());
-    set_cookie(&format!("place-{showtime}"), token, lives_secs, &desk.site())
+    let ttl_secs = expires_at.saturating_sub(app.tokens.now_secs());
+    set_cookie(&format!("place-{showtime}"), token, ttl_secs, &app.site())
 }
 
 /// The cookie with a code that opens a channel, until the code ends.
-pub(crate) fn code_cookie(desk: &Desk, showtime: ShowtimeId, code: &str, ends_at: u64) -> Result<HeaderValue, Problem> {
-    let lives_secs = ends_at.saturating_sub(desk.tokens.now_secs()).min(SESSION_SECS);
+pub(crate) fn code_cookie(app: &AppState, showtime: ShowtimeId, code: &str, ends_at: u64) -> Result<HeaderValue, Problem> {
+    let ttl_secs = ends_at.saturating_sub(app.tokens.now_secs()).min(SESSION_SECS);
     // The name of a channel may hold characters that a cookie may not.
-    set_cookie(&format!("code-{showtime}"), &BASE64_URL_SAFE_NO_PAD.encode(code), lives_secs, &desk.site())
+    set_cookie(&format!("code-{showtime}"), &BASE64_URL_SAFE_NO_PAD.encode(code), ttl_secs, &app.site())
 }
 
 /// The codes that a browser has, by showtime.
-pub(crate) fn kept_codes(headers: &HeaderMap, site: &Site) -> BTreeMap<ShowtimeId, String> {
+pub(crate) fn read_code_cookies(headers: &HeaderMap, site: &Site) -> BTreeMap<ShowtimeId, String> {
     let read = |(name, value): (&str, &str)| {
-        let showtime = own_name(name, site)?.strip_prefix("code-")?.parse().ok()?;
+        let showtime = strip_host_prefix(name, site)?.strip_prefix("code-")?.parse().ok()?;
         Some((showtime, String::from_utf8(BASE64_URL_SAFE_NO_PAD.decode(value).ok()?).ok()?))
     };
     cookies(headers).filter_map(read).take(PLACES_MAX).collect()
 }
 
 /// The same for a handler, which would otherwise need a copy of all headers.
-pub(crate) struct KeptCodes(pub(crate) BTreeMap<ShowtimeId, String>);
+pub(crate) struct CodeCookies(pub(crate) BTreeMap<ShowtimeId, String>);
 
-impl FromRequestParts<Arc<Desk>> for KeptCodes {
+impl FromRequestParts<Arc<AppState>> for CodeCookies {
     type Rejection = Infallible;
 
-    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Infallible> {
-        Ok(Self(kept_codes(&parts.headers, &desk.site())))
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Infallible> {
+        Ok(Self(read_code_cookies(&parts.headers, &app.site())))
     }
 }
 
 /// The showtimes for which a browser waits, the newest first.
-pub(crate) fn kept_queues(headers: &HeaderMap, site: &Site) -> Vec<ShowtimeId> {
+pub(crate) fn read_queues_cookie(headers: &HeaderMap, site: &Site) -> Vec<ShowtimeId> {
     let text = cookie(headers, "queues", site).unwrap_or_default();
     text.split('.').take(QUEUES_MAX).filter_map(|id| id.parse().ok()).collect()
 }
@@ -344,28 +344,28 @@ pub(crate) fn queues_cookie(queues: &[ShowtimeId], site: &Site) -> Result<Header
 
 /// Tells a browser the log index of its last change, so that its pages are read from a replica that has applied it.
 pub(crate) fn seen_cookie(group: GroupId, index: u64, site: &Site) -> Result<HeaderValue, Problem> {
-    set_cookie("seen", &format!("{}.{index}", group.0), SEEN_SECS, site)
+    set_cookie("seen", &format!("{}.{index}", group.0), READ_YOUR_WRITES_SECS, site)
 }
 
 /// A cookie that lives for so many seconds. Scripts cannot read it, and forms of other sites do not send it.
-pub(crate) fn set_cookie(name: &str, value: &str, lives_secs: u64, site: &Site) -> Result<HeaderValue, Problem> {
-    cookie_of(name, value, lives_secs, SameSite::Lax, site)
+pub(crate) fn set_cookie(name: &str, value: &str, ttl_secs: u64, site: &Site) -> Result<HeaderValue, Problem> {
+    build_cookie(name, value, ttl_secs, SameSite::Lax, site)
 }
 
 /// The same; links on other sites do not send it either.
-fn strict_cookie(name: &str, value: &str, lives_secs: u64, site: &Site) -> Result<HeaderValue, Problem> {
-    cookie_of(name, value, lives_secs, SameSite::Strict, site)
+fn strict_cookie(name: &str, value: &str, ttl_secs: u64, site: &Site) -> Result<HeaderValue, Problem> {
+    build_cookie(name, value, ttl_secs, SameSite::Strict, site)
 }
 
-fn cookie_of(
+fn build_cookie(
     name: &str,
     value: &str,
-    lives_secs: u64,
+    ttl_secs: u64,
     same_site: SameSite,
     site: &Site,
 ) -> Result<HeaderValue, Problem> {
     let name = if site.is_https() { format!("__Host-{name}") } else { name.to_owned() };
-    let lives = cookie::time::Duration::seconds(i64::try_from(lives_secs).unwrap_or(i64::MAX));
+    let lives = cookie::time::Duration::seconds(i64::try_from(ttl_secs).unwrap_or(i64::MAX));
     let cookie = Cookie::build((name, value))
         .path("/")
         .http_only(true)
@@ -377,11 +377,11 @@ fn cookie_of(
 
 /// The value of one of our cookies.
 pub(crate) fn cookie(headers: &HeaderMap, name: &str, site: &Site) -> Option<String> {
-    cookies(headers).find(|(full, _)| own_name(full, site) == Some(name)).map(|(_, value)| value.to_owned())
+    cookies(headers).find(|(full, _)| strip_host_prefix(full, site) == Some(name)).map(|(_, value)| value.to_owned())
 }
 
 /// A cookie's name without the prefix; `None` if it lacks the prefix that our address requires.
-fn own_name<'a>(name: &'a str, site: &Site) -> Option<&'a str> {
+fn strip_host_prefix<'a>(name: &'a str, site: &Site) -> Option<&'a str> {
     if site.is_https() { name.strip_prefix("__Host-") } else { Some(name) }
 }
 

@@ -3,9 +3,9 @@
 
 use super::problem::Problem;
 use super::session;
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::common::effects;
-use crate::tokens::{Caller, Via};
+use crate::tokens::{Caller, AuthSource};
 use axum::extract::{FromRequestParts, RawPathParams, Request, State};
 use axum::handler::Handler;
 use axum::middleware::{self, Next};
@@ -17,10 +17,10 @@ use std::sync::Arc;
 use vestibule_api::rights::{Scope, Who};
 
 /// The scope of a route, and its action.
-pub(crate) type Need = Option<(Scope, Option<&'static str>)>;
+pub(crate) type ScopeRequirement = Option<(Scope, Option<&'static str>)>;
 
 /// Actions that send no command, and are done if they are answered.
-const STATELESS: [&str; 2] = ["code", "link"];
+const STATELESS_ACTIONS: [&str; 2] = ["code", "link"];
 
 /// Makes a function that returns a router, and the list of its rights, from lines such as `GET "/events" Anybody =>
 /// events::list;` and `POST "/events" House(Sales, "event") => events::create;`.
@@ -28,18 +28,18 @@ macro_rules! table {
     ($(#[$about:meta])* $rights:ident, $router:ident below $base:literal:
      $($method:ident $path:literal $who:ident $(($($need:tt)+))? => $handler:expr;)+) => {
         $(#[$about])*
-        pub(crate) const $rights: &[(vestibule_api::rights::Right, $crate::http::table::Need)] = &[$((
+        pub(crate) const $rights: &[(vestibule_api::rights::Right, $crate::http::table::ScopeRequirement)] = &[$((
             vestibule_api::rights::Right { method: stringify!($method), path: concat!($base, $path), who: vestibule_api::rights::Who::$who },
             $crate::http::table::table!(@need $who $($($need)+)?),
         )),+];
 
-        pub(crate) fn $router(desk: &std::sync::Arc<$crate::services::Desk>) -> axum::Router<std::sync::Arc<$crate::services::Desk>> {
+        pub(crate) fn $router(app: &std::sync::Arc<$crate::services::AppState>) -> axum::Router<std::sync::Arc<$crate::services::AppState>> {
             axum::Router::new()$(.route(concat!($base, $path), $crate::http::table::guarded(
-                desk,
+                app,
                 (vestibule_api::rights::Who::$who, $crate::http::table::table!(@need $who $($($need)+)?)),
                 axum::routing::on(
                     axum::routing::MethodFilter::$method,
-                    $crate::http::table::ErasedHandler(|request, desk| axum::handler::Handler::call($handler, request, desk)),
+                    $crate::http::table::ErasedHandler(|request, app| axum::handler::Handler::call($handler, request, app)),
                 ),
             )))+
         }
@@ -55,79 +55,79 @@ pub(crate) use table;
 /// A handler behind a function pointer. axum's routing is generic over the handler, and with one type for all routes it is
 /// compiled once. The call costs nothing more, since axum boxes the future of every handler.
 #[derive(Clone, Copy)]
-pub(crate) struct ErasedHandler(pub(crate) fn(Request, Arc<Desk>) -> BoxFuture<'static, Response>);
+pub(crate) struct ErasedHandler(pub(crate) fn(Request, Arc<AppState>) -> BoxFuture<'static, Response>);
 
-impl Handler<(), Arc<Desk>> for ErasedHandler {
+impl Handler<(), Arc<AppState>> for ErasedHandler {
     type Future = BoxFuture<'static, Response>;
 
-    fn call(self, request: Request, desk: Arc<Desk>) -> Self::Future {
-        (self.0)(request, desk)
+    fn call(self, request: Request, app: Arc<AppState>) -> Self::Future {
+        (self.0)(request, app)
     }
 }
 
 /// Adds the check of the caller's role to a route. Whether something belongs to the caller is checked where it is read.
 pub(crate) fn guarded(
-    desk: &Arc<Desk>,
-    (who, need): (Who, Need),
-    route: MethodRouter<Arc<Desk>>,
-) -> MethodRouter<Arc<Desk>> {
+    app: &Arc<AppState>,
+    (who, need): (Who, ScopeRequirement),
+    route: MethodRouter<Arc<AppState>>,
+) -> MethodRouter<Arc<AppState>> {
     match who {
         Who::Anybody | Who::Owner => route,
-        _ => route.route_layer(middleware::from_fn_with_state((Arc::clone(desk), who, need), guard)),
+        _ => route.route_layer(middleware::from_fn_with_state((Arc::clone(app), who, need), guard)),
     }
 }
 
 async fn guard(
-    State((desk, who, need)): State<(Arc<Desk>, Who, Need)>,
+    State((app, who, need)): State<(Arc<AppState>, Who, ScopeRequirement)>,
     request: Request,
     next: Next,
 ) -> Result<Response, Problem> {
     let (mut parts, body) = request.into_parts();
-    let signed_in = if who == Who::OwnerOrHouse { None } else { session::organiser(&desk, &parts).await? };
+    let signed_in = if who == Who::OwnerOrHouse { None } else { session::organiser(&app, &parts).await? };
     let (caller, cookie) = match signed_in {
         Some(signed_in) => signed_in,
-        None => (Caller::from_request_parts(&mut parts, &desk).await?, None),
+        None => (Caller::from_request_parts(&mut parts, &app).await?, None),
     };
     let caller = match (who, need) {
-        (Who::OwnerOrHouse, Some((scope, _))) if caller.may(scope).is_err() && !matches!(caller.via, Via::Key(_)) => {
+        (Who::OwnerOrHouse, Some((scope, _))) if caller.require_scope(scope).is_err() && !matches!(caller.via, AuthSource::Key(_)) => {
             if caller.organiser().is_ok() {
-                caller.off_duty()
+                caller.as_customer()
             } else {
                 caller
             }
         }
-        (_, Some((scope, _))) => caller.may(scope).map(|_| caller)?,
+        (_, Some((scope, _))) => caller.require_scope(scope).map(|_| caller)?,
         _ => caller.admin().map(|()| caller)?,
     };
     parts.extensions.insert(caller);
     let action = need.and_then(|(_, action)| action);
-    let deed = if caller.organiser().is_ok() { begin(&desk, caller, action, &mut parts).await? } else { None };
-    let (mut response, mut effects) = effects::of(next.run(Request::from_parts(parts, body))).await;
-    if let Some((house, number)) = deed {
+    let audit_entry = if caller.organiser().is_ok() { begin_audit(&app, caller, action, &mut parts).await? } else { None };
+    let (mut response, mut effects) = effects::track(next.run(Request::from_parts(parts, body))).await;
+    if let Some((organisation, number)) = audit_entry {
         effects.has_changed |=
-            response.status().as_u16() < 400 && action.is_some_and(|action| STATELESS.contains(&action));
-        desk.conclude_deed(house, number, effects).await;
+            response.status().as_u16() < 400 && action.is_some_and(|action| STATELESS_ACTIONS.contains(&action));
+        app.complete_audit_entry(organisation, number, effects).await;
     }
     response.headers_mut().extend(cookie.map(|cookie| (http::header::SET_COOKIE, cookie)));
     Ok(response)
 }
 
 /// Checks that a key reaches what the path names, and begins the entry of an action in the audit log.
-async fn begin(
-    desk: &Arc<Desk>,
+async fn begin_audit(
+    app: &Arc<AppState>,
     caller: Caller,
     action: Option<&str>,
     parts: &mut Parts,
 ) -> Result<Option<(vestibule_engine::OrganisationId, u64)>, Problem> {
     let params =
-        RawPathParams::from_request_parts(parts, desk).await.map_err(|error| Problem::malformed(error.body_text()))?;
-    desk.check_reach(caller, session::showtime_of(desk, &params)).await?;
+        RawPathParams::from_request_parts(parts, app).await.map_err(|error| Problem::malformed(error.body_text()))?;
+    app.check_api_key_showtime(caller, session::showtime_of(app, &params)).await?;
     let Some(action) = action else { return Ok(None) };
-    let house = match caller.organiser()?.organisation() {
-        Ok(house) => house,
+    let organisation = match caller.organiser()?.organisation() {
+        Ok(organisation) => organisation,
         // An operator acts for the house whose show it is.
-        _ => match session::showtime_of(desk, &params).await? {
-            Some(id) => match desk.mirror.showtime(id).await {
+        _ => match session::showtime_of(app, &params).await? {
+            Some(id) => match app.cache.showtime(id).await {
                 Ok(showtime) => showtime.info.organisation,
                 Err(_) => return Ok(None),
             },
@@ -140,5 +140,5 @@ async fn begin(
             && value.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
     };
     let subjects = params.iter().map(|(_, value)| value).filter(is_id).map(str::to_owned).collect();
-    Ok(desk.begin_deed(caller, house, action, subjects).await?.map(|number| (house, number)))
+    Ok(app.begin_audit_entry(caller, organisation, action, subjects).await?.map(|number| (organisation, number)))
 }

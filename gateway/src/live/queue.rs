@@ -1,13 +1,13 @@
 //! `GET /showtimes/{id}/queue/live`: the public status of a line, as server-sent events.
 
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::common::metrics::StreamEnd;
 use crate::common::streams::{HEARTBEAT, OpenStream};
-use crate::http::optional_caller::Watcher;
+use crate::http::optional_caller::StreamCaller;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::cache::{Showtime, Status, StatusEvent};
-use crate::presence::Stay;
+use crate::presence::PresenceGuard;
 use axum::body::Body;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -24,30 +24,30 @@ use vestibule_api::since::Since;
 use vestibule_engine::ShowtimeId;
 
 /// How often the status is checked, and sent at most.
-const PACE: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The least time that a browser waits before it reconnects, in milliseconds.
 const RETRY_MS: u128 = 1_000;
 
 /// Sends one event `status` at once, unless `Last-Event-ID` names it already, and one after every change.
 pub(crate) async fn watch(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
-    watcher: Watcher,
+    watcher: StreamCaller,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let open = desk.streams.enter("queue")?;
-    let showtime = desk.mirror.showtime(id).await?;
-    let coming = showtime.rooms.queue.join(|readers| drop(tokio::spawn(write(Arc::clone(&showtime), readers))));
+    let open = app.streams.try_open("queue")?;
+    let showtime = app.cache.showtime(id).await?;
+    let updates = showtime.broadcasters.queue.subscribe(|readers| drop(tokio::spawn(publish(Arc::clone(&showtime), readers))));
     let status = showtime.status().await?;
     let last_id = headers.get("last-event-id").and_then(|id| id.to_str().ok()?.parse().ok());
     let has_seen = status.history != 0 && last_id == Some(last_event(&status));
     let seen = event_of(&status);
-    let mut first = retry(&desk).to_vec();
+    let mut first = retry(&app).to_vec();
     if !has_seen {
         first.extend_from_slice(&seen.event);
     }
-    let stay = watcher.stays(&desk, id);
-    let reader = Reader { desk, open, coming, seen, first: Some(first.into()), is_over: false, _stay: stay };
+    let presence = watcher.track_presence(&app, id);
+    let reader = Subscriber { app, open, updates, seen, first: Some(first.into()), is_over: false, _presence: presence };
     let body = Body::from_stream(stream::unfold(reader, |mut reader| async {
         let bytes = reader.next().await?;
         Some((Ok::<_, Infallible>(bytes), reader))
@@ -62,15 +62,15 @@ pub(crate) async fn watch(
 }
 
 /// Tells a browser after how long to reconnect. It differs between clients: they may all lose their streams at once.
-fn retry(desk: &Desk) -> Bytes {
-    let millis = RETRY_MS + desk.ids.draw() % desk.streams.spread().as_millis();
+fn retry(app: &AppState) -> Bytes {
+    let millis = RETRY_MS + app.ids.draw() % app.streams.reconnect_window().as_millis();
     format!("retry: {millis}\n\n").into()
 }
 
 /// Watches the status for all clients, while there are any.
-async fn write(showtime: Arc<Showtime>, readers: Sender<StatusEvent>) {
+async fn publish(showtime: Arc<Showtime>, readers: Sender<StatusEvent>) {
     let mut last: Option<StatusEvent> = None;
-    while showtime.rooms.queue.is_wanted(&readers) {
+    while showtime.broadcasters.queue.has_subscribers(&readers) {
         match showtime.status().await {
             Ok(status) => {
                 let event = event_of(&status);
@@ -82,7 +82,7 @@ async fn write(showtime: Arc<Showtime>, readers: Sender<StatusEvent>) {
             }
             Err(problem) => tracing::debug!(showtime = %showtime.id(), code = %problem.code(), "no status to send"),
         }
-        tokio::time::sleep(PACE).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
 
@@ -104,19 +104,19 @@ fn event_of(status: &Status) -> StatusEvent {
 /// An event, since scripts see no comments: without it they cannot tell a quiet line from a dead connection.
 const ALIVE: &[u8] = b"event: alive\ndata: {}\n\n";
 
-struct Reader {
-    desk: Arc<Desk>,
+struct Subscriber {
+    app: Arc<AppState>,
     open: OpenStream,
-    coming: Receiver<StatusEvent>,
+    updates: Receiver<StatusEvent>,
     seen: StatusEvent,
     first: Option<Bytes>,
     /// Whether the last bytes were sent.
     is_over: bool,
     /// Its client is here as long as it reads.
-    _stay: Option<Stay>,
+    _presence: Option<PresenceGuard>,
 }
 
-impl Reader {
+impl Subscriber {
     /// The next bytes; `None` ends the stream.
     async fn next(&mut self) -> Option<Bytes> {
         if let Some(first) = self.first.take() {
@@ -131,9 +131,9 @@ impl Reader {
                 () = self.open.stopped() => {
                     self.open.end = StreamEnd::Stopped;
                     self.is_over = true;
-                    return Some(retry(&self.desk));
+                    return Some(retry(&self.app));
                 }
-                event = self.coming.recv() => match event {
+                event = self.updates.recv() => match event {
                     Ok(event) if event == self.seen => {}
                     Ok(event) => {
                         self.seen = event;
@@ -144,7 +144,7 @@ impl Reader {
                     Err(RecvError::Closed) => return None,
                 },
                 // The number of clients changes, and with it the time over which they spread.
-                () = sleep_until(silent_until) => return Some([&retry(&self.desk), ALIVE].concat().into()),
+                () = sleep_until(silent_until) => return Some([&retry(&self.app), ALIVE].concat().into()),
             }
         }
     }

@@ -1,13 +1,13 @@
 //! `GET /showtimes/{id}/live`: the seats of a showtime over a WebSocket, first all of them and then the changes.
 
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::common::metrics::StreamEnd;
 use crate::common::streams::{HEARTBEAT, OpenStream};
-use crate::http::optional_caller::Watcher;
+use crate::http::optional_caller::StreamCaller;
 use crate::http::connection::Connection;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
-use crate::cache::{Rendered, Showtime};
+use crate::cache::{RenderedSeats, Showtime};
 use axum::Extension;
 use axum::extract::State;
 use axum::extract::ws::rejection::WebSocketUpgradeRejection;
@@ -25,10 +25,10 @@ use vestibule_engine::ShowtimeId;
 
 /// The least time between two messages, and how much it grows with each client: with many clients, more changes go into
 /// one message.
-const PACE: Duration = Duration::from_millis(100);
-const PACE_EACH: Duration = Duration::from_micros(100);
+const INTERVAL_MIN: Duration = Duration::from_millis(100);
+const INTERVAL_PER_CLIENT: Duration = Duration::from_micros(100);
 /// How long a client has to receive the reason why the stream ends.
-const CLOSE_PATIENCE: Duration = Duration::from_secs(2);
+const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 /// Clients send no messages; this is for the control frames of the protocol.
 const INPUT_LEN_MAX: usize = 256;
 
@@ -42,10 +42,10 @@ const CLOSE_SLOW: u16 = 4408;
 /// Sends the seats in the compact form of `GET /showtimes/{id}/seats`: all of them, or what changed after `?since=`,
 /// and from then on every change.
 pub(crate) async fn watch(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     query: Query,
-    watcher: Watcher,
+    watcher: StreamCaller,
     connection: Option<Extension<Connection>>,
     upgrade: Result<WebSocketUpgrade, WebSocketUpgradeRejection>,
 ) -> Result<Response, Problem> {
@@ -54,40 +54,40 @@ pub(crate) async fn watch(
         let detail = format!("this is a WebSocket: {}", rejection.body_text());
         Problem::new(Code::UpgradeRequired, detail)
     })?;
-    let open = desk.streams.enter("seats")?;
-    let showtime = desk.mirror.seats(id).await?;
-    let changes = showtime.rooms.seats.join(|readers| {
+    let open = app.streams.try_open("seats")?;
+    let showtime = app.cache.seats(id).await?;
+    let changes = showtime.broadcasters.seats.subscribe(|readers| {
         showtime.begin_live();
-        tokio::spawn(write(Arc::clone(&showtime), readers));
+        tokio::spawn(publish(Arc::clone(&showtime), readers));
     });
-    showtime.caught_up(since).await;
-    let first = showtime.rendered(Media::CompactSeats, since);
+    showtime.wait_for_feed(since).await;
+    let first = showtime.render_seats(Media::CompactSeats, since);
     let first = first.ok_or_else(|| Problem::new(Code::Unavailable, "the seats are not loaded yet"))?;
     let upgrade = upgrade.read_buffer_size(INPUT_LEN_MAX).write_buffer_size(0).max_message_size(INPUT_LEN_MAX);
-    let stay = watcher.stays(&desk, id);
+    let presence = watcher.track_presence(&app, id);
     Ok(upgrade.on_upgrade(async move |socket| {
-        Reader { desk, socket, open, changes }.run(first).await;
+        Subscriber { app, socket, open, changes }.run(first).await;
         // Until here the socket counts as a connection, and its client is here.
-        drop((connection, stay));
+        drop((connection, presence));
     }))
 }
 
 /// Writes changes for all clients, while there are any.
-async fn write(showtime: Arc<Showtime>, readers: Sender<Rendered>) {
-    while showtime.rooms.seats.is_wanted(&readers) {
+async fn publish(showtime: Arc<Showtime>, readers: Sender<RenderedSeats>) {
+    while showtime.broadcasters.seats.has_subscribers(&readers) {
         if let Some(message) = showtime.next_live(Instant::now() + HEARTBEAT).await {
             // It fails only if all clients have left.
             let _ = readers.send(message);
         }
-        sleep(PACE.max(PACE_EACH * readers.receiver_count() as u32)).await;
+        sleep(INTERVAL_MIN.max(INTERVAL_PER_CLIENT * readers.receiver_count() as u32)).await;
     }
 }
 
-struct Reader {
-    desk: Arc<Desk>,
+struct Subscriber {
+    app: Arc<AppState>,
     socket: WebSocket,
     open: OpenStream,
-    changes: Receiver<Rendered>,
+    changes: Receiver<RenderedSeats>,
 }
 
 /// Why a stream ends.
@@ -98,9 +98,9 @@ enum End {
     Closed(u16, Utf8Bytes),
 }
 
-impl Reader {
-    async fn run(mut self, first: Rendered) {
-        let end = match self.show(&first).await {
+impl Subscriber {
+    async fn run(mut self, first: RenderedSeats) {
+        let end = match self.send_seats(&first).await {
             Ok(()) => self.forward(&first).await,
             Err(end) => end,
         };
@@ -118,18 +118,18 @@ impl Reader {
                     while let Some(Ok(_)) = self.socket.recv().await {}
                 }
             };
-            let _ = timeout(CLOSE_PATIENCE, closed).await;
+            let _ = timeout(CLOSE_TIMEOUT, closed).await;
         }
     }
 
     /// Sends changes until there is a reason to end.
-    async fn forward(&mut self, first: &Rendered) -> End {
+    async fn forward(&mut self, first: &RenderedSeats) -> End {
         let mut check_at = Instant::now() + HEARTBEAT;
         let mut is_alive = true;
         loop {
             tokio::select! {
                 () = self.open.stopped() => {
-                    let within = self.desk.streams.spread().as_secs();
+                    let within = self.app.streams.reconnect_window().as_secs();
                     let reason = format!("this gateway stops: come again within {within} s");
                     return End::Closed(CLOSE_RESTART, reason.into());
                 }
@@ -137,7 +137,7 @@ impl Reader {
                     // It was written before `first` was read.
                     Ok(changes) if first.history == changes.history && first.sequence > changes.sequence => {}
                     Ok(changes) => {
-                        if let Err(end) = self.show(&changes).await {
+                        if let Err(end) = self.send_seats(&changes).await {
                             return end;
                         }
                     }
@@ -166,7 +166,7 @@ impl Reader {
         }
     }
 
-    async fn show(&mut self, seats: &Rendered) -> Result<(), End> {
+    async fn send_seats(&mut self, seats: &RenderedSeats) -> Result<(), End> {
         // JSON is UTF-8.
         let text = Utf8Bytes::try_from(seats.body.plain().clone()).map_err(|_| End::Gone)?;
         self.send(Message::Text(text)).await
@@ -178,7 +178,7 @@ impl Reader {
         let Self { socket, open, .. } = self;
         let stopped = async {
             open.stopped().await;
-            sleep(CLOSE_PATIENCE).await;
+            sleep(CLOSE_TIMEOUT).await;
         };
         tokio::select! {
             sent = socket.send(message) => sent.map_err(|_| End::Gone),

@@ -2,19 +2,19 @@
 
 use super::view_models::moment;
 use super::visit::Visit;
-use crate::services::{Desk, PICTURE};
+use crate::services::{AppState, PICTURE_FIELD};
 use crate::http::problem::Problem;
-use crate::cache::{OnTheBill, PictureName, Showtime};
+use crate::cache::{CachedEvent, PictureName, Showtime};
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use http::header;
 use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::{EventId, ProfileOf};
-use vestibule_web::views::{Change, Facts, Picture, Seller, Way};
+use vestibule_web::views::{Change, Facts, Picture, Seller, VenueAccess};
 
 /// Buyers follow the link if they want to. No page loads anything from there.
-const MAP: &str = "https://www.openstreetmap.org/search";
+const MAP_SEARCH_URL: &str = "https://www.openstreetmap.org/search";
 const LINKS: [(&str, &str); 4] = [
     ("terms", "termsUrl"),
     ("imprint", "imprintUrl"),
@@ -24,14 +24,14 @@ const LINKS: [(&str, &str); 4] = [
 
 impl Visit {
     /// For every page about one showtime: who sells it, and whether it was moved or called off.
-    pub(super) fn tell_of(&mut self, showtime: &Showtime, bill: Option<&OnTheBill>) {
-        self.details.about.seller = bill.map(seller);
-        self.tell_change(showtime, bill);
+    pub(super) fn add_showtime_info(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
+        self.details.about.seller = cached_event.map(seller);
+        self.add_schedule_change(showtime, cached_event);
     }
 
-    pub(super) fn tell_change(&mut self, showtime: &Showtime, bill: Option<&OnTheBill>) {
-        let zone = bill.and_then(|bill| bill.zone(showtime.info.venue));
-        let change = match (&showtime.particulars().cancellation, &showtime.billing().moved) {
+    pub(super) fn add_schedule_change(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
+        let zone = cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue));
+        let change = match (&showtime.terms().cancellation, &showtime.schedule().moved) {
             (Some(cancellation), _) => Change { moved_from: None, reason: cancellation.reason.clone() },
             (None, Some(moved)) => Change { moved_from: Some(moment(moved.from, zone)), reason: moved.reason.clone() },
             (None, None) => return,
@@ -39,61 +39,61 @@ impl Visit {
         self.details.about.changes.insert(showtime.id().to_string(), change);
     }
 
-    pub(super) fn tell_picture(&mut self, bill: &OnTheBill) {
-        let (event, of) = (bill.event.event, ProfileOf::Event(bill.event.event));
-        if let Some(name) = bill.text(of, PICTURE).and_then(PictureName::parse) {
+    pub(super) fn add_picture(&mut self, cached_event: &CachedEvent) {
+        let (event, of) = (cached_event.event.event, ProfileOf::Event(cached_event.event.event));
+        if let Some(name) = cached_event.text(of, PICTURE_FIELD).and_then(PictureName::parse) {
             let (small, large) = (name.path(event, "small"), name.path(event, "large"));
             let (url, text) =
-                (self.desk.site().url(&large), bill.text(of, "pictureText").unwrap_or_default().to_owned());
+                (self.app.site().url(&large), cached_event.text(of, "pictureText").unwrap_or_default().to_owned());
             self.details.about.pictures.insert(event.to_string(), Picture { small, large, url, text });
         }
     }
 
     /// A list is headed by its seller if all of it has the same.
-    pub(super) fn tell_common_seller(&mut self, bills: &[Arc<OnTheBill>]) {
+    pub(super) fn add_common_seller(&mut self, cached_events: &[Arc<CachedEvent>]) {
         let is_common =
-            |first: &&Arc<OnTheBill>| bills.iter().all(|bill| bill.event.organisation == first.event.organisation);
-        self.details.about.seller = bills.first().filter(is_common).map(|bill| seller(bill));
+            |first: &&Arc<CachedEvent>| cached_events.iter().all(|cached_event| cached_event.event.organisation == first.event.organisation);
+        self.details.about.seller = cached_events.first().filter(is_common).map(|cached_event| seller(cached_event));
     }
 }
 
-pub(super) fn seller(bill: &OnTheBill) -> Seller {
-    let text = |name| bill.text(ProfileOf::Organisation(bill.event.organisation), name).map(str::to_owned);
+pub(super) fn seller(cached_event: &CachedEvent) -> Seller {
+    let text = |name| cached_event.text(ProfileOf::Organisation(cached_event.event.organisation), name).map(str::to_owned);
     let mut seller = Seller::default();
-    seller.name.clone_from(&bill.seller);
+    seller.name.clone_from(&cached_event.seller);
     (seller.email, seller.phone, seller.returns) = (text("email"), text("phone"), text("returns"));
     seller.links = LINKS.into_iter().filter_map(|(what, name)| Some((what, text(name)?))).collect();
     seller
 }
 
-pub(super) fn facts(bill: &OnTheBill) -> Facts {
-    let number = |name| bill.text(ProfileOf::Event(bill.event.event), name)?.parse().ok();
+pub(super) fn event_facts(cached_event: &CachedEvent) -> Facts {
+    let number = |name| cached_event.text(ProfileOf::Event(cached_event.event.event), name)?.parse().ok();
     let mut facts = Facts::default();
     (facts.length, facts.interval) = (number("lengthMinutes"), number("intervalMinutes"));
     (facts.doors, facts.age) = (number("doorsMinutes"), number("ageMin"));
     facts
 }
 
-pub(super) fn way(bill: &OnTheBill, showtime: &Showtime) -> Way {
-    let text = |name| bill.text(ProfileOf::Venue(showtime.info.venue), name).map(str::to_owned);
-    let mut way = Way::default();
+pub(super) fn venue_directions(cached_event: &CachedEvent, showtime: &Showtime) -> VenueAccess {
+    let text = |name| cached_event.text(ProfileOf::Venue(showtime.info.venue), name).map(str::to_owned);
+    let mut way = VenueAccess::default();
     (way.address, way.access) = (text("address"), text("access"));
     way.map = way.address.as_ref().map(|address| {
-        let place = format!("{address}, {}", showtime.billing().venue.city);
-        format!("{MAP}?{}", form_urlencoded::Serializer::new(String::new()).append_pair("query", &place).finish())
+        let place = format!("{address}, {}", showtime.schedule().venue.city);
+        format!("{MAP_SEARCH_URL}?{}", form_urlencoded::Serializer::new(String::new()).append_pair("query", &place).finish())
     });
     way
 }
 
 /// `GET /pictures/{event}/{name}/{size}`: a picture never changes under its name. For a moment after it was replaced, pages
 /// may ask for the old name: they get the new picture, but must not cache it.
-pub(super) async fn picture(
-    State(desk): State<Arc<Desk>>,
+pub(super) async fn get_picture(
+    State(app): State<Arc<AppState>>,
     Path((event, name, size)): Path<(String, String, String)>,
 ) -> Result<Response, Problem> {
     let missing = || Problem::new(Code::NotFound, "there is no such picture");
     let event: EventId = event.parse().map_err(|_| missing())?;
-    let shown = desk.see_picture(event).await?.ok_or_else(missing)?;
+    let shown = app.get_picture(event).await?.ok_or_else(missing)?;
     let file = match size.as_str() {
         "small.jpg" => shown.small,
         "large.jpg" => shown.large,

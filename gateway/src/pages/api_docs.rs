@@ -1,9 +1,9 @@
 //! The HTTP calls for those who write programs: the document that programs read, as a page.
 
 use super::html::html;
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::common::shared_body::SharedBody;
-use crate::http::negotiation::takes_gzip;
+use crate::http::negotiation::accepts_gzip;
 use crate::http::problem::Problem;
 use crate::routes::DOCUMENT;
 use axum::extract::State;
@@ -28,11 +28,11 @@ static PAGE: LazyLock<Result<SharedBody, String>> = LazyLock::new(|| {
 });
 
 /// `GET /api/docs`
-pub(super) async fn show_calls(State(desk): State<Arc<Desk>>, headers: HeaderMap) -> Result<Response, Problem> {
-    let page = desk.heavy.run(|| PAGE.as_ref()).await?.map_err(Problem::internal)?;
-    let gzip = page.gzip_for(takes_gzip(&headers), &desk.heavy).await?;
+pub(super) async fn show_api_docs(State(app): State<Arc<AppState>>, headers: HeaderMap) -> Result<Response, Problem> {
+    let page = app.blocking_pool.run(|| PAGE.as_ref()).await?.map_err(Problem::internal)?;
+    let gzip = page.gzip_for(accepts_gzip(&headers), &app.blocking_pool).await?;
     let is_gzip = gzip.is_some();
-    let mut response = html(StatusCode::OK, gzip.unwrap_or_else(|| page.plain().clone()), desk.site().is_https());
+    let mut response = html(StatusCode::OK, gzip.unwrap_or_else(|| page.plain().clone()), app.site().is_https());
     if is_gzip {
         response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
     }
@@ -52,7 +52,7 @@ fn page(document: &OpenApi) -> ApiPage {
             id: tag.name.to_lowercase().replace(' ', "-"),
             name: tag.name.clone(),
             about: tag.description.clone().unwrap_or_default(),
-            calls: calls.map(|(path, method, operation)| call(document, path, method, operation)).collect(),
+            calls: calls.map(|(path, method, operation)| describe_operation(document, path, method, operation)).collect(),
         }
     };
     ApiPage {
@@ -67,7 +67,7 @@ fn problem(code: Code) -> ApiProblem {
     ApiProblem { status: code.status(), code: code.to_string(), about: code.meaning().to_owned() }
 }
 
-fn call(document: &OpenApi, path: &str, method: &str, operation: &Operation) -> ApiCall {
+fn describe_operation(document: &OpenApi, path: &str, method: &str, operation: &Operation) -> ApiCall {
     let id = operation.operation_id.clone().unwrap_or_default();
     let extension = |name: &str| operation.extensions.as_ref().and_then(|all| all.get(name)).and_then(Value::as_str);
     let (mut answers, mut problems) = (Vec::new(), Vec::new());
@@ -98,7 +98,7 @@ fn call(document: &OpenApi, path: &str, method: &str, operation: &Operation) -> 
     }
     let body = operation.request_body.iter().flat_map(|body| &body.content);
     ApiCall {
-        name: in_words(&id),
+        name: operation_title(&id),
         id,
         method: method.to_owned(),
         path: path.to_owned(),
@@ -109,12 +109,12 @@ fn call(document: &OpenApi, path: &str, method: &str, operation: &Operation) -> 
         bodies: body.flat_map(|(_, content)| bodies(document, content)).collect(),
         answers,
         problems,
-        example: example(path, method, operation),
+        example: curl_example(path, method, operation),
     }
 }
 
 /// `holdSeats` is "Hold seats".
-fn in_words(id: &str) -> String {
+fn operation_title(id: &str) -> String {
     let mut words = String::new();
     for letter in id.chars() {
         match letter {
@@ -130,7 +130,7 @@ fn in_words(id: &str) -> String {
 }
 
 /// The call as `curl` makes it.
-fn example(path: &str, method: &str, operation: &Operation) -> String {
+fn curl_example(path: &str, method: &str, operation: &Operation) -> String {
     let mut path = path.to_owned();
     let mut headers = String::new();
     if operation.security.as_ref().is_some_and(|ways| !ways.is_empty()) {
@@ -165,7 +165,7 @@ fn parameter(document: &OpenApi, parameter: &Parameter) -> ApiMember {
     ApiMember {
         within: String::new(),
         name: parameter.name.clone(),
-        kind: parameter.schema.as_ref().map(|schema| kind(document, schema)).unwrap_or_default(),
+        kind: parameter.schema.as_ref().map(|schema| describe_type(document, schema)).unwrap_or_default(),
         required: is_required(&parameter.required),
         about: parameter.description.clone().unwrap_or_default(),
     }
@@ -180,29 +180,29 @@ fn bodies(document: &OpenApi, content: &Content) -> Vec<Vec<ApiMember>> {
     };
     let members = either.into_iter().map(|schema| {
         let mut list = Vec::new();
-        members(document, schema, "", &mut list);
+        collect_fields(document, schema, "", &mut list);
         list
     });
     members.filter(|list| !list.is_empty()).collect()
 }
 
 /// The schema that something points to. `null` beside it does not count.
-fn resolved<'a>(document: &'a OpenApi, schema: &'a RefOr<Schema>) -> &'a RefOr<Schema> {
+fn resolve_schema<'a>(document: &'a OpenApi, schema: &'a RefOr<Schema>) -> &'a RefOr<Schema> {
     match schema {
         RefOr::Ref(to) => {
             let found = document.components.as_ref().and_then(|all| all.schemas.get(name_of(to)));
             found.unwrap_or(schema)
         }
         RefOr::T(Schema::OneOf(either)) if is_nullable(schema) => {
-            either.items.last().map_or(schema, |item| resolved(document, item))
+            either.items.last().map_or(schema, |item| resolve_schema(document, item))
         }
         schema => schema,
     }
 }
 
 /// Lists the members of a body, and below each those that it has itself.
-fn members(document: &OpenApi, schema: &RefOr<Schema>, within: &str, list: &mut Vec<ApiMember>) {
-    let schema = resolved(document, schema);
+fn collect_fields(document: &OpenApi, schema: &RefOr<Schema>, within: &str, list: &mut Vec<ApiMember>) {
+    let schema = resolve_schema(document, schema);
     // An amount with its currency is told as one thing.
     if is_money(schema) {
         return;
@@ -213,23 +213,23 @@ fn members(document: &OpenApi, schema: &RefOr<Schema>, within: &str, list: &mut 
                 list.push(ApiMember {
                     within: within.to_owned(),
                     name: name.clone(),
-                    kind: kind(document, member),
+                    kind: describe_type(document, member),
                     required: object.required.contains(name),
                     about: description(member).unwrap_or_default().replace('\n', " "),
                 });
-                members(document, member, &format!("{within}{name}."), list);
+                collect_fields(document, member, &format!("{within}{name}."), list);
             }
             if let Some(AdditionalProperties::RefOr(member)) = object.additional_properties.as_deref() {
-                members(document, member, &format!("{within}*."), list);
+                collect_fields(document, member, &format!("{within}*."), list);
             }
         }
         RefOr::T(Schema::Array(array)) => {
             if let ArrayItems::RefOrSchema(item) = &array.items {
-                members(document, item, &format!("{}[].", within.trim_end_matches('.')), list);
+                collect_fields(document, item, &format!("{}[].", within.trim_end_matches('.')), list);
             }
         }
         RefOr::T(Schema::OneOf(either)) => {
-            either.items.iter().for_each(|item| members(document, item, within, list));
+            either.items.iter().for_each(|item| collect_fields(document, item, within, list));
         }
         _ => {}
     }
@@ -241,21 +241,21 @@ fn is_money(schema: &RefOr<Schema>) -> bool {
 }
 
 /// The type of a value and its bounds, in words.
-fn kind(document: &OpenApi, schema: &RefOr<Schema>) -> String {
-    let own = resolved(document, schema);
+fn describe_type(document: &OpenApi, schema: &RefOr<Schema>) -> String {
+    let own = resolve_schema(document, schema);
     let null = if is_nullable(schema) { " or `null`" } else { "" };
     let kind = match own {
         money if is_money(money) => "money".to_owned(),
-        RefOr::T(Schema::Object(object)) => kind_of(document, object),
+        RefOr::T(Schema::Object(object)) => describe_object_type(document, object),
         RefOr::T(Schema::Array(array)) => {
             let bounds = array.max_items.map(|max| format!(", up to {max}")).unwrap_or_default();
             match &array.items {
-                ArrayItems::RefOrSchema(item) => format!("list of {}{bounds}", kind(document, item)),
+                ArrayItems::RefOrSchema(item) => format!("list of {}{bounds}", describe_type(document, item)),
                 ArrayItems::False => "list".to_owned(),
             }
         }
         RefOr::T(Schema::OneOf(either)) => {
-            let kinds: Vec<_> = either.items.iter().map(|item| kind(document, item)).collect();
+            let kinds: Vec<_> = either.items.iter().map(|item| describe_type(document, item)).collect();
             if kinds.iter().all(|kind| kind == "object") { "object".to_owned() } else { kinds.join(" or ") }
         }
         _ => "object".to_owned(),
@@ -263,13 +263,13 @@ fn kind(document: &OpenApi, schema: &RefOr<Schema>) -> String {
     format!("{kind}{null}")
 }
 
-fn kind_of(document: &OpenApi, object: &Object) -> String {
+fn describe_object_type(document: &OpenApi, object: &Object) -> String {
     if let Some(names) = &object.enum_values {
         let names: Vec<_> = names.iter().filter_map(Value::as_str).map(|name| format!("`{name}`")).collect();
         return names.join(", ");
     }
     if let Some(AdditionalProperties::RefOr(member)) = object.additional_properties.as_deref() {
-        return format!("{} by name", kind(document, member));
+        return format!("{} by name", describe_type(document, member));
     }
     let format = match &object.format {
         Some(SchemaFormat::KnownFormat(format)) => Some(format),

@@ -1,6 +1,6 @@
 //! Style sheet, scripts and pictures of the pages, built into this program.
 
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::common::shared_body::SharedBody;
 use crate::http::problem::Problem;
 use axum::extract::{Path, State};
@@ -25,20 +25,20 @@ static FILES: LazyLock<BTreeMap<Cow<'static, str>, (SharedBody, &'static str)>> 
 /// gateways are upgraded one after the other, pages may ask for files of another hash: they get the files of this
 /// gateway, but must not cache them.
 pub(super) async fn show(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Path((hash, path)): Path<(String, String)>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let file = FILES.get(path.as_str()).ok_or_else(|| Problem::new(Code::NotFound, "there is no such file"))?;
     let (body, content_type) = file;
-    let is_todays = vestibule_web::assets_url().rsplit('/').next() == Some(&hash);
-    let cache = if is_todays { "public, max-age=31536000, immutable" } else { "no-cache" };
-    let mut response = body.answer_as(&headers, &desk.heavy, content_type, cache).await?;
+    let is_current_hash = vestibule_web::assets_url().rsplit('/').next() == Some(&hash);
+    let cache = if is_current_hash { "public, max-age=31536000, immutable" } else { "no-cache" };
+    let mut response = body.respond_as(&headers, &app.blocking_pool, content_type, cache).await?;
     response.headers_mut().insert(header::X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
     Ok(response)
 }
 
 /// `GET /sw.js`: the service worker. It stands at the root, since it only serves what lies below its own address.
-pub(super) async fn worker(desk: State<Arc<Desk>>, headers: HeaderMap) -> Result<Response, Problem> {
-    show(desk, Path((String::new(), "js/worker.js".to_owned())), headers).await
+pub(super) async fn worker(app: State<Arc<AppState>>, headers: HeaderMap) -> Result<Response, Problem> {
+    show(app, Path((String::new(), "js/worker.js".to_owned())), headers).await
 }

@@ -13,30 +13,30 @@ use http::StatusCode;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use vestibule_api::bodies::cluster::{ClusterBody, GroupBody, NodeBody, ReportBody};
-use vestibule_cluster::admin::{Overview, Trouble as Fault};
-use vestibule_cluster::tls::Standing;
+use vestibule_cluster::admin::{Overview, HealthIssue as Fault};
+use vestibule_cluster::tls::CertificateStatus;
 use vestibule_engine::GroupId;
 use vestibule_web::View;
 use vestibule_web::views::{
-    Cluster, ClusterGroup, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeChange, NodeFigures, NodeOrder,
-    NodeState, Trouble,
+    Cluster, ClusterGroup, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeChange, NodeStatsView, NodeAction,
+    NodeState, ClusterIssue,
 };
 
 const PATH: &str = "/cluster";
 /// Without scripts, the page reloads after this many seconds.
-const RENEW_SECS: u32 = 5;
+const REFRESH_SECS: u32 = 5;
 /// From this use on, in percent, a disk is reported as nearly full.
-const FILLS: u64 = 90;
+const DISK_WARNING_PERCENT: u64 = 90;
 /// A follower that lacks fewer entries than this is up to date: some are always on their way.
-const BEHIND: u64 = 10;
+const LAG_WARNING_ENTRIES: u64 = 10;
 /// How many moves are listed.
 const MOVES_MAX: usize = 5;
 
 /// `GET /cluster`
 pub(crate) async fn show_cluster(visit: Visit, query: Query) -> Result<Response, Problem> {
     let node = |name| query.parsed::<u64>(name).ok().flatten();
-    let order = |name: &str| NodeOrder::ALL.into_iter().find(|order| order.as_str() == name);
-    let done = match query.text("did") {
+    let order = |name: &str| NodeAction::ALL.into_iter().find(|order| order.as_str() == name);
+    let written = match query.text("did") {
         Some("rebalance") => Some(NodeChange { given: None, back: None, node: 0 }),
         Some(name) => order(name).zip(node("node")).map(|(given, node)| NodeChange {
             given: Some(given),
@@ -45,17 +45,17 @@ pub(crate) async fn show_cluster(visit: Visit, query: Query) -> Result<Response,
         }),
         None => None,
     };
-    draw(visit, |cluster| Cluster { to_remove: node("remove"), done, ..cluster }, StatusCode::OK).await
+    render_page(visit, |cluster| Cluster { to_remove: node("remove"), done: written, ..cluster }, StatusCode::OK).await
 }
 
-async fn draw(
+async fn render_page(
     mut visit: Visit,
     change: impl FnOnce(Cluster) -> Cluster,
     status: StatusCode,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let seen = desk.see_cluster().await?;
-    let cluster = change(cluster(&seen, desk.may_change_cluster()));
+    let app = visit.app.clone();
+    let seen = app.get_cluster_overview().await?;
+    let cluster = change(cluster(&seen, app.may_change_cluster()));
     visit.path = PATH.to_owned();
     let (overview, details) = (&seen.overview, &mut visit.details.cluster);
     details.zones = overview.answers().filter(|it| !it.zone.is_empty()).map(|it| (it.node, it.zone.clone())).collect();
@@ -65,42 +65,42 @@ async fn draw(
         moves.map(|it| (moment(vestibule_engine::Timestamp(it.at), None), it.what.clone(), it.why.clone())).collect();
     // A question or an error message stays until it is answered or read.
     let is_plain = cluster.to_remove.is_none() && cluster.refused.is_none();
-    let settings = FrameSettings { renew_after: is_plain.then_some(RENEW_SECS), ..FrameSettings::default() };
-    visit.page(status, &View::Cluster(cluster), settings).await
+    let settings = FrameSettings { refresh_secs: is_plain.then_some(REFRESH_SECS), ..FrameSettings::default() };
+    visit.render(status, &View::Cluster(cluster), settings).await
 }
 
 /// `POST /cluster`
 pub(crate) async fn change(visit: Visit, form: Form) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     if !form.text("rebalance").is_empty() {
-        return match desk.rebalance().await {
-            Ok(_) => visit.go_on(&format!("{PATH}?did=rebalance"), None, None),
-            Err(fault) => refuse(visit, None, fault.into()).await,
+        return match app.rebalance().await {
+            Ok(_) => visit.redirect(&format!("{PATH}?did=rebalance"), None, None),
+            Err(error) => render_error(visit, None, error.into()).await,
         };
     }
-    let given = NodeOrder::ALL.into_iter().find_map(|order| Some((order, form.parsed(order.as_str())?)));
+    let given = NodeAction::ALL.into_iter().find_map(|order| Some((order, form.parsed(order.as_str())?)));
     let missing = || Problem::malformed("the number of a node as drain, activate or remove, or rebalance");
-    let (order, node): (NodeOrder, u64) = given.ok_or_else(missing)?;
+    let (order, node): (NodeAction, u64) = given.ok_or_else(missing)?;
     let force = form.text("force") == "true";
     let changed = match order {
-        NodeOrder::Drain => desk.drain_node(node, force).await,
-        NodeOrder::Activate => desk.activate_node(node).await,
-        NodeOrder::Remove => desk.remove_node(node, force).await,
+        NodeAction::Drain => app.drain_node(node, force).await,
+        NodeAction::Activate => app.activate_node(node).await,
+        NodeAction::Remove => app.remove_node(node, force).await,
     };
     match changed {
         // An undone change is not offered for undoing again.
-        Ok(_) if !form.text("undo").is_empty() => visit.go_on(PATH, None, None),
-        Ok(_) => visit.go_on(&format!("{PATH}?did={}&node={node}", order.as_str()), None, None),
-        Err(fault) => refuse(visit, Some((order, node)), fault.into()).await,
+        Ok(_) if !form.text("undo").is_empty() => visit.redirect(PATH, None, None),
+        Ok(_) => visit.redirect(&format!("{PATH}?did={}&node={node}", order.as_str()), None, None),
+        Err(error) => render_error(visit, Some((order, node)), error.into()).await,
     }
 }
 
-async fn refuse(visit: Visit, given: Option<(NodeOrder, u64)>, problem: Problem) -> Result<Response, Problem> {
+async fn render_error(visit: Visit, given: Option<(NodeAction, u64)>, problem: Problem) -> Result<Response, Problem> {
     let refused = match (given, problem.member("left").and_then(Value::as_u64)) {
         (Some((order, node)), Some(left)) => ClusterRefusal::TooFew { order, node, left },
         _ => ClusterRefusal::Other { why: problem.detail().to_owned() },
     };
-    draw(visit, |cluster| Cluster { refused: Some(refused), ..cluster }, problem.status()).await
+    render_page(visit, |cluster| Cluster { refused: Some(refused), ..cluster }, problem.status()).await
 }
 
 fn cluster(seen: &ClusterOverview, may_change: bool) -> Cluster {
@@ -108,16 +108,16 @@ fn cluster(seen: &ClusterOverview, may_change: bool) -> Cluster {
     let body = cluster_body(seen, may_change);
     let reports = || body.nodes.iter().filter_map(|node| node.report.as_ref());
     let clocks = || reports().map(|report| report.clock_ahead_ms);
-    let is_moving = |fault| match fault {
+    let is_moving = |error| match error {
         Fault::Changing(group) | Fault::Misplaced { group, .. } | Fault::Lacking { group, .. } => Some(group),
         _ => None,
     };
     let moving: BTreeSet<GroupId> = overview.differences().into_iter().filter_map(is_moving).collect();
     Cluster {
         at: moment(seen.at, None),
-        troubles: troubles(overview, &body),
+        troubles: list_problems(overview, &body),
         moving: moving.len() as u64,
-        spare: body.groups.iter().map(|group| spare(overview, group)).min().unwrap_or_default(),
+        spare: body.groups.iter().map(|group| failure_tolerance_or_zero(overview, group)).min().unwrap_or_default(),
         nodes: body.nodes.iter().map(|found| node(found, &body.groups)).collect(),
         groups: body.groups.iter().map(|found| group(found, &body.nodes, overview)).collect(),
         lag: body.groups.iter().filter_map(|group| Some(group.led.as_ref()?.lag)).max().unwrap_or_default(),
@@ -142,69 +142,69 @@ fn voters(overview: &Overview, group: &GroupBody) -> Vec<u64> {
 }
 
 /// How many more nodes of a group may fail while it keeps its majority; `None` if it has lost it.
-fn spare_of(overview: &Overview, group: &GroupBody) -> Option<u64> {
+fn failure_tolerance(overview: &Overview, group: &GroupBody) -> Option<u64> {
     let voters = voters(overview, group);
     let present = voters.iter().filter(|voter| overview.is_there(**voter)).count();
     present.checked_sub(voters.len() / 2 + 1).map(|spare| spare as u64)
 }
 
-fn spare(overview: &Overview, group: &GroupBody) -> u64 {
-    spare_of(overview, group).unwrap_or_default()
+fn failure_tolerance_or_zero(overview: &Overview, group: &GroupBody) -> u64 {
+    failure_tolerance(overview, group).unwrap_or_default()
 }
 
 /// What is wrong, the most urgent first.
-fn troubles(overview: &Overview, body: &ClusterBody) -> Vec<Trouble> {
+fn list_problems(overview: &Overview, body: &ClusterBody) -> Vec<ClusterIssue> {
     if overview.answers().next().is_none() {
-        return vec![Trouble::Nobody];
+        return vec![ClusterIssue::Nobody];
     }
     let is_silent =
         |group: &&GroupBody| group.leader.is_none() || group.id == GroupId::DIRECTORY.0 && overview.silence.is_some();
     let (waiting, stuck): (Vec<_>, Vec<_>) =
-        body.groups.iter().filter(is_silent).partition(|group| spare_of(overview, group).is_some());
+        body.groups.iter().filter(is_silent).partition(|group| failure_tolerance(overview, group).is_some());
     let silent = body.nodes.iter().filter(|node| node.report.is_none());
     let nodes: Vec<String> = silent.map(|node| node.id.to_string()).collect();
     let mut troubles = Vec::new();
     if !nodes.is_empty() || !stuck.is_empty() {
-        troubles.push(Trouble::Silent { nodes, stuck: stuck.len() as u64 });
+        troubles.push(ClusterIssue::Silent { nodes, stuck: stuck.len() as u64 });
     }
     if !waiting.is_empty() {
-        troubles.push(Trouble::NoLeader { groups: waiting.len() as u64 });
+        troubles.push(ClusterIssue::NoLeader { groups: waiting.len() as u64 });
     }
-    troubles.extend(overview.ailments().into_iter().filter_map(|fault| match fault {
-        Fault::DiskFull(node) => Some(Trouble::DiskFull { node }),
-        Fault::ClockOff { node, ahead_ms } => Some(Trouble::ClockOff { node, ahead: ahead_ms }),
-        Fault::Memory { node, used, limit, .. } => Some(Trouble::MemoryShort { node, percent: percent(used, limit) }),
+    troubles.extend(overview.ailments().into_iter().filter_map(|error| match error {
+        Fault::DiskFull(node) => Some(ClusterIssue::DiskFull { node }),
+        Fault::ClockOff { node, ahead_ms } => Some(ClusterIssue::ClockOff { node, ahead: ahead_ms }),
+        Fault::Memory { node, used, limit, .. } => Some(ClusterIssue::MemoryShort { node, percent: percent(used, limit) }),
         _ => None,
     }));
     let certificates = overview.ailments().into_iter().chain(overview.ending());
-    troubles.extend(certificates.filter_map(|fault| match fault {
-        Fault::Certificate { node, standing } => Some(Trouble::CertificateEnds { node, days: days(standing) }),
-        Fault::Authority { standing, .. } => Some(Trouble::AuthorityEnds { days: days(standing) }),
+    troubles.extend(certificates.filter_map(|error| match error {
+        Fault::Certificate { node, standing } => Some(ClusterIssue::CertificateEnds { node, days: days_until_expiry(standing) }),
+        Fault::Authority { standing, .. } => Some(ClusterIssue::AuthorityEnds { days: days_until_expiry(standing) }),
         _ => None,
     }));
     troubles.extend(body.nodes.iter().filter_map(|node| {
         let report = node.report.as_ref().filter(|report| !report.disk_full)?;
-        let percent = room(report)?.percent;
-        (percent >= FILLS).then_some(Trouble::DiskFills { node: node.id, percent })
+        let percent = disk_usage(report)?.percent;
+        (percent >= DISK_WARNING_PERCENT).then_some(ClusterIssue::DiskFills { node: node.id, percent })
     }));
-    troubles.extend(overview.filling().into_iter().filter_map(|fault| match fault {
-        Fault::Memory { node, used, limit, .. } => Some(Trouble::MemoryFills { node, percent: percent(used, limit) }),
+    troubles.extend(overview.filling().into_iter().filter_map(|error| match error {
+        Fault::Memory { node, used, limit, .. } => Some(ClusterIssue::MemoryFills { node, percent: percent(used, limit) }),
         _ => None,
     }));
     if !body.outdated.is_empty() {
-        troubles.push(Trouble::Versions);
+        troubles.push(ClusterIssue::Versions);
     }
-    troubles.extend(overview.differences().into_iter().filter_map(|fault| match fault {
-        Fault::Obstacle(what) => Some(Trouble::Obstacle { what }),
+    troubles.extend(overview.differences().into_iter().filter_map(|error| match error {
+        Fault::Obstacle(what) => Some(ClusterIssue::Obstacle { what }),
         _ => None,
     }));
     troubles
 }
 
 /// For how many days a certificate is still valid, the last one included.
-fn days(standing: Standing) -> u64 {
+fn days_until_expiry(standing: CertificateStatus) -> u64 {
     match standing {
-        Standing::Ending { seconds_left } => seconds_left.unsigned_abs().div_ceil(86_400),
+        CertificateStatus::Ending { seconds_left } => seconds_left.unsigned_abs().div_ceil(86_400),
         _ => 0,
     }
 }
@@ -213,7 +213,7 @@ fn percent(used: u64, of: u64) -> u64 {
     used / (of / 100).max(1)
 }
 
-fn room(report: &ReportBody) -> Option<DiskRoom> {
+fn disk_usage(report: &ReportBody) -> Option<DiskRoom> {
     let (free, size) = (report.disk_free_bytes?, report.disk_size_bytes?);
     let used = size.saturating_sub(free);
     Some(DiskRoom { percent: percent(used, size), free: free / 1_000_000_000 })
@@ -232,9 +232,9 @@ fn node(node: &NodeBody, groups: &[GroupBody]) -> ClusterNode {
         Some(report) if report.disk_full || report.clock_is_wild || report.memory_short => NodeState::Unwell,
         Some(_) => NodeState::Well,
     };
-    let figures = node.report.as_ref().map(|report| NodeFigures {
+    let figures = node.report.as_ref().map(|report| NodeStatsView {
         leads: report.leads as u64,
-        disk: room(report),
+        disk: disk_usage(report),
         clock: report.clock_ahead_ms,
         version: report.version.clone(),
     });
@@ -242,7 +242,7 @@ fn node(node: &NodeBody, groups: &[GroupBody]) -> ClusterNode {
         id: node.id,
         address: node.address.clone(),
         state,
-        order: (!is_leaving).then_some(if is_draining { NodeOrder::Activate } else { NodeOrder::Drain }),
+        order: (!is_leaving).then_some(if is_draining { NodeAction::Activate } else { NodeAction::Drain }),
         may_go: !is_leaving && matches!(state, NodeState::Silent | NodeState::Drained),
         figures,
     }
@@ -259,7 +259,7 @@ fn group(group: &GroupBody, nodes: &[NodeBody], overview: &Overview) -> ClusterG
                 GroupPart::None
             }
             (false, _) => GroupPart::Silent,
-            (true, entries) if entries >= BEHIND => GroupPart::Behind { entries },
+            (true, entries) if entries >= LAG_WARNING_ENTRIES => GroupPart::Behind { entries },
             (true, _) => GroupPart::Follows,
         }
     };

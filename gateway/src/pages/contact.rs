@@ -1,10 +1,10 @@
 //! Somebody in the queue asks to hear of their turn. It is a page of its own: that of the queue reloads while people type.
 
 use super::form::Form;
-use super::showtime_context::{bill_of, path_of};
+use super::showtime_context::{load_event, path_of};
 use super::view_models::show;
-use super::visit::{FrameSettings, Visit, notice_of, patiently};
-use crate::services::Ways;
+use super::visit::{FrameSettings, Visit, error_notice, with_retry};
+use crate::services::ContactMethods;
 use crate::common::error::no_such_ticket;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
@@ -12,7 +12,7 @@ use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{ShowtimeId, TicketId};
 use vestibule_web::View;
-use vestibule_web::views::{Forms, PostPage};
+use vestibule_web::views::{Forms, NotificationsPage};
 
 fn path(ticket: TicketId) -> String {
     format!("{}/contact?ticket={ticket}", path_of(ticket.showtime))
@@ -21,54 +21,54 @@ fn path(ticket: TicketId) -> String {
 /// `GET /showtimes/{id}/contact?ticket=`
 pub(super) async fn show_page(Id(id): Id<ShowtimeId>, visit: Visit, query: Query) -> Result<Response, Problem> {
     let ticket = query.parsed::<TicketId>("ticket").ok().flatten().filter(|ticket| ticket.showtime == id);
-    let Some(ticket) = ticket.filter(|_| visit.caller.is_some()) else { return visit.go_on(&path_of(id), None, None) };
+    let Some(ticket) = ticket.filter(|_| visit.caller.is_some()) else { return visit.redirect(&path_of(id), None, None) };
     let mut forms = Forms::default();
     forms.done = query.text("done").map(str::to_owned);
-    draw(ticket, visit, forms, None).await
+    render_page(ticket, visit, forms, None).await
 }
 
 /// `POST /showtimes/{id}/contact`
 pub(super) async fn save(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (desk, caller) = (visit.desk.clone(), visit.known()?);
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let ticket = form.parsed::<TicketId>("ticket").filter(|ticket| ticket.showtime == id).ok_or_else(no_such_ticket)?;
     let typed = |name| Some(form.text(name)).filter(|text| !text.is_empty() && !form.has("remove"));
-    let (ways, mut forms) = (Ways { email: typed("email"), phone: typed("phone"), push: None }, Forms::default());
+    let (ways, mut forms) = (ContactMethods { email: typed("email"), phone: typed("phone"), push: None }, Forms::default());
     forms.values = ["email", "phone"].map(|name| (name.to_owned(), form.text(name).to_owned())).into();
     if ways.email.or(ways.phone).is_none() && !form.has("remove") {
         forms.wrong.insert(if form.has("email") { "email" } else { "phone" }.to_owned(), "needed");
-        return draw(ticket, visit, forms, None).await;
+        return render_page(ticket, visit, forms, None).await;
     }
-    let problem = match patiently(|| desk.leave_contact(caller, ticket, &form.key, ways, visit.language)).await {
-        Ok(done) => return visit.go_on(&format!("{}&done=1", path(ticket)), Some((id.group(), done.index)), None),
+    let problem = match with_retry(|| app.set_queue_contact(caller, ticket, &form.key, ways, visit.language)).await {
+        Ok(done) => return visit.redirect(&format!("{}&done=1", path(ticket)), Some((id.group(), done.index)), None),
         Err(problem) => problem,
     };
     match problem.member("field").and_then(|field| field.as_str()) {
         Some("email") => forms.wrong.insert("email".to_owned(), "own-email"),
         Some("phone") => forms.wrong.insert("phone".to_owned(), "mobile"),
-        _ => return draw(ticket, visit, forms, Some(problem)).await,
+        _ => return render_page(ticket, visit, forms, Some(problem)).await,
     };
-    draw(ticket, visit, forms, None).await
+    render_page(ticket, visit, forms, None).await
 }
 
-async fn draw(
+async fn render_page(
     ticket: TicketId,
     mut visit: Visit,
     mut forms: Forms,
     problem: Option<Problem>,
 ) -> Result<Response, Problem> {
-    let (desk, caller) = (visit.desk.clone(), visit.known()?);
-    let contact = patiently(|| desk.see_contact(caller, ticket)).await?;
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let contact = with_retry(|| app.get_queue_contact(caller, ticket)).await?;
     let ways = contact.into_iter().flat_map(|contact| [("email", contact.email), ("phone", contact.phone)]);
     forms.saved = ways.filter_map(|(name, way)| Some((name.to_owned(), way?))).collect();
     if forms.values.is_empty() {
         forms.values.clone_from(&forms.saved);
     }
-    let showtime = desk.mirror.showtime(ticket.showtime).await?;
-    let bill = bill_of(&desk, &showtime).await;
-    visit.tell_of(&showtime, bill.as_deref());
-    (visit.path, visit.details.relayed) = (path(ticket), desk.relayed(showtime.group()).await);
+    let showtime = app.cache.showtime(ticket.showtime).await?;
+    let cached_event = load_event(&app, &showtime).await;
+    visit.add_showtime_info(&showtime, cached_event.as_deref());
+    (visit.path, visit.details.relayed) = (path(ticket), app.cached_relay_capabilities(showtime.group()).await);
     let usual = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let page = PostPage::Contact { show: show(&showtime, bill.as_deref()), ticket: ticket.to_string(), forms };
-    let settings = FrameSettings { notice: problem.as_ref().and_then(notice_of), ..FrameSettings::default() };
-    visit.page(problem.map_or(usual, |problem| problem.status()), &View::Post(page), settings).await
+    let page = NotificationsPage::Contact { show: show(&showtime, cached_event.as_deref()), ticket: ticket.to_string(), forms };
+    let settings = FrameSettings { notice: problem.as_ref().and_then(error_notice), ..FrameSettings::default() };
+    visit.render(problem.map_or(usual, |problem| problem.status()), &View::Post(page), settings).await
 }

@@ -3,22 +3,22 @@
 use super::form::Form;
 use super::view_models::moment;
 use super::visit::{FrameSettings, Visit};
-use crate::services::LaneName;
+use crate::services::DeadLetterLaneId;
 use crate::http::dead_letters::dead_letters_body;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_api::bodies::webhooks::{LaneBody, SinkBody};
-use vestibule_engine::Remedy;
+use vestibule_engine::DeadLetterAction;
 use vestibule_web::View;
-use vestibule_web::views::{LaneRow, PostPage, SinkRow};
+use vestibule_web::views::{LaneRow, NotificationsPage, SinkRow};
 
 const PATH: &str = "/cluster/deliveries";
 
 /// `GET /cluster/deliveries`
 pub(super) async fn show_page(visit: Visit, query: Query) -> Result<Response, Problem> {
-    let (body, now) = (dead_letters_body(visit.desk.see_dead_letters().await?), visit.desk.clock.now());
+    let (body, now) = (dead_letters_body(visit.app.list_dead_letters().await?), visit.app.clock.now());
     let sink = |SinkBody { sink, waiting_since, parked, given_up }| SinkRow {
         name: sink,
         delay: waiting_since.map_or(0, |since| now.0.saturating_sub(since.0.0) / 1_000),
@@ -35,22 +35,22 @@ pub(super) async fn show_page(visit: Visit, query: Query) -> Result<Response, Pr
         why: lane.reason,
         next_at: lane.next_try_at.map(|at| moment(at.0, None)),
     };
-    let done = ["retried", "dropped", "removed"].into_iter().find_map(|what| Some((what, query.parsed(what).ok()??)));
+    let written = ["retried", "dropped", "removed"].into_iter().find_map(|what| Some((what, query.parsed(what).ok()??)));
     let (sinks, lanes) = (body.sinks.into_iter().map(sink).collect(), body.lanes.into_iter().map(lane).collect());
-    let page = PostPage::Deliveries { sinks, lanes, silent: body.silent_groups.len() as u64, done };
-    visit.page(StatusCode::OK, &View::Post(page), FrameSettings::default()).await
+    let page = NotificationsPage::Deliveries { sinks, lanes, silent: body.silent_groups.len() as u64, done: written };
+    visit.render(StatusCode::OK, &View::Post(page), FrameSettings::default()).await
 }
 
 /// `POST /cluster/deliveries`
-pub(super) async fn mend(visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (desk, sink) = (visit.desk.clone(), form.text("sink"));
-    let lane: Option<LaneName> = form.has("lane").then(|| form.text("lane").parse()).transpose()?;
+pub(super) async fn apply_dead_letter_action(visit: Visit, form: Form) -> Result<Response, Problem> {
+    let (app, sink) = (visit.app.clone(), form.text("sink"));
+    let lane: Option<DeadLetterLaneId> = form.has("lane").then(|| form.text("lane").parse()).transpose()?;
     let (what, count) = match (form.text("do"), lane) {
-        ("retry", _) => ("retried", desk.mend(sink, lane, Remedy::Retry).await?),
-        ("drop", _) => ("dropped", desk.mend(sink, lane, Remedy::Drop).await?),
-        ("skip", Some(name)) => ("dropped", desk.mend(sink, lane, Remedy::Skip(name.first)).await?),
-        ("remove", None) => ("removed", desk.remove_sink(sink).await.map(|()| 1)?),
+        ("retry", _) => ("retried", app.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Retry).await?),
+        ("drop", _) => ("dropped", app.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Drop).await?),
+        ("skip", Some(name)) => ("dropped", app.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Skip(name.first)).await?),
+        ("remove", None) => ("removed", app.remove_sink(sink).await.map(|()| 1)?),
         _ => return Err(Problem::malformed("the form does not say what to do")),
     };
-    visit.go_on(&format!("{PATH}?{what}={count}"), None, None)
+    visit.redirect(&format!("{PATH}?{what}={count}"), None, None)
 }

@@ -3,10 +3,10 @@
 //! Opening the link shows whose place it is and changes nothing, since programs open links too to show a preview. The
 //! button stores a cookie that opens what its owner has in that showtime, and nothing else of theirs.
 
-use super::showtime_context::{bill_of, path_of};
+use super::showtime_context::{load_event, path_of};
 use super::view_models::{moment, show};
 use super::visit::{FrameSettings, Visit};
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::session::place_cookie;
@@ -21,59 +21,59 @@ use vestibule_web::View;
 use vestibule_web::views::{PlaceLink, PlacePage};
 
 /// How long the link to a place works after the show has begun.
-const AFTER_SHOW: Millis = Millis(24 * 60 * 60_000);
+const VALID_AFTER_START: Millis = Millis(24 * 60 * 60_000);
 
 /// The link to a place in a queue. `None` if the keys cannot be read now.
-pub(super) async fn link(desk: &Desk, grant: PlaceGrant) -> Option<PlaceLink> {
-    let until = grant.starts_at.max(desk.clock.now()) + AFTER_SHOW;
-    let secret = match desk.tokens.ring().await.ok()?.place_code(&grant, until) {
+pub(super) async fn link(app: &AppState, grant: PlaceGrant) -> Option<PlaceLink> {
+    let until = grant.starts_at.max(app.clock.now()) + VALID_AFTER_START;
+    let secret = match app.tokens.ring().await.ok()?.place_code(&grant, until) {
         Some(code) => code,
-        None => desk.tokens.place(grant).await.ok()?.0,
+        None => app.tokens.issue_place(grant).await.ok()?.0,
     };
     let path = format!("/place/{secret}");
-    Some(PlaceLink { url: desk.site().url(&path), picture: Some(format!("{path}/code.svg")) })
+    Some(PlaceLink { url: app.site().url(&path), picture: Some(format!("{path}/code.svg")) })
 }
 
 /// `GET /place/{token}`
-pub(super) async fn show_place(Path(token): Path<String>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (id, verified, _) = read(&desk, &token).await?;
-    let showtime = desk.mirror.showtime(id).await?;
-    let bill = bill_of(&desk, &showtime).await;
+pub(super) async fn show_link(Path(token): Path<String>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let (id, verified, _) = verify_link(&app, &token).await?;
+    let showtime = app.cache.showtime(id).await?;
+    let cached_event = load_event(&app, &showtime).await;
     let status = showtime.status().await?;
-    let standing = desk.see_standing(verified.caller, &showtime, &status, visit.index_min(id.group())).await?;
+    let standing = app.get_buyer_state(verified.caller, &showtime, &status, visit.index_min(id.group())).await?;
     let ticket = standing.ticket.as_ref();
-    let show = show(&showtime, bill.as_deref());
+    let show = show(&showtime, cached_event.as_deref());
     let ends_at = Timestamp(verified.expires_at.saturating_mul(1_000));
     let view = PlacePage {
         place: ticket.and_then(|ticket| ticket.place),
         ends_at: Some(moment(ends_at, show.starts_at.zone.as_deref())),
         show,
         token,
-        order: order(&query, id).map(|order| order.to_string()),
+        order: linked_order(&query, id).map(|order| order.to_string()),
     };
-    visit.tell_of(&showtime, bill.as_deref());
-    visit.page(StatusCode::OK, &View::Place(view), FrameSettings::default()).await
+    visit.add_showtime_info(&showtime, cached_event.as_deref());
+    visit.render(StatusCode::OK, &View::Place(view), FrameSettings::default()).await
 }
 
 /// `POST /place/{token}`
-pub(super) async fn take(Path(token): Path<String>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (id, verified, token) = read(&desk, &token).await?;
-    visit.keep(place_cookie(&desk, id, &token, verified.expires_at)?);
-    let path = order(&query, id).map_or_else(|| path_of(id), |order| format!("/orders/{order}"));
-    visit.go_on(&path, None, None)
+pub(super) async fn accept_link(Path(token): Path<String>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let (id, verified, token) = verify_link(&app, &token).await?;
+    visit.add_cookie(place_cookie(&app, id, &token, verified.expires_at)?);
+    let path = linked_order(&query, id).map_or_else(|| path_of(id), |order| format!("/orders/{order}"));
+    visit.redirect(&path, None, None)
 }
 
 /// The order to which the link leads. Its page checks whether it belongs to the visitor.
-fn order(query: &Query, showtime: ShowtimeId) -> Option<OrderId> {
+fn linked_order(query: &Query, showtime: ShowtimeId) -> Option<OrderId> {
     query.parsed("order").ok().flatten().filter(|order: &OrderId| order.group() == showtime.group())
 }
 
 /// `GET /place/{token}/code.svg`: the link as a QR code.
-pub(super) async fn code(State(desk): State<Arc<Desk>>, Path(token): Path<String>) -> Result<Response, Problem> {
-    read(&desk, &token).await?;
-    let picture = vestibule_web::qr_svg(&desk.site().url(&format!("/place/{token}")));
+pub(super) async fn get_qr_code(State(app): State<Arc<AppState>>, Path(token): Path<String>) -> Result<Response, Problem> {
+    verify_link(&app, &token).await?;
+    let picture = vestibule_web::qr_svg(&app.site().url(&format!("/place/{token}")));
     let picture = picture.ok_or_else(|| Problem::internal("a link does not fit into a picture"))?;
     let headers = [
         (header::CONTENT_TYPE, HeaderValue::from_static("image/svg+xml")),
@@ -84,20 +84,20 @@ pub(super) async fn code(State(desk): State<Arc<Desk>>, Path(token): Path<String
 }
 
 /// The showtime of a link with a token or a code, the owner of the place, and the token that opens it.
-async fn read(desk: &Desk, secret: &str) -> Result<(ShowtimeId, Verified, String), Problem> {
+async fn verify_link(app: &AppState, secret: &str) -> Result<(ShowtimeId, Verified, String), Problem> {
     let over = |detail: &str| Problem::new(Code::LinkOver, detail);
-    let token = match desk.tokens.ring().await?.place_of(secret) {
-        Some((_, until)) if until <= desk.clock.now() => return Err(over("the show is over")),
+    let token = match app.tokens.ring().await?.verify_place_code(secret) {
+        Some((_, until)) if until <= app.clock.now() => return Err(over("the show is over")),
         Some((grant, _)) => {
-            let starts_at = desk.starts_at(grant.ticket.showtime).await;
-            desk.tokens.place(PlaceGrant { starts_at, ..grant }).await?.0
+            let starts_at = app.showtime_start(grant.ticket.showtime).await;
+            app.tokens.issue_place(PlaceGrant { starts_at, ..grant }).await?.0
         }
         None => secret.to_owned(),
     };
-    let verified = desk.tokens.verify(&token).await.map_err(|fault| match fault.code() {
+    let verified = app.tokens.verify(&token).await.map_err(|error| match error.code() {
         Code::TokenExpired => over("the show is over"),
         Code::InvalidToken => Problem::new(Code::NotFound, "this link opens nothing"),
-        _ => fault.into(),
+        _ => error.into(),
     })?;
     match verified.caller.grant {
         Grant::Place { showtime, .. } => Ok((showtime, verified, token)),

@@ -1,6 +1,6 @@
 //! How the line of a showtime is drawn.
 
-use super::showtime_context::bill_of;
+use super::showtime_context::load_event;
 use super::view_models::{moment, show};
 use super::visit::{FrameSettings, Visit};
 use crate::drand::Chain;
@@ -19,16 +19,16 @@ use vestibule_web::views::{DrawPage, DrawState, Entrants, MovedDraw, MyNumber, R
 
 /// `GET /showtimes/{id}/draw`
 pub(super) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let showtime = desk.mirror.showtime(id).await?;
+    let app = visit.app.clone();
+    let showtime = app.cache.showtime(id).await?;
     let is_drawn = showtime.status().await?.view.method() == Method::Draw;
-    let draw = desk.see_draw(&showtime).await?;
+    let draw = app.get_draw(&showtime).await?;
     if !is_drawn && draw.lots_until.is_none() {
         return Err(Problem::new(Code::NoDraw, "this line is not drawn"));
     }
     let ticket = ticket_of(&visit, &showtime).await?;
-    let bill = bill_of(&desk, &showtime).await;
-    let show = show(&showtime, bill.as_deref());
+    let cached_event = load_event(&app, &showtime).await;
+    let show = show(&showtime, cached_event.as_deref());
     let zone = show.starts_at.zone.clone();
     let (details, at) = (&mut visit.details.draw, |at| moment(at, zone.as_deref()));
     details.closed_at = draw.times.closed_at.map(at);
@@ -53,15 +53,15 @@ pub(super) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Resul
         }),
         show,
     };
-    visit.tell_of(&showtime, bill.as_deref());
-    visit.page(StatusCode::OK, &View::Draw(view), FrameSettings::default()).await
+    visit.add_showtime_info(&showtime, cached_event.as_deref());
+    visit.render(StatusCode::OK, &View::Draw(view), FrameSettings::default()).await
 }
 
 async fn ticket_of(visit: &Visit, showtime: &Arc<Showtime>) -> Result<Option<TicketView>, Problem> {
     let Some(caller) = visit.caller else { return Ok(None) };
     let status = showtime.status().await?;
     let index_min = visit.index_min(showtime.group());
-    Ok(visit.desk.see_standing(caller, showtime, &status, index_min).await?.ticket.clone())
+    Ok(visit.app.get_buyer_state(caller, showtime, &status, index_min).await?.ticket.clone())
 }
 
 fn state(draw: &PublicDraw) -> DrawState {

@@ -1,49 +1,49 @@
 //! What a sale asks of those who take part, as its page tells it.
 
 use super::visit::Visit;
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::http::problem::Problem;
 use crate::http::session;
 use std::time::Duration;
-use vestibule_engine::{Admits, Gate, ShowtimeId};
-use vestibule_web::views::Asks;
+use vestibule_engine::{SaleAudience, Gate, ShowtimeId};
+use vestibule_web::views::EntryRequirements;
 
 /// A page does without the hint rather than wait longer: whoever joins is asked anyway.
-const PATIENCE: Duration = Duration::from_millis(250);
+const TIMEOUT: Duration = Duration::from_millis(250);
 /// For how long a browser remembers the last gate that it has passed: 30 days.
-const PASSED_SECS: u64 = 30 * 24 * 60 * 60;
+const PASSED_COOKIE_TTL_SECS: u64 = 30 * 24 * 60 * 60;
 
 pub(super) fn entry_path_of(id: ShowtimeId) -> String {
     format!("/showtimes/{id}/entry")
 }
 
-pub(super) fn asks(desk: &Desk, gate: &Gate) -> Asks {
+pub(super) fn requirements_view(app: &AppState, gate: &Gate) -> EntryRequirements {
     let (admits, provider) = match &gate.admits {
-        Admits::Anybody => ("anybody", ""),
-        Admits::Confirmed => ("confirmed", ""),
-        Admits::Invited => ("invited", ""),
-        Admits::Provider(name) => {
-            ("provider", desk.people.providers().iter().find(|it| it.name == *name).map_or(&**name, |it| &it.label))
+        SaleAudience::Anybody => ("anybody", ""),
+        SaleAudience::Confirmed => ("confirmed", ""),
+        SaleAudience::Invited => ("invited", ""),
+        SaleAudience::Provider(name) => {
+            ("provider", app.identity_state.providers().iter().find(|it| it.name == *name).map_or(&**name, |it| &it.label))
         }
-        Admits::Shop => ("shop", ""),
+        SaleAudience::Shop => ("shop", ""),
     };
-    Asks { admits, provider: provider.to_owned(), needs_work: gate.needs_work }
+    EntryRequirements { admits, provider: provider.to_owned(), needs_work: gate.needs_work }
 }
 
 impl Visit {
     /// Has the page say what the sale asks, unless this browser has shown it.
-    pub(super) async fn tell_asks(&mut self, id: ShowtimeId) {
-        let Ok(Ok(view)) = tokio::time::timeout(PATIENCE, self.desk.see_gate(id, false)).await else { return };
-        if view.gate != Gate::default() && self.passed != Some(format!("{id}.{}", view.version)) {
-            self.details.asks = Some(asks(&self.desk, &view.gate));
+    pub(super) async fn add_entry_requirements(&mut self, id: ShowtimeId) {
+        let Ok(Ok(view)) = tokio::time::timeout(TIMEOUT, self.app.get_gate(id, false)).await else { return };
+        if view.gate != Gate::default() && self.passed_gate != Some(format!("{id}.{}", view.version)) {
+            self.details.asks = Some(requirements_view(&self.app, &view.gate));
         }
     }
 
     /// Remembers that for the hint. The cookie opens nothing.
-    pub(super) async fn note_passed(&mut self, id: ShowtimeId) -> Result<(), Problem> {
-        let passed = format!("{id}.{}", self.desk.see_gate(id, false).await?.version);
-        self.keep(session::set_cookie("passed", &passed, PASSED_SECS, &self.desk.site())?);
-        self.passed = Some(passed);
+    pub(super) async fn record_gate_passed(&mut self, id: ShowtimeId) -> Result<(), Problem> {
+        let passed = format!("{id}.{}", self.app.get_gate(id, false).await?.version);
+        self.add_cookie(session::set_cookie("passed", &passed, PASSED_COOKIE_TTL_SECS, &self.app.site())?);
+        self.passed_gate = Some(passed);
         Ok(())
     }
 }

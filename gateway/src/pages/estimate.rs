@@ -4,12 +4,12 @@
 //! as fast as the rate allows, until there is no more room, and from then on only as fast as others leave. So until as
 //! many have left as there is room for, the estimate leans on the time that buyers usually take.
 
-use super::showtime_context::left;
+use super::showtime_context::available_count;
 use vestibule_engine::{QueueState, ShowtimeView, TicketView};
 use vestibule_web::views::Delay;
 
 /// The minutes that a buyer usually takes to choose and pay.
-const STAY_MINUTES: f64 = 4.0;
+const TYPICAL_SHOPPING_MINUTES: f64 = 4.0;
 /// A queue that calls fewer people in a minute is slow. The status has whole numbers, which are too coarse below this.
 const SLOW_PER_MINUTE: u32 = 10;
 
@@ -26,29 +26,29 @@ pub(super) fn estimate(turns: u64, ticket: &TicketView, status: &ShowtimeView) -
         return None;
     }
     let admission = &status.sale.admission;
-    let (room, rate) = (f64::from(admission.active_max.max(1)), f64::from(admission.rate_per_minute.max(1)));
+    let (capacity, rate) = (f64::from(admission.active_max.max(1)), f64::from(admission.rate_per_minute.max(1)));
     let turns = turns.max(1) as f64;
     let is_full = is_full(status);
-    let is_still = is_full && status.rate_achieved == 0;
+    let is_stalled = is_full && status.rate_achieved == 0;
 
     // All speeds are in places a minute.
-    let usual = rate.min(room / STAY_MINUTES.min(admission.session_ttl.0 as f64 / 60_000.0));
+    let usual = rate.min(capacity / TYPICAL_SHOPPING_MINUTES.min(admission.session_ttl.0 as f64 / 60_000.0));
     let measured = match (status.rate_achieved, ticket.ahead.zip(ticket.eta_secs)) {
         (0, _) if !is_full => rate,
         (..SLOW_PER_MINUTE, Some((ahead @ 1.., secs @ 1..))) => rate.min(ahead as f64 * 60.0 / secs as f64),
         (0, _) => usual,
         (achieved, _) => achieved.into(),
     };
-    let speed = if is_still {
+    let speed = if is_stalled {
         measured.min(usual)
     } else if usual < rate {
-        let trust = (status.cursor as f64 / room - 1.0).clamp(0.0, 1.0);
+        let trust = (status.cursor as f64 / capacity - 1.0).clamp(0.0, 1.0);
         trust * measured + (1.0 - trust) * usual
     } else {
         measured
     };
     // Whoever finds room waits for nobody to leave.
-    let without_room = (turns - (room - status.active as f64).max(0.0)).max(0.0);
+    let without_room = (turns - (capacity - status.active as f64).max(0.0)).max(0.0);
     let minutes = if status.cursor < admission.active_max.into() && usual < rate {
         (without_room / speed).max(turns / rate)
     } else {
@@ -56,11 +56,11 @@ pub(super) fn estimate(turns: u64, ticket: &TicketView, status: &ShowtimeView) -
     };
     let is_slow = status.active >= admission.active_max.into() && speed < rate.min(SLOW_PER_MINUTE.into());
     let delay =
-        if is_still { Some(Delay::Still) } else { is_slow.then_some(Delay::Slow { room: admission.active_max }) };
+        if is_stalled { Some(Delay::Still) } else { is_slow.then_some(Delay::Slow { room: admission.active_max }) };
     Some(Estimate { secs: (minutes * 60.0).ceil() as u64, delay })
 }
 
 /// Whether nobody can be called until somebody leaves: each who is inside takes room, and at least one of the free seats.
 pub(super) fn is_full(status: &ShowtimeView) -> bool {
-    status.active >= left(status).min(status.sale.admission.active_max.into())
+    status.active >= available_count(status).min(status.sale.admission.active_max.into())
 }

@@ -1,10 +1,10 @@
 //! Forms as browsers send them.
 
-use super::saved_buyer::TypedBefore;
-use super::upload::parts;
+use super::saved_buyer::SavedBuyer;
+use super::upload::parse_multipart;
 use super::visit::Visit;
-use crate::services::Desk;
-use crate::common::error::{Fault, TokenFault};
+use crate::services::AppState;
+use crate::common::error::{ServiceError, TokenError};
 use crate::common::idempotency::{IdempotencyKey, digest};
 use crate::http::extract::read_body;
 use crate::http::problem::Problem;
@@ -35,10 +35,10 @@ pub(super) struct Form {
     pub(super) key: IdempotencyKey,
 }
 
-impl FromRequest<Arc<Desk>> for Form {
+impl FromRequest<Arc<AppState>> for Form {
     type Rejection = Problem;
 
-    async fn from_request(request: Request, desk: &Arc<Desk>) -> Result<Self, Problem> {
+    async fn from_request(request: Request, app: &Arc<AppState>) -> Result<Self, Problem> {
         let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok()).unwrap_or_default();
         let kind = kind.split(';').next().unwrap_or_default().trim();
         if !kind.eq_ignore_ascii_case("application/x-www-form-urlencoded") {
@@ -46,7 +46,7 @@ impl FromRequest<Arc<Desk>> for Form {
             return Err(Problem::new(Code::NotAForm, detail));
         }
         let path = request.uri().path().to_owned();
-        let body = read_body(request, desk, LEN_MAX).await?;
+        let body = read_body(request, app, LEN_MAX).await?;
         let fields: Vec<(String, String)> = form_urlencoded::parse(&body).into_owned().take(FIELDS_MAX + 1).collect();
         if fields.len() > FIELDS_MAX {
             return Err(Problem::malformed(format!("a form has {FIELDS_MAX} fields at most")));
@@ -66,15 +66,15 @@ impl Form {
     }
 
     /// Reads a form that may contain a file as long as a seating plan. The caller must have checked who sends it.
-    pub(super) async fn with_file(request: Request, desk: &Arc<Desk>) -> Result<(Self, Bytes), Problem> {
+    pub(super) async fn with_file(request: Request, app: &Arc<AppState>) -> Result<(Self, Bytes), Problem> {
         let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok()).unwrap_or_default();
         if !kind.to_ascii_lowercase().starts_with("multipart/") {
-            return Ok((Self::from_request(request, desk).await?, Bytes::new()));
+            return Ok((Self::from_request(request, app).await?, Bytes::new()));
         }
         let (kind, path) = (kind.to_owned(), request.uri().path().to_owned());
-        let body = read_body(request, desk, desk.config.plan_len_max).await?;
+        let body = read_body(request, app, app.config.plan_len_max).await?;
         let parts =
-            parts(&kind, body).await.ok_or_else(|| Problem::malformed("this is not a form as browsers send it"))?;
+            parse_multipart(&kind, body).await.ok_or_else(|| Problem::malformed("this is not a form as browsers send it"))?;
         let file = parts.iter().find(|part| part.is_file).map(|part| part.bytes.clone()).unwrap_or_default();
         let fields = parts.into_iter().filter(|part| !part.is_file);
         let fields = fields.map(|part| (part.name, String::from_utf8_lossy(&part.bytes).into_owned())).collect();
@@ -96,7 +96,7 @@ impl Form {
     }
 
     /// The fields whose names begin like this, by the rest of their names.
-    pub(super) fn beginning(&self, prefix: &str) -> impl Iterator<Item = (&str, &str)> {
+    pub(super) fn fields_with_prefix(&self, prefix: &str) -> impl Iterator<Item = (&str, &str)> {
         self.fields.iter().filter_map(move |(name, value)| Some((name.strip_prefix(prefix)?, value.trim())))
     }
 
@@ -125,39 +125,39 @@ impl Form {
 
 impl Visit {
     /// Keeps what was typed into this form for the next checkout.
-    pub(super) fn keep_typed(&mut self, form: &Form) -> Result<(), Problem> {
-        let typed = TypedBefore::new(form.text("name"), form.text("email"));
-        self.keep(typed.cookie(&self.desk.site())?);
-        self.typed = Some(typed);
+    pub(super) fn save_buyer_details(&mut self, form: &Form) -> Result<(), Problem> {
+        let typed = SavedBuyer::new(form.text("name"), form.text("email"));
+        self.add_cookie(typed.cookie(&self.app.site())?);
+        self.saved_buyer = Some(typed);
         Ok(())
     }
 
     /// Removes what was typed from the browser.
-    pub(super) fn forget_typed(&mut self) -> Result<(), Problem> {
-        if self.typed.take().is_some() {
-            self.keep(TypedBefore::no_cookie(&self.desk.site())?);
+    pub(super) fn clear_buyer_details(&mut self) -> Result<(), Problem> {
+        if self.saved_buyer.take().is_some() {
+            self.add_cookie(SavedBuyer::removal_cookie(&self.app.site())?);
         }
         Ok(())
     }
 
     /// Who will send the forms of the page that is being made.
-    pub(super) fn next_sender(&mut self) -> UserId {
-        let key = self.key.insert(hex(&self.desk.ids.draw().to_be_bytes()));
-        self.caller.map_or_else(|| guest_of(key), |caller| caller.user)
+    pub(super) fn expected_submitter(&mut self) -> UserId {
+        let key = self.key.insert(hex(&self.app.ids.draw().to_be_bytes()));
+        self.caller.map_or_else(|| derive_guest_id(key), |caller| caller.user)
     }
 
     /// The user who sent the form. A first visitor becomes a guest, whose id is derived from the page's key, so that a
     /// double click makes only one.
-    pub(super) async fn sender(&mut self, form: &Form) -> Result<Caller, Problem> {
+    pub(super) async fn caller_or_new_guest(&mut self, form: &Form) -> Result<Caller, Problem> {
         if let Some(caller) = self.caller {
             return Ok(caller);
         }
-        if !self.desk.config.guests {
-            return Err(Fault::from(TokenFault::Guest).into());
+        if !self.app.config.guests {
+            return Err(ServiceError::from(TokenError::Guest).into());
         }
-        let user = guest_of(&form.page_key);
-        let cookie = session::guest_cookie(&self.desk, user).await?;
-        self.keep(cookie);
+        let user = derive_guest_id(&form.page_key);
+        let cookie = session::guest_cookie(&self.app, user).await?;
+        self.add_cookie(cookie);
         let grant = Grant::Access { role: Role::Guest, organisation: None };
         let caller = Caller { by_cookie: true, ..Caller::plain(user, grant, true) };
         self.caller = Some(caller);
@@ -165,7 +165,7 @@ impl Visit {
     }
 }
 
-fn guest_of(page_key: &str) -> UserId {
+fn derive_guest_id(page_key: &str) -> UserId {
     let mut user = [0; 16];
     user.copy_from_slice(&digest(&[b"guest", page_key.as_bytes()])[..16]);
     UserId(u128::from_be_bytes(user))

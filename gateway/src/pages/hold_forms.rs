@@ -4,10 +4,10 @@
 
 use super::form::Form;
 use super::showtime_context::{path_of, pay_path_of};
-use super::seats::preferences::{self, Asked};
-use super::showtime::{Refused, again};
-use super::visit::{Confirmation, Visit, patiently};
-use crate::services::{Desk, Found, HeldHere, SeatRequest, Shopper, best_of};
+use super::seats::preferences::{self, OfferRequest};
+use super::showtime::{RejectedForm, render_form_error};
+use super::visit::{Confirmation, Visit, with_retry};
+use crate::services::{AppState, SeatSearchOutcome, HoldWithShowtime, SeatRequest, BasketRequest, to_best_seats};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::tokens::Caller;
@@ -22,59 +22,59 @@ pub(super) async fn hold(
     query: Query,
     form: Form,
 ) -> Result<Response, Problem> {
-    let caller = visit.sender(&form).await?;
-    choose(id, caller, visit, &query, &form).await
+    let caller = visit.caller_or_new_guest(&form).await?;
+    choose_seats(id, caller, visit, &query, &form).await
 }
 
 /// `POST /holds/{hold}/change`: adds seats or places to a hold, swaps or removes some.
 pub(super) async fn change(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (desk, caller) = (visit.desk.clone(), visit.known()?);
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let showtime = visit.showtime_of(id).await?;
-    let Some(back) = unwanted(&form) else { return choose(showtime, caller, visit, &Query::default(), &form).await };
-    match give_back(&desk, caller, id, back, &form).await {
+    let Some(back) = parse_removal(&form) else { return choose_seats(showtime, caller, visit, &Query::default(), &form).await };
+    match remove_from_hold(&app, caller, id, back, &form).await {
         Ok((index, confirmation)) => {
-            visit.go_on(&preferences::path_after(showtime, &form, None), Some((id.group(), index)), confirmation)
+            visit.redirect(&preferences::path_after(showtime, &form, None), Some((id.group(), index)), confirmation)
         }
-        Err(problem) => again(showtime, visit, &Query::default(), Refused { problem, form: &form }).await,
+        Err(problem) => render_form_error(showtime, visit, &Query::default(), RejectedForm { problem, form: &form }).await,
     }
 }
 
 /// Puts into the basket what a form asks for, or leads to an offer.
-async fn choose(id: ShowtimeId, caller: Caller, visit: Visit, query: &Query, form: &Form) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let channel = desk.channel_kept(id, visit.code_for(id)).await?;
-    let shopper = Shopper { caller, showtime: id, channel: channel.as_ref(), key: &form.key };
-    match patiently(|| fill_basket(&desk, shopper, form)).await {
-        Ok(Found::Held(index)) => visit.go_on(&preferences::path_after(id, form, None), Some((id.group(), index)), None),
-        Ok(Found::ToOffer) => {
-            let asked = if form.text("do") == "beside" { Asked::OneMore } else { Asked::Wishes };
-            visit.go_on(&preferences::path_after(id, form, Some(asked)), None, None)
+async fn choose_seats(id: ShowtimeId, caller: Caller, visit: Visit, query: &Query, form: &Form) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let channel = app.channel_from_cookie(id, visit.code_for(id)).await?;
+    let shopper = BasketRequest { caller, showtime: id, channel: channel.as_ref(), key: &form.key };
+    match with_retry(|| fill_basket(&app, shopper, form)).await {
+        Ok(SeatSearchOutcome::Held(index)) => visit.redirect(&preferences::path_after(id, form, None), Some((id.group(), index)), None),
+        Ok(SeatSearchOutcome::NeedsOffer) => {
+            let asked = if form.text("do") == "beside" { OfferRequest::OneMore } else { OfferRequest::Preferences };
+            visit.redirect(&preferences::path_after(id, form, Some(asked)), None, None)
         }
-        Err(problem) => again(id, visit, query, Refused { problem, form }).await,
+        Err(problem) => render_form_error(id, visit, query, RejectedForm { problem, form }).await,
     }
 }
 
-async fn fill_basket(desk: &Desk, shopper: Shopper<'_>, form: &Form) -> Result<Found, Problem> {
+async fn fill_basket(app: &AppState, shopper: BasketRequest<'_>, form: &Form) -> Result<SeatSearchOutcome, Problem> {
     let nothing = || Problem::new(Code::NothingChosen, "no seats were chosen").with("field", "quantity");
-    let wished = || Some(preferences::of_form(form)).filter(|wishes| wishes.quantity > 0).ok_or_else(nothing);
+    let wished = || Some(preferences::from_form(form)).filter(|wishes| wishes.quantity > 0).ok_or_else(nothing);
     let named = |labels: Vec<String>| if labels.is_empty() { Err(nothing()) } else { Ok(labels) };
     let accessible = !form.text("accessible").is_empty();
     let ticked = [form.all("seats"), form.all("add")].concat();
     let wanted = match form.text("do") {
-        "find" => return Ok(desk.find_seats(shopper, &wished()?).await?),
-        "beside" => return Ok(desk.add_beside(shopper, form.parsed("held").ok_or_else(nothing)?).await?),
-        "swap" => return Ok(Found::Held(desk.swap_seats(shopper, &named(form.all("offered"))?, accessible).await?)),
+        "find" => return Ok(app.find_and_hold_seats(shopper, &wished()?).await?),
+        "beside" => return Ok(app.add_adjacent_seat(shopper, form.parsed("held").ok_or_else(nothing)?).await?),
+        "swap" => return Ok(SeatSearchOutcome::Held(app.replace_basket_seats(shopper, &named(form.all("offered"))?, accessible).await?)),
         "accept" => SeatRequest::Seats { labels: named(form.all("offered"))?, accessible },
         action if action == "keep" || !ticked.is_empty() => SeatRequest::Seats { labels: named(ticked)?, accessible },
-        _ if form.text("area").is_empty() => SeatRequest::Best(best_of(&wished()?)),
+        _ if form.text("area").is_empty() => SeatRequest::Best(to_best_seats(&wished()?)),
         _ => SeatRequest::Area { area: form.text("area").to_owned(), quantity: wished()?.quantity },
     };
-    let Shopper { caller, showtime, channel, key } = shopper;
-    Ok(Found::Held(desk.put_in_basket(caller, showtime, wanted, channel.cloned(), key).await?))
+    let BasketRequest { caller, showtime, channel, key } = shopper;
+    Ok(SeatSearchOutcome::Held(app.add_to_basket(caller, showtime, wanted, channel.cloned(), key).await?))
 }
 
 /// What a form removes: the seats that it names, or one place of an area.
-fn unwanted(form: &Form) -> Option<SeatRequest> {
+fn parse_removal(form: &Form) -> Option<SeatRequest> {
     let labels = form.all("remove");
     let area = form.text("remove-place");
     if !labels.is_empty() {
@@ -84,15 +84,15 @@ fn unwanted(form: &Form) -> Option<SeatRequest> {
 }
 
 /// Removes a part of a hold, or releases the hold if nothing else is left in it.
-async fn give_back(
-    desk: &Desk,
+async fn remove_from_hold(
+    app: &AppState,
     caller: Caller,
     id: HoldId,
     back: SeatRequest,
     form: &Form,
 ) -> Result<(u64, Option<Confirmation>), Problem> {
-    let is_all = match patiently(|| desk.see_hold(caller, id)).await {
-        Ok(HeldHere { hold, showtime }) => match &back {
+    let is_all = match with_retry(|| app.get_hold(caller, id)).await {
+        Ok(HoldWithShowtime { hold, showtime }) => match &back {
             SeatRequest::Seats { labels: back, .. } => {
                 let is_back =
                     |seat| showtime.layout.index.label(seat).is_some_and(|label| back.iter().any(|b| b == label));
@@ -110,41 +110,41 @@ async fn give_back(
         Err(problem) => problem.code() == Code::HoldGone,
     };
     if is_all {
-        let released = patiently(|| desk.release_hold(caller, id, &form.key)).await;
-        return released.map(|done| (done.index, Some(Confirmation::Released)));
+        let released = with_retry(|| app.release_hold(caller, id, &form.key)).await;
+        return released.map(|written| (written.index, Some(Confirmation::Released)));
     }
-    patiently(|| desk.change_hold(caller, id, None, Some(back.clone()), &form.key)).await.map(|done| (done.index, None))
+    with_retry(|| app.change_hold(caller, id, None, Some(back.clone()), &form.key)).await.map(|written| (written.index, None))
 }
 
 /// `POST /holds/{hold}/extend`
 pub(super) async fn extend(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (desk, caller) = (visit.desk.clone(), visit.known()?);
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let showtime = visit.showtime_of(id).await?;
-    match patiently(|| desk.extend_hold(caller, id, &form.key)).await {
-        Ok(done) => {
+    match with_retry(|| app.extend_hold(caller, id, &form.key)).await {
+        Ok(written) => {
             // Back to the page with the button.
             let path = if form.text("pay").is_empty() { path_of(showtime) } else { pay_path_of(showtime) };
-            visit.go_on(&path, Some((id.group(), done.index)), Some(Confirmation::Extended))
+            visit.redirect(&path, Some((id.group(), written.index)), Some(Confirmation::Extended))
         }
-        Err(problem) => again(showtime, visit, &Query::default(), Refused { problem, form: &form }).await,
+        Err(problem) => render_form_error(showtime, visit, &Query::default(), RejectedForm { problem, form: &form }).await,
     }
 }
 
 /// `POST /holds/{hold}/release`
 pub(super) async fn release(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (desk, caller) = (visit.desk.clone(), visit.known()?);
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let showtime = visit.showtime_of(id).await?;
-    match patiently(|| desk.release_hold(caller, id, &form.key)).await {
-        Ok(done) => {
+    match with_retry(|| app.release_hold(caller, id, &form.key)).await {
+        Ok(written) => {
             let path = preferences::path_after(showtime, &form, None);
-            visit.go_on(&path, Some((id.group(), done.index)), Some(Confirmation::Released))
+            visit.redirect(&path, Some((id.group(), written.index)), Some(Confirmation::Released))
         }
-        Err(problem) => again(showtime, visit, &Query::default(), Refused { problem, form: &form }).await,
+        Err(problem) => render_form_error(showtime, visit, &Query::default(), RejectedForm { problem, form: &form }).await,
     }
 }
 
 /// `GET` of the address of a form about a hold: the page of its showtime.
-pub(super) async fn back(Id(id): Id<HoldId>, visit: Visit) -> Result<Response, Problem> {
+pub(super) async fn redirect_to_showtime(Id(id): Id<HoldId>, visit: Visit) -> Result<Response, Problem> {
     let showtime = visit.showtime_of(id).await?;
-    visit.go_on(&path_of(showtime), None, None)
+    visit.redirect(&path_of(showtime), None, None)
 }

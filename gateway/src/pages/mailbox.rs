@@ -1,10 +1,10 @@
 //! The mailbox of the demo. It has everybody's tickets, so only this machine may see it.
 
-use super::email_frame::framed;
+use super::email_frame::render_email_frame;
 use super::view_models::moment;
 use super::visit::{FrameSettings, Visit};
-use crate::services::Desk;
-use crate::common::error::Fault;
+use crate::services::AppState;
+use crate::common::error::ServiceError;
 use crate::http::responses::download;
 use crate::http::problem::Problem;
 use axum::extract::{FromRequestParts, Path, State};
@@ -15,21 +15,21 @@ use http::{StatusCode, header};
 use std::net::IpAddr;
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_notifications::{Letter, Mailbox};
+use vestibule_notifications::{Email, Mailbox};
 use vestibule_web::View;
-use vestibule_web::views::{MailRow, PostPage};
+use vestibule_web::views::{MailRow, NotificationsPage};
 
 /// The mailbox, for a request that has asked for this machine by a name that no other can have, and through no proxy.
-pub(super) struct Here(Arc<Mailbox>);
+pub(super) struct LocalMailbox(Arc<Mailbox>);
 
-fn missing() -> Problem {
+fn email_not_found() -> Problem {
     Problem::new(Code::NotFound, "there is no such mail here")
 }
 
-impl FromRequestParts<Arc<Desk>> for Here {
+impl FromRequestParts<Arc<AppState>> for LocalMailbox {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Problem> {
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Problem> {
         let named = parts.headers.get(header::HOST).and_then(|host| Authority::try_from(host.as_bytes()).ok());
         let is_loopback = |host: &str| {
             host == "localhost" || host.trim_matches(['[', ']']).parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
@@ -37,37 +37,37 @@ impl FromRequestParts<Arc<Desk>> for Here {
         let is_here = named.as_ref().or(parts.uri.authority()).is_some_and(|named| is_loopback(named.host()));
         let is_forwarded =
             ["forwarded", "x-forwarded-for", "x-real-ip"].iter().any(|name| parts.headers.contains_key(*name));
-        desk.post.mailbox.get().filter(|_| is_here && !is_forwarded).cloned().map(Self).ok_or_else(missing)
+        app.notification_state.mailbox.get().filter(|_| is_here && !is_forwarded).cloned().map(Self).ok_or_else(email_not_found)
     }
 }
 
 /// `GET /mailbox`: the newest is open.
-pub(super) async fn show_newest(Here(mailbox): Here, visit: Visit) -> Result<Response, Problem> {
-    draw(&mailbox, visit, mailbox.all().into_iter().next()).await
+pub(super) async fn show_newest(LocalMailbox(mailbox): LocalMailbox, visit: Visit) -> Result<Response, Problem> {
+    render_page(&mailbox, visit, mailbox.all().into_iter().next()).await
 }
 
 /// `GET /mailbox/{mail}`
-pub(super) async fn show_one(Here(mailbox): Here, Path(id): Path<String>, visit: Visit) -> Result<Response, Problem> {
-    let letter = mailbox.get(&id).ok_or_else(missing)?;
-    draw(&mailbox, visit, Some((id, letter))).await
+pub(super) async fn show_one(LocalMailbox(mailbox): LocalMailbox, Path(id): Path<String>, visit: Visit) -> Result<Response, Problem> {
+    let letter = mailbox.get(&id).ok_or_else(email_not_found)?;
+    render_page(&mailbox, visit, Some((id, letter))).await
 }
 
 /// `GET /mailbox/{mail}/{part}`: its HTML, or one of its files.
 pub(super) async fn show_part(
-    Here(mailbox): Here,
-    State(desk): State<Arc<Desk>>,
+    LocalMailbox(mailbox): LocalMailbox,
+    State(app): State<Arc<AppState>>,
     Path((id, part)): Path<(String, String)>,
 ) -> Result<Response, Problem> {
-    let letter = mailbox.get(&id).ok_or_else(missing)?;
+    let letter = mailbox.get(&id).ok_or_else(email_not_found)?;
     if part == "html" {
-        return framed(&desk, Letter::clone(&letter)).await;
+        return render_email_frame(&app, Email::clone(&letter)).await;
     }
-    let files = desk.post.work.run(move || letter.attachments()).await?.map_err(Fault::from)?;
-    download(files.into_iter().find(|file| file.name == part).ok_or_else(missing)?)
+    let files = app.notification_state.render_pool.run(move || letter.attachments()).await?.map_err(ServiceError::from)?;
+    download(files.into_iter().find(|file| file.name == part).ok_or_else(email_not_found)?)
 }
 
-async fn draw(mailbox: &Mailbox, visit: Visit, open: Option<(String, Arc<Letter>)>) -> Result<Response, Problem> {
-    let row = |(id, letter): &(String, Arc<Letter>)| MailRow {
+async fn render_page(mailbox: &Mailbox, visit: Visit, open: Option<(String, Arc<Email>)>) -> Result<Response, Problem> {
+    let row = |(id, letter): &(String, Arc<Email>)| MailRow {
         id: id.clone(),
         from: letter.house.clone(),
         to: letter.to.clone(),
@@ -75,6 +75,6 @@ async fn draw(mailbox: &Mailbox, visit: Visit, open: Option<(String, Arc<Letter>
         at: moment(letter.written_at, None),
     };
     let open = open.map(|open| (row(&open), open.1.text.clone(), open.1.attachment_names()));
-    let page = PostPage::Mailbox { mails: mailbox.all().iter().map(row).collect(), open };
-    visit.page(StatusCode::OK, &View::Post(page), FrameSettings::default()).await
+    let page = NotificationsPage::Mailbox { mails: mailbox.all().iter().map(row).collect(), open };
+    visit.render(StatusCode::OK, &View::Post(page), FrameSettings::default()).await
 }

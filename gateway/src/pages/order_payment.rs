@@ -1,8 +1,8 @@
 //! What the page of an order says of money that is on its way.
 
 use super::view_models::{moment, money};
-use super::visit::{Visit, patiently};
-use crate::services::{Instructions, OrderHere, OrderMoney, Repayment, Stage};
+use super::visit::{Visit, with_retry};
+use crate::services::{BankTransferDetails, OrderWithShowtime, OrderPaymentStatus, NextRefundStatus, PaymentStage};
 use crate::http::problem::Problem;
 use vestibule_engine::{OrderChanged, OrderState, OrderView, TransactionKind, TransactionState};
 use vestibule_payments::bank::reference::in_blocks;
@@ -10,15 +10,15 @@ use vestibule_web::views::{Awaited, Invoice, Notice};
 
 /// The money of an order, if its page has something to say about it. If the buyer may have paid on a provider's page, the
 /// provider is asked: buyers are often faster than its notice. `is_leaving`: they are only just going there.
-pub(super) async fn read(visit: &Visit, here: &OrderHere, is_leaving: bool) -> Result<Option<OrderMoney>, Problem> {
-    let (desk, order) = (&visit.desk, &here.order);
+pub(super) async fn load_status(visit: &Visit, here: &OrderWithShowtime, is_leaving: bool) -> Result<Option<OrderPaymentStatus>, Problem> {
+    let (app, order) = (&visit.app, &here.order);
     let is_unpaid = order.state == OrderState::PendingPayment;
     if order.state == OrderState::Completed && order.refund_due.amount == 0 {
         return Ok(None);
     }
-    let found = match patiently(|| desk.see_money(here, false)).await {
-        Ok(found) if !is_leaving && matches!(stage(&found), Some(Stage::Away(_))) => {
-            patiently(|| desk.see_money(here, true)).await
+    let found = match with_retry(|| app.get_order_payment_status(here, false)).await {
+        Ok(found) if !is_leaving && matches!(stage(&found), Some(PaymentStage::Redirect(_))) => {
+            with_retry(|| app.get_order_payment_status(here, true)).await
         }
         found => found,
     };
@@ -27,57 +27,57 @@ pub(super) async fn read(visit: &Visit, here: &OrderHere, is_leaving: bool) -> R
 }
 
 /// How the payment under way stands, if it is on a provider's page.
-fn stage(found: &OrderMoney) -> Option<Stage> {
+fn stage(found: &OrderPaymentStatus) -> Option<PaymentStage> {
     let payment = found.view.dealings.get(found.view.payment?.0)?;
-    (!payment.reference.is_empty()).then(|| Stage::of(payment))
+    (!payment.reference.is_empty()).then(|| PaymentStage::of(payment))
 }
 
 /// Fills the details of the page. Returns the message for its top, if there is one.
-pub(super) async fn tell(
+pub(super) async fn add_status(
     visit: &mut Visit,
-    found: &OrderMoney,
+    found: &OrderPaymentStatus,
     zone: Option<&str>,
     is_leaving: bool,
 ) -> Option<Notice> {
-    let (order, dealings) = (&found.view.order, &found.view.dealings);
+    let (order, payment_history) = (&found.view.order, &found.view.dealings);
     if order.state != OrderState::PendingPayment {
-        visit.details.pay.unbought = unbought(visit, found).await;
-        visit.details.pay.may_arrive = found.view.payment.is_some() || dealings.awaits_transfer;
+        visit.details.pay.unbought = unfulfilled_reason(visit, found).await;
+        visit.details.pay.may_arrive = found.view.payment.is_some() || payment_history.awaits_transfer;
         visit.details.pay.repayment = found
             .repayment
-            .filter(|it| !matches!(it, Repayment::Asked | Repayment::Unanswered | Repayment::Disputed))
-            .map(Repayment::as_str);
+            .filter(|it| !matches!(it, NextRefundStatus::Requested | NextRefundStatus::Unanswered | NextRefundStatus::Disputed))
+            .map(NextRefundStatus::as_str);
         return None;
     }
     visit.details.pay.awaited = match (stage(found), &found.transfer) {
-        (Some(Stage::Away(url)), _) if is_leaving => Some(Awaited::Leaving { url }),
-        (Some(Stage::Away(url)), _) if !found.is_current => Some(Awaited::Checking { url }),
-        (Some(Stage::Pending), _) => Some(Awaited::Pending),
+        (Some(PaymentStage::Redirect(url)), _) if is_leaving => Some(Awaited::Leaving { url }),
+        (Some(PaymentStage::Redirect(url)), _) if !found.is_current => Some(Awaited::Checking { url }),
+        (Some(PaymentStage::Pending), _) => Some(Awaited::Pending),
         (_, Some(transfer)) => Some(Awaited::Transfer(Box::new(invoice(order, transfer, zone)))),
         _ => None,
     };
-    let last = dealings.transactions.iter().rfind(|it| it.kind == TransactionKind::Payment)?;
-    let is_left = match last.state {
+    let last = payment_history.transactions.iter().rfind(|it| it.kind == TransactionKind::Payment)?;
+    let is_abandoned = match last.state {
         TransactionState::Open => !last.reference.is_empty(),
         // Unless it was ended because the buyer chose a transfer.
         TransactionState::Ended => !last.reference.is_empty() && found.transfer.is_none(),
         _ => false,
     };
-    is_left.then_some(Notice::PaymentUnfinished)
+    is_abandoned.then_some(Notice::PaymentUnfinished)
 }
 
 /// Why the money of an order has bought no tickets, if that is why it goes back.
-async fn unbought(visit: &Visit, found: &OrderMoney) -> Option<&'static str> {
-    let (order, dealings) = (&found.view.order, &found.view.dealings);
-    if order.state == OrderState::Completed || dealings.transactions.is_empty() {
+async fn unfulfilled_reason(visit: &Visit, found: &OrderPaymentStatus) -> Option<&'static str> {
+    let (order, payment_history) = (&found.view.order, &found.view.dealings);
+    if order.state == OrderState::Completed || payment_history.transactions.is_empty() {
         return None;
     }
-    let notes = visit.desk.notes_of(order).await.ok()?;
+    let notes = visit.app.list_order_notes(order).await.ok()?;
     let had_tickets = notes.iter().any(|note| matches!(note.change, OrderChanged::Refunded { .. }));
-    (!had_tickets).then_some(if dealings.was_canceled { "canceled" } else { "late" })
+    (!had_tickets).then_some(if payment_history.was_canceled { "canceled" } else { "late" })
 }
 
-fn invoice(order: &OrderView, Instructions { payee, reference, amount }: &Instructions, zone: Option<&str>) -> Invoice {
+fn invoice(order: &OrderView, BankTransferDetails { payee, reference, amount }: &BankTransferDetails, zone: Option<&str>) -> Invoice {
     let fields = payee.iter().flat_map(|payee| {
         let texts = [payee.holder.clone(), in_blocks(&payee.iban), payee.bic.clone(), in_blocks(reference)];
         ["accountHolder", "iban", "bic", "reference"].into_iter().zip(texts)

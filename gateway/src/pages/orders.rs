@@ -1,18 +1,18 @@
 //! The page of an order, in every state.
 
-use super::about::{facts, way};
-use super::checkout::{notice_beside, offer_ways, pay_form};
+use super::about::{event_facts, venue_directions};
+use super::checkout::{form_level_notice, add_payment_methods, pay_form};
 use super::form::Form;
 use super::order_payment;
-use super::showtime_context::bill_of;
-use super::view_models::{self, items, kinds, listed_at, money, order_number, secs_until, show};
-use super::visit::{FrameSettings, Visit, notice_of, patiently};
-use crate::services::{OrderHere, left_of};
+use super::showtime_context::load_event;
+use super::view_models::{self, items, seat_kinds, seat_sort_key, money, order_number, secs_until, show};
+use super::visit::{FrameSettings, Visit, error_notice, with_retry};
+use crate::services::{OrderWithShowtime, left_of};
 use crate::common::error::no_such_order;
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
-use crate::cache::{OnTheBill, Showtime};
+use crate::cache::{CachedEvent, Showtime};
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{
@@ -22,24 +22,24 @@ use vestibule_engine::{
 use vestibule_notifications::passes::{self, Spot};
 use vestibule_web::View;
 use vestibule_web::views::{
-    Awaited, HoldItem, MoneyBack, Notice, Order, OrderState, Pass, PassState, Problem as Shown,
+    Awaited, HoldItem, RefundView, Notice, Order, OrderState, Pass, PassState, Problem as Shown,
 };
 
 /// How often a page reloads while the outcome of a payment is unknown.
-const LOOK_SECS: u32 = 5;
+const REFRESH_SECS: u32 = 5;
 /// How often it reloads while a provider or a bank is waited for. Each time may be a call to the provider.
-const AWAIT_SECS: u32 = 10;
+const PROVIDER_REFRESH_SECS: u32 = 10;
 /// For how long after the start of its show a device keeps its copy of a page. Shows may last for days.
-const KEPT_SECS: u64 = 14 * 24 * 60 * 60;
+const OFFLINE_TTL_SECS: u64 = 14 * 24 * 60 * 60;
 
 /// How the visitor has come to an order.
-pub(super) enum Opened {
+pub(super) enum OrderAccess {
     /// As its buyer, or as an organiser of its house.
     ByOwner,
     /// As its buyer, on the way to the provider's page.
-    ToLeave,
+    BeforeRedirect,
     /// As its buyer, whose payment could not begin for this reason.
-    Unsent(Notice),
+    PaymentNotStarted(Notice),
     ByLink {
         code: String,
         passes: Vec<passes::Pass>,
@@ -48,21 +48,21 @@ pub(super) enum Opened {
 
 /// `GET /orders/{order}`
 pub(super) async fn show_order(Id(id): Id<OrderId>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
-    let (desk, caller) = (visit.desk.clone(), visit.known()?);
-    let here = patiently(|| desk.see_order(caller, id)).await?;
-    if let Some(payment) = visit.unsure_of(id)
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let here = with_retry(|| app.get_order(caller, id)).await?;
+    if let Some(payment) = visit.unknown_payment_for(id)
         && here.order.state == State::PendingPayment
         && !is_known(&here.order, payment)
     {
-        return unknown(visit, id, StatusCode::OK).await;
+        return render_payment_unknown(visit, id, StatusCode::OK).await;
     }
     let ticket = &mut visit.details.ticket;
     (ticket.gift, ticket.renewed) = (query.text("gift").is_some(), query.text("renewed").is_some());
     let opened = match (query.text("go"), query.text("provider")) {
-        (Some(_), _) => Opened::ToLeave,
-        (_, Some("down")) => Opened::Unsent(Notice::ProviderDown),
-        (_, Some("refuses")) => Opened::Unsent(Notice::ProviderRefuses),
-        _ => Opened::ByOwner,
+        (Some(_), _) => OrderAccess::BeforeRedirect,
+        (_, Some("down")) => OrderAccess::PaymentNotStarted(Notice::ProviderDown),
+        (_, Some("refuses")) => OrderAccess::PaymentNotStarted(Notice::ProviderRefuses),
+        _ => OrderAccess::ByOwner,
     };
     order_page(visit, &here, opened, None).await
 }
@@ -76,70 +76,70 @@ fn is_known(order: &OrderView, payment: PaymentId) -> bool {
 }
 
 /// The page that asks not to pay again. It reloads until the outcome of the payment is known.
-pub(super) async fn unknown(mut visit: Visit, id: OrderId, status: StatusCode) -> Result<Response, Problem> {
+pub(super) async fn render_payment_unknown(mut visit: Visit, id: OrderId, status: StatusCode) -> Result<Response, Problem> {
     visit.path = order_path(id);
-    let view = View::Problem(Shown::PaymentUnknown { order_href: order_path(id), retry_after: LOOK_SECS });
-    visit.page(status, &view, FrameSettings { renew_after: Some(LOOK_SECS), ..FrameSettings::default() }).await
+    let view = View::Problem(Shown::PaymentUnknown { order_href: order_path(id), retry_after: REFRESH_SECS });
+    visit.render(status, &view, FrameSettings { refresh_secs: Some(REFRESH_SECS), ..FrameSettings::default() }).await
 }
 
 /// The order's page after a refused form.
-pub(super) async fn order_again(
+pub(super) async fn render_order_error(
     mut visit: Visit,
     id: OrderId,
     problem: Problem,
     form: &Form,
 ) -> Result<Response, Problem> {
     visit.path = order_path(id);
-    let (desk, caller) = (visit.desk.clone(), visit.known()?);
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     // If the order cannot be read, the problem is all that can be shown.
-    let here = patiently(|| desk.see_order(caller, id)).await.map_err(|_| problem.clone())?;
-    order_page(visit, &here, Opened::ByOwner, Some((form, &problem))).await
+    let here = with_retry(|| app.get_order(caller, id)).await.map_err(|_| problem.clone())?;
+    order_page(visit, &here, OrderAccess::ByOwner, Some((form, &problem))).await
 }
 
 pub(super) async fn order_page(
     mut visit: Visit,
-    here: &OrderHere,
-    opened: Opened,
+    here: &OrderWithShowtime,
+    opened: OrderAccess,
     refused: Option<(&Form, &Problem)>,
 ) -> Result<Response, Problem> {
-    let (desk, is_leaving) = (visit.desk.clone(), matches!(opened, Opened::ToLeave));
-    let found = order_payment::read(&visit, here, is_leaving).await?;
+    let (app, is_leaving) = (visit.app.clone(), matches!(opened, OrderAccess::BeforeRedirect));
+    let found = order_payment::load_status(&visit, here, is_leaving).await?;
     // The provider may have had news.
     let order = found.as_ref().map_or_else(|| here.order.clone(), |found| Box::new(found.view.order.clone()));
-    let here = &OrderHere { order, name: here.name.clone(), showtime: here.showtime.clone() };
-    let OrderHere { order, name, showtime } = here;
-    let bill = bill_of(&desk, showtime).await;
+    let here = &OrderWithShowtime { order, name: here.name.clone(), showtime: here.showtime.clone() };
+    let OrderWithShowtime { order, name, showtime } = here;
+    let cached_event = load_event(&app, showtime).await;
     // The status tells whether the show was called off. Without one the tickets are shown all the same.
     let _ = showtime.status().await;
-    visit.tell_of(showtime, bill.as_deref());
-    visit.details.relayed = desk.relayed(showtime.group()).await;
-    tell_of_tickets(&mut visit, here, bill.as_deref());
+    visit.add_showtime_info(showtime, cached_event.as_deref());
+    visit.details.relayed = app.cached_relay_capabilities(showtime.group()).await;
+    add_ticket_info(&mut visit, here, cached_event.as_deref());
     let mut unfinished = None;
-    let is_off = showtime.particulars().cancellation.is_some();
-    if let Some(found) = found.as_ref().filter(|_| !is_off || order.state != State::PendingPayment) {
-        let zone = bill.as_deref().and_then(|bill| bill.zone(showtime.info.venue));
-        unfinished = order_payment::tell(&mut visit, found, zone, is_leaving).await;
+    let is_cancelled = showtime.terms().cancellation.is_some();
+    if let Some(found) = found.as_ref().filter(|_| !is_cancelled || order.state != State::PendingPayment) {
+        let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
+        unfinished = order_payment::add_status(&mut visit, found, zone, is_leaving).await;
     }
-    if let (Opened::Unsent(why), State::PendingPayment) = (&opened, order.state) {
+    if let (OrderAccess::PaymentNotStarted(why), State::PendingPayment) = (&opened, order.state) {
         unfinished = Some(why.clone());
     }
     // The buyers of a show that is called off had tickets, and get no seats for late money.
-    if is_off {
+    if is_cancelled {
         (visit.details.pay.unbought, visit.details.pay.may_arrive) = (None, false);
     }
-    let mut back = money_back(order);
+    let mut back = list_refunds(order);
     let state = match order.state {
         // Who has only the link does not pay.
-        State::PendingPayment if matches!(opened, Opened::ByLink { .. }) => return Err(no_such_order().into()),
+        State::PendingPayment if matches!(opened, OrderAccess::ByLink { .. }) => return Err(no_such_order().into()),
         // It is about to be refunded.
-        State::Completed if is_off => OrderState::Refunded(MoneyBack { amount: money(left_of(order)), done: false }),
-        State::PendingPayment if is_off => OrderState::Canceled,
+        State::Completed if is_cancelled => OrderState::Refunded(RefundView { amount: money(left_of(order)), done: false }),
+        State::PendingPayment if is_cancelled => OrderState::Canceled,
         State::PendingPayment => {
             let mut pay = pay_form(refused, Some(&order.email));
-            offer_ways(&mut visit, &mut pay, showtime, bill.as_deref()).await;
+            add_payment_methods(&mut visit, &mut pay, showtime, cached_event.as_deref()).await;
             let details = &mut visit.details.pay;
             details.ways.iter_mut().filter(|_| details.awaited.is_some()).for_each(|ways| ways.transfer_by = None);
-            OrderState::ToPay { pay, left: secs_until(order.pay_by, desk.clock.now()) }
+            OrderState::ToPay { pay, left: secs_until(order.pay_by, app.clock.now()) }
         }
         State::Completed => OrderState::Paid { passes: passes(&mut visit, here, opened).await },
         State::Canceled => OrderState::Canceled,
@@ -147,7 +147,7 @@ pub(super) async fn order_page(
         // Refunds under way come first. In these states there is at least one refund.
         State::RefundDue | State::Refunded if !back.is_empty() => OrderState::Refunded(back.remove(0)),
         State::RefundDue | State::Refunded => {
-            OrderState::Refunded(MoneyBack { amount: money(order.refunded), done: true })
+            OrderState::Refunded(RefundView { amount: money(order.refunded), done: true })
         }
     };
     let was_declined = order.state == State::PendingPayment
@@ -155,19 +155,19 @@ pub(super) async fn order_page(
     let is_awaited = matches!(visit.details.pay.awaited, Some(Awaited::Checking { .. } | Awaited::Pending));
     let notice = match (refused, &state) {
         _ if is_awaited || is_leaving => None,
-        (Some((_, problem)), OrderState::ToPay { pay, .. }) => notice_beside(pay, problem),
-        (Some((_, problem)), _) => notice_of(problem),
+        (Some((_, problem)), OrderState::ToPay { pay, .. }) => form_level_notice(pay, problem),
+        (Some((_, problem)), _) => error_notice(problem),
         (None, _) => unfinished.or(was_declined.then_some(Notice::CardDeclined)),
     };
     let mut lines = items(&order.places, Some(order.hold), showtime);
-    visit.details.seats.kinds = kinds(&showtime.layout, order.places.seats.iter().copied());
+    visit.details.seats.kinds = seat_kinds(&showtime.layout, order.places.seats.iter().copied());
     if let OrderState::Paid { passes } = &state {
         // The total is what was paid, so places that were refunded since are listed too.
-        lines.extend(passes.iter().filter(|pass| pass.state == PassState::Void).filter_map(returned));
+        lines.extend(passes.iter().filter(|pass| pass.state == PassState::Void).filter_map(refunded_item));
     }
     let view = Order {
         order: order.order.to_string(),
-        show: show(showtime, bill.as_deref()),
+        show: show(showtime, cached_event.as_deref()),
         state,
         items: lines,
         total: money(order.total),
@@ -179,12 +179,12 @@ pub(super) async fn order_page(
     // Reloads until the codes are there, or the outcome of another payment.
     let is_waiting = matches!(&view.state, OrderState::Paid { passes } if passes.is_empty())
         || notice == Some(Notice::PaymentInProgress);
-    let renew_after = is_waiting.then_some(LOOK_SECS).or(is_awaited.then_some(AWAIT_SECS));
-    visit.page(status, &View::Order(view), FrameSettings { heading: None, renew_after, notice }).await
+    let renew_after = is_waiting.then_some(REFRESH_SECS).or(is_awaited.then_some(PROVIDER_REFRESH_SECS));
+    visit.render(status, &View::Order(view), FrameSettings { heading: None, refresh_secs: renew_after, notice }).await
 }
 
 /// The line for a refunded place.
-fn returned(pass: &Pass) -> Option<HoldItem> {
+fn refunded_item(pass: &Pass) -> Option<HoldItem> {
     let price = pass.price.clone()?;
     match (&pass.seat, &pass.area) {
         (Some(name), _) => Some(HoldItem::Seat { id: String::new(), name: name.clone(), price }),
@@ -194,7 +194,7 @@ fn returned(pass: &Pass) -> Option<HoldItem> {
 }
 
 /// Refunds under way, followed by refunds that are done.
-fn money_back(order: &OrderView) -> Vec<MoneyBack> {
+fn list_refunds(order: &OrderView) -> Vec<RefundView> {
     let foreign = order.foreign.iter().map(|foreign| {
         let amount = foreign.captured.amount - foreign.refunded.amount;
         (Money { amount, ..foreign.captured }, foreign.refunded)
@@ -203,20 +203,20 @@ fn money_back(order: &OrderView) -> Vec<MoneyBack> {
     let due = moved.iter().map(|(due, _)| (*due, false));
     let gone = moved.iter().map(|(_, gone)| (*gone, true));
     let all = due.chain(gone).filter(|(amount, _)| amount.amount > 0);
-    all.map(|(amount, done)| MoneyBack { amount: money(amount), done }).collect()
+    all.map(|(amount, written)| RefundView { amount: money(amount), done: written }).collect()
 }
 
 /// The passes of an order, and the link to them. Empty if there are no pass keys yet, or the order cannot be read now: the
 /// page tries again.
-async fn passes(visit: &mut Visit, here: &OrderHere, opened: Opened) -> Vec<Pass> {
-    let (desk, id) = (visit.desk.clone(), here.order.order);
+async fn passes(visit: &mut Visit, here: &OrderWithShowtime, opened: OrderAccess) -> Vec<Pass> {
+    let (app, id) = (visit.app.clone(), here.order.order);
     let (code, mut passes) = match (opened, visit.caller) {
-        (Opened::ByLink { code, passes }, _) => {
+        (OrderAccess::ByLink { code, passes }, _) => {
             visit.details.ticket.by_link = true;
             (Some(code), passes)
         }
-        (_, Some(caller)) => match patiently(|| desk.see_passes(caller, id)).await {
-            Ok((_, passes)) => (desk.link_code_of(here).await.ok(), passes),
+        (_, Some(caller)) => match with_retry(|| app.get_order_passes(caller, id)).await {
+            Ok((_, passes)) => (app.ticket_link_code_for_order(here).await.ok(), passes),
             Err(problem) => {
                 tracing::warn!(code = %problem.code(), "the passes of an order cannot be shown");
                 (None, Vec::new())
@@ -226,28 +226,28 @@ async fn passes(visit: &mut Visit, here: &OrderHere, opened: Opened) -> Vec<Pass
     };
     let layout = &here.showtime.layout;
     let seat_of = |pass: &passes::Pass| if let Spot::Seat(seat) = pass.spot { Some(seat) } else { None };
-    passes.sort_by_cached_key(|pass| (pass.code.is_none(), seat_of(pass).map(|seat| listed_at(layout, seat))));
+    passes.sort_by_cached_key(|pass| (pass.code.is_none(), seat_of(pass).map(|seat| seat_sort_key(layout, seat))));
     let mark = |pass| match layout.flags(seat_of(pass)?) {
         flags if flags & SEAT_WHEELCHAIR != 0 => Some("wheelchair"),
         flags => (flags & SEAT_COMPANION != 0).then_some("companion"),
     };
     visit.details.ticket.marks = passes.iter().map(mark).collect();
-    visit.details.ticket.link = code.map(|code| (desk.site().url(&short_link(&code)), code));
+    visit.details.ticket.link = code.map(|code| (app.site().url(&short_link(&code)), code));
     passes.into_iter().map(|pass| view_models::pass(pass, here)).collect()
 }
 
 /// What tickets say besides their seats.
-fn tell_of_tickets(visit: &mut Visit, OrderHere { order, showtime, .. }: &OrderHere, bill: Option<&OnTheBill>) {
+fn add_ticket_info(visit: &mut Visit, OrderWithShowtime { order, showtime, .. }: &OrderWithShowtime, cached_event: Option<&CachedEvent>) {
     let ticket = &mut visit.details.ticket;
-    (ticket.number, ticket.keep_seconds) = (order_number(order.order), keep_seconds(showtime, visit.desk.clock.now()));
-    let Some(bill) = bill else { return };
+    (ticket.number, ticket.keep_seconds) = (order_number(order.order), offline_ttl_secs(showtime, visit.app.clock.now()));
+    let Some(cached_event) = cached_event else { return };
     let doors_at = |minutes| Timestamp(showtime.starts_at().0.saturating_sub(u64::from(minutes) * 60_000));
-    let doors = facts(bill).doors.filter(|minutes| *minutes > 0);
-    ticket.doors_at = doors.map(|minutes| view_models::moment(doors_at(minutes), bill.zone(showtime.info.venue)));
-    visit.details.about.way = way(bill, showtime);
+    let doors = event_facts(cached_event).doors.filter(|minutes| *minutes > 0);
+    ticket.doors_at = doors.map(|minutes| view_models::moment(doors_at(minutes), cached_event.zone(showtime.info.venue)));
+    visit.details.about.way = venue_directions(cached_event, showtime);
 }
 
 /// For how long a device should keep its copy of a page about this showtime.
-pub(super) fn keep_seconds(showtime: &Showtime, now: Timestamp) -> u64 {
-    (showtime.starts_at().0 / 1_000 + KEPT_SECS).saturating_sub(now.0 / 1_000)
+pub(super) fn offline_ttl_secs(showtime: &Showtime, now: Timestamp) -> u64 {
+    (showtime.starts_at().0 / 1_000 + OFFLINE_TTL_SECS).saturating_sub(now.0 / 1_000)
 }

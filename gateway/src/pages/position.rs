@@ -4,12 +4,12 @@ use vestibule_engine::{Method, ShowtimeView, TicketState, TicketView};
 use vestibule_web::views::Place;
 
 /// Whether the turn of a ticket is still to come, or is now.
-pub(super) fn is_in_line(ticket: &TicketView) -> bool {
+pub(super) fn is_in_queue(ticket: &TicketView) -> bool {
     matches!(ticket.state, TicketState::Prequeue | TicketState::Waiting | TicketState::Called)
 }
 
 /// The place of a ticket, with the progress of the line from the newest status.
-pub(super) fn place(ticket: &TicketView, status: &ShowtimeView) -> Option<Place> {
+pub(super) fn queue_position(ticket: &TicketView, status: &ShowtimeView) -> Option<Place> {
     let place = ticket.place?;
     let called = status.cursor.min(place);
     let number = (status.method() == Method::Draw && ticket.number.0 <= status.entrants).then_some(ticket.number.0);

@@ -1,24 +1,24 @@
 //! Error pages: what went wrong, and what to do next.
 
 use super::html::html;
-use super::queue_banner::turns;
-use crate::services::Desk;
+use super::queue_banner::load_queue_statuses;
+use crate::services::AppState;
 use crate::http::language;
 use crate::http::problem::Problem;
-use crate::http::session::{Session, kept_queues};
+use crate::http::session::{Session, read_queues_cookie};
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use serde_json::Value;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
-use vestibule_web::views::{Details, Fault, Forms, PeoplePage, Problem as Shown, SignIn, Topic};
+use vestibule_web::views::{Details, RefusalInfo, Forms, IdentityPage, Problem as Shown, SignIn, Topic};
 use vestibule_web::{Frame, View};
 
 /// Paths for programs. They get JSON, whatever they accept.
 const MACHINE_PATHS: [&str; 4] = ["/api", "/health", "/metrics", "/.well-known"];
 
 /// Whether the client wants a page.
-pub(crate) fn is_wanted(uri: &Uri, headers: &HeaderMap) -> bool {
+pub(crate) fn wants_html(uri: &Uri, headers: &HeaderMap) -> bool {
     let path = uri.path();
     let of_machines =
         |prefix: &&str| path.strip_prefix(*prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
@@ -31,35 +31,35 @@ pub(crate) fn is_wanted(uri: &Uri, headers: &HeaderMap) -> bool {
 }
 
 /// A problem as a page. `None` if even that fails.
-pub(crate) async fn page(
-    desk: &Desk,
+pub(crate) async fn render_error_page(
+    app: &AppState,
     problem: &Problem,
     uri: &Uri,
     headers: &HeaderMap,
     request_id: &str,
 ) -> Option<Response> {
-    let site = desk.site();
+    let site = app.site();
     let is_for_organisers = uri.path().starts_with("/organiser") || uri.path().starts_with("/cluster");
     let view = match problem.status() {
         StatusCode::UNAUTHORIZED if is_for_organisers => View::SignIn(SignIn { code: None, over: false }),
         StatusCode::FORBIDDEN if problem.member("scope").is_some() => {
             let topic = Topic::Step { step: "no-scope" };
-            View::People(PeoplePage { topic, forms: Forms::default(), onward: String::new() })
+            View::People(IdentityPage { topic, forms: Forms::default(), onward: String::new() })
         }
         StatusCode::FORBIDDEN if is_for_organisers && problem.code() == Code::WrongRole => {
             View::SignIn(SignIn { code: None, over: false })
         }
-        _ => View::Problem(shown(problem, request_id)),
+        _ => View::Problem(problem_view(problem, request_id)),
     };
     let query = uri.query().unwrap_or_default();
-    let language = language::of(query, headers, &site);
-    let key = hex(&desk.ids.draw().to_be_bytes());
+    let language = language::negotiate(query, headers, &site);
+    let key = hex(&app.ids.draw().to_be_bytes());
     let frame = Frame::new(language, language::without_settings(uri.path(), query), key);
     let mut details = Details::default();
     // A gateway that is in trouble does no more work than it has to.
     if !is_for_organisers && matches!(view, View::Problem(Shown::NotFound | Shown::Gone { .. } | Shown::Refused { .. }))
     {
-        let turns = turns(desk, &Session::read(headers, &site), &kept_queues(headers, &site), None).await;
+        let turns = load_queue_statuses(app, &Session::read(headers, &site), &read_queues_cookie(headers, &site), None).await;
         details.line.turns = Some(turns.into_iter().flatten().collect());
     }
     details.office.site = site.url("");
@@ -70,7 +70,7 @@ pub(crate) async fn page(
                 response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(secs));
             }
             if matches!(view, View::SignIn(_))
-                && let Some(again) = from_here(uri, headers)
+                && let Some(again) = same_site_refresh(uri, headers)
             {
                 response.headers_mut().insert(header::REFRESH, again);
             }
@@ -84,14 +84,14 @@ pub(crate) async fn page(
 }
 
 /// Opens the address once more, from this site. A link in a mail or a chat comes without the cookie of an organiser.
-fn from_here(uri: &Uri, headers: &HeaderMap) -> Option<HeaderValue> {
+fn same_site_refresh(uri: &Uri, headers: &HeaderMap) -> Option<HeaderValue> {
     let is_link = headers.get("sec-fetch-site")? == "cross-site" && !headers.contains_key(header::ORIGIN);
     let query = uri.query().map(|query| format!("{query}&")).unwrap_or_default();
     let again = HeaderValue::from_str(&format!("0; url={}?{query}again=1", uri.path()));
     again.ok().filter(|_| is_link && !query.contains("again=1"))
 }
 
-fn shown(problem: &Problem, request_id: &str) -> Shown {
+fn problem_view(problem: &Problem, request_id: &str) -> Shown {
     let retry_after = problem.retry_after_secs().unwrap_or(5);
     match problem.status() {
         _ if problem.code() == Code::ShortOfMemory => Shown::ShortOfMemory,
@@ -105,11 +105,11 @@ fn shown(problem: &Problem, request_id: &str) -> Shown {
 }
 
 /// A refusal as the pages show it.
-pub(super) fn fault_of(problem: &Problem) -> Fault {
+pub(super) fn error_view(problem: &Problem) -> RefusalInfo {
     let number = |name| problem.member(name).and_then(Value::as_u64);
     let small = |name| number(name).map(|number| u32::try_from(number).unwrap_or(u32::MAX));
     let seats = problem.member("seats").and_then(Value::as_array).into_iter().flatten();
-    Fault {
+    RefusalInfo {
         code: problem.code().to_string(),
         seats: seats.filter_map(Value::as_str).map(str::to_owned).collect(),
         max: small("max"),

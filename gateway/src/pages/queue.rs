@@ -1,11 +1,11 @@
 //! The line of a showtime: its page in every state.
 
 use super::estimate::{Estimate, estimate, is_full};
-use super::position::{is_in_line, place, turns_until};
-use super::showtime_context::{Scene, left, path_of};
+use super::position::{is_in_queue, queue_position, turns_until};
+use super::showtime_context::{ShowtimeContext, available_count, path_of};
 use super::view_models::{moment, price_groups, secs_until};
 use super::visit::{FrameSettings, Visit};
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::cache::Showtime;
@@ -17,58 +17,58 @@ use vestibule_engine::{
     Method, Millis, QueueState, ShowtimeState, ShowtimeView, TicketId, TicketState, TicketView, Timestamp,
 };
 use vestibule_web::View;
-use vestibule_web::views::{LineDetails, Lots, Message, OtherShowtime, Place, Show, Stand, StandInLine};
+use vestibule_web::views::{QueuePageDetails, Lots, Message, OtherShowtime, Place, Show, QueueViewState, QueuePage};
 
 /// How often a page reloads while only the organiser can change something.
-const IDLE_SECS: u32 = 30;
+const IDLE_REFRESH_SECS: u32 = 30;
 /// How long pages go on asking after a sale was ended by hand.
 const REOPENS_WITHIN: Millis = Millis(60 * 60_000);
 /// The first so many in a queue reload as often as if their turn came in so many seconds.
-const NEAR_PLACES: u64 = 10;
+const NEAR_POSITIONS: u64 = 10;
 const NEAR_SECS: u64 = 20;
 /// How many other showtimes are suggested when this one is sold out.
 const OTHERS_MAX: usize = 5;
 
 /// `GET /turns`: the banner alone, for scripts. `?except=` names the showtime that their page is about.
-pub(super) async fn show_turns(mut visit: Visit, query: Query) -> Result<Response, Problem> {
-    visit.about = query.parsed("except")?;
-    visit.banner().await
+pub(super) async fn show_queue_banner(mut visit: Visit, query: Query) -> Result<Response, Problem> {
+    visit.current_showtime = query.parsed("except")?;
+    visit.render_banner().await
 }
 
 /// The page of the line, and after how many seconds it reloads.
 pub(super) async fn view(
-    desk: &Desk,
-    scene: &Scene,
+    app: &AppState,
+    context: &ShowtimeContext,
     caller: Option<Caller>,
-) -> Result<(StandInLine, Option<u32>), Problem> {
-    let status = &scene.status.view;
-    let ticket = scene.standing.ticket.as_ref().filter(|ticket| is_in_line(ticket));
-    let (stand, renew_after) = match (&scene.standing.ticket, status.state) {
-        _ if status.method() == Method::Reject => (NOT_YET, Some(IDLE_SECS)),
+) -> Result<(QueuePage, Option<u32>), Problem> {
+    let status = &context.status.view;
+    let ticket = context.standing.ticket.as_ref().filter(|ticket| is_in_queue(ticket));
+    let (stand, renew_after) = match (&context.standing.ticket, status.state) {
+        _ if status.method() == Method::Reject => (NOT_YET, Some(IDLE_REFRESH_SECS)),
         (_, QueueState::Closed) => {
-            let closed_at = status.sale.closes_at.filter(|at| *at <= scene.now).map(|at| scene.moment(at));
-            (Stand::Closed { closed_at }, Some(IDLE_SECS).filter(|_| may_go_on(scene)))
+            let closed_at = status.sale.closes_at.filter(|at| *at <= context.now).map(|at| context.moment(at));
+            (QueueViewState::Closed { closed_at }, Some(IDLE_REFRESH_SECS).filter(|_| may_reopen(context)))
         }
         // Whoever was called may come in, and get what comes back.
-        (Some(ticket), _) if ticket.state == TicketState::Called => in_line(scene, ticket),
-        (ticket, QueueState::Open | QueueState::Paused) if scene.is_sold_out() => {
-            (sold_out(status, ticket.as_ref(), others(desk, scene).await), Some(IDLE_SECS))
+        (Some(ticket), _) if ticket.state == TicketState::Called => queued_state(context, ticket),
+        (ticket, QueueState::Open | QueueState::Paused) if context.is_sold_out() => {
+            (sold_out(status, ticket.as_ref(), alternative_showtimes(app, context).await), Some(IDLE_REFRESH_SECS))
         }
-        (Some(ticket), _) if is_in_line(ticket) => in_line(scene, ticket),
+        (Some(ticket), _) if is_in_queue(ticket) => queued_state(context, ticket),
         (Some(ticket), _) if ticket.state == TicketState::Expired => {
             let id = TicketId { showtime: ticket.showtime, number: ticket.number };
             let waiting = status.joined.saturating_sub(status.cursor);
-            let waiting = (!desk.keeps_place(id).await?).then_some(waiting);
-            (Stand::Missed { rejoin: true, waiting, left: Some(left(status)) }, None)
+            let waiting = (!app.keeps_queue_position(id).await?).then_some(waiting);
+            (QueueViewState::Missed { rejoin: true, waiting, left: Some(available_count(status)) }, None)
         }
-        _ => outside(scene),
+        _ => not_queued_state(context),
     };
-    let link = match caller.zip(ticket).map(|(caller, ticket)| desk.share_place(caller, ticket, &scene.showtime)) {
-        Some(Ok(grant)) => super::device_link::link(desk, grant).await,
+    let link = match caller.zip(ticket).map(|(caller, ticket)| app.queue_position_grant(caller, ticket, &context.showtime)) {
+        Some(Ok(grant)) => super::device_link::link(app, grant).await,
         _ => None,
     };
-    let view = StandInLine {
-        show: scene.show.clone(),
+    let view = QueuePage {
+        show: context.show.clone(),
         stand,
         prices: price_groups(&status.availability),
         message: status.message.clone().map(|text| Message { text, at: None }),
@@ -79,51 +79,51 @@ pub(super) async fn view(
 }
 
 /// Whether a closed sale was ended by hand, not long ago: perhaps by mistake, so those who waited must see it go on.
-fn may_go_on(scene: &Scene) -> bool {
-    let status = &scene.status.view;
-    let is_by_hand = status.sale.closes_at.is_none_or(|at| at > scene.now);
-    is_by_hand && scene.now - status.updated_at < REOPENS_WITHIN && new_sale(scene).is_none()
+fn may_reopen(context: &ShowtimeContext) -> bool {
+    let status = &context.status.view;
+    let is_by_hand = status.sale.closes_at.is_none_or(|at| at > context.now);
+    is_by_hand && context.now - status.updated_at < REOPENS_WITHIN && replacement_sale_path(context).is_none()
 }
 
 /// If another sale has replaced this one, the path at which it is found.
-fn new_sale(scene: &Scene) -> Option<String> {
-    let bill = scene.bill.as_ref().filter(|_| scene.status.view.state == QueueState::Closed)?;
+fn replacement_sale_path(context: &ShowtimeContext) -> Option<String> {
+    let cached_event = context.cached_event.as_ref().filter(|_| context.status.view.state == QueueState::Closed)?;
     let own =
-        bill.showtimes.iter().find(|it| it.showtime == scene.showtime.id() && it.state == ShowtimeState::Archived)?;
-    let same = bill.on_offer().find(|other| (other.venue, other.starts_at) == (own.venue, own.starts_at));
+        cached_event.showtimes.iter().find(|it| it.showtime == context.showtime.id() && it.state == ShowtimeState::Archived)?;
+    let same = cached_event.on_offer().find(|other| (other.venue, other.starts_at) == (own.venue, own.starts_at));
     Some(same.map_or_else(|| "/".to_owned(), |new| path_of(new.showtime)))
 }
 
 /// What the page of the line shows besides its view.
-pub(super) fn details(scene: &Scene) -> LineDetails {
-    let (status, ticket) = (&scene.status.view, scene.standing.ticket.as_ref());
+pub(super) fn details(context: &ShowtimeContext) -> QueuePageDetails {
+    let (status, ticket) = (&context.status.view, context.standing.ticket.as_ref());
     let has_place =
-        |ticket: &TicketView| is_in_line(ticket) || matches!(ticket.state, TicketState::Closed | TicketState::Shopping);
-    let mut details = LineDetails::default();
+        |ticket: &TicketView| is_in_queue(ticket) || matches!(ticket.state, TicketState::Closed | TicketState::Shopping);
+    let mut details = QueuePageDetails::default();
     details.draw = status.method() == Method::Draw;
-    details.lots_until = status.sale.lots_until().map(|at| scene.moment(at));
-    details.place = ticket.filter(|ticket| is_in_line(ticket)).and_then(|ticket| ticket.place);
-    details.lots = lots(scene).filter(|_| details.place.is_none());
-    details.new_sale = new_sale(scene);
-    details.kept = may_go_on(scene) && ticket.is_some_and(has_place);
+    details.lots_until = status.sale.lots_until().map(|at| context.moment(at));
+    details.place = ticket.filter(|ticket| is_in_queue(ticket)).and_then(|ticket| ticket.place);
+    details.lots = lottery_window(context).filter(|_| details.place.is_none());
+    details.new_sale = replacement_sale_path(context);
+    details.kept = may_reopen(context) && ticket.is_some_and(has_place);
     details.is_busy = status.state != QueueState::Open || is_full(status);
     details.has_beacon = status.sale.beacon.is_some();
-    details.delay = ticket.and_then(|ticket| wait_of(ticket, status)?.delay);
+    details.delay = ticket.and_then(|ticket| estimate_wait(ticket, status)?.delay);
     details
 }
 
 /// The page once all seats are sold. In a line the first ones get what comes back, so it can still be joined.
-fn sold_out(status: &ShowtimeView, ticket: Option<&TicketView>, others: Vec<OtherShowtime>) -> Stand {
-    let has_line = matches!(status.method(), Method::Draw | Method::Fifo);
+fn sold_out(status: &ShowtimeView, ticket: Option<&TicketView>, others: Vec<OtherShowtime>) -> QueueViewState {
+    let has_queue = matches!(status.method(), Method::Draw | Method::Fifo);
     let is_inside = ticket.is_some_and(|ticket| ticket.state == TicketState::Shopping);
-    if !has_line || is_inside {
-        return Stand::SoldOut { ahead: None, others };
+    if !has_queue || is_inside {
+        return QueueViewState::SoldOut { ahead: None, others };
     }
-    let place = ticket.filter(|ticket| is_in_line(ticket)).and_then(|ticket| place(ticket, status));
-    Stand::Returns { place, others }
+    let place = ticket.filter(|ticket| is_in_queue(ticket)).and_then(|ticket| queue_position(ticket, status));
+    QueueViewState::Returns { place, others }
 }
 
-const NOT_YET: Stand = Stand::NotYet { joins_at: None, joins_in: None, opens_at: None };
+const NOT_YET: QueueViewState = QueueViewState::NotYet { joins_at: None, joins_in: None, opens_at: None };
 
 /// Whether the entrants of the draw are fixed: that happens at the opening, or earlier if the line waits for its
 /// randomness.
@@ -133,67 +133,67 @@ fn are_entrants_fixed(status: &ShowtimeView) -> bool {
 }
 
 /// How many places are between the last called one and this one: 0 if this is next.
-fn between(called: u64, place: u64) -> u64 {
+fn positions_between(called: u64, place: u64) -> u64 {
     place.saturating_sub(called + 1)
 }
 
 /// When the line will open. `None` if it was opened early by hand.
-fn opening(scene: &Scene) -> Option<Timestamp> {
-    let status = &scene.status.view;
+fn opening(context: &ShowtimeContext) -> Option<Timestamp> {
+    let status = &context.status.view;
     let is_ahead = matches!(status.state, QueueState::Scheduled | QueueState::Prequeue);
-    status.sale.opens_at.filter(|at| is_ahead && *at > scene.now)
+    status.sale.opens_at.filter(|at| is_ahead && *at > context.now)
 }
 
 /// The first minute of a line in the order of joining, while it lasts.
-fn lots(scene: &Scene) -> Option<Lots> {
-    let status = &scene.status.view;
+fn lottery_window(context: &ShowtimeContext) -> Option<Lots> {
+    let status = &context.status.view;
     let is_undrawn = status.state == QueueState::Prequeue && status.entrants == 0;
-    let until = status.sale.lots_until().filter(|until| is_undrawn && *until > scene.now)?;
-    Some(Lots { until: scene.moment(until), left: secs_until(until, scene.now) })
+    let until = status.sale.lots_until().filter(|until| is_undrawn && *until > context.now)?;
+    Some(Lots { until: context.moment(until), left: secs_until(until, context.now) })
 }
 
 /// The page for somebody without a ticket, or whose last one was used.
-fn outside(scene: &Scene) -> (Stand, Option<u32>) {
-    let (status, sale) = (&scene.status.view, &scene.status.view.sale);
-    let opens_at = opening(scene);
+fn not_queued_state(context: &ShowtimeContext) -> (QueueViewState, Option<u32>) {
+    let (status, sale) = (&context.status.view, &context.status.view.sale);
+    let opens_at = opening(context);
     if status.state == QueueState::Scheduled {
         let joins_at = sale.prequeue_at.or(sale.opens_at);
-        let joins_in = joins_at.map(|at| secs_until(at, scene.now));
-        let stand = Stand::NotYet {
-            joins_at: joins_at.map(|at| scene.moment(at)),
+        let joins_in = joins_at.map(|at| secs_until(at, context.now));
+        let stand = QueueViewState::NotYet {
+            joins_at: joins_at.map(|at| context.moment(at)),
             joins_in,
-            opens_at: opens_at.map(|at| scene.moment(at)),
+            opens_at: opens_at.map(|at| context.moment(at)),
         };
-        let renew_after = joins_in.map_or(IDLE_SECS, |secs| clamped(secs, IDLE_SECS));
+        let renew_after = joins_in.map_or(IDLE_REFRESH_SECS, |secs| clamped(secs, IDLE_REFRESH_SECS));
         return (stand, Some(renew_after));
     }
-    let stand = Stand::Outside {
-        opens_at: opens_at.map(|at| scene.moment(at)),
-        opens_in: opens_at.map(|at| secs_until(at, scene.now)),
+    let stand = QueueViewState::Outside {
+        opens_at: opens_at.map(|at| context.moment(at)),
+        opens_in: opens_at.map(|at| secs_until(at, context.now)),
         draw: status.method() == Method::Draw && !are_entrants_fixed(status),
         waiting: Some(status.joined.saturating_sub(status.cursor)),
         paused: status.state == QueueState::Paused,
     };
     // Whoever trusts the time of the opening must see it move.
-    (stand, opens_at.map(|_| IDLE_SECS))
+    (stand, opens_at.map(|_| IDLE_REFRESH_SECS))
 }
 
 /// The page for somebody in line.
-fn in_line(scene: &Scene, ticket: &TicketView) -> (Stand, Option<u32>) {
-    let (status, sale) = (&scene.status.view, &scene.status.view.sale);
+fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewState, Option<u32>) {
+    let (status, sale) = (&context.status.view, &context.status.view.sale);
     let secs = |span: Millis| span.0 / 1_000;
-    let opens_at = opening(scene);
-    let eta_secs = wait_of(ticket, status).map(|wait| wait.secs);
-    let wait = opens_at.map(|at| at - scene.now);
+    let opens_at = opening(context);
+    let eta_secs = estimate_wait(ticket, status).map(|wait| wait.secs);
+    let wait = opens_at.map(|at| at - context.now);
     // The first in the queue are called as soon as anybody leaves, which can be long before the estimate.
-    let is_near = turns_until(ticket, status).is_some_and(|turns| turns <= NEAR_PLACES);
+    let is_near = turns_until(ticket, status).is_some_and(|turns| turns <= NEAR_POSITIONS);
     let soonest = eta_secs.map(|secs| if is_near { secs.min(NEAR_SECS) } else { secs });
     let now = TicketView { eta_secs: soonest, ..ticket.clone() };
-    let renew_after = u32::try_from(poll_after_secs(&now, wait)).unwrap_or(IDLE_SECS);
-    match (ticket.state, place(ticket, status)) {
+    let renew_after = u32::try_from(poll_after_secs(&now, wait)).unwrap_or(IDLE_REFRESH_SECS);
+    match (ticket.state, queue_position(ticket, status)) {
         (TicketState::Called, _) => {
-            let claim_left = ticket.claim_by.map_or(0, |at| secs_until(at, scene.now));
-            let stand = Stand::Called {
+            let claim_left = ticket.claim_by.map_or(0, |at| secs_until(at, context.now));
+            let stand = QueueViewState::Called {
                 claim_left,
                 session_seconds: secs(sale.admission.session_ttl),
                 max_seats: sale.seats_per_hold_max,
@@ -201,22 +201,22 @@ fn in_line(scene: &Scene, ticket: &TicketView) -> (Stand, Option<u32>) {
             (stand, Some(clamped(claim_left + 1, u32::MAX)))
         }
         (TicketState::Waiting, Some(place)) if status.state == QueueState::Paused => {
-            (Stand::Paused { place }, Some(renew_after))
+            (QueueViewState::Paused { place }, Some(renew_after))
         }
         (TicketState::Waiting, Some(place)) => {
             let claim_seconds = secs(sale.admission.claim_ttl);
-            (Stand::Waiting { place, eta_seconds: eta_secs, claim_seconds }, Some(renew_after))
+            (QueueViewState::Waiting { place, eta_seconds: eta_secs, claim_seconds }, Some(renew_after))
         }
         _ => {
             let is_drawn = status.method() == Method::Draw;
-            let stand = Stand::Before {
+            let stand = QueueViewState::Before {
                 number: ticket.number.0,
-                opens_at: opens_at.map(|at| scene.moment(at)),
-                opens_in: opens_at.map(|at| secs_until(at, scene.now)),
+                opens_at: opens_at.map(|at| context.moment(at)),
+                opens_in: opens_at.map(|at| secs_until(at, context.now)),
                 draw: is_drawn,
                 late: is_drawn && are_entrants_fixed(status) && ticket.number.0 > status.entrants,
                 joined: Some(status.joined),
-                seats: Some(left(status)),
+                seats: Some(available_count(status)),
                 claim_seconds: secs(sale.admission.claim_ttl),
                 session_seconds: secs(sale.admission.session_ttl),
                 max_seats: sale.seats_per_hold_max,
@@ -227,7 +227,7 @@ fn in_line(scene: &Scene, ticket: &TicketView) -> (Stand, Option<u32>) {
 }
 
 /// How long the owner of a ticket will wait.
-fn wait_of(ticket: &TicketView, status: &ShowtimeView) -> Option<Estimate> {
+fn estimate_wait(ticket: &TicketView, status: &ShowtimeView) -> Option<Estimate> {
     estimate(turns_until(ticket, status)?, ticket, status)
 }
 
@@ -236,17 +236,17 @@ fn clamped(secs: u64, max: u32) -> u32 {
 }
 
 /// Other showtimes of the event that have free seats, the next one first.
-async fn others(desk: &Desk, scene: &Scene) -> Vec<OtherShowtime> {
+async fn alternative_showtimes(app: &AppState, context: &ShowtimeContext) -> Vec<OtherShowtime> {
     let mut others = Vec::new();
-    let showtimes = scene.bill.iter().flat_map(|bill| &bill.showtimes);
-    let later = showtimes.filter(|other| other.showtime != scene.showtime.id() && other.starts_at > scene.now);
+    let showtimes = context.cached_event.iter().flat_map(|cached_event| &cached_event.showtimes);
+    let later = showtimes.filter(|other| other.showtime != context.showtime.id() && other.starts_at > context.now);
     for other in later.take(2 * OTHERS_MAX) {
-        let Ok(showtime) = desk.mirror.showtime(other.showtime).await else { continue };
+        let Ok(showtime) = app.cache.showtime(other.showtime).await else { continue };
         let Ok(status) = showtime.status().await else { continue };
-        let left = left(&status.view);
-        let sells = status.view.state != QueueState::Closed && status.overage().is_none();
-        if left > 0 && sells && others.len() < OTHERS_MAX && !desk.is_only_accessible_left(&showtime, &status).await {
-            let starts_at = moment(other.starts_at, scene.bill.as_ref().and_then(|bill| bill.zone(other.venue)));
+        let left = available_count(&status.view);
+        let sells = status.view.state != QueueState::Closed && status.stale_age().is_none();
+        if left > 0 && sells && others.len() < OTHERS_MAX && !app.is_only_accessible_left(&showtime, &status).await {
+            let starts_at = moment(other.starts_at, context.cached_event.as_ref().and_then(|cached_event| cached_event.zone(other.venue)));
             others.push(OtherShowtime { showtime: other.showtime.to_string(), starts_at, left });
         }
     }
@@ -254,24 +254,24 @@ async fn others(desk: &Desk, scene: &Scene) -> Vec<OtherShowtime> {
 }
 
 /// The page while the group does not answer: it says that the place is safe, and shows the last known one.
-pub(super) async fn lost(visit: Visit, showtime: &Showtime, show: Show) -> Result<Response, Problem> {
+pub(super) async fn render_unavailable(visit: Visit, showtime: &Showtime, show: Show) -> Result<Response, Problem> {
     let retry_after = visit.retry_secs();
-    let last = visit.caller.and_then(|caller| visit.desk.last_standing(caller, showtime.id()));
+    let last = visit.caller.and_then(|caller| visit.app.cached_buyer_state(caller, showtime.id()));
     let last = last.and_then(|(standing, at)| {
         let ticket = standing.ticket.as_ref()?;
         let (place, ahead) = (ticket.place?, ticket.ahead?);
         let called = place.saturating_sub(ahead);
-        let place = Place { place, ahead: between(called, place), called, number: None };
+        let place = Place { place, ahead: positions_between(called, place), called, number: None };
         Some((place, moment(at, show.starts_at.zone.as_deref())))
     });
-    let view = StandInLine {
+    let view = QueuePage {
         show,
-        stand: Stand::Lost { last, retry_after },
+        stand: QueueViewState::Lost { last, retry_after },
         prices: Vec::new(),
         message: None,
         link: None,
         ticket: None,
     };
-    let settings = FrameSettings { renew_after: Some(retry_after), ..FrameSettings::default() };
-    visit.page(StatusCode::SERVICE_UNAVAILABLE, &View::Line(view), settings).await
+    let settings = FrameSettings { refresh_secs: Some(retry_after), ..FrameSettings::default() };
+    visit.render(StatusCode::SERVICE_UNAVAILABLE, &View::Line(view), settings).await
 }

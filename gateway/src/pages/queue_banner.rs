@@ -3,10 +3,10 @@
 //! A cookie names the queues, so visitors who wait for nothing cause no work. For the others, the same cache answers as
 //! for the page of the queue.
 
-use super::position::{is_in_line, place};
-use super::showtime_context::{self, bill_of};
+use super::position::{is_in_queue, queue_position};
+use super::showtime_context::{self, load_event};
 use super::view_models::{secs_until, show};
-use crate::services::{Desk, Standing};
+use crate::services::{AppState, BuyerState};
 use crate::http::problem::Problem;
 use crate::http::session::Session;
 use futures::future::join_all;
@@ -15,42 +15,42 @@ use vestibule_engine::{GroupId, QueueState, ShowtimeId, TicketId, TicketState};
 use vestibule_web::views::Turn;
 
 /// How long a page waits for a queue that it is not about.
-const PATIENCE: Duration = Duration::from_millis(500);
+const TIMEOUT: Duration = Duration::from_millis(500);
 
 /// Whether somebody still waits, or may still choose or pay.
-pub(super) fn is_under_way(standing: &Standing) -> bool {
-    let has_turn = standing.ticket.as_ref().is_some_and(|it| is_in_line(it) || it.state == TicketState::Shopping);
+pub(super) fn is_in_progress(standing: &BuyerState) -> bool {
+    let has_turn = standing.ticket.as_ref().is_some_and(|it| is_in_queue(it) || it.state == TicketState::Shopping);
     has_turn || standing.holds.iter().any(|hold| hold.order.is_none())
 }
 
 /// The turn in each of these showtimes; `None` where there is nothing to tell. `seen` is the visitor's last change.
-pub(super) async fn turns(
-    desk: &Desk,
+pub(super) async fn load_queue_statuses(
+    app: &AppState,
     session: &Session,
     showtimes: &[ShowtimeId],
     seen: Option<(GroupId, u64)>,
 ) -> Vec<Option<Turn>> {
     let read = |&id: &ShowtimeId| async move {
         let index_min = seen.filter(|(group, _)| *group == id.group()).map_or(0, |(_, index)| index);
-        match tokio::time::timeout(PATIENCE, turn(desk, session, id, index_min)).await {
+        match tokio::time::timeout(TIMEOUT, load_queue_status(app, session, id, index_min)).await {
             Ok(Ok(turn)) => turn,
-            Ok(Err(problem)) if !problem.code().is_accident() => None,
+            Ok(Err(problem)) if !problem.code().is_server_error() => None,
             Ok(Err(_)) | Err(_) => Some(Turn::Unknown { showtime: id.to_string() }),
         }
     };
     join_all(showtimes.iter().map(read)).await
 }
 
-async fn turn(desk: &Desk, session: &Session, id: ShowtimeId, index_min: u64) -> Result<Option<Turn>, Problem> {
-    let Some(caller) = session.caller_in(desk, id).await? else { return Ok(None) };
-    let showtime = desk.mirror.showtime(id).await?;
+async fn load_queue_status(app: &AppState, session: &Session, id: ShowtimeId, index_min: u64) -> Result<Option<Turn>, Problem> {
+    let Some(caller) = session.caller_in(app, id).await? else { return Ok(None) };
+    let showtime = app.cache.showtime(id).await?;
     let status = showtime.status().await?;
-    if showtime.particulars().cancellation.is_some() {
+    if showtime.terms().cancellation.is_some() {
         return Ok(None);
     }
-    let standing = desk.see_standing(caller, &showtime, &status, index_min).await?;
-    let show = show(&showtime, bill_of(desk, &showtime).await.as_deref());
-    let left = |until: Option<_>| until.map_or(0, |until| secs_until(until, desk.clock.now()));
+    let standing = app.get_buyer_state(caller, &showtime, &status, index_min).await?;
+    let show = show(&showtime, load_event(app, &showtime).await.as_deref());
+    let left = |until: Option<_>| until.map_or(0, |until| secs_until(until, app.clock.now()));
     if let Some(hold) = standing.holds.last() {
         // An order has its own page, with its own time.
         return Ok(hold.order.is_none().then(|| Turn::Inside { show, holds: true, left: left(Some(hold.expires_at)) }));
@@ -58,9 +58,9 @@ async fn turn(desk: &Desk, session: &Session, id: ShowtimeId, index_min: u64) ->
     let Some(ticket) = standing.ticket.as_ref().filter(|_| status.view.state != QueueState::Closed) else {
         return Ok(None);
     };
-    Ok(match (ticket.state, place(ticket, &status.view)) {
+    Ok(match (ticket.state, queue_position(ticket, &status.view)) {
         (TicketState::Waiting, Some(place)) => {
-            let (paused, full) = (status.view.state == QueueState::Paused, showtime_context::left(&status.view) == 0);
+            let (paused, full) = (status.view.state == QueueState::Paused, showtime_context::available_count(&status.view) == 0);
             Some(Turn::Waiting { show, place, paused, full })
         }
         (TicketState::Prequeue | TicketState::Waiting, _) => Some(Turn::Before { show }),

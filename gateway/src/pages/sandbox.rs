@@ -2,7 +2,7 @@
 
 use super::form::Form;
 use super::view_models::{money, order_number};
-use super::visit::{FrameSettings, Visit, patiently};
+use super::visit::{FrameSettings, Visit, with_retry};
 use crate::services::return_path;
 use crate::http::problem::Problem;
 use axum::extract::Path;
@@ -15,24 +15,24 @@ use vestibule_web::views::SandboxPage;
 
 /// `GET /sandbox/{reference}`
 pub(super) async fn show(Path(reference): Path<String>, visit: Visit) -> Result<Response, Problem> {
-    draw(&reference, visit, None).await
+    render_page(&reference, visit, None).await
 }
 
 /// `POST /sandbox/{reference}`: `bank` only asks again, as a bank does.
 pub(super) async fn choose(Path(reference): Path<String>, visit: Visit, form: Form) -> Result<Response, Problem> {
     if form.text("action") == "bank" {
-        return draw(&reference, visit, Some(&form)).await;
+        return render_page(&reference, visit, Some(&form)).await;
     }
     let [notices, refunds] = ["notices", "refunds"].map(|name| Some(form.text(name)).filter(|text| !text.is_empty()));
     let choice = Choice::named(form.text("action"), notices, refunds);
     let choice = choice.map_err(|field| Problem::malformed(format!("{field}: the sandbox has no such choice")))?;
-    let found = patiently(|| visit.desk.test_payment(&reference, Some(choice))).await?;
+    let found = with_retry(|| visit.app.visit_sandbox_payment(&reference, Some(choice))).await?;
     let own = format!("{PAGES}{}-{}", found.order, found.payment);
-    visit.go_on(&if form.has("stay") { own } else { return_path(found.order, found.payment) }, None, None)
+    visit.redirect(&if form.has("stay") { own } else { return_path(found.order, found.payment) }, None, None)
 }
 
-async fn draw(reference: &str, visit: Visit, asked: Option<&Form>) -> Result<Response, Problem> {
-    let found = patiently(|| visit.desk.test_payment(reference, None)).await?;
+async fn render_page(reference: &str, visit: Visit, asked: Option<&Form>) -> Result<Response, Problem> {
+    let found = with_retry(|| visit.app.visit_sandbox_payment(reference, None)).await?;
     let [notices, refunds] = ["notices", "refunds"].map(|name| asked.map_or("", |form| form.text(name)).to_owned());
     let step = match (&found.status, asked) {
         (Status::Open, None) => "open",
@@ -41,5 +41,5 @@ async fn draw(reference: &str, visit: Visit, asked: Option<&Form>) -> Result<Res
     };
     let (number, back_href) = (order_number(found.order), return_path(found.order, found.payment));
     let view = View::Sandbox(SandboxPage { number, amount: money(found.amount), step, notices, refunds, back_href });
-    visit.page(StatusCode::OK, &view, FrameSettings::default()).await
+    visit.render(StatusCode::OK, &view, FrameSettings::default()).await
 }

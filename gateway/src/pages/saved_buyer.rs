@@ -9,18 +9,18 @@ use http::{HeaderMap, HeaderValue};
 
 const COOKIE: &str = "typed";
 /// Long enough to queue once more; short, since it is personal.
-const LIVES_SECS: u64 = 2 * 60 * 60;
+const TTL_SECS: u64 = 2 * 60 * 60;
 /// The most characters of a field that are kept, so that both fit into a cookie.
 const LEN_MAX: usize = 254;
 
 /// The fields that say who buys.
 #[derive(Debug, Clone, Default)]
-pub(super) struct TypedBefore {
+pub(super) struct SavedBuyer {
     pub(super) name: String,
     pub(super) email: String,
 }
 
-impl TypedBefore {
+impl SavedBuyer {
     /// What the browser has kept.
     pub(super) fn read(headers: &HeaderMap, site: &Site) -> Option<Self> {
         let cookie = session::cookie(headers, COOKIE, site)?;
@@ -38,11 +38,11 @@ impl TypedBefore {
     /// The cookie that keeps it.
     pub(super) fn cookie(&self, site: &Site) -> Result<HeaderValue, Problem> {
         let value = [&self.name, &self.email].map(|text| BASE64_URL_SAFE_NO_PAD.encode(text)).join(".");
-        session::set_cookie(COOKIE, &value, LIVES_SECS, site)
+        session::set_cookie(COOKIE, &value, TTL_SECS, site)
     }
 
     /// The cookie that removes it.
-    pub(super) fn no_cookie(site: &Site) -> Result<HeaderValue, Problem> {
+    pub(super) fn removal_cookie(site: &Site) -> Result<HeaderValue, Problem> {
         session::set_cookie(COOKIE, "", 0, site)
     }
 }

@@ -6,9 +6,9 @@ pub(super) mod preferences;
 pub(super) use details::details;
 
 use super::form::Form;
-use super::showtime_context::{Scene, pay_path_of};
+use super::showtime_context::{ShowtimeContext, pay_path_of};
 use super::view_models::{items, money, price_groups, secs_until};
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use vestibule_api::Code;
@@ -19,32 +19,32 @@ use vestibule_web::views::{self, Area, Hold, OpenSection, Row, Seat, SeatState, 
 
 /// The page for choosing seats.
 pub(super) async fn view(
-    desk: &Desk,
-    scene: &Scene,
+    app: &AppState,
+    context: &ShowtimeContext,
     held: Option<&HoldView>,
     query: &Query,
     refused: Option<&Form>,
 ) -> Result<Seats, Problem> {
-    let showtime = desk.mirror.seats(scene.showtime.id()).await?;
-    showtime.caught_up(None).await;
+    let showtime = app.cache.seats(context.showtime.id()).await?;
+    showtime.wait_for_feed(None).await;
     let seats = showtime.seats_view();
     let mut seats = seats.ok_or_else(|| Problem::new(Code::Unavailable, "the seats are not loaded yet"))?;
-    for seat in &scene.opened {
+    for seat in &context.channel_seats {
         if let Some(state) = seats.states.get_mut(seat.0 as usize).filter(|state| **state == State::Blocked as u8) {
             *state = State::Available as u8;
         }
     }
-    let (status, layout) = (&scene.status.view, &scene.showtime.layout);
+    let (status, layout) = (&context.status.view, &context.showtime.layout);
 
     let mut sections = Vec::with_capacity(layout.map.sections.len());
     let mut first = 0;
     // Without a request the list shows the visitor's seats, or else those that the code opens.
-    let of_interest = held.and_then(|hold| hold.places.seats.first()).or(scene.opened.first());
+    let of_interest = held.and_then(|hold| hold.places.seats.first()).or(context.channel_seats.first());
     let of_interest =
-        of_interest.and_then(|&seat| layout.shown.sections.get(layout.index.row_of(seat)?.section as usize));
+        of_interest.and_then(|&seat| layout.display_map.sections.get(layout.index.row_of(seat)?.section as usize));
     let wanted = query.text("section").or(of_interest.map(|section| section.name.as_str()));
     let mut open: Option<(&Section, usize, bool)> = None;
-    for section in &layout.shown.sections {
+    for section in &layout.display_map.sections {
         let count = section.rows.iter().map(|row| row.seats.len()).sum::<usize>();
         let states = seats.states.get(first..first + count).unwrap_or_default();
         let free = states.iter().filter(|&&state| state == State::Available as u8).count();
@@ -66,7 +66,7 @@ pub(super) async fn view(
         let rows = section.rows.iter().skip(skipped).map(|row| {
             let ids = at..at + row.seats.len();
             at = ids.end;
-            let seats = ids.zip(&row.seats).filter_map(|(id, seat)| row_seat(scene, &seats, held, id, seat));
+            let seats = ids.zip(&row.seats).filter_map(|(id, seat)| row_seat(context, &seats, held, id, seat));
             Row { name: row.name.clone(), seats: seats.collect() }
         });
         OpenSection::new(section.name.clone(), skipped, rows)
@@ -77,34 +77,34 @@ pub(super) async fn view(
         price: usize::from(area.category.0),
         free: counts.available(),
     });
-    let ticket = scene.standing.ticket.as_ref();
+    let ticket = context.standing.ticket.as_ref();
     let in_hold = held.map_or(0, |hold| crate::services::quantity(&hold.places));
-    let of_buyer = status.sale.seats_per_buyer_max.saturating_sub(scene.standing.taken) + in_hold;
+    let of_buyer = status.sale.seats_per_buyer_max.saturating_sub(context.standing.taken) + in_hold;
     let max_seats = status.sale.seats_per_hold_max.min(of_buyer);
     Ok(Seats {
-        show: scene.show.clone(),
-        venue: scene.showtime.info.venue.to_string(),
-        prices: prices_for(scene, held),
+        show: context.show.clone(),
+        venue: context.showtime.info.venue.to_string(),
+        prices: prices_for(context, held),
         sections,
         open,
         areas: areas.collect(),
-        code: match &scene.channel {
+        code: match &context.channel {
             Some(channel) => views::Code::Opened { channel: channel.name().to_owned() },
             None if status.availability.iter().any(|counts| counts.blocked > 0) => views::Code::Wanted,
             None => views::Code::Useless,
         },
-        opened: scene.opened.iter().map(|seat| seat.0).collect(),
-        asks_need: desk.asks_need(&scene.showtime).await?,
-        best: preferences::shown(scene, query, refused, max_seats),
-        hold: held.map(|hold| hold_view(scene, hold)),
-        pay_href: pay_path_of(scene.showtime.id()),
+        opened: context.channel_seats.iter().map(|seat| seat.0).collect(),
+        asks_need: app.requires_accessibility_confirmation(&context.showtime).await?,
+        best: preferences::search_form(context, query, refused, max_seats),
+        hold: held.map(|hold| hold_view(context, hold)),
+        pay_href: pay_path_of(context.showtime.id()),
         max_seats,
-        session_left: ticket.and_then(|ticket| ticket.session_expires_at).map(|at| secs_until(at, scene.now)),
+        session_left: ticket.and_then(|ticket| ticket.session_expires_at).map(|at| secs_until(at, context.now)),
     })
 }
 
 fn row_seat(
-    scene: &Scene,
+    context: &ShowtimeContext,
     seats: &SeatsView,
     held: Option<&HoldView>,
     id: usize,
@@ -114,7 +114,7 @@ fn row_seat(
     let is_mine = held.is_some_and(|hold| hold.places.seats.contains(&id));
     let is_free = seats.states.get(id.0 as usize) == Some(&(State::Available as u8));
     Some(Seat {
-        id: scene.showtime.layout.index.label(id)?.to_owned(),
+        id: context.showtime.layout.index.label(id)?.to_owned(),
         label: seat.number.clone(),
         price: usize::from(seat.category.0),
         state: match (is_mine, is_free) {
@@ -129,22 +129,22 @@ fn row_seat(
 }
 
 /// The visitor's hold.
-pub(super) fn hold_view(scene: &Scene, hold: &HoldView) -> Hold {
+pub(super) fn hold_view(context: &ShowtimeContext, hold: &HoldView) -> Hold {
     Hold {
         hold: hold.hold.to_string(),
-        items: items(&hold.places, Some(hold.hold), &scene.showtime),
+        items: items(&hold.places, Some(hold.hold), &context.showtime),
         total: money(hold.total),
-        left: secs_until(hold.expires_at, scene.now),
+        left: secs_until(hold.expires_at, context.now),
         // Whether it can be extended is only known when the buyer asks for it.
-        extend_seconds: Some(scene.status.view.sale.hold_ttl.0 / 1_000),
+        extend_seconds: Some(context.status.view.sale.hold_ttl.0 / 1_000),
     }
 }
 
 /// The prices for this visitor: a hold keeps those with which it began, also for seats that are added.
-fn prices_for(scene: &Scene, held: Option<&HoldView>) -> Vec<views::PriceGroup> {
-    let mut groups = price_groups(&scene.status.view.availability);
+fn prices_for(context: &ShowtimeContext, held: Option<&HoldView>) -> Vec<views::PriceGroup> {
+    let mut groups = price_groups(&context.status.view.availability);
     if let Some(hold) = held {
-        for (group, &price) in groups.iter_mut().zip(scene.showtime.particulars().prices_of(hold.hold)) {
+        for (group, &price) in groups.iter_mut().zip(context.showtime.terms().prices_of(hold.hold)) {
             group.price = Some(money(price));
         }
     }

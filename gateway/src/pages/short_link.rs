@@ -4,10 +4,10 @@
 //! that "My tickets" lists them.
 
 use super::form::Form;
-use super::orders::{Opened, order_page, order_path};
-use super::tickets::{COOKIE, LINKS_MAX, TYPED_LEN_MAX, list, remembered};
-use super::visit::{Visit, patiently};
-use crate::services::Paper;
+use super::orders::{OrderAccess, order_page, order_path};
+use super::tickets::{COOKIE, LINKS_MAX, CODE_INPUT_LEN_MAX, list, remembered_link_codes};
+use super::visit::{Visit, with_retry};
+use crate::services::OrderDocumentKind;
 use crate::http::responses::download;
 use crate::http::extract::{Id, Query};
 use crate::http::links::short_link;
@@ -29,11 +29,11 @@ pub(super) async fn open(
     headers: HeaderMap,
     query: Query,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (bought, code) = match patiently(|| desk.open_link(&typed)).await {
+    let app = visit.app.clone();
+    let (bought, code) = match with_retry(|| app.open_ticket_link(&typed)).await {
         Ok(opened) => opened,
         Err(problem) if matches!(problem.status(), StatusCode::NOT_FOUND | StatusCode::GONE) => {
-            let typed = typed.chars().take(TYPED_LEN_MAX).collect();
+            let typed = typed.chars().take(CODE_INPUT_LEN_MAX).collect();
             visit.details.ticket.wrong_code = Some((typed, problem.code() == Code::LinkOver));
             return list(visit, &headers, problem.status()).await;
         }
@@ -41,43 +41,43 @@ pub(super) async fn open(
     };
     // The browser keeps its copy under one address.
     if typed != code {
-        return visit.go_on(&short_link(&code), None, None);
+        return visit.redirect(&short_link(&code), None, None);
     }
-    let others = remembered(&visit, &headers).into_iter().filter(|other| *other != code);
+    let others = remembered_link_codes(&visit, &headers).into_iter().filter(|other| *other != code);
     let all: Vec<String> = std::iter::once(code.clone()).chain(others).take(LINKS_MAX).collect();
-    visit.keep(set_cookie(COOKIE, &all.join("."), COOKIE_SECS, &desk.site())?);
-    let (here, passes) = patiently(|| desk.with_passes((*bought).clone())).await?;
+    visit.add_cookie(set_cookie(COOKIE, &all.join("."), COOKIE_SECS, &app.site())?);
+    let (here, passes) = with_retry(|| app.with_passes((*bought).clone())).await?;
     visit.details.ticket.gift = query.text("gift").is_some();
-    order_page(visit, &here, Opened::ByLink { code, passes }, None).await
+    order_page(visit, &here, OrderAccess::ByLink { code, passes }, None).await
 }
 
 /// `GET /t/{code}/passes.pdf`, `GET /t/{code}/calendar.ics`
-pub(super) async fn file(
+pub(super) async fn download_file(
     Path((code, name)): Path<(String, String)>,
     visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
     let paper = match name.as_str() {
-        "passes.pdf" if query.text("gift").is_some() => Paper::Gift,
-        "passes.pdf" => Paper::Tickets,
-        "calendar.ics" => Paper::Calendar,
+        "passes.pdf" if query.text("gift").is_some() => OrderDocumentKind::Gift,
+        "passes.pdf" => OrderDocumentKind::Tickets,
+        "calendar.ics" => OrderDocumentKind::Calendar,
         _ => return Err(Problem::new(Code::NotFound, "there is no such file")),
     };
-    let (bought, _) = patiently(|| visit.desk.open_link(&code)).await?;
-    download(patiently(|| visit.desk.paper_of(&bought, paper, visit.language)).await?)
+    let (bought, _) = with_retry(|| visit.app.open_ticket_link(&code)).await?;
+    download(with_retry(|| visit.app.render_order_document(&bought, paper, visit.language)).await?)
 }
 
 /// `GET /t?code=`: a code that was typed, or a whole link that was pasted.
-pub(super) async fn typed(visit: Visit, query: Query) -> Result<Response, Problem> {
+pub(super) async fn open_entered_code(visit: Visit, query: Query) -> Result<Response, Problem> {
     let last = query.text("code").unwrap_or_default().split('?').next().and_then(|link| link.rsplit('/').next());
     let letters = last.unwrap_or_default().chars().filter(|letter| letter.is_ascii_alphanumeric() || *letter == '-');
-    let code: String = letters.take(TYPED_LEN_MAX).collect();
-    visit.go_on(&if code.is_empty() { "/tickets".to_owned() } else { short_link(&code) }, None, None)
+    let code: String = letters.take(CODE_INPUT_LEN_MAX).collect();
+    visit.redirect(&if code.is_empty() { "/tickets".to_owned() } else { short_link(&code) }, None, None)
 }
 
 /// `POST /orders/{order}/link`: the buyer replaces the link.
 pub(super) async fn renew(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (desk, caller) = (visit.desk.clone(), visit.known()?);
-    let done = patiently(|| desk.renew_link(caller, id, &form.key)).await?;
-    visit.go_on(&format!("{}?renewed=1#link", order_path(id)), Some((id.group(), done.index)), None)
+    let (app, caller) = (visit.app.clone(), visit.require_caller()?);
+    let written = with_retry(|| app.renew_ticket_link(caller, id, &form.key)).await?;
+    visit.redirect(&format!("{}?renewed=1#link", order_path(id)), Some((id.group(), written.index)), None)
 }

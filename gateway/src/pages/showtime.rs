@@ -7,8 +7,8 @@
 use super::entry_requirements::entry_path_of;
 use super::form::Form;
 use super::orders::order_path;
-use super::showtime_context::{Scene, as_of, bill_of, left, path_of, pay_path_of};
-use super::visit::{FrameSettings, Visit, is_passing, notice_of};
+use super::showtime_context::{ShowtimeContext, stale_notice, load_event, available_count, path_of, pay_path_of};
+use super::visit::{FrameSettings, Visit, is_transient, error_notice};
 use super::{checkout, expired_hold, queue, seats, queue_banner, view_models};
 use crate::services::is_unused;
 use crate::services::quantity;
@@ -25,95 +25,95 @@ use vestibule_web::View;
 use vestibule_web::views::{Bought, Loss, Notice};
 
 /// How soon a page reloads that shows an old status, if nothing else is due earlier.
-const LATE_SECS: u32 = 10;
+const STALE_REFRESH_SECS: u32 = 10;
 
 /// A form that was refused, and why.
-pub(super) struct Refused<'a> {
+pub(super) struct RejectedForm<'a> {
     pub(super) problem: Problem,
     pub(super) form: &'a Form,
 }
 
 /// `GET /showtimes/{id}`. With `?code=` the browser stores the code, and is redirected to the address without it.
 pub(super) async fn show(Id(id): Id<ShowtimeId>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
-    let Some(code) = query.text("code") else { return draw(id, visit, &query, None, None).await };
-    let desk = Arc::clone(&visit.desk);
-    match desk.end_of_code(id, code).await.map_err(Problem::from) {
+    let Some(code) = query.text("code") else { return render_page(id, visit, &query, None, None).await };
+    let app = Arc::clone(&visit.app);
+    match app.channel_code_expiry(id, code).await.map_err(Problem::from) {
         Ok(until) => {
-            visit.keep(code_cookie(&desk, id, code, until.0 / 1_000)?);
-            visit.go_on(&path_of(id), None, None)
+            visit.add_cookie(code_cookie(&app, id, code, until.0 / 1_000)?);
+            visit.redirect(&path_of(id), None, None)
         }
-        Err(problem) if problem.code().is_accident() => Err(problem),
+        Err(problem) if problem.code().is_server_error() => Err(problem),
         Err(problem) => {
             visit.path = path_of(id);
-            draw(id, visit, &query, None, notice_of(&problem)).await
+            render_page(id, visit, &query, None, error_notice(&problem)).await
         }
     }
 }
 
 /// Shows the page of a refused form again, with the entered values and the reason. Whoever has yet to pass the gate of the sale
 /// is led there.
-pub(super) async fn again(
+pub(super) async fn render_form_error(
     id: ShowtimeId,
     mut visit: Visit,
     query: &Query,
-    refused: Refused<'_>,
+    refused: RejectedForm<'_>,
 ) -> Result<Response, Problem> {
     match refused.problem.code() {
-        Code::NotEligible => return visit.go_on(&entry_path_of(id), None, None),
-        Code::AlreadyUsed => return visit.go_on(&format!("{}?used=1", entry_path_of(id)), None, None),
+        Code::NotEligible => return visit.redirect(&entry_path_of(id), None, None),
+        Code::AlreadyUsed => return visit.redirect(&format!("{}?used=1", entry_path_of(id)), None, None),
         _ => {}
     }
     visit.path = path_of(id);
-    draw(id, visit, query, Some(refused), None).await
+    render_page(id, visit, query, Some(refused), None).await
 }
 
-async fn draw(
+async fn render_page(
     id: ShowtimeId,
     mut visit: Visit,
     query: &Query,
-    refused: Option<Refused<'_>>,
+    refused: Option<RejectedForm<'_>>,
     notice: Option<Notice>,
 ) -> Result<Response, Problem> {
-    let desk = Arc::clone(&visit.desk);
-    let showtime = desk.mirror.showtime(id).await?;
-    visit.about = Some(id);
-    let bill = bill_of(&desk, &showtime).await;
-    let show = view_models::show(&showtime, bill.as_deref());
+    let app = Arc::clone(&visit.app);
+    let showtime = app.cache.showtime(id).await?;
+    visit.current_showtime = Some(id);
+    let cached_event = load_event(&app, &showtime).await;
+    let show = view_models::show(&showtime, cached_event.as_deref());
     let status = showtime.status().await;
-    visit.tell_of(&showtime, bill.as_deref());
-    if showtime.particulars().cancellation.is_some() {
-        visit.note_queue(id, false);
+    visit.add_showtime_info(&showtime, cached_event.as_deref());
+    if showtime.terms().cancellation.is_some() {
+        visit.track_queue(id, false);
         let status = if refused.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
-        return visit.page(status, &View::Canceled(show), FrameSettings::default()).await;
+        return visit.render(status, &View::Canceled(show), FrameSettings::default()).await;
     }
     let seen = async {
         let status = status?;
         let standing = match visit.caller {
-            Some(caller) => desk.see_standing(caller, &showtime, &status, visit.index_min(id.group())).await?,
+            Some(caller) => app.get_buyer_state(caller, &showtime, &status, visit.index_min(id.group())).await?,
             None => Arc::default(),
         };
-        if status.overage().is_some() && standing.ticket.is_some() {
+        if status.stale_age().is_some() && standing.ticket.is_some() {
             // Whoever is in line gets the page that says that the place is safe.
             return Err(Problem::new(Code::Unavailable, "the line gives no answer"));
         }
-        let channel = desk.channel_kept(id, visit.code_for(id)).await?;
+        let channel = app.channel_from_cookie(id, visit.code_for(id)).await?;
         let opened = match &channel {
-            Some(channel) => desk.seats_of_channel(id, channel).await?,
+            Some(channel) => app.list_channel_seats(id, channel).await?,
             None => Vec::new(),
         };
-        let mut passes_line = !opened.is_empty() && left(&status.view) == 0;
-        if passes_line {
-            showtime.read_particulars(Consistency::AppliedMin(0)).await?;
-            passes_line = showtime.particulars().lets_codes_pass;
+        let mut bypasses_queue = !opened.is_empty() && available_count(&status.view) == 0;
+        if bypasses_queue {
+            showtime.read_terms(Consistency::AppliedMin(0)).await?;
+            bypasses_queue = showtime.terms().lets_codes_pass;
         }
-        Ok((status, standing, channel, opened, passes_line))
+        Ok((status, standing, channel, opened, bypasses_queue))
     };
-    let (status, standing, channel, opened, passes_line) = match seen.await {
+    let (status, standing, channel, opened, bypasses_queue) = match seen.await {
         Ok(seen) => seen,
-        Err(problem) if is_passing(&problem) => return queue::lost(visit, &showtime, show).await,
+        Err(problem) if is_transient(&problem) => return queue::render_unavailable(visit, &showtime, show).await,
         Err(problem) => return Err(problem),
     };
-    let scene = Scene { showtime, status, bill, show, standing, channel, opened, passes_line, now: desk.clock.now() };
+    let context = ShowtimeContext { showtime, status, cached_event, show, standing, channel, channel_seats: opened, bypasses_queue, now: app.clock.now() };
 
     // The form of a checkout, and the hold that it showed.
     let of_checkout = refused.as_ref().and_then(|refused| Some((refused.form, refused.form.parsed::<HoldId>("hold")?)));
@@ -122,93 +122,93 @@ async fn draw(
         None => refused.is_none() && order.state == OrderState::PendingPayment,
     };
     // A transfer takes days, in which the buyer may want more seats.
-    if let Some(order) = scene.standing.orders.iter().rev().find(is_due)
-        && (of_checkout.is_some() || !desk.awaits_transfer(order.order).await)
+    if let Some(order) = context.standing.orders.iter().rev().find(is_due)
+        && (of_checkout.is_some() || !app.is_awaiting_transfer(order.order).await)
     {
-        return visit.go_on(&order_path(order.order), None, None);
+        return visit.redirect(&order_path(order.order), None, None);
     }
-    visit.note_queue(id, queue_banner::is_under_way(&scene.standing));
-    let held = scene.held();
+    visit.track_queue(id, queue_banner::is_in_progress(&context.standing));
+    let held = context.current_hold();
     if let Some(hold) = held {
-        scene.showtime.know_prices(hold.hold, &hold.places, hold.total).await;
+        context.showtime.ensure_prices(hold.hold, &hold.places, hold.total).await;
     }
     let lapsed = match of_checkout {
-        Some((form, _)) if held.is_none() && visit.caller.is_some() => expired_hold::view(&visit, &scene, form).await,
+        Some((form, _)) if held.is_none() && visit.caller.is_some() => expired_hold::view(&visit, &context, form).await,
         _ => None,
     };
-    if desk.is_only_accessible_left(&scene.showtime, &scene.status).await {
+    if app.is_only_accessible_left(&context.showtime, &context.status).await {
         visit.details.only_accessible.push(id.to_string());
     }
-    let wants_to_pay = query.text("pay").is_some() || !scene.takes_holds();
+    let wants_to_pay = query.text("pay").is_some() || !context.accepts_holds();
     let (view, renew_after) = match (held, lapsed) {
         (Some(hold), _) if wants_to_pay => {
             let typed = refused.as_ref().map(|refused| (refused.form, &refused.problem));
             visit.path = pay_path_of(id);
-            (View::Checkout(checkout::checkout(&mut visit, &scene, hold, typed).await), None)
+            (View::Checkout(checkout::checkout(&mut visit, &context, hold, typed).await), None)
         }
         (_, Some((checkout, retake))) => {
             visit.details.pay.until = of_checkout.and_then(|(form, _)| form.parsed("until")).unwrap_or_default();
             visit.details.pay.retake = Some(retake);
             (View::Checkout(checkout), None)
         }
-        _ if held.is_some() || scene.is_inside() => {
+        _ if held.is_some() || context.can_choose_seats() => {
             let form = refused.as_ref().map(|refused| refused.form);
-            let ticket = scene.standing.ticket.as_ref();
+            let ticket = context.standing.ticket.as_ref();
             visit.details.session = ticket.map(|ticket| TicketId { showtime: id, number: ticket.number }.to_string());
-            visit.details.session_seconds = scene.status.view.sale.admission.session_ttl.0 / 1_000;
-            (View::Seats(seats::view(&desk, &scene, held, query, form).await?), None)
+            visit.details.session_seconds = context.status.view.sale.admission.session_ttl.0 / 1_000;
+            (View::Seats(seats::view(&app, &context, held, query, form).await?), None)
         }
         _ => {
-            let (view, renew_after) = queue::view(&desk, &scene, visit.caller).await?;
-            visit.details.line = queue::details(&scene);
+            let (view, renew_after) = queue::view(&app, &context, visit.caller).await?;
+            visit.details.line = queue::details(&context);
             // Nobody has anything here, so there is nothing to explain. Announcements may still have this address.
             let moved_to =
-                visit.details.line.new_sale.clone().filter(|path| path != "/" && is_unused(&scene.status.view));
+                visit.details.line.new_sale.clone().filter(|path| path != "/" && is_unused(&context.status.view));
             if let Some(path) = moved_to {
-                return visit.go_on(&path, None, None);
+                return visit.redirect(&path, None, None);
             }
             (View::Line(view), renew_after)
         }
     };
-    let is_new = scene.standing.ticket.is_none() && scene.standing.holds.is_empty() && scene.standing.orders.is_empty();
-    if is_new && scene.status.overage().is_none() && scene.status.view.state != QueueState::Closed {
-        Box::pin(visit.tell_asks(id)).await;
+    let is_new = context.standing.ticket.is_none() && context.standing.holds.is_empty() && context.standing.orders.is_empty();
+    if is_new && context.status.stale_age().is_none() && context.status.view.state != QueueState::Closed {
+        Box::pin(visit.add_entry_requirements(id)).await;
     }
-    visit.details.relayed = desk.relayed(id.group()).await;
-    visit.details.seats = seats::details(&desk, &scene, &view, query).await?;
+    visit.details.relayed = app.cached_relay_capabilities(id.group()).await;
+    visit.details.seats = seats::details(&app, &context, &view, query).await?;
     let status = refused.as_ref().map_or(StatusCode::OK, |refused| refused.problem.status());
     let notice = notice.or_else(|| {
-        refused.as_ref().and_then(|Refused { problem, .. }| match &view {
-            View::Checkout(checkout) => checkout::notice_beside(&checkout.pay, problem),
-            _ => notice_of(problem),
+        refused.as_ref().and_then(|RejectedForm { problem, .. }| match &view {
+            View::Checkout(checkout) => checkout::form_level_notice(&checkout.pay, problem),
+            _ => error_notice(problem),
         })
     });
     let notice = match held {
         Some(hold) if of_checkout.is_some_and(|(_, shown)| shown != hold.hold) => Some(Notice::HoldChanged),
         Some(_) => notice,
-        None => without_hold(&mut visit, &scene, query, of_checkout.map(|(form, _)| form), notice),
+        None => no_hold_notice(&mut visit, &context, query, of_checkout.map(|(form, _)| form), notice),
     };
-    let as_of = as_of(&scene.status, scene.now, scene.show.starts_at.zone.as_deref());
-    let renew_after = if as_of.is_some() { renew_after.or(Some(LATE_SECS)) } else { renew_after };
+    let as_of = stale_notice(&context.status, context.now, context.show.starts_at.zone.as_deref());
+    let renew_after = if as_of.is_some() { renew_after.or(Some(STALE_REFRESH_SECS)) } else { renew_after };
     let notice = notice.or(as_of);
-    visit.page(status, &view, FrameSettings { heading: None, renew_after, notice }).await
+    visit.render(status, &view, FrameSettings { heading: None, refresh_secs: renew_after, notice }).await
 }
 
 /// The notice for a visitor who holds no seats. Whoever came to pay is told why; whoever has paid, that they have.
 /// `checkout` is the form that they sent from there.
-fn without_hold(
+fn no_hold_notice(
     visit: &mut Visit,
-    scene: &Scene,
+    context: &ShowtimeContext,
     query: &Query,
     checkout: Option<&Form>,
     notice: Option<Notice>,
 ) -> Option<Notice> {
     let details = &mut visit.details.pay;
-    details.bought = bought(scene);
+    details.bought = bought(context);
     let Some(pay) = query.text("pay") else { return notice };
     details.loss = match checkout {
         _ if visit.caller.is_none() => Some(Loss::Cookies),
-        Some(form) => expired_hold::loss(form, scene.now),
+        Some(form) => expired_hold::end_reason(form, context.now),
         // A page whose timer has run out says so.
         None => (pay == "late").then_some(Loss::Time),
     };
@@ -217,8 +217,8 @@ fn without_hold(
 }
 
 /// The tickets that the visitor has for this showtime.
-fn bought(scene: &Scene) -> Option<Bought> {
-    let paid: Vec<_> = scene.standing.orders.iter().filter(|order| order.state == OrderState::Completed).collect();
+fn bought(context: &ShowtimeContext) -> Option<Bought> {
+    let paid: Vec<_> = context.standing.orders.iter().filter(|order| order.state == OrderState::Completed).collect();
     let href = match paid[..] {
         [] => return None,
         [order] => order_path(order.order),

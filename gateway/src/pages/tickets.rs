@@ -1,9 +1,9 @@
 //! All tickets of a visitor, and the lines in which they wait.
 
-use super::orders::keep_seconds;
-use super::showtime_context::bill_of;
+use super::orders::offline_ttl_secs;
+use super::showtime_context::load_event;
 use super::view_models::{money, show};
-use super::visit::{FrameSettings, Visit, patiently};
+use super::visit::{FrameSettings, Visit, with_retry};
 use crate::services::{left_of, quantity};
 use crate::http::links::short_link;
 use crate::http::problem::Problem;
@@ -12,7 +12,7 @@ use axum::response::Response;
 use futures::future::join_all;
 use http::{HeaderMap, StatusCode};
 use std::collections::BTreeSet;
-use vestibule_engine::{Belongings, Money, OrderState};
+use vestibule_engine::{BuyerHoldings, Money, OrderState};
 use vestibule_web::View;
 use vestibule_web::views::{MyTickets, Notice, OrderCard};
 
@@ -21,7 +21,7 @@ pub(super) const COOKIE: &str = "links";
 /// How many links a browser remembers, the newest first.
 pub(super) const LINKS_MAX: usize = 12;
 /// No code is longer, even with spaces.
-pub(super) const TYPED_LEN_MAX: usize = 60;
+pub(super) const CODE_INPUT_LEN_MAX: usize = 60;
 
 /// `GET /tickets`
 pub(super) async fn show_all(visit: Visit, headers: HeaderMap) -> Result<Response, Problem> {
@@ -30,84 +30,84 @@ pub(super) async fn show_all(visit: Visit, headers: HeaderMap) -> Result<Respons
 
 /// What the visitor has bought in this browser or with the address of their account, and what links have opened in it.
 pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCode) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (mut things, mut is_complete) = match visit.caller {
-        Some(caller) => patiently(|| desk.see_everything(caller)).await?,
-        None => (Belongings::default(), true),
+    let app = visit.app.clone();
+    let (mut holdings, mut is_complete) = match visit.caller {
+        Some(caller) => with_retry(|| app.get_buyer_holdings(caller)).await?,
+        None => (BuyerHoldings::default(), true),
     };
     if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok()) {
         // The rest of the list does not depend on the group that keeps the account.
-        let (found, has_all) = Box::pin(desk.orders_by_address(caller)).await.unwrap_or_default();
+        let (found, has_all) = Box::pin(app.list_orders_by_email(caller)).await.unwrap_or_default();
         is_complete &= has_all;
         for (order, code) in found.into_iter().map(|found| (found.order, found.code)) {
-            if let Some(code) = code.filter(|_| things.orders.iter().all(|own| own.order != order.order)) {
+            if let Some(code) = code.filter(|_| holdings.orders.iter().all(|own| own.order != order.order)) {
                 visit.details.ticket.paths.insert(order.order.to_string(), short_link(&code));
-                things.orders.push(order);
+                holdings.orders.push(order);
             }
         }
     }
-    let codes = remembered(&visit, headers);
-    for opened in join_all(codes.iter().map(|code| desk.open_link(code))).await {
+    let codes = remembered_link_codes(&visit, headers);
+    for opened in join_all(codes.iter().map(|code| app.open_ticket_link(code))).await {
         match opened {
-            Ok((bought, _)) if things.orders.iter().any(|own| own.order == bought.order.order) => {}
+            Ok((bought, _)) if holdings.orders.iter().any(|own| own.order == bought.order.order) => {}
             Ok((bought, code)) => {
                 visit.details.ticket.paths.insert(bought.order.order.to_string(), short_link(&code));
-                things.orders.push(bought.order);
+                holdings.orders.push(bought.order);
             }
-            Err(fault) => is_complete &= !fault.is_accident(),
+            Err(error) => is_complete &= !error.is_server_error(),
         }
     }
 
-    let (mut waiting, mut cards, mut bills, now) = (BTreeSet::new(), Vec::new(), Vec::new(), desk.clock.now());
+    let (mut waiting, mut cards, mut cached_events, now) = (BTreeSet::new(), Vec::new(), Vec::new(), app.clock.now());
     // Orders that were never paid are not shown.
-    for order in things.orders.iter().filter(|order| !matches!(order.state, OrderState::Canceled | OrderState::Expired))
+    for order in holdings.orders.iter().filter(|order| !matches!(order.state, OrderState::Canceled | OrderState::Expired))
     {
-        let Ok(showtime) = desk.mirror.showtime(order.showtime).await else { continue };
-        let bill = bill_of(&desk, &showtime).await;
+        let Ok(showtime) = app.cache.showtime(order.showtime).await else { continue };
+        let cached_event = load_event(&app, &showtime).await;
         // The status tells whether the show was called off.
         is_complete &= showtime.status().await.is_ok();
-        visit.tell_change(&showtime, bill.as_deref());
+        visit.add_schedule_change(&showtime, cached_event.as_deref());
         let to_pay = order.state == OrderState::PendingPayment;
         waiting.extend(to_pay.then_some(order.showtime));
         let returned = Money { amount: order.refunded.amount + order.refund_due.amount, ..order.total };
         let details = &mut visit.details.ticket;
         details.returned.extend((returned.amount > 0).then(|| (order.order.to_string(), money(returned))));
-        details.keep_seconds = details.keep_seconds.max(keep_seconds(&showtime, now));
+        details.keep_seconds = details.keep_seconds.max(offline_ttl_secs(&showtime, now));
         let card = OrderCard {
             order: order.order.to_string(),
-            show: show(&showtime, bill.as_deref()),
+            show: show(&showtime, cached_event.as_deref()),
             quantity: quantity(&order.places),
             total: money(if order.state == OrderState::Completed { left_of(order) } else { order.total }),
             to_pay,
             refunded: matches!(order.state, OrderState::RefundDue | OrderState::Refunded),
         };
         cards.push((showtime.starts_at(), card));
-        bills.extend(bill);
+        cached_events.extend(cached_event);
     }
     // The next show first, past ones last.
     cards.sort_by_key(|(starts_at, _)| (*starts_at < now, *starts_at));
     let mut tickets = MyTickets { orders: cards.into_iter().map(|(_, card)| card).collect(), ..MyTickets::default() };
-    for id in things.places.iter().filter(|id| !waiting.contains(id)) {
-        let Ok(showtime) = desk.mirror.showtime(*id).await else { continue };
-        let bill = bill_of(&desk, &showtime).await;
-        let is_off = showtime.status().await.is_ok() && showtime.particulars().cancellation.is_some();
-        tickets.places.extend((!is_off).then(|| show(&showtime, bill.as_deref())));
-        bills.extend(bill);
+    for id in holdings.places.iter().filter(|id| !waiting.contains(id)) {
+        let Ok(showtime) = app.cache.showtime(*id).await else { continue };
+        let cached_event = load_event(&app, &showtime).await;
+        let is_off = showtime.status().await.is_ok() && showtime.terms().cancellation.is_some();
+        tickets.places.extend((!is_off).then(|| show(&showtime, cached_event.as_deref())));
+        cached_events.extend(cached_event);
     }
-    visit.tell_common_seller(&bills);
+    visit.add_common_seller(&cached_events);
     // A list with gaps must not take the place of the copy on the device.
     if !is_complete || status != StatusCode::OK {
         visit.details.ticket.keep_seconds = 0;
     }
     let settings = FrameSettings { notice: (!is_complete).then_some(Notice::Incomplete), ..FrameSettings::default() };
-    visit.page(status, &View::Tickets(tickets), settings).await
+    visit.render(status, &View::Tickets(tickets), settings).await
 }
 
 /// The codes of the links that this browser has opened.
-pub(super) fn remembered(visit: &Visit, headers: &HeaderMap) -> Vec<String> {
-    let codes = cookie(headers, COOKIE, &visit.desk.site()).unwrap_or_default();
+pub(super) fn remembered_link_codes(visit: &Visit, headers: &HeaderMap) -> Vec<String> {
+    let codes = cookie(headers, COOKIE, &visit.app.site()).unwrap_or_default();
     let is_code = |code: &&str| {
-        (1..=TYPED_LEN_MAX).contains(&code.len())
+        (1..=CODE_INPUT_LEN_MAX).contains(&code.len())
             && code.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-')
     };
     codes.split('.').filter(is_code).take(LINKS_MAX).map(str::to_owned).collect()

@@ -18,7 +18,7 @@ pub(super) struct Part {
 }
 
 /// The parts of a form; `None` if it is malformed.
-pub(super) async fn parts(content_type: &str, body: Bytes) -> Option<Vec<Part>> {
+pub(super) async fn parse_multipart(content_type: &str, body: Bytes) -> Option<Vec<Part>> {
     let boundary = multer::parse_boundary(content_type)
         .ok()
         .filter(|boundary| (1..=BOUNDARY_LEN_MAX).contains(&boundary.len()))?;
@@ -43,7 +43,7 @@ mod tests {
     use futures::FutureExt;
 
     fn read(body: &str) -> Option<Vec<(String, bool, String)>> {
-        let parts = parts("multipart/form-data; boundary=x", Bytes::from(body.to_owned()))
+        let parts = parse_multipart("multipart/form-data; boundary=x", Bytes::from(body.to_owned()))
             .now_or_never()
             .expect("it is all there")?;
         let text = |part: Part| (part.name, part.is_file, String::from_utf8_lossy(&part.bytes).into_owned());
@@ -64,7 +64,7 @@ mod tests {
         for name in [&b"back\\"[..], b"pl\xe4n.csv", b""] {
             let head = b"--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"";
             let body = [&head[..], name, b"\"\r\n\r\na\r\n--x--"].concat();
-            let parts = parts("multipart/form-data; boundary=x", body.into()).now_or_never().flatten().unwrap();
+            let parts = parse_multipart("multipart/form-data; boundary=x", body.into()).now_or_never().flatten().unwrap();
             assert!(parts[0].is_file, "{name:?}");
         }
     }
@@ -80,7 +80,7 @@ mod tests {
         }
         assert_eq!(read("--x--"), Some(Vec::new()));
         for kind in ["text/csv", "multipart/form-data", "multipart/form-data; boundary=", "text/plain; boundary=x"] {
-            assert_eq!(parts(kind, Bytes::from_static(b"--x--")).now_or_never(), Some(None), "{kind}");
+            assert_eq!(parse_multipart(kind, Bytes::from_static(b"--x--")).now_or_never(), Some(None), "{kind}");
         }
     }
 }

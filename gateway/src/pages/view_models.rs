@@ -1,8 +1,8 @@
 //! Converts values of the cluster into those of the pages.
 
-use crate::services::OrderHere;
+use crate::services::OrderWithShowtime;
 pub(super) use crate::common::validation::order_number;
-use crate::cache::{Layout, OnTheBill, Showtime};
+use crate::cache::{Layout, CachedEvent, Showtime};
 use std::collections::BTreeMap;
 use vestibule_engine::{CategoryCounts, HoldId, Places, SeatId, Timestamp};
 use vestibule_notifications::passes::{self, Spot};
@@ -24,13 +24,13 @@ pub(super) fn secs_until(at: Timestamp, now: Timestamp) -> u64 {
 }
 
 /// Event, time and venue of a showtime. Without `bill`, the event's title and the time zone are missing.
-pub(super) fn show(showtime: &Showtime, bill: Option<&OnTheBill>) -> Show {
-    let (info, billing) = (&showtime.info, showtime.billing());
+pub(super) fn show(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> Show {
+    let (info, billing) = (&showtime.info, showtime.schedule());
     Show {
         showtime: info.showtime.to_string(),
         event: Some(info.event.to_string()),
-        title: bill.map(|bill| bill.event.details.title.clone()).unwrap_or_default(),
-        starts_at: moment(billing.starts_at, bill.and_then(|bill| bill.zone(info.venue))),
+        title: cached_event.map(|cached_event| cached_event.event.details.title.clone()).unwrap_or_default(),
+        starts_at: moment(billing.starts_at, cached_event.and_then(|cached_event| cached_event.zone(info.venue))),
         venue: Some(billing.venue.name.clone()),
         city: Some(billing.venue.city.clone()),
     }
@@ -51,7 +51,7 @@ fn seat_name(layout: &Layout, seat: SeatId) -> Option<SeatName> {
 }
 
 /// The wheelchair spaces and companion seats among these, by their ids.
-pub(super) fn kinds(layout: &Layout, seats: impl Iterator<Item = SeatId>) -> BTreeMap<String, SeatKind> {
+pub(super) fn seat_kinds(layout: &Layout, seats: impl Iterator<Item = SeatId>) -> BTreeMap<String, SeatKind> {
     seats.filter_map(|seat| Some((layout.index.label(seat)?.to_owned(), kind_of(layout, seat)?))).collect()
 }
 
@@ -60,7 +60,7 @@ fn kind_of(layout: &Layout, seat: SeatId) -> Option<SeatKind> {
 }
 
 /// Where a seat stands in a list.
-pub(super) fn listed_at(layout: &Layout, seat: SeatId) -> impl Ord + use<> {
+pub(super) fn seat_sort_key(layout: &Layout, seat: SeatId) -> impl Ord + use<> {
     seats::listed_at(&layout.map, &layout.index, seat)
 }
 
@@ -72,10 +72,10 @@ pub(super) fn total(items: &[HoldItem]) -> Option<Money> {
 
 /// Seats and places with the prices that they have in a hold, or would have in a new one.
 pub(super) fn items(places: &Places, hold: Option<HoldId>, showtime: &Showtime) -> Vec<HoldItem> {
-    let (layout, particulars) = (&showtime.layout, showtime.particulars());
-    let prices = hold.map_or(&*particulars.prices, |hold| particulars.prices_of(hold));
+    let (layout, terms) = (&showtime.layout, showtime.terms());
+    let prices = hold.map_or(&*terms.prices, |hold| terms.prices_of(hold));
     let mut seats = places.seats.clone();
-    seats.sort_by_cached_key(|&seat| listed_at(layout, seat));
+    seats.sort_by_cached_key(|&seat| seat_sort_key(layout, seat));
     let price = |category: vestibule_engine::CategoryId| prices.get(usize::from(category.0)).copied();
     let seats = seats.iter().filter_map(|&seat| {
         Some(HoldItem::Seat {
@@ -94,9 +94,9 @@ pub(super) fn items(places: &Places, hold: Option<HoldId>, showtime: &Showtime) 
 }
 
 /// A pass with the name and price of its place, and the name of the guest.
-pub(super) fn pass(pass: passes::Pass, OrderHere { order, name, showtime }: &OrderHere) -> Pass {
-    let (layout, particulars) = (&showtime.layout, showtime.particulars());
-    let prices = particulars.prices_of(order.hold);
+pub(super) fn pass(pass: passes::Pass, OrderWithShowtime { order, name, showtime }: &OrderWithShowtime) -> Pass {
+    let (layout, terms) = (&showtime.layout, showtime.terms());
+    let prices = terms.prices_of(order.hold);
     let (seat, area, category) = match pass.spot {
         Spot::Seat(id) => (seat_name(layout, id), None, layout.index.category(id)),
         Spot::InArea(id, _) => {

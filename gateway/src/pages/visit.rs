@@ -1,14 +1,14 @@
 //! One request for a page: who sends it, in which language, and which cookies the response sets.
 
 use super::html::html;
-use super::problem::fault_of;
-use super::queue_banner::turns;
-use super::saved_buyer::TypedBefore;
-use crate::services::Desk;
+use super::problem::error_view;
+use super::queue_banner::load_queue_statuses;
+use super::saved_buyer::SavedBuyer;
+use crate::services::AppState;
 use crate::common::shared_body::SharedBody;
-use crate::http::negotiation::takes_gzip;
+use crate::http::negotiation::accepts_gzip;
 use crate::http::problem::{Problem, SILENT_SECONDS};
-use crate::http::session::{Session, must_be_ours};
+use crate::http::session::{Session, require_same_origin};
 use crate::http::{language, session};
 use crate::cache::PageBody;
 use crate::tokens::Caller;
@@ -23,30 +23,30 @@ use tokio::time::Instant;
 use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{Actor, GroupId, HoldId, OrderId, PaymentId, ShowtimeId};
-use vestibule_web::views::{Colleague, Details, Notice, Turn};
+use vestibule_web::views::{CurrentMember, Details, Notice, Turn};
 use vestibule_web::{Frame, Language, View};
 
 /// How long a message waits for the next page to show it.
 const CONFIRMATION_SECS: u64 = 60;
 /// How long the browser remembers a payment with an unknown outcome: no order waits longer for its payment. 7 days.
-const UNSURE_SECS: u64 = 7 * 24 * 60 * 60;
+const UNKNOWN_PAYMENT_TTL_SECS: u64 = 7 * 24 * 60 * 60;
 /// How long a request waits while a group elects a leader.
-const PATIENCE: Duration = Duration::from_secs(8);
+const RETRY_TIMEOUT: Duration = Duration::from_secs(8);
 /// A page that could not be shown is retried after so many seconds, and more if many people cannot see theirs.
 const RETRY_SECS: u32 = 5;
 /// The pause before the second try. It doubles up to the maximum: all who wait for a new leader wait at the same time.
-const PAUSE_MIN: Duration = Duration::from_millis(100);
-const PAUSE_MAX: Duration = Duration::from_millis(800);
+const BACKOFF_MIN: Duration = Duration::from_millis(100);
+const BACKOFF_MAX: Duration = Duration::from_millis(800);
 
 /// One request for a page, or one form.
 pub(super) struct Visit {
-    pub(super) desk: Arc<Desk>,
+    pub(super) app: Arc<AppState>,
     /// The visitor. `None` for a first visitor, who becomes a guest with the first form.
     pub(super) caller: Option<Caller>,
     /// Who has passed the check of a route of a house, or of operators.
-    pub(super) on_duty: Option<Caller>,
+    pub(super) staff_caller: Option<Caller>,
     /// The showtime whose gate this browser has passed last, and the version of that gate.
-    pub(super) passed: Option<String>,
+    pub(super) passed_gate: Option<String>,
     /// The key of the page's forms, if it had to be known before the page is made.
     pub(super) key: Option<String>,
     pub(super) language: Language,
@@ -55,25 +55,25 @@ pub(super) struct Visit {
     /// What the page shows besides its view.
     pub(super) details: Box<Details>,
     /// The showtime in which this page shows where the visitor stands. The banner leaves it out.
-    pub(super) about: Option<ShowtimeId>,
+    pub(super) current_showtime: Option<ShowtimeId>,
     /// What was typed at a checkout that was left.
-    pub(super) typed: Option<TypedBefore>,
+    pub(super) saved_buyer: Option<SavedBuyer>,
     /// When the request came.
-    pub(super) began: Instant,
+    pub(super) started_at: Instant,
     session: Session,
     /// The showtimes for which this browser waits, the newest first, and whether its cookie has to change.
     queues: Vec<ShowtimeId>,
     have_queues_changed: bool,
     /// The showtime from whose page this was sent. Only used to link back.
-    came_from: Option<ShowtimeId>,
-    still: bool,
+    referring_showtime: Option<ShowtimeId>,
+    is_refresh_disabled: bool,
     takes_gzip: bool,
     /// The visitor's last change: its group and log index.
-    seen: Option<(GroupId, u64)>,
+    last_write: Option<(GroupId, u64)>,
     /// The message of the last form that succeeded.
     confirmation: Option<Confirmation>,
     /// A payment whose outcome was not known.
-    unsure: Option<(OrderId, PaymentId)>,
+    unknown_payment: Option<(OrderId, PaymentId)>,
     /// Codes that open a channel.
     codes: BTreeMap<ShowtimeId, String>,
     cookies: Vec<HeaderValue>,
@@ -88,11 +88,11 @@ pub(super) enum Confirmation {
     Released,
     Extended,
     Canceled,
-    Staying,
+    SessionExtended,
 }
 
 const CONFIRMATIONS: [(&str, Confirmation); 5] = [
-    ("staying", Confirmation::Staying),
+    ("staying", Confirmation::SessionExtended),
     ("left", Confirmation::Left),
     ("released", Confirmation::Released),
     ("extended", Confirmation::Extended),
@@ -106,7 +106,7 @@ impl From<Confirmation> for Notice {
             Confirmation::Released => Self::Released,
             Confirmation::Extended => Self::Extended,
             Confirmation::Canceled => Self::Canceled,
-            Confirmation::Staying => Self::Staying,
+            Confirmation::SessionExtended => Self::Staying,
         }
     }
 }
@@ -116,35 +116,35 @@ impl From<Confirmation> for Notice {
 pub(super) struct FrameSettings {
     /// The name in the header. Without one it is the seller of what the page shows.
     pub(super) heading: Option<String>,
-    pub(super) renew_after: Option<u32>,
+    pub(super) refresh_secs: Option<u32>,
     pub(super) notice: Option<Notice>,
 }
 
-impl FromRequestParts<Arc<Desk>> for Visit {
+impl FromRequestParts<Arc<AppState>> for Visit {
     type Rejection = Problem;
 
-    async fn from_request_parts(parts: &mut Parts, desk: &Arc<Desk>) -> Result<Self, Problem> {
-        let (site, began) = (desk.site(), Instant::now());
+    async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Problem> {
+        let (site, began) = (app.site(), Instant::now());
         let mut cookies = Vec::new();
         let mut session = Session::default();
         let caller = if parts.headers.contains_key(header::AUTHORIZATION) {
-            Some(Caller::from_request_parts(parts, desk).await?)
+            Some(Caller::from_request_parts(parts, app).await?)
         } else {
             // Also without a cookie: another site must not be able to sign this browser in as somebody else.
             if !parts.method.is_safe() {
-                must_be_ours(&site, &parts.headers)?;
+                require_same_origin(&site, &parts.headers)?;
             }
             session = Session::read(&parts.headers, &site);
-            if let Some(own) = session.own(desk).await? {
-                cookies.extend(session::renewed(desk, &own).await?);
+            if let Some(own) = session.own(app).await? {
+                cookies.extend(session::renew_cookie(app, &own).await?);
             }
-            let params = RawPathParams::from_request_parts(parts, desk).await;
+            let params = RawPathParams::from_request_parts(parts, app).await;
             let params = params.map_err(|error| Problem::malformed(error.body_text()))?;
-            session.caller(desk, &params).await?
+            session.caller(app, &params).await?
         };
         let query = parts.uri.query().unwrap_or_default();
-        if let Some(language) = language::asked_for(query) {
-            cookies.push(session::set_cookie("lang", language.code(), language::LIVES_SECS, &site)?);
+        if let Some(language) = language::from_query(query) {
+            cookies.push(session::set_cookie("lang", language.code(), language::COOKIE_TTL_SECS, &site)?);
         }
         let seen = session::cookie(&parts.headers, "seen", &site);
         let seen = seen.and_then(|text| {
@@ -160,27 +160,27 @@ impl FromRequestParts<Arc<Desk>> for Visit {
             Some((order.parse().ok()?, payment.parse().ok()?))
         });
         Ok(Self {
-            desk: Arc::clone(desk),
+            app: Arc::clone(app),
             caller,
-            on_duty: parts.extensions.get().copied(),
-            passed: session::cookie(&parts.headers, "passed", &site),
+            staff_caller: parts.extensions.get().copied(),
+            passed_gate: session::cookie(&parts.headers, "passed", &site),
             key: None,
-            language: language::of(query, &parts.headers, &site),
+            language: language::negotiate(query, &parts.headers, &site),
             path: language::without_settings(parts.uri.path(), query),
             details: Box::default(),
-            about: None,
-            typed: TypedBefore::read(&parts.headers, &site),
-            began,
+            current_showtime: None,
+            saved_buyer: SavedBuyer::read(&parts.headers, &site),
+            started_at: began,
             session,
-            queues: session::kept_queues(&parts.headers, &site),
+            queues: session::read_queues_cookie(&parts.headers, &site),
             have_queues_changed: false,
-            came_from: came_from(&parts.headers),
-            still: language::pairs(query).any(|(name, _)| name == "still"),
-            takes_gzip: takes_gzip(&parts.headers),
-            seen,
+            referring_showtime: referring_showtime(&parts.headers),
+            is_refresh_disabled: language::pairs(query).any(|(name, _)| name == "still"),
+            takes_gzip: accepts_gzip(&parts.headers),
+            last_write: seen,
             confirmation,
-            unsure,
-            codes: session::kept_codes(&parts.headers, &site),
+            unknown_payment: unsure,
+            codes: session::read_code_cookies(&parts.headers, &site),
             cookies,
             clears_storage: false,
         })
@@ -190,22 +190,22 @@ impl FromRequestParts<Arc<Desk>> for Visit {
 impl Visit {
     /// The log index that a replica of this group must have applied to answer this visitor.
     pub(super) fn index_min(&self, group: GroupId) -> u64 {
-        self.seen.filter(|(of, _)| *of == group).map_or(0, |(_, index)| index)
+        self.last_write.filter(|(of, _)| *of == group).map_or(0, |(_, index)| index)
     }
 
     /// The visitor, for pages that need one.
-    pub(super) fn known(&self) -> Result<Caller, Problem> {
+    pub(super) fn require_caller(&self) -> Result<Caller, Problem> {
         self.caller.ok_or_else(|| Problem::new(Code::NotFound, "there is nothing here for this visitor"))
     }
 
     /// Finds out who the visitor is in a showtime that the path does not tell, as that of a hold which has ended.
-    pub(super) async fn act_in(&mut self, showtime: ShowtimeId) -> Result<(), Problem> {
-        self.caller = self.session.caller_in(&self.desk, showtime).await?.or(self.caller);
+    pub(super) async fn resolve_caller_for(&mut self, showtime: ShowtimeId) -> Result<(), Problem> {
+        self.caller = self.session.caller_in(&self.app, showtime).await?.or(self.caller);
         Ok(())
     }
 
     /// Notes whether other pages have to say where the visitor stands in this showtime.
-    pub(super) fn note_queue(&mut self, showtime: ShowtimeId, is_in: bool) {
+    pub(super) fn track_queue(&mut self, showtime: ShowtimeId, is_in: bool) {
         if self.queues.contains(&showtime) != is_in {
             self.queues.retain(|other| *other != showtime);
             self.queues.splice(..0, is_in.then_some(showtime));
@@ -214,21 +214,21 @@ impl Visit {
     }
 
     /// The payment of this order whose outcome was not known.
-    pub(super) fn unsure_of(&self, order: OrderId) -> Option<PaymentId> {
-        self.unsure.filter(|(of, _)| *of == order).map(|(_, payment)| payment)
+    pub(super) fn unknown_payment_for(&self, order: OrderId) -> Option<PaymentId> {
+        self.unknown_payment.filter(|(of, _)| *of == order).map(|(_, payment)| payment)
     }
 
     /// Remembers in a cookie that the outcome of a payment is unknown. So every gateway knows it, until the order has
     /// ended.
-    pub(super) fn be_unsure_of(&mut self, order: OrderId, payment: PaymentId) -> Result<(), Problem> {
+    pub(super) fn record_unknown_payment(&mut self, order: OrderId, payment: PaymentId) -> Result<(), Problem> {
         let value = format!("{order}.{payment}");
-        self.cookies.push(session::set_cookie("unsure", &value, UNSURE_SECS, &self.desk.site())?);
+        self.cookies.push(session::set_cookie("unsure", &value, UNKNOWN_PAYMENT_TTL_SECS, &self.app.site())?);
         Ok(())
     }
 
     /// After how many seconds to retry a page that cannot be shown now.
     pub(super) fn retry_secs(&self) -> u32 {
-        RETRY_SECS + self.desk.returns.next_secs()
+        RETRY_SECS + self.app.retry_after.next_secs()
     }
 
     /// The code for a channel of this showtime that this browser has.
@@ -239,55 +239,55 @@ impl Visit {
     /// The showtime to whose page a form about a hold returns.
     pub(super) async fn showtime_of(&self, hold: HoldId) -> Result<ShowtimeId, Problem> {
         let gone = || Problem::new(Code::HoldGone, "the hold has ended");
-        let showtime = patiently(|| self.desk.showtime_of_hold(hold)).await?;
-        showtime.or(self.came_from.filter(|showtime| showtime.group() == hold.group())).ok_or_else(gone)
+        let showtime = with_retry(|| self.app.showtime_of_hold(hold)).await?;
+        showtime.or(self.referring_showtime.filter(|showtime| showtime.group() == hold.group())).ok_or_else(gone)
     }
 
     /// Adds a cookie to the response.
-    pub(super) fn keep(&mut self, cookie: HeaderValue) {
+    pub(super) fn add_cookie(&mut self, cookie: HeaderValue) {
         self.cookies.push(cookie);
     }
 
     /// Renders a page.
-    pub(super) async fn page(
+    pub(super) async fn render(
         mut self,
         status: StatusCode,
         view: &View,
         settings: FrameSettings,
     ) -> Result<Response, Problem> {
-        let key = self.key.take().unwrap_or_else(|| hex(&self.desk.ids.draw().to_be_bytes()));
-        let site = self.desk.site();
+        let key = self.key.take().unwrap_or_else(|| hex(&self.app.ids.draw().to_be_bytes()));
+        let site = self.app.site();
         if self.confirmation.is_some() {
             // It is shown only once.
             self.cookies.push(session::set_cookie("said", "", 0, &site)?);
         }
-        if is_for_buyers(view) || matches!(view, View::People(_)) && self.on_duty.is_none() {
-            self.find_turns().await?;
+        if is_for_buyers(view) || matches!(view, View::People(_)) && self.staff_caller.is_none() {
+            self.load_queue_banner().await?;
         }
-        if let Some(caller) = self.on_duty.filter(|caller| caller.session().is_ok()) {
-            self.details.colleague = Some(Box::pin(colleague(&self.desk, caller)).await);
+        if let Some(caller) = self.staff_caller.filter(|caller| caller.session().is_ok()) {
+            self.details.colleague = Some(Box::pin(staff_member_view(&self.app, caller)).await);
         }
         let mut frame = Frame::new(self.language, self.path, key);
         frame.house = settings.heading;
-        frame.renew_after = settings.renew_after;
+        frame.renew_after = settings.refresh_secs;
         frame.notice = settings.notice.or(self.confirmation.map(Notice::from));
-        frame.still = self.still;
+        frame.still = self.is_refresh_disabled;
         let page = match view {
             // It may have ten thousand rows, and would hold up other requests.
             View::GuestList(_) => {
                 let view = view.clone();
-                let render = move || vestibule_web::render_with(&view, &frame, &self.details).map(PageBody::Own);
-                self.desk.file_work.run(render).await?
+                let render = move || vestibule_web::render_with(&view, &frame, &self.details).map(PageBody::Private);
+                self.app.file_pool.run(render).await?
             }
-            view => self.desk.pages.render(view, frame, &self.details),
+            view => self.app.pages.render(view, frame, &self.details),
         };
         // Of a visitor's own pages only that of the seats is long. The others are short, and some contain secrets, which
         // the compressed length could reveal.
         let (body, takes_gzip) = match page.map_err(Problem::internal)? {
             PageBody::Public(body) => (body, self.takes_gzip),
-            PageBody::Own(page) => (SharedBody::new(page), self.takes_gzip && matches!(view, View::Seats(_))),
+            PageBody::Private(page) => (SharedBody::new(page), self.takes_gzip && matches!(view, View::Seats(_))),
         };
-        let gzip = body.gzip_for(takes_gzip, &self.desk.heavy).await?;
+        let gzip = body.gzip_for(takes_gzip, &self.app.blocking_pool).await?;
         let is_gzip = gzip.is_some();
         let mut response = html(status, gzip.unwrap_or_else(|| body.plain().clone()), site.is_https());
         if is_gzip {
@@ -298,46 +298,46 @@ impl Visit {
             response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("private, no-cache"));
         }
         if status == StatusCode::SERVICE_UNAVAILABLE {
-            let retry_after = settings.renew_after.unwrap_or_else(|| RETRY_SECS + self.desk.returns.next_secs());
+            let retry_after = settings.refresh_secs.unwrap_or_else(|| RETRY_SECS + self.app.retry_after.next_secs());
             response.headers_mut().insert(header::RETRY_AFTER, HeaderValue::from(retry_after));
         }
         Ok(with_cookies(response, self.cookies, self.clears_storage))
     }
 
     /// Renders only the banner that says where the visitor stands.
-    pub(super) async fn banner(mut self) -> Result<Response, Problem> {
-        self.find_turns().await?;
-        let frame = Frame::new(self.language, self.path, hex(&self.desk.ids.draw().to_be_bytes()));
+    pub(super) async fn render_banner(mut self) -> Result<Response, Problem> {
+        self.load_queue_banner().await?;
+        let frame = Frame::new(self.language, self.path, hex(&self.app.ids.draw().to_be_bytes()));
         let banner = vestibule_web::render_turns(&frame, &self.details).map_err(Problem::internal)?;
-        Ok(with_cookies(html(StatusCode::OK, banner, self.desk.site().is_https()), self.cookies, self.clears_storage))
+        Ok(with_cookies(html(StatusCode::OK, banner, self.app.site().is_https()), self.cookies, self.clears_storage))
     }
 
     /// Fills the banner, and forgets the queues in which nothing more will happen.
-    async fn find_turns(&mut self) -> Result<(), Problem> {
-        let others: Vec<_> = self.queues.iter().copied().filter(|id| Some(*id) != self.about).collect();
-        let turns = turns(&self.desk, &self.session, &others, self.seen).await;
+    async fn load_queue_banner(&mut self) -> Result<(), Problem> {
+        let others: Vec<_> = self.queues.iter().copied().filter(|id| Some(*id) != self.current_showtime).collect();
+        let turns = load_queue_statuses(&self.app, &self.session, &others, self.last_write).await;
         for (id, turn) in others.into_iter().zip(&turns) {
-            self.note_queue(id, !matches!(turn, None | Some(Turn::Missed { .. })));
+            self.track_queue(id, !matches!(turn, None | Some(Turn::Missed { .. })));
         }
         self.details.line.turns = Some(turns.into_iter().flatten().collect());
         if self.have_queues_changed {
-            self.cookies.push(session::queues_cookie(&self.queues, &self.desk.site())?);
+            self.cookies.push(session::queues_cookie(&self.queues, &self.app.site())?);
         }
         Ok(())
     }
 
     /// Redirects to the page that follows a form. `change` is the group and log index of the form's change.
-    pub(super) fn go_on(
+    pub(super) fn redirect(
         mut self,
         path: &str,
         change: Option<(GroupId, u64)>,
         confirmation: Option<Confirmation>,
     ) -> Result<Response, Problem> {
         if let Some((name, _)) = CONFIRMATIONS.iter().find(|(_, other)| confirmation == Some(*other)) {
-            self.cookies.push(session::set_cookie("said", name, CONFIRMATION_SECS, &self.desk.site())?);
+            self.cookies.push(session::set_cookie("said", name, CONFIRMATION_SECS, &self.app.site())?);
         }
         if let Some((group, index)) = change {
-            self.cookies.push(session::seen_cookie(group, index, &self.desk.site())?);
+            self.cookies.push(session::seen_cookie(group, index, &self.app.site())?);
         }
         let location = HeaderValue::from_str(path).map_err(Problem::internal)?;
         let headers = [(header::LOCATION, location), (header::CACHE_CONTROL, HeaderValue::from_static("no-store"))];
@@ -346,10 +346,10 @@ impl Visit {
 }
 
 /// A member as the pages of their house show them. A page does without the name if the directory does not tell it.
-async fn colleague(desk: &Desk, caller: Caller) -> Colleague {
-    let mut colleague = Colleague::default();
+async fn staff_member_view(app: &AppState, caller: Caller) -> CurrentMember {
+    let mut colleague = CurrentMember::default();
     colleague.scopes = caller.scopes.names();
-    if let Ok((Actor::Person(_, name), Some(rank))) = desk.actor(caller).await {
+    if let Ok((Actor::Person(_, name), Some(rank))) = app.audit_actor(caller).await {
         colleague.who = Some((name, rank.as_str()));
     }
     colleague
@@ -360,10 +360,10 @@ fn is_for_buyers(view: &View) -> bool {
     matches!(
         view,
         Home(_) | Event(_) | Line(_) | Draw(_) | Seats(_) | Checkout(_) | Order(_) | Tickets(_) | Place(_) | Problem(_)
-    ) || matches!(view, View::Post(vestibule_web::views::PostPage::Contact { .. }))
+    ) || matches!(view, View::Post(vestibule_web::views::NotificationsPage::Contact { .. }))
 }
 
-fn came_from(headers: &HeaderMap) -> Option<ShowtimeId> {
+fn referring_showtime(headers: &HeaderMap) -> Option<ShowtimeId> {
     let referer: Uri = headers.get(header::REFERER)?.to_str().ok()?.parse().ok()?;
     referer.path().strip_prefix("/showtimes/")?.split('/').next()?.parse().ok()
 }
@@ -380,31 +380,31 @@ fn with_cookies(mut response: Response, cookies: Vec<HeaderValue>, clears_storag
 
 /// Retries until the cluster answers, for at most [`PATIENCE`]. Commands have an idempotency key, so they take effect
 /// only once.
-pub(super) async fn patiently<T, E: Into<Problem>, F: Future<Output = Result<T, E>>>(
-    ask: impl Fn() -> F,
+pub(super) async fn with_retry<T, E: Into<Problem>, F: Future<Output = Result<T, E>>>(
+    operation: impl Fn() -> F,
 ) -> Result<T, Problem> {
-    let until = Instant::now() + PATIENCE;
-    let mut pause = PAUSE_MIN;
+    let until = Instant::now() + RETRY_TIMEOUT;
+    let mut backoff = BACKOFF_MIN;
     loop {
-        let problem = match ask().await.map_err(Into::into) {
+        let problem = match operation().await.map_err(Into::into) {
             // A group that has been silent for long is not waited for.
-            Err(problem) if is_passing(&problem) && problem.member(SILENT_SECONDS).is_none() => problem,
+            Err(problem) if is_transient(&problem) && problem.member(SILENT_SECONDS).is_none() => problem,
             answer => return answer,
         };
-        if Instant::now() + pause > until {
+        if Instant::now() + backoff > until {
             return Err(problem);
         }
-        tokio::time::sleep(pause).await;
-        pause = (pause * 2).min(PAUSE_MAX);
+        tokio::time::sleep(backoff).await;
+        backoff = (backoff * 2).min(BACKOFF_MAX);
     }
 }
 
 /// Whether the problem goes away once the group has a leader again.
-pub(super) fn is_passing(problem: &Problem) -> bool {
+pub(super) fn is_transient(problem: &Problem) -> bool {
     matches!(problem.code(), Code::NoLeader | Code::Unavailable | Code::OutcomeUnknown)
 }
 
 /// The message at the top of the page after a refused form.
-pub(super) fn notice_of(problem: &Problem) -> Option<Notice> {
-    Some(Notice::from(fault_of(problem)))
+pub(super) fn error_notice(problem: &Problem) -> Option<Notice> {
+    Some(Notice::from(error_view(problem)))
 }

@@ -1,6 +1,6 @@
 //! What buyers are told of an event, its venues and its seller.
 
-use crate::services::{Desk, Done, PICTURE, VenueChange};
+use crate::services::{AppState, WriteResult, PICTURE_FIELD, VenueChange};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody, read_body};
@@ -17,20 +17,20 @@ use vestibule_api::bodies::about::{
 use vestibule_engine::{EventId, ProfileOf, VenueId};
 
 /// `GET /events/{id}/about`
-pub(super) async fn show(State(desk): State<Arc<Desk>>, Id(id): Id<EventId>) -> Result<Response, Problem> {
-    let bill = desk.on_the_bill(id).await?;
-    let of_event = |name| bill.text(ProfileOf::Event(id), name);
-    let of_seller = |name| bill.text(ProfileOf::Organisation(bill.event.organisation), name);
+pub(super) async fn show(State(app): State<Arc<AppState>>, Id(id): Id<EventId>) -> Result<Response, Problem> {
+    let cached = app.cached_event(id).await?;
+    let of_event = |name| cached.text(ProfileOf::Event(id), name);
+    let of_seller = |name| cached.text(ProfileOf::Organisation(cached.event.organisation), name);
     let number = |name| of_event(name)?.parse().ok();
-    let url = |name: PictureName, size| desk.site().url(&name.path(id, size));
-    let picture = of_event(PICTURE).and_then(PictureName::parse);
-    let venues = bill.venues().map(|venue| VenueAboutBody {
+    let url = |name: PictureName, size| app.site().url(&name.path(id, size));
+    let picture = of_event(PICTURE_FIELD).and_then(PictureName::parse);
+    let venues = cached.venues().map(|venue| VenueAboutBody {
         venue_id: venue.venue.to_string(),
         name: &venue.name,
         city: &venue.city,
         time_zone: venue.time_zone.as_deref(),
-        address: bill.text(ProfileOf::Venue(venue.venue), "address"),
-        access: bill.text(ProfileOf::Venue(venue.venue), "access"),
+        address: cached.text(ProfileOf::Venue(venue.venue), "address"),
+        access: cached.text(ProfileOf::Venue(venue.venue), "access"),
     });
     let body = AboutBody {
         length_minutes: number("lengthMinutes"),
@@ -44,7 +44,7 @@ pub(super) async fn show(State(desk): State<Arc<Desk>>, Id(id): Id<EventId>) -> 
         }),
         venues: venues.collect(),
         seller: SellerBody {
-            name: &bill.seller,
+            name: &cached.seller,
             email: of_seller("email"),
             phone: of_seller("phone"),
             returns: of_seller("returns"),
@@ -59,62 +59,62 @@ pub(super) async fn show(State(desk): State<Arc<Desk>>, Id(id): Id<EventId>) -> 
 
 /// `POST /events/{id}/facts`
 pub(super) async fn set_facts(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<EventId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<FactsInput>,
 ) -> Result<Response, Problem> {
-    Ok(nothing(&desk.change_facts(desk.own_event(caller, id).await?, &key, &input.texts()).await?))
+    Ok(no_content(&app.update_event_profile(app.get_own_event(caller, id).await?, &key, &input.texts()).await?))
 }
 
 /// `POST /events/{id}/picture`: the file is the body.
 pub(super) async fn set_picture(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<EventId>,
     caller: Caller,
     key: IdempotencyKey,
     request: Request,
 ) -> Result<Response, Problem> {
-    let event = desk.own_event(caller, id).await?;
-    let file = read_body(request, &desk, vestibule_picture::FILE_LEN_MAX).await?;
-    Ok(nothing(&desk.put_picture(event, &key, Some(file)).await?))
+    let event = app.get_own_event(caller, id).await?;
+    let file = read_body(request, &app, vestibule_picture::FILE_LEN_MAX).await?;
+    Ok(no_content(&app.put_picture(event, &key, Some(file)).await?))
 }
 
 /// `DELETE /events/{id}/picture`
 pub(super) async fn remove_picture(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<EventId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    Ok(nothing(&desk.put_picture(desk.own_event(caller, id).await?, &key, None).await?))
+    Ok(no_content(&app.put_picture(app.get_own_event(caller, id).await?, &key, None).await?))
 }
 
 /// `PATCH /venues/{id}`
 pub(super) async fn change_venue(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<VenueId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<VenuePatch>,
 ) -> Result<Response, Problem> {
     let change = VenueChange { texts: input.texts(), name: input.name, city: input.city, time_zone: input.time_zone };
-    Ok(nothing(&desk.change_venue(caller, id, &key, change).await?))
+    Ok(no_content(&app.update_venue(caller, id, &key, change).await?))
 }
 
 /// `PATCH /seller`
 pub(super) async fn change_seller(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<SellerInput>,
 ) -> Result<Response, Problem> {
-    let house = caller.organiser()?.organisation()?;
-    Ok(nothing(&desk.change_seller(caller, house, &key, &input.texts()).await?))
+    let organisation = caller.organiser()?.organisation()?;
+    Ok(no_content(&app.update_seller_profile(caller, organisation, &key, &input.texts()).await?))
 }
 
-fn nothing(done: &Done<()>) -> Response {
-    replayed(StatusCode::NO_CONTENT.into_response(), done.replayed)
+fn no_content(written: &WriteResult<()>) -> Response {
+    replayed(StatusCode::NO_CONTENT.into_response(), written.replayed)
 }

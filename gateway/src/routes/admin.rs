@@ -1,7 +1,7 @@
 //! Operators manage the cluster. Changes that take time are recorded and answered at once: `GET /admin/cluster` shows
 //! their progress.
 
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::http::responses::json;
 use crate::http::extract::{Body, NoBody, Query};
 use crate::http::cluster_overview::cluster_body;
@@ -17,7 +17,7 @@ use vestibule_api::bodies::cluster::{
 use vestibule_cluster::admin::voters;
 use vestibule_engine::GroupId;
 
-fn node(text: &str) -> Result<u64, Problem> {
+fn parse_node_id(text: &str) -> Result<u64, Problem> {
     text.parse().map_err(|_| Problem::new(Code::NoSuchNode, "nodes have numbers"))
 }
 
@@ -27,55 +27,55 @@ fn force(query: &Query) -> Result<bool, Problem> {
 }
 
 /// `GET /admin/cluster`
-pub(super) async fn cluster(State(desk): State<Arc<Desk>>) -> Result<Response, Problem> {
-    let seen = desk.see_cluster().await?;
-    json(StatusCode::OK, &cluster_body(&seen, desk.may_change_cluster()))
+pub(super) async fn cluster(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
+    let seen = app.get_cluster_overview().await?;
+    json(StatusCode::OK, &cluster_body(&seen, app.may_change_cluster()))
 }
 
 /// `POST /admin/nodes`
-pub(super) async fn add(State(desk): State<Arc<Desk>>, Body(input): Body<NodeInput>) -> Result<Response, Problem> {
-    json(StatusCode::CREATED, &WantedNode::from(desk.add_node(input.id, &input.address).await?))
+pub(super) async fn add(State(app): State<Arc<AppState>>, Body(input): Body<NodeInput>) -> Result<Response, Problem> {
+    json(StatusCode::CREATED, &WantedNode::from(app.add_node(input.id, &input.address).await?))
 }
 
 /// `DELETE /admin/nodes/{id}`
 pub(super) async fn remove(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     query: Query,
 ) -> Result<Response, Problem> {
-    json(StatusCode::OK, &WantedNode::from(desk.remove_node(node(&id)?, force(&query)?).await?))
+    json(StatusCode::OK, &WantedNode::from(app.remove_node(parse_node_id(&id)?, force(&query)?).await?))
 }
 
 /// `POST /admin/nodes/{id}/drain`
 pub(super) async fn drain(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     query: Query,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    json(StatusCode::OK, &WantedNode::from(desk.drain_node(node(&id)?, force(&query)?).await?))
+    json(StatusCode::OK, &WantedNode::from(app.drain_node(parse_node_id(&id)?, force(&query)?).await?))
 }
 
 /// `DELETE /admin/nodes/{id}/drain`
-pub(super) async fn activate(State(desk): State<Arc<Desk>>, Path(id): Path<String>) -> Result<Response, Problem> {
-    json(StatusCode::OK, &WantedNode::from(desk.activate_node(node(&id)?).await?))
+pub(super) async fn activate(State(app): State<Arc<AppState>>, Path(id): Path<String>) -> Result<Response, Problem> {
+    json(StatusCode::OK, &WantedNode::from(app.activate_node(parse_node_id(&id)?).await?))
 }
 
 /// `POST /admin/rebalance`
-pub(super) async fn rebalance(State(desk): State<Arc<Desk>>, _: NoBody) -> Result<Response, Problem> {
-    let done = desk.rebalance().await?;
-    let groups = done.changed.iter().map(|record| MovedGroup { id: record.group.0, wanted: voters(record) }).collect();
-    json(StatusCode::OK, &RebalancedBody { groups, left_out: done.left_out })
+pub(super) async fn rebalance(State(app): State<Arc<AppState>>, _: NoBody) -> Result<Response, Problem> {
+    let written = app.rebalance().await?;
+    let groups = written.changed.iter().map(|record| MovedGroup { id: record.group.0, wanted: voters(record) }).collect();
+    json(StatusCode::OK, &RebalancedBody { groups, left_out: written.left_out })
 }
 
 /// `POST /admin/groups/{id}/transfer`
 pub(super) async fn transfer(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Path(id): Path<String>,
     Body(input): Body<TransferInput>,
 ) -> Result<Response, Problem> {
     let number = id.strip_prefix('g').unwrap_or(&id).parse();
     let group = number.map_err(|_| Problem::new(Code::NoSuchGroup, "groups have numbers: 3 or g3"))?;
-    desk.transfer(GroupId(group), input.to).await?;
+    app.transfer_leadership(GroupId(group), input.to).await?;
     json(StatusCode::OK, &TransferredBody { id: group, leader: input.to })
 }

@@ -1,7 +1,7 @@
 //! Correcting a showtime that is on sale, and calling it off.
 
-use super::showtimes::describe;
-use crate::services::{Desk, NewStart};
+use super::showtimes::showtime_response;
+use crate::services::{AppState, RescheduleRequest};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id};
@@ -17,53 +17,53 @@ use vestibule_engine::ShowtimeId;
 
 /// `POST /showtimes/{id}/cancel`
 pub(super) async fn cancel(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<CancelInput>,
 ) -> Result<Response, Problem> {
-    let done = desk.cancel_showtime(caller, id, &key, input.reason.trim()).await?;
-    let body = RepaymentBody::new(&*desk.see_repayment(caller, id).await?);
-    Ok(replayed(json(StatusCode::ACCEPTED, &body)?, done.replayed))
+    let written = app.cancel_showtime(caller, id, &key, input.reason.trim()).await?;
+    let body = RepaymentBody::new(&*app.get_refund_progress(caller, id).await?);
+    Ok(replayed(json(StatusCode::ACCEPTED, &body)?, written.replayed))
 }
 
 /// `GET /showtimes/{id}/repayment`
 pub(super) async fn repayment(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    json(StatusCode::OK, &RepaymentBody::new(&*desk.see_repayment(caller, id).await?))
+    json(StatusCode::OK, &RepaymentBody::new(&*app.get_refund_progress(caller, id).await?))
 }
 
 /// `POST /showtimes/{id}/move`
-pub(super) async fn move_to(
-    State(desk): State<Arc<Desk>>,
+pub(super) async fn reschedule(
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(MoveInput { starts_at, reason, alongside }): Body<MoveInput>,
 ) -> Result<Response, Problem> {
-    let start = NewStart { starts_at: starts_at.0, reason: reason.trim().to_owned(), alongside };
-    let done = desk.move_showtime(caller, id, &key, start).await?;
-    as_it_is_now(&desk, id, done.replayed).await
+    let start = RescheduleRequest { starts_at: starts_at.0, reason: reason.trim().to_owned(), alongside };
+    let written = app.move_showtime(caller, id, &key, start).await?;
+    current_showtime_response(&app, id, written.replayed).await
 }
 
 /// `PATCH /showtimes/{id}/prices`
 pub(super) async fn change_prices(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<PricesInput>,
 ) -> Result<Response, Problem> {
-    let done = desk.change_prices(caller, id, &key, amounts(input.prices)).await?;
-    as_it_is_now(&desk, id, done.replayed).await
+    let written = app.update_prices(caller, id, &key, amounts(input.prices)).await?;
+    current_showtime_response(&app, id, written.replayed).await
 }
 
-async fn as_it_is_now(desk: &Desk, id: ShowtimeId, was_replayed: bool) -> Result<Response, Problem> {
-    let mut response = describe(desk, id).await?;
+async fn current_showtime_response(app: &AppState, id: ShowtimeId, was_replayed: bool) -> Result<Response, Problem> {
+    let mut response = showtime_response(app, id).await?;
     response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
     Ok(replayed(response, was_replayed))
 }

@@ -1,6 +1,6 @@
 //! Areas for standing, while they sell.
 
-use crate::services::{AreaNow, Desk};
+use crate::services::{StandingAreaStatus, AppState};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id};
@@ -15,11 +15,11 @@ use vestibule_engine::ShowtimeId;
 
 /// `GET /showtimes/{id}/areas`
 pub(super) async fn list(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let items = desk.see_areas(caller, id).await?.into_iter().map(|AreaNow { name, size, counts }| AreaFigures {
+    let items = app.list_areas(caller, id).await?.into_iter().map(|StandingAreaStatus { name, size, counts }| AreaFigures {
         area: name,
         capacity: size.capacity,
         kept_back: size.kept_back,
@@ -32,12 +32,12 @@ pub(super) async fn list(
 
 /// `PATCH /showtimes/{id}/areas`
 pub(super) async fn change(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<AreaChange>,
 ) -> Result<Response, Problem> {
-    let done = desk.size_area(caller, id, &input.area, [input.capacity, input.kept_back], &key).await?;
-    Ok(replayed(list(State(desk), Id(id), caller).await?, done.replayed))
+    let written = app.size_area(caller, id, &input.area, [input.capacity, input.kept_back], &key).await?;
+    Ok(replayed(list(State(app), Id(id), caller).await?, written.replayed))
 }

@@ -1,6 +1,6 @@
 //! Seats that are kept back.
 
-use crate::services::{Desk, seat_ids};
+use crate::services::{AppState, seat_ids};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id};
@@ -16,11 +16,11 @@ use vestibule_engine::{SeatId, ShowtimeId};
 
 /// `GET /showtimes/{id}/blocks`
 pub(super) async fn list(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let (showtime, blocks) = desk.see_blocks(caller, id).await?;
+    let (showtime, blocks) = app.list_seat_blocks(caller, id).await?;
     let items = blocks.iter().map(|block| BlockBody {
         reason: &block.reason,
         channel: block.channel.as_deref(),
@@ -31,43 +31,43 @@ pub(super) async fn list(
 
 /// `POST /showtimes/{id}/blocks`
 pub(super) async fn block(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<BlockInput>,
 ) -> Result<Response, Problem> {
-    let (_, showtime) = desk.own_showtime(caller, id).await?;
+    let (_, showtime) = app.get_own_showtime(caller, id).await?;
     let seats = seat_ids(&input.seats, &showtime.layout)?;
-    let others = desk.kept_otherwise(caller, id, &seats, (&input.reason, input.channel.as_deref())).await?;
+    let others = app.find_conflicting_blocks(caller, id, &seats, (&input.reason, input.channel.as_deref())).await?;
     let how = (input.reason, input.channel);
-    let done = match input.only_free {
-        true => desk.block_free_seats(caller, id, seats, how, &key).await?,
-        false => desk.block_seats(caller, id, seats, how, &key).await?,
+    let written = match input.only_free {
+        true => app.block_free_seats(caller, id, seats, how, &key).await?,
+        false => app.block_seats(caller, id, seats, how, &key).await?,
     };
     let label = |&seat: &SeatId| showtime.layout.index.label(seat).map(str::to_owned);
-    let taken: Vec<String> = done.value.taken.iter().filter_map(label).collect();
+    let taken: Vec<String> = written.value.taken.iter().filter_map(label).collect();
     let seats = input.seats.into_iter().filter(|seat| !taken.contains(seat)).collect();
     let moved =
         others.iter().flat_map(|block| block.seats.iter().filter_map(label).map(|seat| (seat, block.reason.clone())));
     let moved = moved.filter(|(seat, _)| !taken.contains(seat)).collect();
-    Ok(replayed(json(StatusCode::OK, &SeatsNamed { seats, taken, moved })?, done.replayed))
+    Ok(replayed(json(StatusCode::OK, &SeatsNamed { seats, taken, moved })?, written.replayed))
 }
 
 /// `POST /showtimes/{id}/blocks/release`, and `DELETE /showtimes/{id}/blocks`. The first exists because some proxies
 /// and clients drop the body of a `DELETE`.
 pub(super) async fn unblock(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<UnblockInput>,
 ) -> Result<Response, Problem> {
-    let (_, showtime) = desk.own_showtime(caller, id).await?;
+    let (_, showtime) = app.get_own_showtime(caller, id).await?;
     let seats = seat_ids(&input.seats, &showtime.layout)?;
-    let done = desk.release_seats(caller, id, seats, &key).await?;
+    let written = app.unblock_seats(caller, id, seats, &key).await?;
     Ok(replayed(
         json(StatusCode::OK, &SeatsNamed { seats: input.seats, taken: Vec::new(), moved: BTreeMap::new() })?,
-        done.replayed,
+        written.replayed,
     ))
 }

@@ -1,7 +1,7 @@
 //! Orders as organisers see them.
 
 use super::orders::order_body;
-use crate::services::{Desk, OrderSearch};
+use crate::services::{AppState, OrderSearch};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody, Query};
@@ -19,45 +19,45 @@ use vestibule_api::words::order_state;
 use vestibule_engine::OrderId;
 
 /// The length of a page of orders, unless the request sets another.
-const LIMIT: u32 = 100;
+const DEFAULT_PAGE_SIZE: u32 = 100;
 
 /// `GET /orders`: the orders of the caller's house, the newest first.
-pub(super) async fn list(State(desk): State<Arc<Desk>>, caller: Caller, query: Query) -> Result<Response, Problem> {
+pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
     let state = query.text("state").map(|text| {
-        let fault = || Problem::malformed(format!("state: no order is {text:?}")).with("field", "state");
-        order_state(text).ok_or_else(fault)
+        let error = || Problem::malformed(format!("state: no order is {text:?}")).with("field", "state");
+        order_state(text).ok_or_else(error)
     });
     let search = OrderSearch {
         showtime: query.parsed("showtimeId")?,
         text: query.text("q").unwrap_or_default().to_owned(),
         state: state.transpose()?,
-        limit: query.parsed("limit")?.unwrap_or(LIMIT),
+        limit: query.parsed("limit")?.unwrap_or(DEFAULT_PAGE_SIZE),
         cursor: query.text("cursor").map(str::to_owned),
     };
-    let found = desk.find_orders(caller, &search).await?;
+    let found = app.search_orders(caller, &search).await?;
     let items = found.orders.iter().map(order_body).collect();
     json(StatusCode::OK, &OrderList { items, next_cursor: found.next })
 }
 
 /// `PATCH /orders/{id}`: changes the address or the name for its tickets.
-pub(super) async fn readdress(
-    State(desk): State<Arc<Desk>>,
+pub(super) async fn update_buyer(
+    State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<OrderChange>,
 ) -> Result<Response, Problem> {
-    let done = desk.change_buyer(caller, id, (input.email.as_deref(), input.name.as_deref()), &key).await?;
-    Ok(replayed(json(StatusCode::OK, &order_body(&done.value))?, done.replayed))
+    let written = app.update_order_buyer(caller, id, (input.email.as_deref(), input.name.as_deref()), &key).await?;
+    Ok(replayed(json(StatusCode::OK, &order_body(&written.value))?, written.replayed))
 }
 
 /// `POST /orders/{id}/link`: opens its tickets on any device.
 pub(super) async fn link(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let (url, expires_at) = place_link(&desk, desk.share_order(caller, id).await?, Some(id)).await?;
+    let (url, expires_at) = place_link(&app, app.share_order(caller, id).await?, Some(id)).await?;
     json(StatusCode::OK, &LinkBody { url, expires_at: Time(expires_at) })
 }

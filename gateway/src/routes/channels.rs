@@ -1,6 +1,6 @@
 //! Channels: codes that open them.
 
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::http::responses::json;
 use crate::http::extract::{Id, OptionalBody};
 use crate::http::problem::Problem;
@@ -17,14 +17,14 @@ use vestibule_engine::ShowtimeId;
 ///
 /// Nothing is stored: the same request gives the same code again.
 pub(super) async fn create_code(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     Path((_, channel)): Path<(String, String)>,
     caller: Caller,
     OptionalBody(input): OptionalBody<CodeInput>,
 ) -> Result<Response, Problem> {
-    let (_, showtime) = desk.own_showtime(caller, id).await?;
-    let made = desk.make_code(&showtime, &channel, input.expires_at.map(|at| at.0)).await?;
+    let (_, showtime) = app.get_own_showtime(caller, id).await?;
+    let made = app.create_channel_code(&showtime, &channel, input.expires_at.map(|at| at.0)).await?;
     let body = CodeBody { code: made.code, channel, expires_at: Time(made.until), url: made.url };
     json(StatusCode::CREATED, &body)
 }

@@ -1,7 +1,7 @@
 //! Drafts: `POST /showtimes` with `draft`, and the calls that change one.
 
-use super::pagination::page;
-use crate::services::{Crowd, Desk, Done, Draft, DraftChange, Gap, Named, Outline, SaleChange};
+use super::pagination::paginate;
+use crate::services::{ExpectedDemand, AppState, WriteResult, Draft, DraftChange, PublishBlocker, OverlapResolution, Outline, SaleChange};
 use crate::common::error::no_such_event;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::{json, replayed};
@@ -26,15 +26,15 @@ use vestibule_engine::{EventId, ShowtimeId, Timestamp};
 /// Whether the body of `POST /showtimes` asks for a draft.
 pub(super) fn is_draft(body: &[u8]) -> bool {
     #[derive(Deserialize)]
-    struct Asked {
+    struct DraftFlag {
         #[serde(default)]
         draft: bool,
     }
-    serde_json::from_slice::<Asked>(body).is_ok_and(|asked| asked.draft)
+    serde_json::from_slice::<DraftFlag>(body).is_ok_and(|asked| asked.draft)
 }
 
 /// What the input changes, and the event to which the draft adds a showtime, if it names one.
-fn read(input: DraftInput) -> Result<(DraftChange, Option<EventId>), Problem> {
+fn parse_input(input: DraftInput) -> Result<(DraftChange, Option<EventId>), Problem> {
     let no_such_venue = |_| Problem::new(Code::NoSuchVenue, "no such venue");
     let event = input.event_id.map(|id| id.parse().map_err(|_| no_such_event())).transpose()?;
     let change = DraftChange {
@@ -43,64 +43,64 @@ fn read(input: DraftInput) -> Result<(DraftChange, Option<EventId>), Problem> {
         dates: input.starts_at.map(Times::into_list),
         prices: input.prices.map(amounts),
         sale: input.sale.into(),
-        crowd: Crowd { expected_buyers: input.expected_buyers, own_group: input.own_group },
+        crowd: ExpectedDemand { expected_buyers: input.expected_buyers, own_group: input.own_group },
     };
     Ok((change, event))
 }
 
 /// `POST /showtimes` of a draft.
-pub(super) async fn begin(
-    desk: &Desk,
+pub(super) async fn create(
+    app: &AppState,
     caller: Caller,
     key: IdempotencyKey,
     input: DraftInput,
 ) -> Result<Response, Problem> {
-    let (change, event) = read(input)?;
+    let (change, event) = parse_input(input)?;
     let mut outline = Outline { has_pace: true, ..Outline::default() };
-    desk.revise(caller, &mut outline, change).await?;
-    let done = desk.begin_draft(caller, &key, event, &outline).await?;
-    Ok(replayed(json(StatusCode::CREATED, &MadeShowtime::new(done.value, Some(true)))?, done.replayed))
+    app.apply_draft_change(caller, &mut outline, change).await?;
+    let written = app.create_draft(caller, &key, event, &outline).await?;
+    Ok(replayed(json(StatusCode::CREATED, &MadeShowtime::new(written.value, Some(true)))?, written.replayed))
 }
 
 /// `PATCH /showtimes/{id}`; `If-Match` guards against a change since the draft was read.
 pub(super) async fn change(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     headers: HeaderMap,
     Body(input): Body<DraftInput>,
 ) -> Result<Response, Problem> {
-    let (change, event) = read(input)?;
-    let mut draft = desk.unpublished_draft(caller, id).await?;
-    desk.revise(caller, &mut draft.outline, change).await?;
+    let (change, event) = parse_input(input)?;
+    let mut draft = app.get_unpublished_draft(caller, id).await?;
+    app.apply_draft_change(caller, &mut draft.outline, change).await?;
     draft.event = event.or(draft.event);
-    let done = keep(&desk, caller, &key, &headers, draft).await?;
-    Ok(replayed(answer(&desk, &desk.own_draft(caller, id).await?).await?, done.replayed))
+    let written = save(&app, caller, &key, &headers, draft).await?;
+    Ok(replayed(draft_response(&app, &app.get_own_draft(caller, id).await?).await?, written.replayed))
 }
 
 /// Saves changes. If the draft was changed by somebody else meanwhile, the response shows it as it is now.
-async fn keep(
-    desk: &Desk,
+async fn save(
+    app: &AppState,
     caller: Caller,
     key: &IdempotencyKey,
     headers: &HeaderMap,
     mut draft: Draft,
-) -> Result<Done<ShowtimeId>, Problem> {
+) -> Result<WriteResult<ShowtimeId>, Problem> {
     draft.version = expected_version(headers, draft.version)?.unwrap_or(draft.version);
-    match desk.keep_draft(caller, key, &draft).await {
-        Err(fault) if fault.code() == Code::VersionMismatch => {
-            let now = desk.own_draft(caller, draft.id).await?;
-            Err(Problem::from(fault)
-                .with("current", serde_json::to_value(describe(desk, &now).await?).map_err(Problem::internal)?))
+    match app.save_draft(caller, key, &draft).await {
+        Err(error) if error.code() == Code::VersionMismatch => {
+            let now = app.get_own_draft(caller, draft.id).await?;
+            Err(Problem::from(error)
+                .with("current", serde_json::to_value(draft_body(app, &now).await?).map_err(Problem::internal)?))
         }
-        done => Ok(done?),
+        written => Ok(written?),
     }
 }
 
 /// `PATCH /showtimes/{id}/sale` of a draft.
 pub(super) async fn update_sale(
-    desk: &Desk,
+    app: &AppState,
     caller: Caller,
     key: IdempotencyKey,
     headers: &HeaderMap,
@@ -110,12 +110,12 @@ pub(super) async fn update_sale(
     draft.outline.change_sale(change)?;
     let hours = draft.outline.accessible.and_then(|accessible| accessible.hours);
     let body = json(StatusCode::OK, &SaleBody::new(&draft.outline.sale, hours))?;
-    let done = keep(desk, caller, &key, headers, draft).await?;
-    Ok(replayed(body, done.replayed))
+    let written = save(app, caller, &key, headers, draft).await?;
+    Ok(replayed(body, written.replayed))
 }
 
 /// The showtimes that a body names as those that the venue has at the same time.
-pub(super) fn named(alongside: Option<&[String]>, replaces: &[String]) -> Result<Option<Named>, Problem> {
+pub(super) fn parse_overlaps(alongside: Option<&[String]>, replaces: &[String]) -> Result<Option<OverlapResolution>, Problem> {
     if alongside.is_none() && replaces.is_empty() {
         return Ok(None);
     }
@@ -124,59 +124,59 @@ pub(super) fn named(alongside: Option<&[String]>, replaces: &[String]) -> Result
         ids.iter().map(|id| id.parse().map_err(|_| absent())).collect::<Result<Vec<_>, _>>()
     };
     let alongside = read("alongside", alongside.unwrap_or_default())?;
-    Ok(Some(Named { alongside, replaces: read("replaces", replaces)? }))
+    Ok(Some(OverlapResolution { alongside, replaces: read("replaces", replaces)? }))
 }
 
 /// `DELETE /showtimes/{id}`
 pub(super) async fn discard(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let done = desk.drop_draft(caller, &key, id).await?;
-    Ok(replayed(StatusCode::NO_CONTENT.into_response(), done.replayed))
+    let written = app.delete_draft(caller, &key, id).await?;
+    Ok(replayed(StatusCode::NO_CONTENT.into_response(), written.replayed))
 }
 
 /// `POST /showtimes/{id}/copy`: makes a draft from a draft or a showtime, for other times.
 pub(super) async fn copy(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<CopyInput>,
 ) -> Result<Response, Problem> {
-    let done = desk.copy_sale(caller, &key, id, input.starts_at.into_list()).await?;
-    Ok(replayed(json(StatusCode::CREATED, &MadeShowtime::new(done.value, Some(true)))?, done.replayed))
+    let written = app.copy_sale(caller, &key, id, input.starts_at.into_list()).await?;
+    Ok(replayed(json(StatusCode::CREATED, &MadeShowtime::new(written.value, Some(true)))?, written.replayed))
 }
 
 /// `GET /drafts`: the drafts of the caller's house, the one changed last first.
-pub(super) async fn list(State(desk): State<Arc<Desk>>, caller: Caller, query: Query) -> Result<Response, Problem> {
-    let drafts = desk.drafts_of(caller.organiser()?.organisation()?).await?;
+pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
+    let drafts = app.list_drafts(caller.organiser()?.organisation()?).await?;
     let read = |text: &str| {
         let (changed_at, id) = text.split_once('.')?;
         Some((Reverse(Timestamp(changed_at.parse().ok()?)), id.parse::<ShowtimeId>().ok()?))
     };
-    let (drafts, next) = page(drafts, &query, read, |draft| (Reverse(draft.changed_at), draft.id))?;
+    let (drafts, next) = paginate(drafts, &query, read, |draft| (Reverse(draft.changed_at), draft.id))?;
     let mut items = Vec::with_capacity(drafts.len());
     for draft in &drafts {
-        items.push(describe(&desk, draft).await?);
+        items.push(draft_body(&app, draft).await?);
     }
     let next_cursor = next.map(|(Reverse(changed_at), id)| format!("{}.{id}", changed_at.0));
     json(StatusCode::OK, &DraftList { items, next_cursor })
 }
 
 /// A draft as its house sees it.
-pub(super) async fn answer(desk: &Desk, draft: &Draft) -> Result<Response, Problem> {
-    Ok(with_version(json(StatusCode::OK, &describe(desk, draft).await?)?, draft.version))
+pub(super) async fn draft_response(app: &AppState, draft: &Draft) -> Result<Response, Problem> {
+    Ok(with_version(json(StatusCode::OK, &draft_body(app, draft).await?)?, draft.version))
 }
 
-async fn describe(desk: &Desk, draft: &Draft) -> Result<DraftBody, Problem> {
+async fn draft_body(app: &AppState, draft: &Draft) -> Result<DraftBody, Problem> {
     let outline = &draft.outline;
-    let layout = desk.layout_of(outline).await?;
-    let gaps = outline.gaps(draft.event.is_none(), layout.as_deref(), desk.clock.now());
-    let missing = gaps.iter().map(|gap: &Gap| MissingBody { field: gap.field(), detail: gap.detail() });
+    let layout = app.draft_layout(outline).await?;
+    let gaps = outline.publish_blockers(draft.event.is_none(), layout.as_deref(), app.clock.now());
+    let missing = gaps.iter().map(|gap: &PublishBlocker| MissingBody { field: gap.field(), detail: gap.detail() });
     let dates: Vec<Time> = outline.dates.iter().map(|&date| Time(date)).collect();
     Ok(DraftBody {
         showtime_id: draft.id.to_string(),

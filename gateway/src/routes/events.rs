@@ -1,14 +1,14 @@
 //! The catalogue.
 
-use crate::services::{Desk, EventChange};
+use crate::services::{AppState, EventChange};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::shared_body::SharedBody;
 use crate::http::responses::{json, replayed};
 use crate::http::etag::{expected_version, with_version};
 use crate::http::extract::{Body, Id, NoBody, Query};
 use crate::http::problem::Problem;
-use crate::http::session::AnyOrganiser;
-use crate::cache::{Calendar, EventsFound};
+use crate::http::session::OptionalOrganiser;
+use crate::cache::{DateOptions, EventsFound};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -23,53 +23,53 @@ use vestibule_engine::{EventFilter, EventId};
 
 /// `POST /events`
 pub(super) async fn create(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<EventInput>,
 ) -> Result<Response, Problem> {
-    let done = desk.create_event(caller, &key, input.into()).await?;
-    let (event, version) = done.value;
+    let written = app.create_event(caller, &key, input.into()).await?;
+    let (event, version) = written.value;
     let body = MadeEvent { event_id: event.to_string(), version };
-    Ok(replayed(with_version(json(StatusCode::CREATED, &body)?, version), done.replayed))
+    Ok(replayed(with_version(json(StatusCode::CREATED, &body)?, version), written.replayed))
 }
 
 /// `PATCH /events/{id}`; `If-Match` guards against a change since the event was read.
 pub(super) async fn update(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<EventId>,
     caller: Caller,
     key: IdempotencyKey,
     headers: HeaderMap,
     Body(patch): Body<EventPatch>,
 ) -> Result<Response, Problem> {
-    let event = desk.own_event(caller, id).await?;
+    let event = app.get_own_event(caller, id).await?;
     let expected = expected_version(&headers, event.version)?;
     let EventPatch { title, description, category, city, performers } = patch;
-    let done = desk
-        .change_event(event, &key, expected, EventChange { title, description, category, city, performers })
+    let written = app
+        .update_event(event, &key, expected, EventChange { title, description, category, city, performers })
         .await?;
-    let response = json(StatusCode::OK, &EventBody::new(&done.value))?;
-    Ok(replayed(with_version(response, done.value.version), done.replayed))
+    let response = json(StatusCode::OK, &EventBody::new(&written.value))?;
+    Ok(replayed(with_version(response, written.value.version), written.replayed))
 }
 
 /// `DELETE /events/{id}`
 pub(super) async fn delete(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<EventId>,
     caller: Caller,
     key: IdempotencyKey,
     headers: HeaderMap,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let event = desk.own_event(caller, id).await?;
+    let event = app.get_own_event(caller, id).await?;
     let expected = expected_version(&headers, event.version)?;
-    let done = desk.delete_event(event, &key, expected).await?;
-    Ok(replayed(StatusCode::NO_CONTENT.into_response(), done.replayed))
+    let written = app.delete_event(event, &key, expected).await?;
+    Ok(replayed(StatusCode::NO_CONTENT.into_response(), written.replayed))
 }
 
 /// `GET /events`
-pub(super) async fn list(State(desk): State<Arc<Desk>>, query: Query, headers: HeaderMap) -> Result<Response, Problem> {
+pub(super) async fn list(State(app): State<Arc<AppState>>, query: Query, headers: HeaderMap) -> Result<Response, Problem> {
     let limit = query.parsed("limit")?.unwrap_or(50);
     let text = |name: &str| query.text(name).filter(|text| !text.trim().is_empty()).map(str::to_owned);
     let filter = EventFilter {
@@ -84,11 +84,11 @@ pub(super) async fn list(State(desk): State<Arc<Desk>>, query: Query, headers: H
     };
     let next_after = match query.text("order") {
         None | Some("made") => None,
-        Some("next") => Some(desk.clock.now()),
+        Some("next") => Some(app.clock.now()),
         Some(_) => return Err(Problem::malformed("order: made or next").with("field", "order")),
     };
-    let calendar = Calendar::new([query.text("from"), query.text("to")], next_after);
-    let EventsFound { events, json, next, age } = desk.see_programme(filter, calendar).await?;
+    let calendar = DateOptions::new([query.text("from"), query.text("to")], next_after);
+    let EventsFound { events, json, next, age } = app.list_events_by_calendar(filter, calendar).await?;
     let body = match json.get() {
         Some(body) => body,
         None => {
@@ -98,7 +98,7 @@ pub(super) async fn list(State(desk): State<Arc<Desk>>, query: Query, headers: H
             json.get_or_init(|| body)
         }
     };
-    let mut response = body.answer(&headers, &desk.heavy, Media::Json, "no-store").await?;
+    let mut response = body.respond(&headers, &app.blocking_pool, Media::Json, "no-store").await?;
     if age.as_secs() > 0 {
         response.headers_mut().insert(header::AGE, HeaderValue::from(age.as_secs()));
     }
@@ -107,11 +107,11 @@ pub(super) async fn list(State(desk): State<Arc<Desk>>, query: Query, headers: H
 
 /// `GET /events/{id}`, with its showtimes.
 pub(super) async fn show(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<EventId>,
-    AnyOrganiser(asked_by): AnyOrganiser,
+    OptionalOrganiser(asked_by): OptionalOrganiser,
 ) -> Result<Response, Problem> {
-    let (event, showtimes) = desk.see_event(id, asked_by).await?;
+    let (event, showtimes) = app.get_event(id, asked_by).await?;
     let showtimes = showtimes.iter().map(|showtime| ShowtimeOfEvent {
         showtime_id: showtime.showtime.to_string(),
         venue_id: showtime.venue.to_string(),

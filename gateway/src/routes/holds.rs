@@ -1,11 +1,11 @@
 //! Holds: seats kept for a buyer for a while.
 
-use crate::services::{Desk, Done, HeldHere, SeatRequest};
+use crate::services::{AppState, WriteResult, HoldWithShowtime, SeatRequest};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody};
 use crate::http::problem::Problem;
-use crate::http::session::{KeptCodes, seen_cookie};
+use crate::http::session::{CodeCookies, seen_cookie};
 use crate::tokens::Caller;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -16,35 +16,35 @@ use vestibule_engine::{BestSeats, GroupId, HoldId, ShowtimeId};
 
 /// `POST /showtimes/{id}/holds`
 pub(super) async fn create(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
-    KeptCodes(codes): KeptCodes,
+    CodeCookies(codes): CodeCookies,
     Body(mut input): Body<HoldInput>,
 ) -> Result<Response, Problem> {
     let channel = match (input.channel.take(), input.code.take()) {
         // The script of a page sends neither: the browser has the code in a cookie.
-        (None, None) if caller.by_cookie => desk.channel_kept(id, codes.get(&id)).await?,
-        (channel, code) => desk.channel(caller, id, channel, code.as_deref()).await?,
+        (None, None) if caller.by_cookie => app.channel_from_cookie(id, codes.get(&id)).await?,
+        (channel, code) => app.authorise_channel(caller, id, channel, code.as_deref()).await?,
     };
-    let done = desk.hold_seats(caller, id, wanted(input)?, channel, &key).await?;
-    let response = answer(StatusCode::CREATED, &done)?;
-    noted(&desk, caller, (id.group(), done.index), response)
+    let written = app.hold_seats(caller, id, parse_seat_request(input)?, channel, &key).await?;
+    let response = hold_response(StatusCode::CREATED, &written)?;
+    with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }
 
 /// `GET /holds/{id}`
 pub(super) async fn show(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<HoldId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    json(StatusCode::OK, &body_of(&desk.see_hold(caller, id).await?))
+    json(StatusCode::OK, &hold_body(&app.get_hold(caller, id).await?))
 }
 
 /// `PATCH /holds/{id}`
 pub(super) async fn change(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<HoldId>,
     caller: Caller,
     key: IdempotencyKey,
@@ -53,65 +53,65 @@ pub(super) async fn change(
     let read = |field: &str, part: Option<HoldInput>| {
         let wanted = part.map(|part| match part.channel.as_ref().or(part.code.as_ref()) {
             Some(_) => Err(Problem::malformed("a hold keeps the channel that it was made through")),
-            None => wanted(part),
+            None => parse_seat_request(part),
         });
         wanted.transpose().map_err(|problem| problem.with("field", field))
     };
     let (add, remove) = (read("add", input.add)?, read("remove", input.remove)?);
-    let done = desk.change_hold(caller, id, add, remove, &key).await?;
-    let response = answer(StatusCode::OK, &done)?;
-    noted(&desk, caller, (id.group(), done.index), response)
+    let written = app.change_hold(caller, id, add, remove, &key).await?;
+    let response = hold_response(StatusCode::OK, &written)?;
+    with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }
 
 /// `POST /holds/{id}/extend`
 pub(super) async fn extend(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<HoldId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let done = desk.extend_hold(caller, id, &key).await?;
-    let response = answer(StatusCode::OK, &done)?;
-    noted(&desk, caller, (id.group(), done.index), response)
+    let written = app.extend_hold(caller, id, &key).await?;
+    let response = hold_response(StatusCode::OK, &written)?;
+    with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }
 
 /// `DELETE /holds/{id}`
 pub(super) async fn release(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<HoldId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let done = desk.release_hold(caller, id, &key).await?;
-    let response = replayed(StatusCode::NO_CONTENT.into_response(), done.replayed);
-    noted(&desk, caller, (id.group(), done.index), response)
+    let written = app.release_hold(caller, id, &key).await?;
+    let response = replayed(StatusCode::NO_CONTENT.into_response(), written.replayed);
+    with_seen_cookie(&app, caller, (id.group(), written.index), response)
 }
 
-fn answer(status: StatusCode, done: &Done<HeldHere>) -> Result<Response, Problem> {
-    Ok(replayed(json(status, &body_of(&done.value))?, done.replayed))
+fn hold_response(status: StatusCode, written: &WriteResult<HoldWithShowtime>) -> Result<Response, Problem> {
+    Ok(replayed(json(status, &hold_body(&written.value))?, written.replayed))
 }
 
-fn body_of(HeldHere { hold, showtime }: &HeldHere) -> HoldBody {
-    HoldBody::new(hold, showtime.seating(showtime.particulars().prices_of(hold.hold)))
+fn hold_body(HoldWithShowtime { hold, showtime }: &HoldWithShowtime) -> HoldBody {
+    HoldBody::new(hold, showtime.seating(showtime.terms().prices_of(hold.hold)))
 }
 
 /// Sets a cookie so that the next page of the browser shows what its script has just changed.
-fn noted(
-    desk: &Desk,
+fn with_seen_cookie(
+    app: &AppState,
     caller: Caller,
     (group, index): (GroupId, u64),
     mut response: Response,
 ) -> Result<Response, Problem> {
     if caller.by_cookie {
-        response.headers_mut().append(header::SET_COOKIE, seen_cookie(group, index, &desk.site())?);
+        response.headers_mut().append(header::SET_COOKIE, seen_cookie(group, index, &app.site())?);
     }
     Ok(response)
 }
 
 /// What the input asks for.
-fn wanted(input: HoldInput) -> Result<SeatRequest, Problem> {
+fn parse_seat_request(input: HoldInput) -> Result<SeatRequest, Problem> {
     let accessible = input.accessible;
     match (input.seats, input.best, input.area, input.quantity) {
         (Some(labels), None, None, None) => Ok(SeatRequest::Seats { labels, accessible: accessible == Some(true) }),

@@ -1,7 +1,7 @@
 //! The ledger, and the files of banks and providers.
 
-use super::reports::{file, kind, slug};
-use crate::services::{Desk, Ledger, Payout, Span, kind_of, reference_of, way_of};
+use super::reports::{export_response, parse_format, slug};
+use crate::services::{AppState, Ledger, PayoutReconciliation, LedgerSelection, ledger_line_kind, ledger_line_reference, ledger_line_method};
 use crate::common::spreadsheet::export_text;
 use crate::http::responses::json;
 use crate::http::extract::{Query, read_body};
@@ -21,16 +21,16 @@ use vestibule_engine::{Currency, LedgerLine};
 
 /// `GET /ledger`
 pub(super) async fn show(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
 ) -> Result<Response, Problem> {
-    let ([zone, way], kind) = (["timeZone", "way"].map(|name| query.text(name).map(str::to_owned)), kind(&query)?);
-    let ledger = desk.see_ledger(caller, &Span { from: query.day("from")?, to: query.day("to")?, zone, way }).await?;
-    let Some(kind) = kind else { return desk.file_work.run(move || json(StatusCode::OK, &body(&ledger))).await? };
+    let ([zone, way], kind) = (["timeZone", "way"].map(|name| query.text(name).map(str::to_owned)), parse_format(&query)?);
+    let ledger = app.get_ledger(caller, &LedgerSelection { from: query.day("from")?, to: query.day("to")?, zone, method: way }).await?;
+    let Some(kind) = kind else { return app.file_pool.run(move || json(StatusCode::OK, &body(&ledger))).await? };
     let name = slug(&format!("{} {} {}", export_text("ledger", "file", language), ledger.from, ledger.to));
-    file(&desk, move || ledger.table(language), kind, &name).await
+    export_response(&app, move || ledger.table(language), kind, &name).await
 }
 
 fn body(ledger: &Ledger) -> LedgerBody {
@@ -50,34 +50,34 @@ fn body(ledger: &Ledger) -> LedgerBody {
 fn line_body(line: &LedgerLine) -> LedgerLineBody {
     LedgerLineBody {
         at: Time(line.at),
-        kind: kind_of(line),
-        way: way_of(line).to_owned(),
+        kind: ledger_line_kind(line),
+        way: ledger_line_method(line).to_owned(),
         amount: line.amount.into(),
         order_id: line.order.to_string(),
         showtime_id: line.showtime.to_string(),
         payment_id: line.id.to_string(),
-        reference: reference_of(line).to_owned(),
+        reference: ledger_line_reference(line).to_owned(),
     }
 }
 
 /// `POST /statements`: the file is the body.
-pub(super) async fn load_statement(
-    State(desk): State<Arc<Desk>>,
+pub(super) async fn import_statement(
+    State(app): State<Arc<AppState>>,
     caller: Caller,
     query: Query,
     request: Request,
 ) -> Result<Response, Problem> {
-    let usual = Currency::new(query.text("currency").unwrap_or("EUR"));
-    let usual = usual.ok_or_else(|| Problem::malformed("currency is no code such as EUR").with("field", "currency"))?;
-    let file = read_body(request, &desk, desk.config.plan_len_max).await?;
-    let loaded = desk.load_statement(caller, file, usual).await?;
+    let default_currency = Currency::new(query.text("currency").unwrap_or("EUR"));
+    let default_currency = default_currency.ok_or_else(|| Problem::malformed("currency is no code such as EUR").with("field", "currency"))?;
+    let file = read_body(request, &app, app.config.plan_len_max).await?;
+    let loaded = app.import_bank_statement(caller, file, default_currency).await?;
     let items = loaded.lines.into_iter().map(|line| StatementLineBody {
         line_id: line.id,
         day: line.credit.day.to_string(),
         amount: line.credit.amount.into(),
         payer: line.credit.payer,
         text: line.credit.text,
-        result: line.booking.as_str(),
+        result: line.status.as_str(),
         order_id: line.order.map(|order| order.to_string()),
     });
     json(StatusCode::OK, &StatementBody { items: items.collect(), others: loaded.others as u64 })
@@ -85,12 +85,12 @@ pub(super) async fn load_statement(
 
 /// `POST /payouts`: the file is the body.
 pub(super) async fn compare_payout(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     caller: Caller,
     request: Request,
 ) -> Result<Response, Problem> {
-    let file = read_body(request, &desk, desk.config.plan_len_max).await?;
-    let payout: Payout = desk.compare_payout(caller, file).await?;
+    let file = read_body(request, &app, app.config.plan_len_max).await?;
+    let payout: PayoutReconciliation = app.compare_payout(caller, file).await?;
     let items = payout.compared().map(|(row, result, ours)| PayoutLineBody {
         line: row.line as u64,
         label: row.label.clone(),

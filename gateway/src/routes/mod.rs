@@ -32,9 +32,9 @@ mod teams;
 mod venues;
 mod webhooks;
 
-pub(crate) use queue::status_at_hand;
+pub(crate) use queue::cached_status_response;
 
-use crate::services::{Desk, Steering};
+use crate::services::{AppState, QueueControl};
 use crate::common::shared_body::TaggedBody;
 use crate::http::problem::Problem;
 use crate::http::table::table;
@@ -59,7 +59,7 @@ table! {
     POST "/auth/login" Anybody => sessions::login;
     POST "/auth/refresh" Anybody => sessions::refresh;
     POST "/auth/logout" Anybody => sessions::logout;
-    POST "/auth/mail" Anybody => sessions::ask_for_link;
+    POST "/auth/mail" Anybody => sessions::request_link;
     POST "/auth/link" Anybody => sessions::login_by_link;
     POST "/auth/confirm" Anybody => sessions::confirm;
     POST "/auth/reset" Anybody => sessions::reset;
@@ -70,34 +70,34 @@ table! {
     GET "/account/export" Owner => accounts::export;
     GET "/account/sessions" Owner => accounts::sessions;
     DELETE "/account/sessions/{session}" Owner => accounts::end_session;
-    POST "/account/confirmation" Owner => accounts::ask_confirmation;
+    POST "/account/confirmation" Owner => accounts::request_confirmation;
     POST "/account/password" Owner => accounts::set_password;
-    POST "/account/email" Owner => accounts::want_address;
-    POST "/account/email/confirm" Owner => accounts::take_address;
-    POST "/account/proof" Owner => accounts::prove;
+    POST "/account/email" Owner => accounts::request_email_change;
+    POST "/account/email/confirm" Owner => accounts::confirm_email_change;
+    POST "/account/proof" Owner => accounts::reauthenticate;
     POST "/account/authenticator" Owner => accounts::set_authenticator;
     DELETE "/account/authenticator" Owner => accounts::remove_authenticator;
     GET "/account/memberships" Owner => accounts::memberships;
-    POST "/account/memberships" Owner => accounts::accept;
-    DELETE "/account/memberships/{organisation}" Owner => accounts::leave;
+    POST "/account/memberships" Owner => accounts::accept_invitation;
+    DELETE "/account/memberships/{organisation}" Owner => accounts::leave_organisation;
     GET "/members" House(Team) => teams::members;
     PATCH "/members/{member}" House(Team) => teams::set_role;
     DELETE "/members/{member}/sessions" House(Team) => teams::sign_out;
     DELETE "/members/{member}" House(Team) => teams::remove;
     POST "/invitations" House(Team) => teams::invite;
-    DELETE "/invitations/{invitation}" House(Team) => teams::withdraw;
+    DELETE "/invitations/{invitation}" House(Team) => teams::revoke_invitation;
     POST "/api-keys" House(Team) => teams::add_key;
     GET "/api-keys" House(Team) => teams::keys;
     GET "/api-keys/{key}" House(Team) => teams::show_key;
     DELETE "/api-keys/{key}" House(Team) => teams::remove_key;
-    POST "/buyers" House(Buyers) => teams::vouch;
-    GET "/audit-log" House(Audit) => teams::deeds;
+    POST "/buyers" House(Buyers) => teams::create_buyer_token;
+    GET "/audit-log" House(Audit) => teams::list_audit_log;
     GET "/retention" House(Privacy) => teams::retention;
     POST "/retention" House(Privacy) => teams::set_retention;
     POST "/erasures" House(Privacy, "erase") => teams::erase;
     GET "/showtimes/{showtime}/entry" Anybody => entry::show;
     PATCH "/showtimes/{showtime}/entry" House(Sales, "entry") => entry::change;
-    POST "/showtimes/{showtime}/entry" Owner => entry::pass;
+    POST "/showtimes/{showtime}/entry" Owner => entry::request_entry;
     GET "/showtimes/{showtime}/challenge" Owner => entry::challenge;
     POST "/showtimes/{showtime}/invitation-codes" House(Sales, "entry") => entry::add_codes;
     GET "/showtimes/{showtime}/invitation-codes" House(Sales) => entry::count_codes;
@@ -122,15 +122,15 @@ table! {
     DELETE "/showtimes/{showtime}" House(Sales, "draft") => drafts::discard;
     POST "/showtimes/{showtime}/publish" House(Sales, "publish") => showtimes::publish;
     POST "/showtimes/{showtime}/copy" House(Sales, "draft") => drafts::copy;
-    GET "/showtimes/{showtime}/group" House(Sales) => showtimes::own_group;
-    POST "/showtimes/{showtime}/group" House(Sales, "sale") => showtimes::choose_own_group;
-    POST "/showtimes/{showtime}/move" House(Sales, "move") => amend::move_to;
+    GET "/showtimes/{showtime}/group" House(Sales) => showtimes::get_dedicated_group;
+    POST "/showtimes/{showtime}/group" House(Sales, "sale") => showtimes::set_dedicated_group;
+    POST "/showtimes/{showtime}/move" House(Sales, "move") => amend::reschedule;
     PATCH "/showtimes/{showtime}/prices" House(Sales, "prices") => amend::change_prices;
     POST "/showtimes/{showtime}/cancel" House(Sales, "cancel-show") => amend::cancel;
     GET "/showtimes/{showtime}/repayment" House(Reports) => amend::repayment;
     GET "/drafts" House(Sales) => drafts::list;
     PATCH "/showtimes/{showtime}/sale" House(Sales, "sale") => showtimes::update_sale;
-    GET "/showtimes/{showtime}/report" House(Reports) => reports::figures;
+    GET "/showtimes/{showtime}/report" House(Reports) => reports::sale_report;
     GET "/showtimes/{showtime}/figures" House(Reports) => reports::demand;
     GET "/figures" House(Reports) => reports::compare;
     GET "/showtimes/{showtime}/sales" House(Reports) => reports::sales;
@@ -145,11 +145,11 @@ table! {
     GET "/showtimes/{showtime}/queue" Anybody => queue::status;
     GET "/showtimes/{showtime}/queue/live" Anybody => live::queue::watch;
     GET "/showtimes/{showtime}/queue/draw" Anybody => queue::draw;
-    POST "/showtimes/{showtime}/queue/pause" House(Sales, "queue") => queue_control::order(Steering::Pause);
-    POST "/showtimes/{showtime}/queue/resume" House(Sales, "queue") => queue_control::order(Steering::Resume);
+    POST "/showtimes/{showtime}/queue/pause" House(Sales, "queue") => queue_control::handler(QueueControl::Pause);
+    POST "/showtimes/{showtime}/queue/resume" House(Sales, "queue") => queue_control::handler(QueueControl::Resume);
     POST "/showtimes/{showtime}/queue/open" House(Sales, "queue") => queue_control::open;
-    POST "/showtimes/{showtime}/queue/close" House(Sales, "queue") => queue_control::order(Steering::Close);
-    POST "/showtimes/{showtime}/queue/wait" House(Sales, "queue") => queue_control::order(Steering::Wait);
+    POST "/showtimes/{showtime}/queue/close" House(Sales, "queue") => queue_control::handler(QueueControl::Close);
+    POST "/showtimes/{showtime}/queue/wait" House(Sales, "queue") => queue_control::handler(QueueControl::Wait);
     POST "/showtimes/{showtime}/queue/beacon" House(Sales, "queue") => queue_control::record_beacon;
     POST "/showtimes/{showtime}/queue/message" House(Sales, "message") => queue_control::set_message;
     POST "/showtimes/{showtime}/queue/entries" Owner => queue::join;
@@ -169,7 +169,7 @@ table! {
     POST "/orders" Owner => orders::create;
     GET "/orders" House(Orders) => box_office::list;
     GET "/orders/{order}" OwnerOrHouse(Orders) => orders::show;
-    PATCH "/orders/{order}" House(Orders, "readdress") => box_office::readdress;
+    PATCH "/orders/{order}" House(Orders, "readdress") => box_office::update_buyer;
     POST "/orders/{order}/link" House(Orders, "link") => box_office::link;
     GET "/orders/{order}/short-link" OwnerOrHouse(Orders) => short_links::show;
     POST "/orders/{order}/short-link" OwnerOrHouse(Orders, "link") => short_links::renew;
@@ -179,14 +179,14 @@ table! {
     POST "/orders/{order}/refunds" House(Money, "refund") => orders::refund;
     GET "/orders/{order}/transactions" OwnerOrHouse(Orders) => payments::transactions;
     POST "/orders/{order}/transfers" House(Money, "transfer") => payments::confirm_transfer;
-    POST "/orders/{order}/own-refunds" House(Money, "refund") => payments::book_own_refund;
+    POST "/orders/{order}/own-refunds" House(Money, "refund") => payments::record_manual_refund;
     GET "/showtimes/{showtime}/transfer" House(Sales) => payments::transfer_terms;
     POST "/showtimes/{showtime}/transfer" House(Sales, "sale") => payments::offer_transfer;
     DELETE "/showtimes/{showtime}/transfer" House(Sales, "sale") => payments::stop_transfers;
-    POST "/webhooks/payments/{provider}" Anybody => payments::take_notice;
-    POST "/sandbox/payments/{reference}" Anybody => payments::play_sandbox;
+    POST "/webhooks/payments/{provider}" Anybody => payments::receive_webhook;
+    POST "/sandbox/payments/{reference}" Anybody => payments::simulate_payment;
     GET "/ledger" House(Money) => ledger::show;
-    POST "/statements" House(Money, "statement") => ledger::load_statement;
+    POST "/statements" House(Money, "statement") => ledger::import_statement;
     POST "/payouts" House(Money) => ledger::compare_payout;
     GET "/orders/{order}/passes.pdf" OwnerOrHouse(Orders) => emails::pdf;
     GET "/orders/{order}/calendar.ics" OwnerOrHouse(Orders) => emails::calendar;
@@ -194,11 +194,11 @@ table! {
     POST "/showtimes/{showtime}/queue/entries/{ticket}/contact" Owner => emails::set_contact;
     GET "/mails" House(Post) => emails::list;
     PATCH "/mails" House(Post, "mail") => emails::set_colour;
-    POST "/mails/{kind}/{language}" House(Post, "mail") => emails::set_wording;
-    DELETE "/mails/{kind}/{language}" House(Post, "mail") => emails::reset_wording;
+    POST "/mails/{kind}/{language}" House(Post, "mail") => emails::set_template;
+    DELETE "/mails/{kind}/{language}" House(Post, "mail") => emails::reset_template;
     POST "/mails/{kind}/{language}/test" House(Post, "mail") => emails::test;
     GET "/showtimes/{showtime}/messages" House(Sales) => emails::messages;
-    POST "/showtimes/{showtime}/messages" House(Sales, "message") => emails::write;
+    POST "/showtimes/{showtime}/messages" House(Sales, "message") => emails::send_message;
     POST "/orders/{order}/resend" House(Orders, "resend") => emails::resend;
     GET "/orders/{order}/bounces" House(Orders) => emails::bounces;
     POST "/webhook-endpoints" House(Post, "webhook") => webhooks::add;
@@ -206,17 +206,17 @@ table! {
     GET "/webhook-endpoints/{endpoint}" House(Post) => webhooks::show;
     PATCH "/webhook-endpoints/{endpoint}" House(Post, "webhook") => webhooks::change;
     DELETE "/webhook-endpoints/{endpoint}" House(Post, "webhook") => webhooks::remove;
-    POST "/webhook-endpoints/{endpoint}/secret" House(Post, "webhook") => webhooks::renew_secret;
+    POST "/webhook-endpoints/{endpoint}/secret" House(Post, "webhook") => webhooks::rotate_secret;
     POST "/webhook-endpoints/{endpoint}/test" House(Post, "webhook") => webhooks::test;
     GET "/webhook-endpoints/{endpoint}/deliveries" House(Post) => webhooks::deliveries;
     POST "/webhook-endpoints/{endpoint}/deliveries/{delivery}/replay" House(Post, "webhook") => webhooks::replay;
-    GET "/admin/organisations" Admin => teams::houses;
-    POST "/admin/organisations" Admin => teams::add_house;
-    PATCH "/admin/organisations/{organisation}" Admin => teams::change_house;
+    GET "/admin/organisations" Admin => teams::list_organisations;
+    POST "/admin/organisations" Admin => teams::add_organisation;
+    PATCH "/admin/organisations/{organisation}" Admin => teams::change_organisation;
     POST "/admin/organisations/{organisation}/invitations" Admin => teams::invite_to;
     POST "/admin/sign-outs" Admin => teams::sign_account_out;
     GET "/admin/sinks" Admin => webhooks::sinks;
-    POST "/admin/sinks/{sink}/dead-letters" Admin => webhooks::mend;
+    POST "/admin/sinks/{sink}/dead-letters" Admin => webhooks::resolve_dead_letters;
     DELETE "/admin/sinks/{sink}" Admin => webhooks::remove_sink;
     GET "/admin/cluster" Admin => admin::cluster;
     POST "/admin/nodes" Admin => admin::add;
@@ -225,7 +225,7 @@ table! {
     DELETE "/admin/nodes/{id}/drain" Admin => admin::activate;
     POST "/admin/rebalance" Admin => admin::rebalance;
     POST "/admin/groups/{id}/transfer" Admin => admin::transfer;
-    GET "/openapi.json" Anybody => show_document;
+    GET "/openapi.json" Anybody => get_openapi;
 }
 
 table! {
@@ -251,11 +251,11 @@ pub fn openapi() -> serde_json::Result<String> {
 }
 
 /// `GET /openapi.json`
-async fn show_document(State(desk): State<Arc<Desk>>, headers: HeaderMap) -> Result<Response, Problem> {
+async fn get_openapi(State(app): State<Arc<AppState>>, headers: HeaderMap) -> Result<Response, Problem> {
     static BODY: LazyLock<serde_json::Result<TaggedBody>> =
         LazyLock::new(|| serde_json::to_vec(&*DOCUMENT).map(TaggedBody::new));
-    let body = desk.heavy.run(|| BODY.as_ref()).await?.map_err(Problem::internal)?;
-    body.answer(&headers, &desk.heavy, Media::Json, "public, max-age=60").await
+    let body = app.blocking_pool.run(|| BODY.as_ref()).await?.map_err(Problem::internal)?;
+    body.respond(&headers, &app.blocking_pool, Media::Json, "public, max-age=60").await
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! OAuth 2 and OpenID Connect for programs.
 
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::http::responses::json;
 use crate::http::extract::read_body;
 use crate::http::problem::Problem;
@@ -21,9 +21,9 @@ const LEN_MAX: usize = 8 << 10;
 struct Parameters(Vec<(String, String)>);
 
 impl Parameters {
-    async fn of(request: Request, desk: &Desk) -> Result<Self, Problem> {
+    async fn of(request: Request, app: &AppState) -> Result<Self, Problem> {
         let bytes = match *request.method() {
-            Method::POST => read_body(request, desk, LEN_MAX).await?,
+            Method::POST => read_body(request, app, LEN_MAX).await?,
             _ => request.uri().query().unwrap_or_default().to_owned().into(),
         };
         Ok(Self(form_urlencoded::parse(&bytes).into_owned().collect()))
@@ -37,14 +37,14 @@ impl Parameters {
 }
 
 /// `GET /.well-known/openid-configuration`
-pub(super) async fn configuration(State(desk): State<Arc<Desk>>) -> Result<Response, Problem> {
+pub(super) async fn configuration(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
     // The keys know whether tokens name the public address yet.
-    desk.tokens.ring().await?;
-    let (site, scopes) = (desk.site(), Scope::ALL.into_iter().filter(|scope| *scope != Scope::Team).map(Scope::as_str));
+    app.tokens.ring().await?;
+    let (site, scopes) = (app.site(), Scope::ALL.into_iter().filter(|scope| *scope != Scope::Team).map(Scope::as_str));
     json(
         StatusCode::OK,
         &json!({
-            "issuer": desk.tokens.issuer(),
+            "issuer": app.tokens.issuer(),
             "jwks_uri": site.url("/.well-known/jwks.json"),
             "authorization_endpoint": site.url("/api/v1/auth/authorize"),
             "token_endpoint": site.url("/api/v1/auth/token"),
@@ -65,11 +65,11 @@ pub(super) async fn configuration(State(desk): State<Arc<Desk>>) -> Result<Respo
 }
 
 /// `GET` and `POST /auth/authorize`
-pub(super) async fn authorize(State(desk): State<Arc<Desk>>, request: Request) -> Result<Response, Problem> {
-    let parameters = Parameters::of(request, &desk).await?;
-    let asked = desk.read_authorization(|name| parameters.text(name)).await?;
+pub(super) async fn authorize(State(app): State<Arc<AppState>>, request: Request) -> Result<Response, Problem> {
+    let parameters = Parameters::of(request, &app).await?;
+    let asked = app.parse_authorization_request(|name| parameters.text(name)).await?;
     let next = match asked.error {
-        Some(_) => desk.answer_authorization(&asked, None).await?,
+        Some(_) => app.authorization_redirect_url(&asked, None).await?,
         None => format!(
             "/account/authorize?{}",
             form_urlencoded::Serializer::new(String::new()).extend_pairs(&parameters.0).finish()
@@ -79,7 +79,7 @@ pub(super) async fn authorize(State(desk): State<Arc<Desk>>, request: Request) -
 }
 
 /// `POST /auth/token`
-pub(super) async fn token(State(desk): State<Arc<Desk>>, request: Request) -> Result<Response, Problem> {
+pub(super) async fn token(State(app): State<Arc<AppState>>, request: Request) -> Result<Response, Problem> {
     let basic = request.headers().get(header::AUTHORIZATION).and_then(|value| {
         let (_, encoded) =
             value.to_str().ok()?.split_once(' ').filter(|(scheme, _)| scheme.eq_ignore_ascii_case("basic"))?;
@@ -87,13 +87,13 @@ pub(super) async fn token(State(desk): State<Arc<Desk>>, request: Request) -> Re
         let pair = String::from_utf8(BASE64_STANDARD.decode(encoded).ok()?).ok()?.replacen(':', "=", 1);
         form_urlencoded::parse(pair.as_bytes()).into_owned().next()
     });
-    let parameters = Parameters::of(request, &desk).await?;
+    let parameters = Parameters::of(request, &app).await?;
     let posted = ["client_id", "client_secret"].map(|name| parameters.text(name).unwrap_or_default()).into();
     let client = basic.as_ref().map_or(posted, |(id, secret)| (id.as_str(), secret.as_str()));
-    json(StatusCode::OK, &desk.grant_token(client, |name| parameters.text(name)).await?)
+    json(StatusCode::OK, &app.issue_oauth_token(client, |name| parameters.text(name)).await?)
 }
 
 /// `GET /auth/userinfo`
-pub(super) async fn user_info(State(desk): State<Arc<Desk>>, headers: HeaderMap) -> Result<Response, Problem> {
-    json(StatusCode::OK, &desk.user_info(bearer(&headers)?.unwrap_or_default()).await?)
+pub(super) async fn user_info(State(app): State<Arc<AppState>>, headers: HeaderMap) -> Result<Response, Problem> {
+    json(StatusCode::OK, &app.get_oidc_user_info(bearer(&headers)?.unwrap_or_default()).await?)
 }

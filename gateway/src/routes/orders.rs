@@ -1,6 +1,6 @@
 //! Orders, their passes and their refunds.
 
-use crate::services::{Desk, OrderHere, Part, Repayment};
+use crate::services::{AppState, OrderWithShowtime, RefundSelection, NextRefundStatus};
 use crate::common::error::no_such_hold;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::{json, replayed};
@@ -21,7 +21,7 @@ use vestibule_notifications::passes::{Pass, Spot};
 
 /// `POST /orders`
 pub(super) async fn create(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     ReaderLanguage(language): ReaderLanguage,
@@ -29,70 +29,70 @@ pub(super) async fn create(
 ) -> Result<Response, Problem> {
     key.required()?;
     let hold = input.hold_id.parse().map_err(|_| no_such_hold())?;
-    let done = desk.place_order(caller, hold, (&input.email, input.name.as_deref()), language, &key).await?;
-    answer(StatusCode::CREATED, &done.value, done.replayed)
+    let written = app.place_order(caller, hold, (&input.email, input.name.as_deref()), language, &key).await?;
+    order_response(StatusCode::CREATED, &written.value, written.replayed)
 }
 
 /// `GET /orders/{id}`
 pub(super) async fn show(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let value = desk.see_order(caller, id).await?;
-    answer(StatusCode::OK, &value, false)
+    let value = app.get_order(caller, id).await?;
+    order_response(StatusCode::OK, &value, false)
 }
 
 /// `GET /orders/{id}/passes`
 pub(super) async fn passes(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let (here, passes) = desk.see_passes(caller, id).await?;
+    let (here, passes) = app.get_order_passes(caller, id).await?;
     let body = |pass| pass_body(pass, &here);
     json(StatusCode::OK, &PassList { items: passes.into_iter().map(body).collect() })
 }
 
 /// `POST /orders/{id}/cancel`
 pub(super) async fn cancel(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let done = desk.cancel_order(caller, id, &key).await?;
-    answer(StatusCode::OK, &done.value, done.replayed)
+    let written = app.cancel_order(caller, id, &key).await?;
+    order_response(StatusCode::OK, &written.value, written.replayed)
 }
 
 /// `POST /orders/{id}/refunds`, by the organiser.
 pub(super) async fn refund(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<RefundInput>,
 ) -> Result<Response, Problem> {
-    let (part, keeps_places, reason) = refund_of(input)?;
-    let done = desk.refund_order(caller, id, part, keeps_places, reason, &key).await?;
-    let order = order_body(&done.value);
+    let (part, keeps_places, reason) = parse_refund(input)?;
+    let written = app.refund_order(caller, id, part, keeps_places, reason, &key).await?;
+    let order = order_body(&written.value);
     // The refund is made whether or not this can be read.
-    let by_hand = match desk.see_money(&done.value, false).await.ok().and_then(|money| money.repayment) {
-        Some(repayment) => matches!(repayment, Repayment::ByHand(_)),
-        None => !desk.abilities_of(done.value.showtime.info.organisation).refunds,
+    let by_hand = match app.get_order_payment_status(&written.value, false).await.ok().and_then(|money| money.repayment) {
+        Some(repayment) => matches!(repayment, NextRefundStatus::Manual(_)),
+        None => !app.provider_capabilities(written.value.showtime.info.organisation).refunds,
     };
     let paid_back_by = if by_hand { Payer::Organizer } else { Payer::Provider };
-    Ok(replayed(json(StatusCode::ACCEPTED, &RefundedBody { order, paid_back_by })?, done.replayed))
+    Ok(replayed(json(StatusCode::ACCEPTED, &RefundedBody { order, paid_back_by })?, written.replayed))
 }
 
-pub(super) fn answer(status: StatusCode, order: &OrderHere, was_replayed: bool) -> Result<Response, Problem> {
+pub(super) fn order_response(status: StatusCode, order: &OrderWithShowtime, was_replayed: bool) -> Result<Response, Problem> {
     Ok(replayed(json(status, &order_body(order))?, was_replayed))
 }
 
-fn pass_body(pass: Pass, OrderHere { order, name, showtime }: &OrderHere) -> PassBody {
-    let (layout, particulars) = (&showtime.layout, showtime.particulars());
-    let seating = showtime.seating(particulars.prices_of(order.hold));
+fn pass_body(pass: Pass, OrderWithShowtime { order, name, showtime }: &OrderWithShowtime) -> PassBody {
+    let (layout, terms) = (&showtime.layout, showtime.terms());
+    let seating = showtime.seating(terms.prices_of(order.hold));
     let named = |id: &str, category: CategoryId| SeatBody::new(id, category, seating);
     let (seat, area) = match pass.spot {
         Spot::Seat(id) => {
@@ -115,21 +115,21 @@ fn pass_body(pass: Pass, OrderHere { order, name, showtime }: &OrderHere) -> Pas
 }
 
 /// What the refund is for, whether the buyer keeps those places, and the reason.
-fn refund_of(input: RefundInput) -> Result<(Part, bool, String), Problem> {
+fn parse_refund(input: RefundInput) -> Result<(RefundSelection, bool, String), Problem> {
     let part = match (input.seats, input.places, input.amount) {
-        (None, None, None) => Part::Whole,
-        (Some(seats), None, None) => Part::Seats(seats),
-        (None, Some(PlacesInput { area, quantity }), None) => Part::Area { area, quantity },
+        (None, None, None) => RefundSelection::Whole,
+        (Some(seats), None, None) => RefundSelection::Seats(seats),
+        (None, Some(PlacesInput { area, quantity }), None) => RefundSelection::Area { area, quantity },
         (None, None, Some(_)) if input.keep_seats == Some(false) => {
             let detail = "an amount takes no seats back: name the seats or places, or the whole order";
             return Err(Problem::new(Code::OutOfBounds, detail).with("field", "keepSeats"));
         }
-        (None, None, Some(amount)) => Part::Amount(amount.into()),
+        (None, None, Some(amount)) => RefundSelection::Amount(amount.into()),
         _ => return Err(Problem::malformed("only one of seats, places and amount can be given back at a time")),
     };
     Ok((part, input.keep_seats.unwrap_or(false), input.reason))
 }
 
-pub(super) fn order_body(OrderHere { order, name, showtime }: &OrderHere) -> OrderBody {
-    OrderBody::new(order, name.as_deref(), showtime.seating(showtime.particulars().prices_of(order.hold)))
+pub(super) fn order_body(OrderWithShowtime { order, name, showtime }: &OrderWithShowtime) -> OrderBody {
+    OrderBody::new(order, name.as_deref(), showtime.seating(showtime.terms().prices_of(order.hold)))
 }

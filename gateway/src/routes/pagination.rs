@@ -6,15 +6,15 @@ use crate::http::problem::Problem;
 /// The page that a query asks for, of a list that is sorted by `key`, and the key after which the next one begins.
 /// Without a limit it is the whole rest of the list. A limit that is not a positive number counts as none, because these
 /// lists were released before they had pages and ignored the parameter then.
-pub(super) fn page<T, K: Ord>(
+pub(super) fn paginate<T, K: Ord>(
     mut items: Vec<T>,
     query: &Query,
-    read: impl Fn(&str) -> Option<K>,
+    parse_cursor: impl Fn(&str) -> Option<K>,
     key: impl Fn(&T) -> K,
 ) -> Result<(Vec<T>, Option<K>), Problem> {
     if let Some(cursor) = query.text("cursor") {
         let invalid = || Problem::malformed("the parameter cursor is not valid").with("field", "cursor");
-        let after = read(cursor).ok_or_else(invalid)?;
+        let after = parse_cursor(cursor).ok_or_else(invalid)?;
         items.retain(|item| key(item) > after);
     }
     let limit = query.text("limit").and_then(|limit| limit.parse::<usize>().ok()).filter(|&limit| limit > 0);

@@ -1,7 +1,7 @@
 //! Payments, transfers, and what providers send.
 
-use super::orders::{answer, order_body};
-use crate::services::{Desk, Done, Instructions, Moved, OrderHere, Paid, Sent, Stage, return_path};
+use super::orders::{order_response, order_body};
+use crate::services::{AppState, WriteResult, BankTransferDetails, ManualTransaction, OrderWithShowtime, CardPaymentResult, HostedPayment, PaymentStage, return_path};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::{json, replayed};
 use crate::http::extract::{Body, Id, NoBody, day, read_body};
@@ -23,11 +23,11 @@ use vestibule_payments::Status;
 use vestibule_payments::sandbox::Choice;
 
 /// The longest notice, in bytes. Providers send some kilobytes.
-const NOTICE_LEN_MAX: usize = 256 << 10;
+const WEBHOOK_LEN_MAX: usize = 256 << 10;
 
 /// `POST /orders/{id}/payments`
 pub(super) async fn pay(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
@@ -36,33 +36,33 @@ pub(super) async fn pay(
     key.required()?;
     match input.method {
         PaymentMethod::Card { token: Some(card) } => {
-            let done = desk.pay(caller, id, &card, &key).await?;
-            Ok(replayed(paid(&done.value)?, done.replayed))
+            let written = app.pay_by_card(caller, id, &card, &key).await?;
+            Ok(replayed(paid_response(&written.value)?, written.replayed))
         }
         PaymentMethod::Card { token: None } => {
-            let Sent { payment, stage, here } = desk.pay_away(caller, id, &key).await?;
+            let HostedPayment { payment, stage, loaded: here } = app.start_hosted_payment(caller, id, &key).await?;
             let (status, redirect_url) = match stage {
-                Stage::Over(outcome) => return paid(&Paid { payment, outcome, here }),
-                Stage::Away(path) if path.starts_with('/') => {
-                    (PaymentProgress::RequiresAction, Some(desk.site().url(&path)))
+                PaymentStage::Finished(outcome) => return paid_response(&CardPaymentResult { payment, outcome, loaded: here }),
+                PaymentStage::Redirect(path) if path.starts_with('/') => {
+                    (PaymentProgress::RequiresAction, Some(app.site().url(&path)))
                 }
-                Stage::Away(url) => (PaymentProgress::RequiresAction, Some(url)),
-                Stage::Pending => (PaymentProgress::Pending, None),
+                PaymentStage::Redirect(url) => (PaymentProgress::RequiresAction, Some(url)),
+                PaymentStage::Pending => (PaymentProgress::Pending, None),
             };
-            json(StatusCode::ACCEPTED, &PaymentUnderWayBody { redirect_url, ..under_way(&here, Some(payment), status) })
+            json(StatusCode::ACCEPTED, &PaymentUnderWayBody { redirect_url, ..pending_body(&here, Some(payment), status) })
         }
         PaymentMethod::Transfer {} => {
-            let here = desk.await_transfer(caller, id).await?.value;
-            let transfer = desk.see_money(&here, false).await?.transfer.and_then(transfer_body);
+            let here = app.await_transfer(caller, id).await?.value;
+            let transfer = app.get_order_payment_status(&here, false).await?.transfer.and_then(transfer_body);
             json(
                 StatusCode::ACCEPTED,
-                &PaymentUnderWayBody { transfer, ..under_way(&here, None, PaymentProgress::AwaitingTransfer) },
+                &PaymentUnderWayBody { transfer, ..pending_body(&here, None, PaymentProgress::AwaitingTransfer) },
             )
         }
     }
 }
 
-fn paid(Paid { payment, outcome, here }: &Paid) -> Result<Response, Problem> {
+fn paid_response(CardPaymentResult { payment, outcome, loaded: here }: &CardPaymentResult) -> Result<Response, Problem> {
     let body = PaidBody {
         payment_id: payment.to_string(),
         order_id: here.order.order.to_string(),
@@ -73,7 +73,7 @@ fn paid(Paid { payment, outcome, here }: &Paid) -> Result<Response, Problem> {
     json(StatusCode::OK, &body)
 }
 
-fn under_way(here: &OrderHere, payment: Option<PaymentId>, status: PaymentProgress) -> PaymentUnderWayBody {
+fn pending_body(here: &OrderWithShowtime, payment: Option<PaymentId>, status: PaymentProgress) -> PaymentUnderWayBody {
     PaymentUnderWayBody {
         payment_id: payment.map(|payment| payment.to_string()),
         order_id: here.order.order.to_string(),
@@ -85,7 +85,7 @@ fn under_way(here: &OrderHere, payment: Option<PaymentId>, status: PaymentProgre
     }
 }
 
-fn transfer_body(Instructions { payee, reference, amount }: Instructions) -> Option<TransferBody> {
+fn transfer_body(BankTransferDetails { payee, reference, amount }: BankTransferDetails) -> Option<TransferBody> {
     let payee = payee?;
     let (code, bic) = (payee.code(amount, &reference), Some(payee.bic).filter(|bic| !bic.is_empty()));
     Some(TransferBody { account_holder: payee.holder, iban: payee.iban, bic, reference, amount: amount.into(), code })
@@ -93,19 +93,19 @@ fn transfer_body(Instructions { payee, reference, amount }: Instructions) -> Opt
 
 /// `GET /orders/{id}/transactions`
 pub(super) async fn transactions(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let here = desk.see_order(caller, id).await?;
-    let (money, is_staff) = (desk.see_money(&here, false).await?, caller.is_staff_of(here.showtime.info.organisation));
+    let here = app.get_order(caller, id).await?;
+    let (money, is_staff) = (app.get_order_payment_status(&here, false).await?, caller.is_staff_of(here.showtime.info.organisation));
     let items = money.view.dealings.transactions.iter().map(|it| TransactionBody::new(it, is_staff)).collect();
     json(StatusCode::OK, &TransactionList { items, transfer: money.transfer.and_then(transfer_body) })
 }
 
 /// `POST /orders/{id}/transfers`
 pub(super) async fn confirm_transfer(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
@@ -113,14 +113,14 @@ pub(super) async fn confirm_transfer(
 ) -> Result<Response, Problem> {
     key.required()?;
     let day = input.day.map(|text| day("day", &text)).transpose()?;
-    let moved = Moved { amount: input.amount.into(), day, note: input.note.unwrap_or_default() };
-    let done = desk.confirm_transfer(caller, id, (moved, input.line_id.as_deref()), &key).await?;
-    answer(StatusCode::OK, &done.value, done.replayed)
+    let moved = ManualTransaction { amount: input.amount.into(), day, note: input.note.unwrap_or_default() };
+    let written = app.confirm_transfer(caller, id, (moved, input.line_id.as_deref()), &key).await?;
+    order_response(StatusCode::OK, &written.value, written.replayed)
 }
 
 /// `POST /orders/{id}/own-refunds`
-pub(super) async fn book_own_refund(
-    State(desk): State<Arc<Desk>>,
+pub(super) async fn record_manual_refund(
+    State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
@@ -128,81 +128,81 @@ pub(super) async fn book_own_refund(
 ) -> Result<Response, Problem> {
     key.required()?;
     let day = input.day.map(|text| day("day", &text)).transpose()?;
-    let moved = Moved { amount: input.amount.into(), day, note: input.reference.unwrap_or_default() };
+    let moved = ManualTransaction { amount: input.amount.into(), day, note: input.reference.unwrap_or_default() };
     let way = match input.way {
         OwnWay::Transfer => BY_TRANSFER,
         OwnWay::Cash => "cash",
     };
-    let done = desk.book_own_refund(caller, id, (moved, way), &key).await?;
-    answer(StatusCode::OK, &done.value, done.replayed)
+    let written = app.record_manual_refund(caller, id, (moved, way), &key).await?;
+    order_response(StatusCode::OK, &written.value, written.replayed)
 }
 
 /// `GET /showtimes/{id}/transfer`
 pub(super) async fn transfer_terms(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let (terms, _) = desk.see_transfer_terms(caller, id).await?;
+    let (terms, _) = app.get_transfer_terms(caller, id).await?;
     json(StatusCode::OK, &TransferTermsBody { days: terms.map(|it| it.days), until: terms.map(|it| Time(it.until)) })
 }
 
 /// `POST /showtimes/{id}/transfer`
 pub(super) async fn offer_transfer(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<TransferTermsInput>,
 ) -> Result<Response, Problem> {
     let terms = TransferTerms { days: input.days, until: input.until.0 };
-    Ok(nothing(&desk.offer_transfer(caller, id, &key, Some(terms)).await?))
+    Ok(no_content(&app.offer_transfer(caller, id, &key, Some(terms)).await?))
 }
 
 /// `DELETE /showtimes/{id}/transfer`
 pub(super) async fn stop_transfers(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    Ok(nothing(&desk.offer_transfer(caller, id, &key, None).await?))
+    Ok(no_content(&app.offer_transfer(caller, id, &key, None).await?))
 }
 
-fn nothing(done: &Done<()>) -> Response {
-    replayed(StatusCode::NO_CONTENT.into_response(), done.replayed)
+fn no_content(written: &WriteResult<()>) -> Response {
+    replayed(StatusCode::NO_CONTENT.into_response(), written.replayed)
 }
 
 /// `POST /webhooks/payments/{provider}`: the signature is of the bytes as they came.
-pub(super) async fn take_notice(
-    State(desk): State<Arc<Desk>>,
+pub(super) async fn receive_webhook(
+    State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     request: Request,
 ) -> Result<Response, Problem> {
     let headers = request.headers().clone();
-    let body = read_body(request, &desk, NOTICE_LEN_MAX.min(desk.config.body_len_max)).await?;
+    let body = read_body(request, &app, WEBHOOK_LEN_MAX.min(app.config.body_len_max)).await?;
     let headers: Vec<_> =
         headers.iter().filter_map(|(name, value)| Some((name.as_str(), value.to_str().ok()?))).collect();
-    desk.take_notice(&name, &headers, &body).await?;
+    app.handle_provider_webhook(&name, &headers, &body).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
 /// `POST /sandbox/payments/{reference}`
-pub(super) async fn play_sandbox(
-    State(desk): State<Arc<Desk>>,
+pub(super) async fn simulate_payment(
+    State(app): State<Arc<AppState>>,
     Path(reference): Path<String>,
     Body(input): Body<SandboxInput>,
 ) -> Result<Response, Problem> {
     let choice = Choice::named(&input.action, input.notices.as_deref(), input.refunds.as_deref());
     let choice = choice
         .map_err(|field| Problem::malformed(format!("{field}: the sandbox has no such choice")).with("field", field))?;
-    let found = desk.test_payment(&reference, Some(choice)).await?;
+    let found = app.visit_sandbox_payment(&reference, Some(choice)).await?;
     let status = match found.status {
         Status::Paid { .. } => "paid",
         Status::Failed => "failed",
         Status::Expired => "expired",
         Status::Unknown | Status::Open | Status::Pending => "pending",
     };
-    json(StatusCode::OK, &SandboxBody { status, return_url: desk.site().url(&return_path(found.order, found.payment)) })
+    json(StatusCode::OK, &SandboxBody { status, return_url: app.site().url(&return_path(found.order, found.payment)) })
 }

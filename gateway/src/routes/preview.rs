@@ -1,6 +1,6 @@
 //! Shows what would be made from a file: a seating plan, or a seat list from a box office.
 
-use crate::services::{Desk, VenueFile, understand};
+use crate::services::{AppState, VenueFile, parse_venue_file};
 use crate::http::responses::json_bytes;
 use crate::http::extract::{Query, read_body};
 use crate::http::problem::Problem;
@@ -17,13 +17,13 @@ use vestibule_api::bodies::preview::{
 use vestibule_api::bodies::venues::areas_on_sale;
 use vestibule_api::bodies::venues::{Severity, remarks};
 use vestibule_engine::plan::{Answer, Question};
-use vestibule_engine::{SEAT_COMPANION, SEAT_KEPT_BACK, SEAT_WHEELCHAIR, SeatMap};
+use vestibule_engine::{SEAT_COMPANION, SEAT_BLOCKED, SEAT_WHEELCHAIR, SeatMap};
 use vestibule_seatlist::{CategoryPrice, Price};
 use vestibule_web::minor_digits;
 
 /// `POST /venues/preview`: stores nothing. `POST /venues` accepts the `plan` in the response.
 pub(super) async fn show(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     caller: Caller,
     query: Query,
     request: Request,
@@ -38,17 +38,17 @@ pub(super) async fn show(
     let answers = Answer::list(query.text("answers").unwrap_or_default());
     let answers = answers.map_err(|why| Problem::malformed(format!("answers: {why}")).with("field", "answers"))?;
     let is_csv = media.starts_with("text/csv");
-    let body = read_body(request, &desk, desk.config.plan_len_max).await?;
-    let understood = desk.file_work.run(move || describe(&understand(&body, is_csv, &answers)?)).await??;
+    let body = read_body(request, &app, app.config.plan_len_max).await?;
+    let understood = app.file_pool.run(move || render_preview(&parse_venue_file(&body, is_csv, &answers)?)).await??;
     Ok(json_bytes(StatusCode::OK, understood.into(), HeaderValue::from_static("no-store")))
 }
 
-fn asked((question, number): (&Question, usize)) -> SeatQuestion<'_> {
+fn question_body((question, number): (&Question, usize)) -> SeatQuestion<'_> {
     let Question { source, text, count, seats, answer, .. } = question;
     SeatQuestion { number, source, text, count: *count, seats, answer: answer.as_str() }
 }
 
-fn describe(file: &VenueFile) -> Result<Vec<u8>, Problem> {
+fn render_preview(file: &VenueFile) -> Result<Vec<u8>, Problem> {
     let map = file.map.as_ref();
     let preview = Preview {
         name: map.map(|map| map.name.as_str()),
@@ -57,7 +57,7 @@ fn describe(file: &VenueFile) -> Result<Vec<u8>, Problem> {
         categories: map.map(|map| categories(map, &file.prices)).unwrap_or_default(),
         areas: map.map(areas_on_sale).unwrap_or_default(),
         problems: [remarks(&file.problems, Severity::Error), remarks(&file.warnings, Severity::Warning)].concat(),
-        questions: file.questions.iter().zip(1..).map(asked).collect(),
+        questions: file.questions.iter().zip(1..).map(question_body).collect(),
         plan: file.plan.as_deref().filter(|_| file.problems.is_empty()),
     };
     serde_json::to_vec(&preview).map_err(Problem::internal)
@@ -73,7 +73,7 @@ fn sections(map: &SeatMap) -> Vec<PreviewSection<'_>> {
             seats: seats().count(),
             wheelchair: with(SEAT_WHEELCHAIR),
             companion: with(SEAT_COMPANION),
-            kept_back: with(SEAT_KEPT_BACK),
+            kept_back: with(SEAT_BLOCKED),
             rows: rows.collect(),
         }
     });
@@ -87,13 +87,13 @@ fn categories<'a>(map: &'a SeatMap, prices: &'a [CategoryPrice]) -> Vec<PreviewC
         prices.iter().filter_map(|it| Some((it.category.as_str(), it.price.as_ref()?))).collect();
     let categories = map.categories.iter().zip(seats);
     let category = |(category, seats): (&'a vestibule_engine::Category, usize)| {
-        let price = prices.get(category.name.as_str()).map(|price| money(price));
+        let price = prices.get(category.name.as_str()).map(|price| price_body(price));
         PreviewCategory { name: &category.name, seats, price }
     };
     categories.map(category).collect()
 }
 
-fn money(price: &Price) -> PreviewPrice<'_> {
+fn price_body(price: &Price) -> PreviewPrice<'_> {
     let digits = price.currency.as_deref().map_or(2, minor_digits);
     PreviewPrice { amount: price.minor_units(digits), currency: price.currency.as_deref() }
 }

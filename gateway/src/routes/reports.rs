@@ -1,7 +1,7 @@
 //! Figures, sales and guests, as JSON and as files for a spreadsheet.
 
-use crate::services::{COMPARED_MAX, Desk, Guests, ShowDemand};
-use crate::common::spreadsheet::{Kind, Table, export_text};
+use crate::services::{COMPARED_MAX, AppState, ShowtimeGuestList, DemandReport};
+use crate::common::spreadsheet::{ExportFormat, Table, export_text};
 use crate::common::time_zones;
 use crate::http::responses::json;
 use crate::http::extract::{Id, Query};
@@ -26,13 +26,13 @@ use vestibule_web::Language;
 const TITLE_LEN_MAX: usize = 60;
 
 /// `GET /showtimes/{id}/report`
-pub(super) async fn figures(
-    State(desk): State<Arc<Desk>>,
+pub(super) async fn sale_report(
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    let (report, calls) = futures::try_join!(desk.see_report(caller, id), desk.see_calls(id))?;
-    let now = desk.clock.now();
+    let (report, calls) = futures::try_join!(app.get_showtime_report(caller, id), app.get_queue_call_history(id))?;
+    let now = app.clock.now();
     let let_in = calls.map(|calls| LetInReport {
         last_minute: calls.in_last_minute(now),
         since: Time(calls.since),
@@ -65,46 +65,46 @@ pub(super) async fn figures(
 
 /// `GET /showtimes/{id}/figures`
 pub(super) async fn demand(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
 ) -> Result<Response, Problem> {
-    let kind = kind(&query)?;
-    let found = desk.see_demand(caller, id).await?;
-    let Some(kind) = kind else { return json(StatusCode::OK, &figures_body(&found)) };
-    let name = name_of(&desk, "figures", language, &found.showtime).await;
-    file(&desk, move || ShowDemand::table(&[found], language), kind, &name).await
+    let kind = parse_format(&query)?;
+    let found = app.get_demand_report(caller, id).await?;
+    let Some(kind) = kind else { return json(StatusCode::OK, &stats_body(&found)) };
+    let name = export_file_name(&app, "figures", language, &found.showtime).await;
+    export_response(&app, move || DemandReport::table(&[found], language), kind, &name).await
 }
 
 /// `GET /figures`: those of several showtimes.
 pub(super) async fn compare(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
 ) -> Result<Response, Problem> {
-    let (kind, house) = (kind(&query)?, caller.organiser()?.organisation()?);
+    let (kind, organisation) = (parse_format(&query)?, caller.organiser()?.organisation()?);
     let ids = match query.text("showtimeIds") {
         Some(ids) => ids.split(',').map(|id| id.trim().parse()).collect::<Result<_, _>>().map_err(|_| {
             Problem::malformed("showtimeIds: ids of showtimes, with commas between them").with("field", "showtimeIds")
         })?,
-        None => desk.showtimes_to_come(house).await?.into_iter().take(COMPARED_MAX).map(|(id, _)| id).collect(),
+        None => app.list_upcoming_showtimes(organisation).await?.into_iter().take(COMPARED_MAX).map(|(id, _)| id).collect(),
     };
-    let found = desk.compare_demand(caller, ids).await?;
+    let found = app.compare_demand(caller, ids).await?;
     let Some(kind) = kind else {
-        return json(StatusCode::OK, &FiguresList { items: found.iter().map(figures_body).collect() });
+        return json(StatusCode::OK, &FiguresList { items: found.iter().map(stats_body).collect() });
     };
     let name = slug(&format!(
         "{} {}",
         export_text("figures", "file", language),
-        time_zones::day(desk.clock.now(), &time_zones::named(None))
+        time_zones::day(app.clock.now(), &time_zones::named(None))
     ));
-    file(&desk, move || ShowDemand::table(&found, language), kind, &name).await
+    export_response(&app, move || DemandReport::table(&found, language), kind, &name).await
 }
 
-fn figures_body(found: &ShowDemand) -> FiguresBody {
+fn stats_body(found: &DemandReport) -> FiguresBody {
     let demand = &found.demand;
     let steps = found.steps().into_iter().map(|step| FiguresStep {
         step: step.name,
@@ -117,10 +117,10 @@ fn figures_body(found: &ShowDemand) -> FiguresBody {
     let [gross, returned, net] = found.money().map(MoneyBody::from);
     FiguresBody {
         showtime_id: found.showtime.id().to_string(),
-        title: found.bill.event.details.title.clone(),
+        title: found.cached_event.event.details.title.clone(),
         starts_at: Time(found.showtime.starts_at()),
         steps: steps.collect(),
-        paid_outside_queue: found.paid_outside(),
+        paid_outside_queue: found.paid_without_queue(),
         for_sale: demand.for_sale,
         sold: demand.sold,
         opened_at: demand.opened_at.map(Time),
@@ -134,24 +134,24 @@ fn figures_body(found: &ShowDemand) -> FiguresBody {
 
 /// `GET /showtimes/{id}/sales`: by day, channel and category.
 pub(super) async fn sales(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
 ) -> Result<Response, Problem> {
-    let kind = kind(&query)?;
-    let movements = desk.see_movements(caller, id).await?;
+    let kind = parse_format(&query)?;
+    let movements = app.get_revenue_report(caller, id).await?;
     if let Some(kind) = kind {
-        let name = name_of(&desk, "sales", language, &movements.showtime).await;
-        return file(&desk, move || movements.table(language), kind, &name).await;
+        let name = export_file_name(&app, "sales", language, &movements.showtime).await;
+        return export_response(&app, move || movements.table(language), kind, &name).await;
     }
-    let days = movements.by(|movement| movement.day).into_iter().map(|(day, sums)| {
+    let days = movements.totals_by(|movement| movement.day).into_iter().map(|(day, sums)| {
         let [gross, returned, net] = movements.money(sums).map(MoneyBody::from);
         MoneyOfDay { day: day.to_string(), gross, returned, net }
     });
     let days = days.collect();
-    let sales = desk.see_sales(caller, id).await?;
+    let sales = app.get_sales_report(caller, id).await?;
     let categories = &sales.showtime.layout.map.categories;
     let items = sales.sold.iter().map(|sold| SoldBody {
         day: sold.day.to_string(),
@@ -170,22 +170,22 @@ pub(super) async fn sales(
 
 /// `GET /showtimes/{id}/guests`: the guests, by last name.
 pub(super) async fn guests(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     ReaderLanguage(language): ReaderLanguage,
     query: Query,
 ) -> Result<Response, Problem> {
-    let kind = kind(&query)?;
-    let guests = desk.see_guests(caller, id).await?;
+    let kind = parse_format(&query)?;
+    let guests = app.get_guest_list(caller, id).await?;
     if let Some(kind) = kind {
-        let name = name_of(&desk, "guests", language, &guests.showtime).await;
-        return file(&desk, move || guests.table(language), kind, &name).await;
+        let name = export_file_name(&app, "guests", language, &guests.showtime).await;
+        return export_response(&app, move || guests.table(language), kind, &name).await;
     }
-    desk.file_work.run(move || list(&guests)).await?
+    app.file_pool.run(move || guest_list_response(&guests)).await?
 }
 
-fn list(guests: &Guests) -> Result<Response, Problem> {
+fn guest_list_response(guests: &ShowtimeGuestList) -> Result<Response, Problem> {
     let layout = &guests.showtime.layout;
     let items = guests.list.iter().map(|guest| {
         let areas = guest
@@ -201,25 +201,25 @@ fn list(guests: &Guests) -> Result<Response, Problem> {
             areas: areas.collect(),
         }
     });
-    json(StatusCode::OK, &GuestList { items: items.collect(), complete: guests.is_whole })
+    json(StatusCode::OK, &GuestList { items: items.collect(), complete: guests.is_complete })
 }
 
 /// The format of the file that is wanted, such as `?format=csv`. `None` for JSON.
-pub(super) fn kind(query: &Query) -> Result<Option<Kind>, Problem> {
+pub(super) fn parse_format(query: &Query) -> Result<Option<ExportFormat>, Problem> {
     match query.text("format") {
         None | Some("json") => Ok(None),
-        Some("csv") => Ok(Some(Kind::Csv)),
-        Some("xlsx") => Ok(Some(Kind::Xlsx)),
+        Some("csv") => Ok(Some(ExportFormat::Csv)),
+        Some("xlsx") => Ok(Some(ExportFormat::Xlsx)),
         Some(_) => Err(Problem::malformed("format: json, csv or xlsx").with("field", "format")),
     }
 }
 
 /// The name of a file about a showtime, such as `sales-hamlet-2026-12-24-1930`.
-async fn name_of(desk: &Desk, export: &str, language: Language, showtime: &Showtime) -> String {
+async fn export_file_name(app: &AppState, export: &str, language: Language, showtime: &Showtime) -> String {
     let (what, info) = (export_text(export, "file", language), &showtime.info);
-    let named = desk.on_the_bill(info.event).await.ok().and_then(|bill| {
-        let at = time_zones::local(showtime.starts_at(), &time_zones::named(bill.zone(info.venue)))?;
-        let title: String = bill.event.details.title.chars().take(TITLE_LEN_MAX).collect();
+    let named = app.cached_event(info.event).await.ok().and_then(|cached| {
+        let at = time_zones::local(showtime.starts_at(), &time_zones::named(cached.zone(info.venue)))?;
+        let title: String = cached.event.details.title.chars().take(TITLE_LEN_MAX).collect();
         Some(format!("{title} {} {:02}{:02}", at.date(), at.hour(), at.minute()))
     });
     slug(&format!("{what} {}", named.unwrap_or_else(|| showtime.id().to_string())))
@@ -233,14 +233,14 @@ pub(super) fn slug(text: &str) -> String {
 }
 
 /// Writes a file. It may take a second, so it does not run where tokens are signed: buyers wait for those.
-pub(super) async fn file(
-    desk: &Desk,
+pub(super) async fn export_response(
+    app: &AppState,
     table: impl FnOnce() -> Table + Send + 'static,
-    kind: Kind,
+    kind: ExportFormat,
     name: &str,
 ) -> Result<Response, Problem> {
-    let now = desk.clock.now();
-    let bytes = desk.file_work.run(move || table().write(kind, now)).await??;
+    let now = app.clock.now();
+    let bytes = app.file_pool.run(move || table().write(kind, now)).await??;
     let name = format!("attachment; filename=\"{name}.{}\"", kind.as_str());
     let headers = [
         (header::CONTENT_TYPE, HeaderValue::from_static(kind.content_type())),

@@ -1,9 +1,9 @@
 //! The seats, for buyers.
 
-use crate::services::Desk;
-use crate::http::optional_caller::Asker;
+use crate::services::AppState;
+use crate::http::optional_caller::OptionalCaller;
 use crate::http::extract::{Id, Query};
-use crate::http::negotiation::media_asked;
+use crate::http::negotiation::negotiate_media;
 use crate::http::problem::Problem;
 use axum::extract::State;
 use axum::response::Response;
@@ -20,18 +20,18 @@ use vestibule_engine::ShowtimeId;
 /// changes are not known (too long ago, of another history, or later than the group's last event), it has all seats, as
 /// without `?since=`, and `since` is `null`.
 pub(super) async fn show(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     query: Query,
-    asker: Asker,
+    caller: OptionalCaller,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let since: Option<Since> = query.parsed("since")?;
-    let showtime = desk.mirror.seats(id).await?;
-    asker.is_here(&desk, id);
-    showtime.caught_up(since).await;
-    let media = media_asked(&headers, Media::CompactSeats);
-    let rendered = showtime.rendered(media, since);
+    let showtime = app.cache.seats(id).await?;
+    caller.record_presence(&app, id);
+    showtime.wait_for_feed(since).await;
+    let media = negotiate_media(&headers, Media::CompactSeats);
+    let rendered = showtime.render_seats(media, since);
     let rendered = rendered.ok_or_else(|| Problem::new(Code::Unavailable, "the seats are not loaded yet"))?;
-    rendered.body.answer(&headers, &desk.heavy, media, "no-cache").await
+    rendered.body.respond(&headers, &app.blocking_pool, media, "no-cache").await
 }

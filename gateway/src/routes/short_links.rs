@@ -1,6 +1,6 @@
 //! The short link to the tickets of an order.
 
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::{json, replayed};
 use crate::http::extract::{Id, NoBody};
@@ -16,25 +16,25 @@ use vestibule_engine::OrderId;
 
 /// `GET /orders/{id}/short-link`
 pub(super) async fn show(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    answer(&desk, desk.link_code(caller, id).await?)
+    link_response(&app, app.get_ticket_link_code(caller, id).await?)
 }
 
 /// `POST /orders/{id}/short-link`
 pub(super) async fn renew(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
 ) -> Result<Response, Problem> {
-    let done = desk.renew_link(caller, id, &key).await?;
-    Ok(replayed(answer(&desk, done.value)?, done.replayed))
+    let written = app.renew_ticket_link(caller, id, &key).await?;
+    Ok(replayed(link_response(&app, written.value)?, written.replayed))
 }
 
-fn answer(desk: &Desk, code: String) -> Result<Response, Problem> {
-    json(StatusCode::OK, &ShortLinkBody { url: desk.site().url(&short_link(&code)), code })
+fn link_response(app: &AppState, code: String) -> Result<Response, Problem> {
+    json(StatusCode::OK, &ShortLinkBody { url: app.site().url(&short_link(&code)), code })
 }

@@ -1,14 +1,14 @@
 //! Showtimes: puts them on sale, and changes how they are sold.
 
 use super::drafts;
-use crate::services::{Answers, Crowd, Desk, Draft, NewShowtime, OwnGroup, SaleChange, Settings};
+use crate::services::{PublishOptions, ExpectedDemand, AppState, Draft, NewShowtime, DedicatedGroupStatus, SaleChange, FullSaleSettings};
 use crate::common::error::no_such_event;
 use crate::common::idempotency::IdempotencyKey;
-use crate::http::responses::{aged, json, json_bytes, replayed};
+use crate::http::responses::{with_age, json, json_bytes, replayed};
 use crate::http::etag::expected_version;
 use crate::http::extract::{Body, Id, OptionalBody, read_body, read_json};
 use crate::http::problem::Problem;
-use crate::http::session::AnyOrganiser;
+use crate::http::session::OptionalOrganiser;
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
 use axum::response::Response;
@@ -25,14 +25,14 @@ use vestibule_engine::ShowtimeId;
 
 /// `POST /showtimes`. With `draft`, it is not put on sale yet, and any member may be missing.
 pub(super) async fn create(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     request: Request,
 ) -> Result<Response, Problem> {
-    let body = read_body(request, &desk, desk.config.body_len_max).await?;
+    let body = read_body(request, &app, app.config.body_len_max).await?;
     if drafts::is_draft(&body) {
-        return drafts::begin(&desk, caller, key, read_json(&body)?).await;
+        return drafts::create(&app, caller, key, read_json(&body)?).await;
     }
     let input: ShowtimeInput = read_json(&body)?;
     let new = NewShowtime {
@@ -41,35 +41,35 @@ pub(super) async fn create(
         starts_at: input.starts_at.0,
         prices: amounts(input.prices),
         sale: input.sale.into(),
-        named: drafts::named(input.alongside.as_deref(), &input.replaces)?,
-        crowd: Crowd { expected_buyers: input.expected_buyers, own_group: input.own_group },
+        overlaps: drafts::parse_overlaps(input.alongside.as_deref(), &input.replaces)?,
+        crowd: ExpectedDemand { expected_buyers: input.expected_buyers, own_group: input.own_group },
     };
 
-    let done = desk.put_on_sale(caller, &key, new).await?;
+    let written = app.put_on_sale(caller, &key, new).await?;
 
-    let body = MadeShowtime::new(done.value.showtime, None);
-    Ok(replayed(json(StatusCode::CREATED, &body)?, done.replayed))
+    let body = MadeShowtime::new(written.value.showtime, None);
+    Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
 }
 
 /// `GET /showtimes/{id}`. A draft is visible to its own house only.
 pub(super) async fn show(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
-    AnyOrganiser(asked_by): AnyOrganiser,
+    OptionalOrganiser(asked_by): OptionalOrganiser,
 ) -> Result<Response, Problem> {
-    match (describe(&desk, id).await, asked_by) {
+    match (showtime_response(&app, id).await, asked_by) {
         (Err(problem), Some(caller)) if problem.code().is_absence() => {
-            drafts::answer(&desk, &desk.own_draft(caller, id).await?).await
+            drafts::draft_response(&app, &app.get_own_draft(caller, id).await?).await
         }
         (answer, _) => answer,
     }
 }
 
 /// Answers with a showtime that is on sale, or was.
-pub(super) async fn describe(desk: &Desk, id: ShowtimeId) -> Result<Response, Problem> {
-    let showtime = desk.mirror.showtime(id).await?;
+pub(super) async fn showtime_response(app: &AppState, id: ShowtimeId) -> Result<Response, Problem> {
+    let showtime = app.cache.showtime(id).await?;
     let status = showtime.status().await?;
-    let (info, billing, particulars) = (&showtime.info, showtime.billing(), showtime.particulars());
+    let (info, billing, terms) = (&showtime.info, showtime.schedule(), showtime.terms());
     let body = ShowtimeBody {
         showtime_id: id.to_string(),
         event_id: info.event.to_string(),
@@ -77,25 +77,25 @@ pub(super) async fn describe(desk: &Desk, id: ShowtimeId) -> Result<Response, Pr
         organisation_id: info.organisation.to_string(),
         seat_map_version: info.seat_map_version,
         starts_at: Time(billing.starts_at),
-        prices: price_list(&showtime.layout.map, &particulars.prices),
-        sale: sale_body(&desk.see_settings(&showtime, &status).await?),
+        prices: price_list(&showtime.layout.map, &terms.prices),
+        sale: sale_body(&app.get_sale_settings(&showtime, &status).await?),
         state: status.view.state.as_str(),
         seats: showtime.layout.index.seat_count(),
         group: showtime.group().0,
         moved: billing.moved.clone().map(|it| MovedBody { from: Time(it.from), at: Time(it.at), reason: it.reason }),
-        cancellation: particulars
+        cancellation: terms
             .cancellation
             .clone()
             .map(|it| CancellationBody { at: Time(it.at), reason: it.reason }),
     };
     let body = serde_json::to_vec(&body).map_err(Problem::internal)?;
     let response = json_bytes(StatusCode::OK, body.into(), HeaderValue::from_static("public, max-age=1"));
-    Ok(aged(response, &status))
+    Ok(with_age(response, &status))
 }
 
 /// `PATCH /showtimes/{id}/sale`
 pub(super) async fn update_sale(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
@@ -104,58 +104,58 @@ pub(super) async fn update_sale(
 ) -> Result<Response, Problem> {
     let change = SaleChange::from(input);
     change.check()?;
-    if desk.own_showtime(caller, id).await.is_err_and(|fault| fault.is_absence()) {
-        return drafts::update_sale(&desk, caller, key, &headers, desk.own_draft(caller, id).await?, change).await;
+    if app.get_own_showtime(caller, id).await.is_err_and(|error| error.is_not_found()) {
+        return drafts::update_sale(&app, caller, key, &headers, app.get_own_draft(caller, id).await?, change).await;
     }
-    let done = desk.change_settings(caller, id, &key, change).await?;
-    Ok(replayed(json(StatusCode::OK, &sale_body(&done.value))?, done.replayed))
+    let written = app.update_sale_settings(caller, id, &key, change).await?;
+    Ok(replayed(json(StatusCode::OK, &sale_body(&written.value))?, written.replayed))
 }
 
-fn sale_body(settings: &Settings) -> SaleBody {
+fn sale_body(settings: &FullSaleSettings) -> SaleBody {
     SaleBody::new(&settings.sale, settings.accessible_opens_hours).limited_by_address(settings.limit_by_address)
 }
 
 /// `POST /showtimes/{id}/publish`; `If-Match` guards against a change since the draft was read.
 pub(super) async fn publish(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     headers: HeaderMap,
     OptionalBody(input): OptionalBody<PublishInput>,
 ) -> Result<Response, Problem> {
-    let named = drafts::named(input.alongside.as_deref(), &input.replaces)?;
+    let named = drafts::parse_overlaps(input.alongside.as_deref(), &input.replaces)?;
     // Once it is published there is no version to compare.
-    let draft = desk.own_draft(caller, id).await.ok();
+    let draft = app.get_own_draft(caller, id).await.ok();
     let seen = draft.as_ref().map(|draft| expected_version(&headers, draft.version)).transpose()?;
     // Who saves an opening that has passed already wants to sell at once.
     let is_meant = |draft: &Draft| draft.outline.sale.opens_at.is_some_and(|at| at <= draft.changed_at);
-    let answers = Answers { opens_now: input.open_now || draft.as_ref().is_some_and(is_meant), named };
-    let done = desk.publish_draft(caller, &key, id, seen.flatten(), &answers).await?;
-    Ok(replayed(describe(&desk, done.value).await?, done.replayed))
+    let answers = PublishOptions { opens_now: input.open_now || draft.as_ref().is_some_and(is_meant), overlaps: named };
+    let written = app.publish_draft(caller, &key, id, seen.flatten(), &answers).await?;
+    Ok(replayed(showtime_response(&app, written.value).await?, written.replayed))
 }
 
 /// `GET /showtimes/{id}/group`
-pub(super) async fn own_group(
-    State(desk): State<Arc<Desk>>,
+pub(super) async fn get_dedicated_group(
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
 ) -> Result<Response, Problem> {
-    group_answer(desk.see_own_group(caller, id).await?)
+    group_response(app.get_dedicated_group(caller, id).await?)
 }
 
 /// `POST /showtimes/{id}/group`
-pub(super) async fn choose_own_group(
-    State(desk): State<Arc<Desk>>,
+pub(super) async fn set_dedicated_group(
+    State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     key: IdempotencyKey,
     Body(OwnGroupInput { own }): Body<OwnGroupInput>,
 ) -> Result<Response, Problem> {
-    group_answer(desk.choose_own_group(caller, id, &key, own).await?)
+    group_response(app.set_dedicated_group(caller, id, &key, own).await?)
 }
 
-fn group_answer(OwnGroup { showtime, until, others, .. }: OwnGroup) -> Result<Response, Problem> {
+fn group_response(DedicatedGroupStatus { showtime, until, others, .. }: DedicatedGroupStatus) -> Result<Response, Problem> {
     let (showtime_id, group) = (showtime.to_string(), showtime.group().0);
     json(StatusCode::OK, &OwnGroupBody { showtime_id, group, own: until.is_some(), until: until.map(Time), others })
 }

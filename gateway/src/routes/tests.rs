@@ -23,7 +23,7 @@ fn every_route_is_described_once_and_nothing_else() {
 }
 
 /// Whether a sale can be changed like this.
-fn is_taken(change: Value) -> bool {
+fn is_accepted(change: Value) -> bool {
     let input: SaleInput = serde_json::from_value(change).expect("it can be read");
     let change = SaleChange::from(input);
     change.check().is_ok() && change.patch(&Sale::default()).is_ok_and(|patch| patch.validate().is_ok())
@@ -42,8 +42,8 @@ fn the_bounds_of_a_sale_are_those_that_hold() {
             };
             let Some(max) = member["maximum"].as_i64() else { continue };
             let min = member["minimum"].as_i64().expect("what has a highest value has a lowest");
-            assert!(is_taken(change(min)) && is_taken(change(max)), "{name}");
-            assert!(!is_taken(change(max + 1)) && (min == 0 || !is_taken(change(min - 1))), "{name}");
+            assert!(is_accepted(change(min)) && is_accepted(change(max)), "{name}");
+            assert!(!is_accepted(change(max + 1)) && (min == 0 || !is_accepted(change(min - 1))), "{name}");
             seen += 1;
         }
     }

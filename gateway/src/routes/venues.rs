@@ -1,12 +1,12 @@
 //! Venues and their layouts.
 
-use super::pagination::page;
-use crate::services::{Desk, NewVenue, text_of};
+use super::pagination::paginate;
+use crate::services::{AppState, NewVenue, decode_body_text};
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::json;
 use crate::http::responses::replayed;
 use crate::http::extract::{Id, Query, read_body, read_json};
-use crate::http::negotiation::media_asked;
+use crate::http::negotiation::negotiate_media;
 use crate::http::problem::Problem;
 use crate::tokens::Caller;
 use axum::extract::{Request, State};
@@ -35,17 +35,17 @@ fn invalid_plan(problems: &PlanProblems) -> Problem {
 
 /// `POST /venues`
 pub(super) async fn create(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     request: Request,
 ) -> Result<Response, Problem> {
     caller.organiser()?.organisation()?;
-    let body = read_body(request, &desk, desk.config.plan_len_max).await?;
-    let (new, read) = desk
-        .file_work
+    let body = read_body(request, &app, app.config.plan_len_max).await?;
+    let (new, read) = app
+        .file_pool
         .run(move || {
-            let input: VenueInput = read_json(text_of(&body)?.as_bytes())?;
+            let input: VenueInput = read_json(decode_body_text(&body)?.as_bytes())?;
             let VenueInput { name, city, country, plan, areas, time_zone } = input;
             let mut new = NewVenue { name, city, country, time_zone };
             new.check()?;
@@ -54,8 +54,8 @@ pub(super) async fn create(
         })
         .await??;
     let (map, zone) = (Arc::new(read.map), new.time_zone.clone());
-    let done = desk.make_venue(caller, &key, new, Arc::clone(&map)).await?;
-    let (venue, version) = done.value;
+    let written = app.create_venue(caller, &key, new, Arc::clone(&map)).await?;
+    let (venue, version) = written.value;
     let body = MadeVenue {
         venue_id: venue.to_string(),
         version,
@@ -65,13 +65,13 @@ pub(super) async fn create(
         categories: map.categories.iter().map(|category| category.name.as_str()).collect(),
         warnings: remarks(&read.warnings, Severity::Warning),
     };
-    Ok(replayed(json(StatusCode::CREATED, &body)?, done.replayed))
+    Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
 }
 
 /// `GET /venues`: the venues of the caller's house.
-pub(super) async fn list(State(desk): State<Arc<Desk>>, caller: Caller, query: Query) -> Result<Response, Problem> {
+pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
     let read = |text: &str| text.parse::<VenueId>().ok();
-    let (venues, next) = page(desk.own_venues(caller).await?, &query, read, |venue| venue.venue)?;
+    let (venues, next) = paginate(app.list_own_venues(caller).await?, &query, read, |venue| venue.venue)?;
     let items = venues.iter().map(|venue| VenueBody {
         venue_id: venue.venue.to_string(),
         name: &venue.name,
@@ -84,11 +84,11 @@ pub(super) async fn list(State(desk): State<Arc<Desk>>, caller: Caller, query: Q
 
 /// `GET /venues/{id}/seatmap`: for everybody; it never changes.
 pub(super) async fn seat_map(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Id(id): Id<VenueId>,
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
-    let layout = desk.mirror.layout(id).await?;
-    let media = media_asked(&headers, Media::CompactSeatMap);
-    layout.described(media).answer(&headers, &desk.heavy, media, "public, max-age=60").await
+    let layout = app.cache.layout(id).await?;
+    let media = negotiate_media(&headers, Media::CompactSeatMap);
+    layout.body(media).respond(&headers, &app.blocking_pool, media, "public, max-age=60").await
 }

@@ -1,7 +1,7 @@
 //! The endpoints of a house for webhooks, and dead letters for operators.
 
-use crate::services::Desk;
-use crate::services::{EndpointChange, LaneName, Logged};
+use crate::services::AppState;
+use crate::services::{EndpointChange, DeadLetterLaneId, WebhookLogEntry};
 use crate::common::error::out_of_bounds;
 use crate::common::idempotency::IdempotencyKey;
 use crate::http::responses::{json, replayed};
@@ -15,147 +15,147 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_api::bodies::webhooks::{
-    DeliveryBody, DeliveryList, EndpointBody, EndpointInput, EndpointList, EndpointPatch, MendAction, MendInput,
-    MendedBody, SecretInput,
+    DeliveryBody, DeliveryList, EndpointBody, EndpointInput, EndpointList, EndpointPatch, DeadLetterActionName, DeadLetterActionInput,
+    DeadLetterActionBody, SecretInput,
 };
 use vestibule_api::time::Time;
-use vestibule_engine::Remedy;
-use vestibule_notifications::{Endpoint, Off, endpoint_name};
+use vestibule_engine::DeadLetterAction;
+use vestibule_notifications::{Endpoint, DisabledReason, endpoint_name};
 
-type Answer = Result<Response, Problem>;
+type HandlerResult = Result<Response, Problem>;
 
-fn body(desk: &Desk, endpoint: &Endpoint) -> EndpointBody {
+fn body(app: &AppState, endpoint: &Endpoint) -> EndpointBody {
     EndpointBody {
         endpoint_id: endpoint_name(endpoint.id),
         url: endpoint.url.clone(),
         events: endpoint.events.clone(),
         enabled: endpoint.off.is_none(),
-        disabled_because: endpoint.off.map(Off::name),
+        disabled_because: endpoint.off.map(DisabledReason::name),
         created_at: Time(endpoint.created_at),
         secret: None,
-        former_secret_until: endpoint.former_until(desk.clock.now()).map(Time),
+        former_secret_until: endpoint.former_until(app.clock.now()).map(Time),
     }
 }
 
-fn with_secret(desk: &Desk, endpoint: &Endpoint) -> EndpointBody {
-    EndpointBody { secret: Some(endpoint.secret.0.clone()), ..body(desk, endpoint) }
+fn with_secret(app: &AppState, endpoint: &Endpoint) -> EndpointBody {
+    EndpointBody { secret: Some(endpoint.secret.0.clone()), ..body(app, endpoint) }
 }
 
-fn delivery_body(Logged { name, event, kind, tried }: Logged) -> DeliveryBody {
+fn delivery_body(WebhookLogEntry { name, event, kind, attempt: tried }: WebhookLogEntry) -> DeliveryBody {
     let (at, milliseconds, delivered) = (Time(tried.at), tried.took, tried.is_delivered);
     DeliveryBody { delivery_id: name, event_id: event, r#type: kind, at, milliseconds, delivered, result: tried.said }
 }
 
 /// `POST /webhook-endpoints`
 pub(super) async fn add(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     caller: Caller,
     key: IdempotencyKey,
     Body(input): Body<EndpointInput>,
-) -> Answer {
-    let done = desk.add_endpoint(caller, &key, &input.url, input.events).await?;
-    Ok(replayed(json(StatusCode::CREATED, &with_secret(&desk, &done.value))?, done.replayed))
+) -> HandlerResult {
+    let written = app.create_webhook_endpoint(caller, &key, &input.url, input.events).await?;
+    Ok(replayed(json(StatusCode::CREATED, &with_secret(&app, &written.value))?, written.replayed))
 }
 
 /// `GET /webhook-endpoints`
-pub(super) async fn list(State(desk): State<Arc<Desk>>, caller: Caller) -> Answer {
-    let items = desk.own_house(caller).await?.endpoints.iter().map(|endpoint| body(&desk, endpoint)).collect();
+pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller) -> HandlerResult {
+    let items = app.get_notification_settings(caller).await?.endpoints.iter().map(|endpoint| body(&app, endpoint)).collect();
     json(StatusCode::OK, &EndpointList { items })
 }
 
 /// `GET /webhook-endpoints/{id}`
-pub(super) async fn show(State(desk): State<Arc<Desk>>, Path(name): Path<String>, caller: Caller) -> Answer {
-    json(StatusCode::OK, &body(&desk, &desk.see_endpoint(caller, &name).await?))
+pub(super) async fn show(State(app): State<Arc<AppState>>, Path(name): Path<String>, caller: Caller) -> HandlerResult {
+    json(StatusCode::OK, &body(&app, &app.get_webhook_endpoint(caller, &name).await?))
 }
 
 /// `PATCH /webhook-endpoints/{id}`
 pub(super) async fn change(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
     Body(EndpointPatch { url, events, enabled }): Body<EndpointPatch>,
-) -> Answer {
-    let endpoint = desk.change_endpoint(caller, &name, EndpointChange { url, events, is_on: enabled }).await?;
-    json(StatusCode::OK, &body(&desk, &endpoint))
+) -> HandlerResult {
+    let endpoint = app.update_webhook_endpoint(caller, &name, EndpointChange { url, events, is_on: enabled }).await?;
+    json(StatusCode::OK, &body(&app, &endpoint))
 }
 
 /// `DELETE /webhook-endpoints/{id}`
 pub(super) async fn remove(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
     _: NoBody,
-) -> Answer {
-    desk.remove_endpoint(caller, &name).await?;
+) -> HandlerResult {
+    app.delete_webhook_endpoint(caller, &name).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
 /// `POST /webhook-endpoints/{id}/secret`
-pub(super) async fn renew_secret(
-    State(desk): State<Arc<Desk>>,
+pub(super) async fn rotate_secret(
+    State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
     key: IdempotencyKey,
     OptionalBody(input): OptionalBody<SecretInput>,
-) -> Answer {
-    let done = desk.renew_secret(caller, &name, &key, input.end_former).await?;
-    Ok(replayed(json(StatusCode::OK, &with_secret(&desk, &done.value))?, done.replayed))
+) -> HandlerResult {
+    let written = app.rotate_webhook_secret(caller, &name, &key, input.end_former).await?;
+    Ok(replayed(json(StatusCode::OK, &with_secret(&app, &written.value))?, written.replayed))
 }
 
 /// `POST /webhook-endpoints/{id}/test`
 pub(super) async fn test(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Path(name): Path<String>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> Answer {
-    let done = desk.try_endpoint(caller, &name, &key).await?;
-    let response = done.value.map(|logged| json(StatusCode::OK, &delivery_body(logged))).transpose()?;
-    Ok(replayed(response.unwrap_or_else(|| StatusCode::ACCEPTED.into_response()), done.replayed))
+) -> HandlerResult {
+    let written = app.send_test_webhook(caller, &name, &key).await?;
+    let response = written.value.map(|logged| json(StatusCode::OK, &delivery_body(logged))).transpose()?;
+    Ok(replayed(response.unwrap_or_else(|| StatusCode::ACCEPTED.into_response()), written.replayed))
 }
 
 /// `GET /webhook-endpoints/{id}/deliveries`
-pub(super) async fn deliveries(State(desk): State<Arc<Desk>>, Path(name): Path<String>, caller: Caller) -> Answer {
-    let (log, lanes) = desk.see_deliveries(&desk.see_endpoint(caller, &name).await?).await?;
+pub(super) async fn deliveries(State(app): State<Arc<AppState>>, Path(name): Path<String>, caller: Caller) -> HandlerResult {
+    let (log, lanes) = app.list_webhook_deliveries(&app.get_webhook_endpoint(caller, &name).await?).await?;
     let waiting = lanes.iter().map(|lane| lane.len).sum();
     json(StatusCode::OK, &DeliveryList { items: log.into_iter().map(delivery_body).collect(), waiting })
 }
 
 /// `POST /webhook-endpoints/{id}/deliveries/{deliveryId}/replay`
 pub(super) async fn replay(
-    State(desk): State<Arc<Desk>>,
+    State(app): State<Arc<AppState>>,
     Path((name, delivery)): Path<(String, String)>,
     caller: Caller,
     key: IdempotencyKey,
     _: NoBody,
-) -> Answer {
-    let done = desk.redeliver(caller, &name, &delivery, &key).await?;
-    Ok(replayed(StatusCode::ACCEPTED.into_response(), done.replayed))
+) -> HandlerResult {
+    let written = app.redeliver_webhook(caller, &name, &delivery, &key).await?;
+    Ok(replayed(StatusCode::ACCEPTED.into_response(), written.replayed))
 }
 
 /// `GET /admin/sinks`
-pub(super) async fn sinks(State(desk): State<Arc<Desk>>) -> Answer {
-    json(StatusCode::OK, &dead_letters_body(desk.see_dead_letters().await?))
+pub(super) async fn sinks(State(app): State<Arc<AppState>>) -> HandlerResult {
+    json(StatusCode::OK, &dead_letters_body(app.list_dead_letters().await?))
 }
 
 /// `POST /admin/sinks/{sink}/dead-letters`
-pub(super) async fn mend(
-    State(desk): State<Arc<Desk>>,
+pub(super) async fn resolve_dead_letters(
+    State(app): State<Arc<AppState>>,
     Path(sink): Path<String>,
-    Body(input): Body<MendInput>,
-) -> Answer {
-    let lane: Option<LaneName> = input.lane_id.as_deref().map(str::parse).transpose()?;
-    let remedy = match input.action {
-        MendAction::Retry => Remedy::Retry,
-        MendAction::Drop => Remedy::Drop,
-        MendAction::Skip => Remedy::Skip(lane.ok_or_else(|| out_of_bounds("laneId", "skip needs one"))?.first),
+    Body(input): Body<DeadLetterActionInput>,
+) -> HandlerResult {
+    let lane: Option<DeadLetterLaneId> = input.lane_id.as_deref().map(str::parse).transpose()?;
+    let action = match input.action {
+        DeadLetterActionName::Retry => DeadLetterAction::Retry,
+        DeadLetterActionName::Drop => DeadLetterAction::Drop,
+        DeadLetterActionName::Skip => DeadLetterAction::Skip(lane.ok_or_else(|| out_of_bounds("laneId", "skip needs one"))?.first),
     };
-    json(StatusCode::OK, &MendedBody { count: desk.mend(&sink, lane, remedy).await? })
+    json(StatusCode::OK, &DeadLetterActionBody { count: app.retry_or_drop_dead_letters(&sink, lane, action).await? })
 }
 
 /// `DELETE /admin/sinks/{sink}`
-pub(super) async fn remove_sink(State(desk): State<Arc<Desk>>, Path(sink): Path<String>, _: NoBody) -> Answer {
-    desk.remove_sink(&sink).await?;
+pub(super) async fn remove_sink(State(app): State<Arc<AppState>>, Path(sink): Path<String>, _: NoBody) -> HandlerResult {
+    app.remove_sink(&sink).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }

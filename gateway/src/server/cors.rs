@@ -17,7 +17,7 @@ const PREFLIGHT_SECS: &str = "7200";
 pub(super) struct Cors(Vec<HeaderValue>);
 
 /// What the answer to one request says to browsers.
-pub(super) struct Sharing<'a> {
+pub(super) struct CorsDecision<'a> {
     /// The origin of the request, if it is on the list.
     origin: Option<&'a HeaderValue>,
     is_preflight: bool,
@@ -36,9 +36,9 @@ impl Cors {
     }
 
     /// `None` for a path that is not shared.
-    pub(super) fn of<B>(&self, request: &Request<B>) -> Option<Sharing<'_>> {
+    pub(super) fn evaluate<B>(&self, request: &Request<B>) -> Option<CorsDecision<'_>> {
         let (path, headers) = (request.uri().path(), request.headers());
-        PATHS.iter().any(|shared| path.starts_with(shared)).then(|| Sharing {
+        PATHS.iter().any(|shared| path.starts_with(shared)).then(|| CorsDecision {
             origin: headers.get(header::ORIGIN).and_then(|origin| self.0.iter().find(|known| *known == origin)),
             is_preflight: request.method() == Method::OPTIONS
                 && headers.contains_key(header::ACCESS_CONTROL_REQUEST_METHOD),
@@ -46,7 +46,7 @@ impl Cors {
     }
 }
 
-impl Sharing<'_> {
+impl CorsDecision<'_> {
     /// The answer to a preflight from an origin on the list. It needs no slot: the script must be able to read a refusal.
     pub(super) fn preflight(&self) -> Option<Response> {
         let headers = [
@@ -57,15 +57,15 @@ impl Sharing<'_> {
         (self.is_preflight && self.origin.is_some()).then(|| (StatusCode::NO_CONTENT, headers).into_response())
     }
 
-    pub(super) fn tell(&self, answer: &mut HeaderMap) {
+    pub(super) fn add_headers(&self, headers: &mut HeaderMap) {
         // Also without an origin: a cache must not give this answer to a script. In one line, since some read only the first.
-        let vary = answer.get_all(header::VARY).iter().map(HeaderValue::as_bytes).chain([&b"Origin"[..]]);
+        let vary = headers.get_all(header::VARY).iter().map(HeaderValue::as_bytes).chain([&b"Origin"[..]]);
         if let Ok(vary) = HeaderValue::try_from(vary.collect::<Vec<_>>().join(&b", "[..])) {
-            answer.insert(header::VARY, vary);
+            headers.insert(header::VARY, vary);
         }
         if let Some(origin) = self.origin {
-            answer.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, origin.clone());
-            answer.insert(header::ACCESS_CONTROL_EXPOSE_HEADERS, HeaderValue::from_static(EXPOSED));
+            headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, origin.clone());
+            headers.insert(header::ACCESS_CONTROL_EXPOSE_HEADERS, HeaderValue::from_static(EXPOSED));
         }
     }
 }

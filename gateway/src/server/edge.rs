@@ -1,14 +1,14 @@
 //! The outermost layer: every request and every response passes it.
 
-use super::cors::{Cors, Sharing};
-use super::header_limits::{head_too_large, is_too_long};
-use super::rate_limit::{Limits, Subjects, limit, peer_of};
-use super::security_headers::{protect, protect_status};
+use super::cors::{Cors, CorsDecision};
+use super::header_limits::{head_too_large, is_head_too_large};
+use super::rate_limit::{AddressLimits, SubjectLimits, apply_rate_limits, peer_of};
+use super::security_headers::{add_security_headers, add_nosniff};
 use super::request_id::{REQUEST_ID, RequestIds};
-use super::reserved_slots::Reserve;
+use super::reserved_slots::ReservedSlots;
 use super::load_shed::Slots;
-use crate::services::Desk;
-use crate::common::metrics::{Answers, Full};
+use crate::services::AppState;
+use crate::common::metrics::{RouteMetrics, ShedReason};
 use crate::http::problem::Problem;
 use crate::pages;
 use axum::extract::{MatchedPath, Request, State};
@@ -31,44 +31,44 @@ static NO_ROUTE: LazyLock<Arc<str>> = LazyLock::new(|| Arc::from("none"));
 
 /// What every request passes.
 pub(super) struct Edge {
-    pub(super) desk: Arc<Desk>,
+    pub(super) app: Arc<AppState>,
     /// Limits the requests of each address, if proxies were named.
-    pub(super) limits: OnceLock<Limits>,
+    pub(super) limits: OnceLock<AddressLimits>,
     /// Limits those of each buyer, house and API key.
-    pub(super) subjects: Subjects,
+    pub(super) subjects: SubjectLimits,
     /// Limits the requests under way.
     slots: Arc<Slots>,
-    reserve: Reserve,
+    reserve: ReservedSlots,
     /// The other sites whose scripts may ask, if any were named.
     pub(super) cors: OnceLock<Cors>,
     pub(super) ids: RequestIds,
     /// Counts the statuses that are answered at once.
-    pub(super) statuses: OnceLock<Answers>,
+    pub(super) fast_path_metrics: OnceLock<RouteMetrics>,
 }
 
 impl Edge {
-    pub(super) fn new(desk: Arc<Desk>) -> Self {
+    pub(super) fn new(app: Arc<AppState>) -> Self {
         Self {
             limits: OnceLock::new(),
-            subjects: Subjects::default(),
-            slots: Slots::new(desk.config.requests_max),
-            reserve: Reserve::beside(desk.config.requests_max),
+            subjects: SubjectLimits::default(),
+            slots: Slots::new(app.config.requests_max),
+            reserve: ReservedSlots::new(app.config.requests_max),
             cors: OnceLock::new(),
-            ids: RequestIds::new(desk.ids.draw()),
-            statuses: OnceLock::new(),
-            desk,
+            ids: RequestIds::new(app.ids.draw()),
+            fast_path_metrics: OnceLock::new(),
+            app,
         }
     }
 }
 
 /// Gives the request an id, a slot and a time limit; writes problems, logs and metrics.
-pub(super) async fn pass(State(edge): State<Arc<Edge>>, request: Request, next: Next) -> Response {
-    if let Some(response) = edge.at_once(&request, peer_of(&request)) {
+pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Request, next: Next) -> Response {
+    if let Some(response) = edge.try_fast_path(&request, peer_of(&request)) {
         return response;
     }
-    let desk = &*edge.desk;
+    let app = &*edge.app;
     let started = Instant::now();
-    let request_id = edge.ids.of(request.headers());
+    let request_id = edge.ids.for_request(request.headers());
     let method = request.method().clone();
     let route = request.extensions().get::<MatchedPath>().map(MatchedPath::as_str);
     let route = route.map_or_else(|| Arc::clone(&NO_ROUTE), Arc::from);
@@ -80,22 +80,22 @@ pub(super) async fn pass(State(edge): State<Arc<Edge>>, request: Request, next: 
     );
 
     // Browsers get problems as pages.
-    let reader = pages::problem::is_wanted(request.uri(), request.headers())
+    let reader = pages::problem::wants_html(request.uri(), request.headers())
         .then(|| (request.uri().clone(), request.headers().clone()));
     let id: Arc<str> = request_id.to_str().unwrap_or_default().into();
-    let (is_call, sharing) =
-        (request.uri().path().starts_with("/api/"), edge.cors.get().and_then(|it| it.of(&request)));
-    let mut response = match sharing.as_ref().and_then(Sharing::preflight) {
+    let (is_api, cors) =
+        (request.uri().path().starts_with("/api/"), edge.cors.get().and_then(|it| it.evaluate(&request)));
+    let mut response = match cors.as_ref().and_then(CorsDecision::preflight) {
         Some(response) => response,
         None => on_behalf_of(id, handle(&edge, request, next).instrument(span.clone())).await,
     };
 
     if let Some(problem) = response.extensions_mut().remove::<Problem>() {
-        let problem = problem.come_again(|| desk.returns.next_secs());
+        let problem = problem.with_retry_after(|| app.retry_after.next_secs());
         let bare = response;
         let id = request_id.to_str().unwrap_or_default();
         let page = match reader {
-            Some((uri, headers)) => pages::problem::page(desk, &problem, &uri, &headers, id).await,
+            Some((uri, headers)) => pages::problem::render_error_page(app, &problem, &uri, &headers, id).await,
             None => None,
         };
         response = page.unwrap_or_else(|| problem.render(id));
@@ -108,15 +108,15 @@ pub(super) async fn pass(State(edge): State<Arc<Edge>>, request: Request, next: 
     }
     response.headers_mut().insert(REQUEST_ID, request_id);
     if *route == *STATUS_ROUTE && response.status() == StatusCode::OK {
-        protect_status(response.headers_mut());
+        add_nosniff(response.headers_mut());
     } else {
-        protect(desk, is_call, response.headers_mut());
+        add_security_headers(app, is_api, response.headers_mut());
     }
-    if let Some(sharing) = sharing {
-        sharing.tell(response.headers_mut());
+    if let Some(cors) = cors {
+        cors.add_headers(response.headers_mut());
     }
     let (status, took) = (response.status(), started.elapsed());
-    desk.metrics.answered(method.as_str(), &route, status.as_u16(), took);
+    app.metrics.record_response(method.as_str(), &route, status.as_u16(), took);
     let _entered = span.enter();
     if status.is_server_error() {
         tracing::info!(status = status.as_u16(), micros = took.as_micros() as u64, "answered");
@@ -126,31 +126,31 @@ pub(super) async fn pass(State(edge): State<Arc<Edge>>, request: Request, next: 
     response
 }
 
-async fn handle(Edge { desk, limits, subjects, slots, reserve, .. }: &Edge, request: Request, next: Next) -> Response {
-    if is_too_long(&request) {
+async fn handle(Edge { app, limits, subjects, slots, reserve, .. }: &Edge, request: Request, next: Next) -> Response {
+    if is_head_too_large(&request) {
         return head_too_large().into_response();
     }
-    let _counted = desk.metrics.in_flight();
+    let _counted = app.metrics.in_flight();
     let mut slot = slots.take(request.uri().path());
     if let Err(full) = slot {
         // In a box, so that other requests do not carry its size.
-        let reserved = reserve.take(desk, request.method(), request.uri().path(), request.headers()).boxed();
+        let reserved = reserve.take(app, request.method(), request.uri().path(), request.headers()).boxed();
         slot = reserved.await.ok_or(full);
     }
     let _slot = match slot {
         Ok(slot) => slot,
         Err(full) => {
-            desk.metrics.shed(full);
+            app.metrics.shed(full);
             let detail = match full {
-                Full::Gateway => "too many requests are under way",
-                Full::Share => "too many requests for this show are under way; others are still served",
+                ShedReason::Gateway => "too many requests are under way",
+                ShedReason::Share => "too many requests for this show are under way; others are still served",
             };
             return Problem::new(Code::Overloaded, detail).into_response();
         }
     };
-    let answer = AssertUnwindSafe(limit(desk, limits.get(), subjects, request, next)).catch_unwind();
-    match tokio::time::timeout(desk.config.request_timeout, answer).await {
-        Ok(Ok(response)) => plain_problem(response),
+    let answer = AssertUnwindSafe(apply_rate_limits(app, limits.get(), subjects, request, next)).catch_unwind();
+    match tokio::time::timeout(app.config.request_timeout, answer).await {
+        Ok(Ok(response)) => ensure_problem(response),
         Ok(Err(panic)) => {
             let what = panic.downcast_ref::<&str>().copied().map(str::to_owned);
             let what = what.or_else(|| panic.downcast_ref::<String>().cloned());
@@ -164,7 +164,7 @@ async fn handle(Edge { desk, limits, subjects, slots, reserve, .. }: &Edge, requ
 }
 
 /// Turns error responses that are not problems yet, such as the router's own, into problems.
-fn plain_problem(response: Response) -> Response {
+fn ensure_problem(response: Response) -> Response {
     let status = response.status();
     let extensions = response.extensions();
     let is_problem = extensions.get::<Problem>().is_some() || extensions.get::<pages::Page>().is_some();

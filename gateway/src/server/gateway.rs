@@ -1,15 +1,15 @@
 //! The gateway as the outside sees it.
 
 use super::edge::Edge;
-use super::rate_limit::Limits;
-use super::rate_limit::Proxies;
+use super::rate_limit::AddressLimits;
+use super::rate_limit::TrustedProxies;
 use super::router::router;
-use crate::services::{Desk, bring_rounds};
-use crate::drand::Sources;
+use crate::services::{AppState, run_beacon_delivery};
+use crate::drand::DrandSources;
 use crate::common::config::GatewayConfig;
-use crate::common::error::Fault;
+use crate::common::error::ServiceError;
 use crate::common::site::Site;
-use crate::http::csrf::NotAnOrigin;
+use crate::http::csrf::InvalidOrigin;
 use axum::Router;
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
@@ -23,15 +23,15 @@ use vestibule_payments::Accounts;
 use vestibule_payments::direct::{Direct, PaymentProvider, Sandbox};
 
 /// The name of the account of a [`PaymentProvider`].
-const DIRECT: &str = "card";
+const DIRECT_ACCOUNT: &str = "card";
 
 /// One gateway. Cloning gives another handle on the same one. It lives in a tokio runtime.
 #[derive(Clone)]
 pub struct Gateway {
-    pub(super) desk: Arc<Desk>,
+    pub(super) app: Arc<AppState>,
     pub(super) edge: Arc<Edge>,
     /// Where rounds of drand are fetched. Taken by the task that fetches them.
-    drand: Arc<Mutex<Option<Sources>>>,
+    drand: Arc<Mutex<Option<DrandSources>>>,
 }
 
 /// Why a call of the process that runs the gateway failed.
@@ -44,9 +44,9 @@ pub struct GatewayError {
     pub detail: String,
 }
 
-impl From<Fault> for GatewayError {
-    fn from(fault: Fault) -> Self {
-        Self { code: fault.code().to_string(), detail: fault.to_string() }
+impl From<ServiceError> for GatewayError {
+    fn from(error: ServiceError) -> Self {
+        Self { code: error.code().to_string(), detail: error.to_string() }
     }
 }
 
@@ -61,7 +61,7 @@ pub struct OrganizerToken {
     pub organisation: OrganisationId,
 }
 
-fn not_an_origin(error: NotAnOrigin) -> GatewayError {
+fn invalid_public_url(error: InvalidOrigin) -> GatewayError {
     GatewayError { code: "invalid_public_url".to_owned(), detail: error.to_string() }
 }
 
@@ -85,53 +85,53 @@ impl Gateway {
         ids: Arc<dyn IdSource>,
         payments: Arc<dyn PaymentProvider>,
     ) -> Self {
-        let desk = Arc::new(Desk::new(config, cluster, clock, ids));
+        let app = Arc::new(AppState::new(config, cluster, clock, ids));
         if payments.takes_money() {
-            desk.set_accounts(Accounts::only(DIRECT, Arc::new(Direct(payments))));
+            app.set_payment_accounts(Accounts::only(DIRECT_ACCOUNT, Arc::new(Direct(payments))));
         }
-        let edge = Arc::new(Edge::new(Arc::clone(&desk)));
-        Self { desk, edge, drand: Arc::default() }
+        let edge = Arc::new(Edge::new(Arc::clone(&app)));
+        Self { app, edge, drand: Arc::default() }
     }
 
     /// Takes money through these accounts, in place of the provider that it had. All gateways of a cluster need the same.
     /// Refused if [`GatewayConfig::request_timeout`] leaves them no time to answer.
     pub fn with_accounts(self, accounts: Accounts) -> Result<Self, GatewayError> {
-        self.desk
+        self.app
             .config
             .check()
             .map_err(|detail| GatewayError { code: "invalid_request_timeout".to_owned(), detail })?;
-        self.desk.set_accounts(accounts);
+        self.app.set_payment_accounts(accounts);
         Ok(self)
     }
 
     /// The same, and the sandbox with its page beside them. It moves no money, and sells for every house that has no account.
     pub fn with_sandbox(self, mut accounts: Accounts) -> Result<Self, GatewayError> {
-        self.desk.add_sandbox(&mut accounts);
+        self.app.add_sandbox(&mut accounts);
         self.with_accounts(accounts)
     }
 
     /// Sets the public address, such as `https://tickets.example`. Links begin with it, and a request that changes
     /// something by a cookie must come from it. It has no path: pages stand at the root.
     pub fn with_public_url(self, url: &str) -> Result<Self, GatewayError> {
-        let site = Site::new(url).map_err(not_an_origin)?;
-        if site.is_exposed() {
+        let site = Site::new(url).map_err(invalid_public_url)?;
+        if site.is_insecure() {
             tracing::warn!(url, "cookies travel unprotected: anybody on the way can take over what a buyer holds");
         }
-        self.desk.set_site(site);
+        self.app.set_site(site);
         Ok(self)
     }
 
     /// Sets the address where no public one is configured: the socket on which the gateway listens. Browsers may reach
     /// that under any name.
     pub fn listening_at(self, url: &str) -> Result<Self, GatewayError> {
-        self.desk.set_site(Site::listening(url).map_err(not_an_origin)?);
+        self.app.set_site(Site::listening(url).map_err(invalid_public_url)?);
         Ok(self)
     }
 
     /// Sets the addresses from which to fetch the rounds of drand that draws wait for; the first that has a round is
     /// used. With an empty list it fetches nothing, and logs a warning for each line that waits for its round.
     pub fn with_drand(self, urls: &[String]) -> Result<Self, GatewayError> {
-        let sources = Sources::new(urls);
+        let sources = DrandSources::new(urls);
         let sources = sources
             .map_err(|error| GatewayError { code: "invalid_drand_url".to_owned(), detail: error.to_string() })?;
         *self.drand.lock() = Some(sources);
@@ -142,50 +142,50 @@ impl Gateway {
     /// that changes something counts as ten. Behind `proxies`, addresses or networks, the address is the one that they
     /// report. The first call counts; without any there is no limit.
     pub fn with_address_limit<S: AsRef<str>>(self, per_minute: u32, proxies: &[S]) -> Result<Self, GatewayError> {
-        let proxies = Proxies::new(proxies)
+        let proxies = TrustedProxies::new(proxies)
             .map_err(|error| GatewayError { code: "invalid_proxy".to_owned(), detail: error.to_string() })?;
-        let salt = self.desk.ids.draw() as u64;
-        self.edge.limits.get_or_init(|| Limits::new(per_minute, proxies, salt));
+        let salt = self.app.ids.draw() as u64;
+        self.edge.limits.get_or_init(|| AddressLimits::new(per_minute, proxies, salt));
         Ok(self)
     }
 
     /// Sets how many live streams may be open at once. By default there are four for five
     /// [connections](GatewayConfig::connections_max).
     pub fn with_streams(self, count: u32) -> Self {
-        self.desk.streams.allow(count);
+        self.app.streams.set_limit(count);
         self
     }
 
     /// Lets people with the role `admin` manage the cluster: `reads` shows it, `changes` changes it. Nodes with
     /// certificates take changes from operators only. Without `changes`, problems name the command to run instead.
     pub fn with_admin(self, reads: Admin, changes: Option<Admin>) -> Self {
-        self.desk.set_operators(reads, changes);
+        self.app.set_admin_client(reads, changes);
         self
     }
 
     /// Lets organisers name these hosts for webhooks, though they are not on the public internet. Relays need the same.
-    pub fn with_webhook_hosts(self, hosts: vestibule_notifications::OwnHosts) -> Self {
-        self.desk.post.own_hosts.get_or_init(|| hosts);
+    pub fn with_webhook_hosts(self, hosts: vestibule_notifications::PrivateHostAllowlist) -> Self {
+        self.app.notification_state.own_hosts.get_or_init(|| hosts);
         self
     }
 
     /// Shows the mail in this box at `/mailbox`, to anybody who asks for a loopback address. That is everybody's tickets, so
     /// it is only for a gateway that no other machine can reach.
     pub fn with_mailbox(self, mailbox: Arc<vestibule_notifications::Mailbox>) -> Self {
-        self.desk.post.mailbox.get_or_init(|| mailbox);
+        self.app.notification_state.mailbox.get_or_init(|| mailbox);
         self
     }
 
     /// Exports when the certificates that `connector` presents expire, as a metric under `name`.
     pub fn with_certificates(self, name: &'static str, connector: Arc<dyn Connector>) -> Self {
-        self.desk.metrics.certificates().add(name, connector);
+        self.app.metrics.certificates().add(name, connector);
         self
     }
 
     /// Starts to fetch the rounds that lines wait for, if [addresses](Self::with_drand) are set.
-    pub(crate) fn bring_rounds(&self) {
+    pub(crate) fn spawn_drand_fetcher(&self) {
         if let Some(sources) = self.drand.lock().take() {
-            tokio::spawn(bring_rounds(Arc::downgrade(&self.desk), sources));
+            tokio::spawn(run_beacon_delivery(Arc::downgrade(&self.app), sources));
         }
     }
 
@@ -198,7 +198,7 @@ impl Gateway {
     /// confirmed, ends those of orders that expire, and pays the refunds that orders owe. [`serve`](crate::serve) runs it; a caller that serves the
     /// [`router`](Self::router) in another way has to run it too.
     pub async fn reconcile_payments(&self) {
-        self.desk.reconcile().await;
+        self.app.run_reconciler().await;
     }
 
     /// Another name of [`reconcile_payments`](Self::reconcile_payments).
@@ -210,12 +210,12 @@ impl Gateway {
     /// no room from those who wait. [`serve`](crate::serve) runs it; a caller that serves the
     /// [`router`](Self::router) in another way may run it too. While no gateway does, nobody counts as gone.
     pub async fn report_presence(&self) {
-        self.desk.report_presence().await;
+        self.app.run_presence_reporter().await;
     }
 
     /// Starts to load the token keys, so that the first request need not wait for them. Retries until they are loaded.
     pub(crate) fn load_keys(&self) {
-        let tokens = Arc::downgrade(&self.desk.tokens);
+        let tokens = Arc::downgrade(&self.app.tokens);
         tokio::spawn(async move {
             let mut pause = Duration::from_millis(50);
             while let Some(tokens) = tokens.upgrade() {
@@ -235,9 +235,9 @@ impl Gateway {
     /// For operators (`demo`, `ctl token`): it asks for no credentials. It takes no longer than the configured
     /// patience.
     pub async fn organizer_token(&self, name: &str) -> Result<OrganizerToken, GatewayError> {
-        let user = organiser_of(name);
-        let organisation = self.desk.organisation_named(name, user).await?;
-        let (token, secs) = self.desk.tokens.access(user, Role::Organizer, Some(organisation)).await?;
+        let user = organiser_user_id(name);
+        let organisation = self.app.find_or_create_organisation(name, user).await?;
+        let (token, secs) = self.app.tokens.issue_access(user, Role::Organizer, Some(organisation)).await?;
         Ok(OrganizerToken { token, expires_in: Duration::from_secs(secs), organisation })
     }
 
@@ -246,39 +246,39 @@ impl Gateway {
     ///
     /// For operators, as [`organizer_token`](Self::organizer_token).
     pub async fn sign_in_link(&self, name: &str, lives: Duration) -> Result<String, GatewayError> {
-        let user = organiser_of(name);
-        let organisation = self.desk.organisation_named(name, user).await?;
-        let path = self.desk.sign_in_path(user, Role::Organizer, Some(organisation), lives).await?;
-        Ok(self.desk.site().url(&path))
+        let user = organiser_user_id(name);
+        let organisation = self.app.find_or_create_organisation(name, user).await?;
+        let path = self.app.create_sign_in_link(user, Role::Organizer, Some(organisation), lives).await?;
+        Ok(self.app.site().url(&path))
     }
 
     /// The access token of an operator, for `Authorization: Bearer`.
     ///
     /// It needs the certificate of an operator, if the nodes ask for certificates.
     pub async fn admin_token(&self) -> Result<String, GatewayError> {
-        self.must_be_operator()?;
-        Ok(self.desk.tokens.of_operator(admin(), self.desk.config.access_ttl.as_secs()).await?)
+        self.require_operator()?;
+        Ok(self.app.tokens.issue_for_operator(admin_user_id(), self.app.config.access_ttl.as_secs()).await?)
     }
 
     /// A link by which an operator signs in to the page of the cluster, as [`sign_in_link`](Self::sign_in_link) does
     /// for organisers.
     pub async fn admin_sign_in_link(&self, lives: Duration) -> Result<String, GatewayError> {
-        let path = self.desk.sign_in_path(admin(), Role::Admin, None, lives).await?;
-        Ok(self.desk.site().url(&path))
+        let path = self.app.create_sign_in_link(admin_user_id(), Role::Admin, None, lives).await?;
+        Ok(self.app.site().url(&path))
     }
 }
 
 /// The organiser in whose name operators act: one for each name of an organisation.
-fn organiser_of(name: &str) -> UserId {
-    user_of(&format!("organizer\0{name}"))
+fn organiser_user_id(name: &str) -> UserId {
+    derive_user_id(&format!("organizer\0{name}"))
 }
 
 /// The operator.
-fn admin() -> UserId {
-    user_of("admin")
+fn admin_user_id() -> UserId {
+    derive_user_id("admin")
 }
 
-fn user_of(name: &str) -> UserId {
+fn derive_user_id(name: &str) -> UserId {
     let mut bytes = [0; 16];
     bytes.copy_from_slice(&Sha256::digest(name)[..16]);
     UserId(u128::from_be_bytes(bytes))

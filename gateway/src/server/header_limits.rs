@@ -15,7 +15,7 @@ pub(super) const HEAD_LEN_MAX: usize = 64 << 10;
 pub(super) const HTTP2_HEAD_LEN_MAX: u32 = 256 << 10;
 
 /// What each header adds to the length of its name and value, as HTTP/2 counts (RFC 9113, 6.5.2).
-const HEADER_LEN: usize = 32;
+const HEADER_OVERHEAD: usize = 32;
 
 /// 431: there is too much in front of the body.
 pub(crate) fn head_too_large() -> Problem {
@@ -27,7 +27,7 @@ pub(crate) fn head_too_large() -> Problem {
 }
 
 /// Whether the head of a request on an HTTP/2 connection is longer than one may be.
-pub(crate) fn is_too_long<B>(request: &Request<B>) -> bool {
-    let headers = request.headers().iter().map(|(name, value)| name.as_str().len() + value.len() + HEADER_LEN);
+pub(crate) fn is_head_too_large<B>(request: &Request<B>) -> bool {
+    let headers = request.headers().iter().map(|(name, value)| name.as_str().len() + value.len() + HEADER_OVERHEAD);
     request.version() == Version::HTTP_2 && headers.sum::<usize>() > HEAD_LEN_MAX
 }

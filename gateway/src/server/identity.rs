@@ -1,10 +1,10 @@
 //! What the process that runs a gateway can set and ask about people and keys.
 
 use super::gateway::{Gateway, GatewayError};
-use crate::services::identity::{erasure_line, erasures_in};
-use crate::common::error::Fault;
+use crate::services::identity::{format_tombstone, parse_tombstones};
+use crate::common::error::ServiceError;
 use std::time::Duration;
-use vestibule_engine::{Millis, SESSION_LIFE};
+use vestibule_engine::{Millis, ACCOUNT_SESSION_TTL};
 use vestibule_auth::password::Pool;
 use vestibule_auth::provider::Provider;
 
@@ -23,45 +23,45 @@ pub enum OldKeys {
 impl Gateway {
     /// Lets people sign in at these services. All gateways of a cluster need the same. The first call counts.
     pub fn with_sign_in_providers(self, providers: Vec<Provider>) -> Self {
-        self.desk.people.providers.get_or_init(|| providers);
+        self.app.identity_state.providers.get_or_init(|| providers);
         self
     }
 
     /// Sets how many threads hash passwords; by default one. The first call counts.
     pub fn with_password_threads(self, threads: usize) -> Self {
-        self.desk.people.passwords.get_or_init(|| Pool::new(threads.max(1)));
+        self.app.identity_state.passwords.get_or_init(|| Pool::new(threads.max(1)));
         self
     }
 
     /// Replaces the keys of tokens. It needs the certificate of an operator, if the nodes ask for certificates.
     pub async fn rotate_keys(&self, old: OldKeys) -> Result<(), GatewayError> {
-        self.must_be_operator()?;
+        self.require_operator()?;
         let overlap = match old {
-            OldKeys::Overlap => Some(SESSION_LIFE),
+            OldKeys::Overlap => Some(ACCOUNT_SESSION_TTL),
             OldKeys::Retire => Some(Millis(0)),
             OldKeys::Drop => None,
         };
-        Ok(self.desk.tokens.turn(overlap, Millis(0)).await.map(drop)?)
+        Ok(self.app.tokens.rotate_keys(overlap, Millis(0)).await.map(drop)?)
     }
 
     /// Gives operators a key of their own if they have none, and replaces the keys with an overlap if they are older than this.
     /// Returns whether it has replaced them.
     pub async fn mind_keys(&self, age_max: Option<Duration>) -> Result<bool, GatewayError> {
-        self.desk.tokens.operator_key().await?;
+        self.app.tokens.operator_key().await?;
         let Some(age_max) = age_max else { return Ok(false) };
-        Ok(self.desk.tokens.turn(Some(SESSION_LIFE), Millis::from_secs(age_max.as_secs().max(1))).await?)
+        Ok(self.app.tokens.rotate_keys(Some(ACCOUNT_SESSION_TTL), Millis::from_secs(age_max.as_secs().max(1))).await?)
     }
 
     /// The erasures of the last 400 days, one word each. They name nobody.
     pub async fn erasures(&self) -> Result<Vec<String>, GatewayError> {
-        Ok(self.desk.erasures(false).await?.into_iter().map(|(at, erasure)| erasure_line(at, erasure)).collect())
+        Ok(self.app.list_erasures(false).await?.into_iter().map(|(at, erasure)| format_tombstone(at, erasure)).collect())
     }
 
     /// Repeats all erasures whose words stand in a text, and gives their number: for a cluster that was restored.
     pub async fn repeat_erasures(&self, text: &str) -> Result<usize, GatewayError> {
-        let all = erasures_in(text);
+        let all = parse_tombstones(text);
         for &(at, erasure) in &all {
-            self.desk.begin_erasure(at, erasure).await?;
+            self.app.begin_erasure(at, erasure).await?;
         }
         Ok(all.len())
     }
@@ -69,12 +69,12 @@ impl Gateway {
     /// Takes names and addresses out of the past orders of houses that have said when, and finishes erasures.
     /// [`serve`](crate::serve) does it every hour; a caller that serves the [`router`](Self::router) in another way has to call it.
     pub async fn forget_due(&self) -> Result<(), GatewayError> {
-        Ok(self.desk.forget_due().await?)
+        Ok(self.app.erase_expired_data().await?)
     }
 
-    pub(super) fn must_be_operator(&self) -> Result<(), Fault> {
-        match self.desk.is_only_a_gateway() {
-            true => Err(Fault::OnlyOperators("this needs the certificate of an operator".to_owned())),
+    pub(super) fn require_operator(&self) -> Result<(), ServiceError> {
+        match self.app.is_restricted_to_gateway_role() {
+            true => Err(ServiceError::OnlyOperators("this needs the certificate of an operator".to_owned())),
             false => Ok(()),
         }
     }

@@ -4,7 +4,7 @@
 //! of the gateway; the more others need, the less. So neither a show for which everybody comes, nor one whose group
 //! does not answer, keeps people away from the others.
 
-use crate::common::metrics::Full;
+use crate::common::metrics::ShedReason;
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,11 +16,11 @@ const TAKEN_FOR_EACH_FREE: usize = 3;
 /// The slots of a gateway.
 pub(crate) struct Slots {
     max: usize,
-    taken: Mutex<Taken>,
+    taken: Mutex<SlotUsage>,
 }
 
 #[derive(Default)]
-struct Taken {
+struct SlotUsage {
     all: usize,
     by_group: BTreeMap<GroupId, usize>,
     by_show: BTreeMap<ShowtimeId, usize>,
@@ -28,14 +28,14 @@ struct Taken {
 
 /// What a request is about, as far as its path says it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Topic {
+struct RequestTarget {
     /// The directory, if it is about no show.
     group: GroupId,
     show: Option<ShowtimeId>,
 }
 
-impl Topic {
-    fn of(path: &str) -> Self {
+impl RequestTarget {
+    fn from_path(path: &str) -> Self {
         for part in path.split('/').filter(|part| part.contains('_')) {
             if let Ok(show) = part.parse::<ShowtimeId>() {
                 return Self { group: show.group(), show: Some(show) };
@@ -56,45 +56,45 @@ impl Slots {
     }
 
     /// Takes a slot for a request to this path, until the result is dropped.
-    pub(crate) fn take(self: &Arc<Self>, path: &str) -> Result<Slot, Full> {
-        let topic = Topic::of(path);
+    pub(crate) fn take(self: &Arc<Self>, path: &str) -> Result<Slot, ShedReason> {
+        let target = RequestTarget::from_path(path);
         let mut taken = self.taken.lock();
         let free = self.max.saturating_sub(taken.all);
         if free == 0 {
-            return Err(Full::Gateway);
+            return Err(ShedReason::Gateway);
         }
-        let of_group = taken.by_group.get(&topic.group).copied().unwrap_or(0);
-        let of_show = topic.show.and_then(|show| taken.by_show.get(&show).copied()).unwrap_or(0);
+        let of_group = taken.by_group.get(&target.group).copied().unwrap_or(0);
+        let of_show = target.show.and_then(|show| taken.by_show.get(&show).copied()).unwrap_or(0);
         if of_group.max(of_show) >= free.saturating_mul(TAKEN_FOR_EACH_FREE) {
-            return Err(Full::Share);
+            return Err(ShedReason::Share);
         }
         taken.all += 1;
-        *taken.by_group.entry(topic.group).or_default() += 1;
-        if let Some(show) = topic.show {
+        *taken.by_group.entry(target.group).or_default() += 1;
+        if let Some(show) = target.show {
             *taken.by_show.entry(show).or_default() += 1;
         }
-        Ok(Slot { slots: Arc::clone(self), topic })
+        Ok(Slot { slots: Arc::clone(self), target })
     }
 }
 
 /// A slot that is taken.
 pub(crate) struct Slot {
     slots: Arc<Slots>,
-    topic: Topic,
+    target: RequestTarget,
 }
 
 impl Drop for Slot {
     fn drop(&mut self) {
         let mut taken = self.slots.taken.lock();
         taken.all -= 1;
-        leave(&mut taken.by_group, self.topic.group);
-        if let Some(show) = self.topic.show {
-            leave(&mut taken.by_show, show);
+        decrement(&mut taken.by_group, self.target.group);
+        if let Some(show) = self.target.show {
+            decrement(&mut taken.by_show, show);
         }
     }
 }
 
-fn leave<K: Ord>(taken: &mut BTreeMap<K, usize>, key: K) {
+fn decrement<K: Ord>(taken: &mut BTreeMap<K, usize>, key: K) {
     if let Some(count) = taken.get_mut(&key) {
         *count -= 1;
         if *count == 0 {
@@ -122,7 +122,7 @@ mod tests {
         let (hot, cold) = (format!("/api/v1/showtimes/{}/queue", show(1, 1)), format!("/showtimes/{}", show(2, 1)));
         let crowd = fill(&slots, &hot);
         assert_eq!(crowd.len(), 3_072);
-        assert_eq!(slots.take(&hot).err(), Some(Full::Share));
+        assert_eq!(slots.take(&hot).err(), Some(ShedReason::Share));
         assert_eq!(fill(&slots, &cold).len(), 768, "the others have most of the rest");
         assert!(slots.take("/health/live").is_ok());
         drop(crowd);
@@ -142,10 +142,10 @@ mod tests {
 
     #[test]
     fn a_small_gateway_still_serves() {
-        assert_eq!(Slots::new(0).take("/").err(), Some(Full::Gateway));
+        assert_eq!(Slots::new(0).take("/").err(), Some(ShedReason::Gateway));
         let slots = Slots::new(1);
         let only = slots.take("/").expect("there is room");
-        assert_eq!(slots.take("/").err(), Some(Full::Gateway));
+        assert_eq!(slots.take("/").err(), Some(ShedReason::Gateway));
         drop(only);
         assert!(slots.take("/").is_ok());
     }
@@ -153,12 +153,12 @@ mod tests {
     #[test]
     fn the_path_says_what_a_request_is_about() {
         let id = show(3, 7);
-        assert_eq!(Topic::of(&format!("/api/v1/showtimes/{id}/holds")), Topic { group: GroupId(3), show: Some(id) });
+        assert_eq!(RequestTarget::from_path(&format!("/api/v1/showtimes/{id}/holds")), RequestTarget { group: GroupId(3), show: Some(id) });
         let (hold, order) = (HoldId::new(GroupId(3), 1), OrderId::new(GroupId(4), 1));
-        assert_eq!(Topic::of(&format!("/api/v1/holds/{hold}/extend")), Topic { group: GroupId(3), show: None });
-        assert_eq!(Topic::of(&format!("/orders/{order}")), Topic { group: GroupId(4), show: None });
+        assert_eq!(RequestTarget::from_path(&format!("/api/v1/holds/{hold}/extend")), RequestTarget { group: GroupId(3), show: None });
+        assert_eq!(RequestTarget::from_path(&format!("/orders/{order}")), RequestTarget { group: GroupId(4), show: None });
         for other in ["/", "/api/v1/events", "/slot/a_b.c_d", "/showtimes/showtime_/seats"] {
-            assert_eq!(Topic::of(other), Topic { group: GroupId::DIRECTORY, show: None }, "{other}");
+            assert_eq!(RequestTarget::from_path(other), RequestTarget { group: GroupId::DIRECTORY, show: None }, "{other}");
         }
     }
 }

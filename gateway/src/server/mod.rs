@@ -25,4 +25,4 @@ mod load_shed;
 pub use connection::serve;
 pub use gateway::{Gateway, GatewayError, OrganizerToken};
 pub use identity::OldKeys;
-pub use router::{duties, rights};
+pub use router::{route_permissions, rights};

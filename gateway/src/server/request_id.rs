@@ -22,17 +22,17 @@ impl RequestIds {
     }
 
     /// The id that came with the request if it is valid, or else a fresh one.
-    pub(super) fn of(&self, headers: &HeaderMap) -> HeaderValue {
+    pub(super) fn for_request(&self, headers: &HeaderMap) -> HeaderValue {
         let fit = |value: &&HeaderValue| {
             let bytes = value.as_bytes();
             let plain = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.' | b':');
             (1..=REQUEST_ID_LEN_MAX).contains(&bytes.len()) && bytes.iter().all(plain)
         };
-        headers.get(&REQUEST_ID).filter(fit).cloned().unwrap_or_else(|| self.fresh())
+        headers.get(&REQUEST_ID).filter(fit).cloned().unwrap_or_else(|| self.generate())
     }
 
     /// An id for a request that came without one.
-    pub(super) fn fresh(&self) -> HeaderValue {
+    pub(super) fn generate(&self) -> HeaderValue {
         let count = self.count.fetch_add(1, Ordering::Relaxed);
         let digest = Sha256::new().chain_update(self.secret.to_le_bytes()).chain_update(count.to_le_bytes()).finalize();
         HeaderValue::try_from(hex(&digest[..16])).unwrap_or_else(|_| HeaderValue::from_static("none"))

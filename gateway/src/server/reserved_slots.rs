@@ -2,37 +2,37 @@
 //!
 //! The cluster is not asked who is admitted. An admission token says so, and a browser has one in a cookie.
 
-use super::credential::{Shown, shown};
+use super::credential::{Credential, extract_credential};
 use super::load_shed::{Slot, Slots};
-use crate::services::Desk;
-use crate::pages::ADMITTED;
+use crate::services::AppState;
+use crate::pages::ADMISSION_COOKIE;
 use crate::tokens::Grant;
 use http::{HeaderMap, Method};
 use std::sync::Arc;
 use std::time::Duration;
 
 /// Nearly all tokens are checked at once. A request without a slot does not wait long for the others.
-const PATIENCE: Duration = Duration::from_millis(100);
+const VERIFY_TIMEOUT: Duration = Duration::from_millis(100);
 
-pub(super) struct Reserve(Arc<Slots>);
+pub(super) struct ReservedSlots(Arc<Slots>);
 
-impl Reserve {
+impl ReservedSlots {
     /// A quarter of the other slots.
-    pub(super) fn beside(requests_max: usize) -> Self {
+    pub(super) fn new(requests_max: usize) -> Self {
         Self(Slots::new(requests_max / 4))
     }
 
     /// A slot for a request that found no other, if it may have one.
-    pub(super) async fn take(&self, desk: &Desk, method: &Method, path: &str, headers: &HeaderMap) -> Option<Slot> {
-        let grant = async |cookie| match shown(desk, headers, cookie)? {
-            Shown::Token(token) => Some(desk.tokens.verify(&token).await.ok()?.caller.grant),
-            Shown::ApiKey(_) => None,
+    pub(super) async fn take(&self, app: &AppState, method: &Method, path: &str, headers: &HeaderMap) -> Option<Slot> {
+        let grant = async |cookie| match extract_credential(app, headers, cookie)? {
+            Credential::Token(token) => Some(app.tokens.verify(&token).await.ok()?.caller.grant),
+            Credential::ApiKey(_) => None,
         };
-        let may = async {
+        let is_eligible = async {
             (is_buying(method, path) && grant("session").await.is_some())
-                || matches!(grant(ADMITTED).await, Some(Grant::Admission { .. }))
+                || matches!(grant(ADMISSION_COOKIE).await, Some(Grant::Admission { .. }))
         };
-        tokio::time::timeout(PATIENCE, may).await.ok().filter(|may| *may).and_then(|_| self.0.take(path).ok())
+        tokio::time::timeout(VERIFY_TIMEOUT, is_eligible).await.ok().filter(|is_eligible| *is_eligible).and_then(|_| self.0.take(path).ok())
     }
 }
 

@@ -1,15 +1,15 @@
 //! All routes of all faces, behind the edge.
 
-use super::edge::{Edge, pass};
+use super::edge::{Edge, edge_middleware};
 use crate::http::problem::Problem;
-use crate::http::table::Need;
+use crate::http::table::ScopeRequirement;
 use crate::{pages, routes};
 use axum::Router;
 use axum::response::IntoResponse;
 use http::{HeaderMap, Method, Uri};
 use std::sync::Arc;
 use vestibule_api::Code;
-use vestibule_api::rights::{Duty, Right};
+use vestibule_api::rights::{RoutePermission, Right};
 
 /// Everything that is served, and who may ask for it: pages, JSON calls and fixed paths.
 pub fn rights() -> Vec<Right> {
@@ -17,29 +17,29 @@ pub fn rights() -> Vec<Right> {
 }
 
 /// The routes of houses, each with the scope that it needs and its name in the audit log.
-pub fn duties() -> Vec<Duty> {
-    let duty = |&(Right { method, path, .. }, need): &(Right, Need)| {
-        need.map(|(scope, action)| Duty { method, path, scope, action })
+pub fn route_permissions() -> Vec<RoutePermission> {
+    let permission = |&(Right { method, path, .. }, need): &(Right, ScopeRequirement)| {
+        need.map(|(scope, action)| RoutePermission { method, path, scope, action })
     };
-    pages::PAGES.iter().chain(routes::CALLS).filter_map(duty).collect()
+    pages::PAGES.iter().chain(routes::CALLS).filter_map(permission).collect()
 }
 
 /// All routes.
 pub(super) fn router(edge: Arc<Edge>) -> Router {
-    let desk = Arc::clone(&edge.desk);
+    let app = Arc::clone(&edge.app);
     Router::new()
-        .merge(routes::calls(&desk))
-        .merge(pages::pages(&desk))
-        .merge(routes::fixed(&desk))
+        .merge(routes::calls(&app))
+        .merge(pages::pages(&app))
+        .merge(routes::fixed(&app))
         .fallback(|uri: Uri, headers: HeaderMap| async move {
             let nothing = || Problem::new(Code::NotFound, "there is nothing at this path").into_response();
-            pages::without_slash(&uri, &headers).unwrap_or_else(nothing)
+            pages::redirect_trailing_slash(&uri, &headers).unwrap_or_else(nothing)
         })
         .method_not_allowed_fallback(|method: Method, uri: Uri, headers: HeaderMap| async move {
             let detail = "this path does not support this method";
             let problem = || Problem::new(Code::MethodNotAllowed, detail).into_response();
-            pages::above_form(&method, &uri, &headers).unwrap_or_else(problem)
+            pages::redirect_to_form_page(&method, &uri, &headers).unwrap_or_else(problem)
         })
-        .layer(axum::middleware::from_fn_with_state(edge, pass))
-        .with_state(desk)
+        .layer(axum::middleware::from_fn_with_state(edge, edge_middleware))
+        .with_state(app)
 }

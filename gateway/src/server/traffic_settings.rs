@@ -7,13 +7,13 @@ impl Gateway {
     /// Limits the requests of each buyer, so many a minute, whichever token or cookie of theirs they show. A request that
     /// changes something counts as ten. The first call counts; without any there is no limit.
     pub fn with_subject_limit(self, per_minute: u32) -> Self {
-        self.edge.subjects.limit_buyers(per_minute, self.desk.ids.draw() as u64);
+        self.edge.subjects.limit_buyers(per_minute, self.app.ids.draw() as u64);
         self
     }
 
     /// The same for all staff of a house together, and for each API key.
-    pub fn with_house_limit(self, per_minute: u32) -> Self {
-        self.edge.subjects.limit_houses(per_minute, self.desk.ids.draw() as u64);
+    pub fn with_organisation_limit(self, per_minute: u32) -> Self {
+        self.edge.subjects.limit_organisations(per_minute, self.app.ids.draw() as u64);
         self
     }
 

@@ -3,8 +3,8 @@
 //! Nobody has to prove a need. The buyer has to confirm it when picking such a seat by name, so that nobody takes one
 //! by accident.
 
-use super::state::Desk;
-use crate::common::error::{Fault, out_of_bounds};
+use super::state::AppState;
+use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::cache::{Layout, Showtime, Status};
 use crate::tokens::Caller;
@@ -12,13 +12,13 @@ use vestibule_cluster::{CallError, ClusterCalls};
 use vestibule_engine::{KeepAccessible, RequestId, SeatId, ShardCommand, ShowtimeId};
 
 /// The default for a new sale. People who need such a seat plan ahead, and on the last day an empty one helps nobody.
-const OPENS_HOURS: u32 = 24;
+const DEFAULT_OPENS_HOURS: u32 = 24;
 /// The most hours that a sale may set: a year.
 const OPENS_HOURS_MAX: u32 = 8_760;
 const HOUR: u64 = 60 * 60 * 1_000;
 
 /// Refuses hours out of bounds, before anything is changed.
-pub(super) fn check_opens_hours(given: Option<Option<u32>>) -> Result<(), Fault> {
+pub(super) fn check_opens_hours(given: Option<Option<u32>>) -> Result<(), ServiceError> {
     match given.flatten() {
         Some(hours) if hours > OPENS_HOURS_MAX => {
             let reason = format!("{hours} is not between 0 and {OPENS_HOURS_MAX}");
@@ -29,59 +29,59 @@ pub(super) fn check_opens_hours(given: Option<Option<u32>>) -> Result<(), Fault>
 }
 
 /// The hours of a new sale: as given, or the default. `None` if anybody may pick these seats, or the venue has none.
-pub(super) fn opens_hours(layout: &Layout, given: Option<Option<u32>>) -> Option<u32> {
-    given.unwrap_or(Some(OPENS_HOURS)).filter(|_| !layout.accessible.is_empty())
+pub(super) fn initial_opens_hours(layout: &Layout, given: Option<Option<u32>>) -> Option<u32> {
+    given.unwrap_or(Some(DEFAULT_OPENS_HOURS)).filter(|_| !layout.accessible.is_empty())
 }
 
 /// Sets in the group how long these seats are reserved.
-async fn keep_accessible(
+async fn store_accessible_hours(
     cluster: &ClusterCalls,
     request: RequestId,
     showtime: ShowtimeId,
     hours: Option<u32>,
-) -> Result<(), Fault> {
+) -> Result<(), ServiceError> {
     let command = ShardCommand::KeepAccessible(KeepAccessible { showtime, hours });
     cluster.shard(showtime.group(), request, command).await?.outcome()?;
     Ok(())
 }
 
-impl Desk {
+impl AppState {
     /// Sets the hours of a new sale.
-    pub(super) async fn begin_accessible(
+    pub(super) async fn init_accessible_hours(
         &self,
         request: RequestId,
         showtime: ShowtimeId,
         layout: &Layout,
         given: Option<Option<u32>>,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), ServiceError> {
         // `None` is what a group starts with, so there is nothing to set.
-        let Some(hours) = opens_hours(layout, given) else { return Ok(()) };
-        match keep_accessible(&self.cluster, request, showtime, Some(hours)).await {
+        let Some(hours) = initial_opens_hours(layout, given) else { return Ok(()) };
+        match store_accessible_hours(&self.cluster, request, showtime, Some(hours)).await {
             // It is only a default: the sale works without it.
-            Err(Fault::Cluster(CallError::Upgrading)) if given.is_none() => Ok(()),
+            Err(ServiceError::Cluster(CallError::Upgrading)) if given.is_none() => Ok(()),
             done => done,
         }
     }
 
     /// Changes the setting of a sale, if one is given. Returns the setting after that.
-    pub(super) async fn change_accessible(
+    pub(super) async fn update_accessible_hours(
         &self,
         caller: Caller,
         id: ShowtimeId,
         key: &IdempotencyKey,
         given: Option<Option<u32>>,
-    ) -> Result<Option<u32>, Fault> {
-        let (organiser, showtime) = self.own_showtime(caller, id).await?;
+    ) -> Result<Option<u32>, ServiceError> {
+        let (organiser, showtime) = self.get_own_showtime(caller, id).await?;
         if let Some(hours) = given {
-            let request = key.step("accessible").request(&*self.ids, organiser.user);
-            keep_accessible(&self.cluster, request, id, hours).await?;
+            let request = key.step("accessible").request_id(&*self.ids, organiser.user);
+            store_accessible_hours(&self.cluster, request, id, hours).await?;
         }
         self.accessible_hours(&showtime).await
     }
 
     /// Until how many hours before the show these seats are reserved; `None` if anybody may pick them, or the venue has
     /// none.
-    pub(crate) async fn accessible_hours(&self, showtime: &Showtime) -> Result<Option<u32>, Fault> {
+    pub(crate) async fn accessible_hours(&self, showtime: &Showtime) -> Result<Option<u32>, ServiceError> {
         if showtime.layout.accessible.is_empty() {
             return Ok(None);
         }
@@ -89,7 +89,7 @@ impl Desk {
     }
 
     /// Whether a buyer who picks such a seat has to confirm the need now.
-    pub(crate) async fn asks_need(&self, showtime: &Showtime) -> Result<bool, Fault> {
+    pub(crate) async fn requires_accessibility_confirmation(&self, showtime: &Showtime) -> Result<bool, ServiceError> {
         let hours = self.accessible_hours(showtime).await?;
         let opens_at = hours.map(|hours| showtime.starts_at().0.saturating_sub(u64::from(hours) * HOUR));
         Ok(opens_at.is_some_and(|opens_at| self.clock.now().0 < opens_at))
@@ -98,18 +98,18 @@ impl Desk {
     /// Whether such seats are all that is left, so that most people would wait for nothing.
     pub(crate) async fn is_only_accessible_left(&self, showtime: &Showtime, status: &Status) -> bool {
         let left: usize = status.view.availability.iter().map(|counts| counts.available as usize).sum();
-        let may_be = (1..=showtime.layout.accessible.len()).contains(&left) && status.overage().is_none();
-        may_be && self.mirror.seats(showtime.id()).await.is_ok_and(|showtime| showtime.has_only_accessible())
+        let may_be = (1..=showtime.layout.accessible.len()).contains(&left) && status.stale_age().is_none();
+        may_be && self.cache.seats(showtime.id()).await.is_ok_and(|showtime| showtime.has_only_accessible())
     }
 
     /// Refuses seats that are reserved for others. The staff of the house may take them for anybody.
-    pub(super) async fn check_need(&self, caller: Caller, showtime: &Showtime, seats: &[SeatId]) -> Result<(), Fault> {
+    pub(super) async fn check_accessible_seats(&self, caller: Caller, showtime: &Showtime, seats: &[SeatId]) -> Result<(), ServiceError> {
         let layout = &showtime.layout;
         let kept = seats.iter().filter(|seat| layout.accessible.binary_search(seat).is_ok());
         let kept: Vec<&str> = kept.filter_map(|&seat| layout.index.label(seat)).collect();
-        if kept.is_empty() || caller.is_staff_of(showtime.info.organisation) || !self.asks_need(showtime).await? {
+        if kept.is_empty() || caller.is_staff_of(showtime.info.organisation) || !self.requires_accessibility_confirmation(showtime).await? {
             return Ok(());
         }
-        Err(Fault::NeedNotStated { seats: kept.into_iter().map(str::to_owned).collect() })
+        Err(ServiceError::NeedNotStated { seats: kept.into_iter().map(str::to_owned).collect() })
     }
 }

@@ -1,7 +1,7 @@
 //! How operators reach the nodes, and the last overview of the cluster.
 
-use crate::common::error::Fault;
-use crate::common::single_flight::Flights;
+use crate::common::error::ServiceError;
+use crate::common::single_flight::SingleFlight;
 use parking_lot::Mutex;
 use std::sync::Arc;
 use std::time::Duration;
@@ -11,13 +11,13 @@ use vestibule_cluster::seams::Clock;
 use vestibule_engine::Timestamp;
 
 /// An overview of the cluster is reused for this time.
-const FRESH: Duration = Duration::from_millis(500);
+const OVERVIEW_TTL: Duration = Duration::from_millis(500);
 
 /// A node that does not answer delays an overview by a second or two. Callers wait at most this long, and then get the
 /// last one if it is not older than [`OLD_MAX`].
-const SOON: Duration = Duration::from_millis(300);
+const REFRESH_WAIT_MAX: Duration = Duration::from_millis(300);
 
-const OLD_MAX: Duration = Duration::from_secs(3);
+const STALE_AGE_MAX: Duration = Duration::from_secs(3);
 
 /// An overview of the cluster at some time.
 #[derive(Debug)]
@@ -29,57 +29,57 @@ pub(crate) struct ClusterOverview {
 }
 
 /// How operators reach the nodes.
-pub(crate) struct Operators {
+pub(crate) struct ClusterAdminClient {
     reads: Admin,
     /// `None` if the nodes accept no changes from here.
     pub(super) changes: Option<Admin>,
-    memory: Mutex<Memory>,
+    cache: Mutex<OverviewCache>,
     /// The overview that is being collected.
-    looking: Flights<(), Arc<ClusterOverview>>,
+    in_flight: SingleFlight<(), Arc<ClusterOverview>>,
 }
 
 #[derive(Default)]
-struct Memory {
+struct OverviewCache {
     last: Option<Arc<ClusterOverview>>,
     /// An overview begun before this time may not show the last change.
     changed: Option<Instant>,
 }
 
-impl Operators {
+impl ClusterAdminClient {
     pub(crate) fn new(reads: Admin, changes: Option<Admin>) -> Self {
-        Self { reads, changes, memory: Mutex::default(), looking: Flights::default() }
+        Self { reads, changes, cache: Mutex::default(), in_flight: SingleFlight::default() }
     }
 
-    fn seen_within(&self, age_max: Duration) -> Option<Arc<ClusterOverview>> {
-        let memory = self.memory.lock();
+    fn cached_within(&self, age_max: Duration) -> Option<Arc<ClusterOverview>> {
+        let memory = self.cache.lock();
         let is_good = |seen: &&Arc<ClusterOverview>| {
             seen.since.elapsed() <= age_max && memory.changed.is_none_or(|at| seen.since > at)
         };
         memory.last.as_ref().filter(is_good).cloned()
     }
 
-    pub(super) async fn look(self: &Arc<Self>, clock: &Arc<dyn Clock>) -> Result<Arc<ClusterOverview>, Fault> {
-        if let Some(seen) = self.seen_within(FRESH) {
+    pub(super) async fn overview(self: &Arc<Self>, clock: &Arc<dyn Clock>) -> Result<Arc<ClusterOverview>, ServiceError> {
+        if let Some(seen) = self.cached_within(OVERVIEW_TTL) {
             return Ok(seen);
         }
         let (operators, clock) = (Arc::clone(self), Arc::clone(clock));
-        let next = self.looking.begin((), || async move { Ok(operators.look_again(&*clock).await) });
-        match self.seen_within(OLD_MAX) {
-            Some(old) => Ok(timeout(SOON, next.answer()).await.ok().and_then(Result::ok).unwrap_or(old)),
-            None => next.answer().await,
+        let next = self.in_flight.start((), || async move { Ok(operators.refresh(&*clock).await) });
+        match self.cached_within(STALE_AGE_MAX) {
+            Some(old) => Ok(timeout(REFRESH_WAIT_MAX, next.wait()).await.ok().and_then(Result::ok).unwrap_or(old)),
+            None => next.wait().await,
         }
     }
 
-    async fn look_again(&self, clock: &dyn Clock) -> Arc<ClusterOverview> {
+    async fn refresh(&self, clock: &dyn Clock) -> Arc<ClusterOverview> {
         let (since, at) = (Instant::now(), clock.now());
-        let seen = Arc::new(ClusterOverview { overview: self.reads.glance().await, at, since });
-        self.memory.lock().last = Some(Arc::clone(&seen));
+        let seen = Arc::new(ClusterOverview { overview: self.reads.quick_overview().await, at, since });
+        self.cache.lock().last = Some(Arc::clone(&seen));
         seen
     }
 
     /// The cluster has changed: what is being collected may not show it.
-    pub(super) fn note_change(&self) {
-        self.looking.forget(&());
-        self.memory.lock().changed = Some(Instant::now());
+    pub(super) fn invalidate(&self) {
+        self.in_flight.invalidate(&());
+        self.cache.lock().changed = Some(Instant::now());
     }
 }

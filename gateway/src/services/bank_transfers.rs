@@ -1,11 +1,11 @@
 //! Money that moves without a provider: buyers who pay by bank transfer, and refunds that the house pays itself.
 
-use super::write_result::{Conclude, Done};
-use super::orders::{OrderHere, ordered};
-use super::refund_processing::Repayment;
-use super::payments::{payment_id, recorded};
-use super::state::Desk;
-use crate::common::error::{Fault, out_of_bounds};
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::orders::{OrderWithShowtime, extract_order};
+use super::refund_processing::NextRefundStatus;
+use super::payments::{payment_id, extract_recorded_order};
+use super::state::AppState;
+use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_line;
 use crate::common::time_zones;
@@ -15,17 +15,17 @@ use jiff::civil::Date;
 use vestibule_api::time::time_text;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    AwaitTransfer, BoughtView, Dealings, Millis, Money, MoneyView, OfferTransfer, OrderId, OrderState, OrganisationId,
+    AwaitTransfer, BoughtView, PaymentHistory, Millis, Money, MoneyView, OfferTransfer, OrderId, OrderState, OrganisationId,
     Profile, ProfileOf, RecordOwnRefund, RecordTransfer, RequestId, ShardCommand, ShowtimeId, Timestamp, TransferTerms,
 };
 use vestibule_payments::bank::payee::Payee;
 use vestibule_payments::bank::reference;
 
 /// A transfer is offered while it has at least this long to arrive.
-const NOTICE_MIN: Millis = Millis(24 * 60 * 60 * 1_000);
+const LEAD_TIME_MIN: Millis = Millis(24 * 60 * 60 * 1_000);
 
 /// What a buyer has to transfer.
-pub(crate) struct Instructions {
+pub(crate) struct BankTransferDetails {
     /// `None` if the house has taken its account away since.
     pub(crate) payee: Option<Payee>,
     pub(crate) reference: String,
@@ -34,60 +34,60 @@ pub(crate) struct Instructions {
 }
 
 /// An order's money, for its buyer or its house.
-pub(crate) struct OrderMoney {
+pub(crate) struct OrderPaymentStatus {
     pub(crate) view: MoneyView,
     /// Set while the order waits for a transfer.
-    pub(crate) transfer: Option<Instructions>,
-    pub(crate) repayment: Option<Repayment>,
+    pub(crate) transfer: Option<BankTransferDetails>,
+    pub(crate) repayment: Option<NextRefundStatus>,
     /// `false` if the provider was asked about the payment under way, and has not answered.
     pub(crate) is_current: bool,
 }
 
 /// Money that staff have seen move.
 #[derive(Debug, Clone)]
-pub(crate) struct Moved {
+pub(crate) struct ManualTransaction {
     pub(crate) amount: Money,
     /// Without one: today.
     pub(crate) day: Option<Date>,
     pub(crate) note: String,
 }
 
-fn payee_in(text: impl Fn(&str) -> Option<String>) -> Option<Payee> {
+fn payee_from_profile(text: impl Fn(&str) -> Option<String>) -> Option<Payee> {
     Some(Payee { holder: text("accountHolder")?, iban: text("iban")?, bic: text("bic").unwrap_or_default() })
 }
 
-impl Desk {
+impl AppState {
     /// The profile of a house, which has its bank account.
-    pub(crate) async fn profile_of(&self, house: OrganisationId, consistency: Consistency) -> Result<Profile, Fault> {
-        let of = ProfileOf::Organisation(house);
+    pub(crate) async fn get_organisation_profile(&self, organisation: OrganisationId, consistency: Consistency) -> Result<Profile, ServiceError> {
+        let of = ProfileOf::Organisation(organisation);
         Ok(self.cluster.profiles(vec![of], consistency).await?.remove(&of).unwrap_or_default())
     }
 
-    async fn payee_of(&self, showtime: &Showtime) -> Result<Option<Payee>, Fault> {
-        let (bill, of) =
-            (self.on_the_bill(showtime.info.event).await?, ProfileOf::Organisation(showtime.info.organisation));
-        Ok(payee_in(|name| bill.text(of, name).map(str::to_owned)))
+    async fn showtime_payee(&self, showtime: &Showtime) -> Result<Option<Payee>, ServiceError> {
+        let (cached_event, of) =
+            (self.cached_event(showtime.info.event).await?, ProfileOf::Organisation(showtime.info.organisation));
+        Ok(payee_from_profile(|name| cached_event.text(of, name).map(str::to_owned)))
     }
 
     /// Until when an order would wait for a transfer, if one is offered now.
-    pub(crate) async fn transfer_offer(&self, showtime: &Showtime) -> Result<Option<Timestamp>, Fault> {
-        showtime.know_particulars().await?;
-        let (now, terms) = (self.clock.now(), showtime.particulars().transfer);
+    pub(crate) async fn bank_transfer_deadline(&self, showtime: &Showtime) -> Result<Option<Timestamp>, ServiceError> {
+        showtime.refresh_terms_if_stale().await?;
+        let (now, terms) = (self.clock.now(), showtime.terms().transfer);
         let deadline = terms.map(|terms| terms.deadline(now).min(showtime.starts_at()));
-        let Some(deadline) = deadline.filter(|deadline| *deadline >= now + NOTICE_MIN) else { return Ok(None) };
-        Ok(self.payee_of(showtime).await?.map(|_| deadline))
+        let Some(deadline) = deadline.filter(|deadline| *deadline >= now + LEAD_TIME_MIN) else { return Ok(None) };
+        Ok(self.showtime_payee(showtime).await?.map(|_| deadline))
     }
 
     /// The terms on which a sale of the caller's house takes transfers, and whether the house has a bank account.
-    pub(crate) async fn see_transfer_terms(
+    pub(crate) async fn get_transfer_terms(
         &self,
         caller: Caller,
         id: ShowtimeId,
-    ) -> Result<(Option<TransferTerms>, bool), Fault> {
-        let (_, showtime) = self.own_showtime(caller, id).await?;
-        showtime.read_particulars(Consistency::Linearizable).await?;
-        let profile = self.profile_of(showtime.info.organisation, Consistency::Linearizable).await?;
-        Ok((showtime.particulars().transfer, payee_in(|name| profile.get(name).cloned()).is_some()))
+    ) -> Result<(Option<TransferTerms>, bool), ServiceError> {
+        let (_, showtime) = self.get_own_showtime(caller, id).await?;
+        showtime.read_terms(Consistency::Linearizable).await?;
+        let profile = self.get_organisation_profile(showtime.info.organisation, Consistency::Linearizable).await?;
+        Ok((showtime.terms().transfer, payee_from_profile(|name| profile.get(name).cloned()).is_some()))
     }
 
     /// Lets the buyers of a showtime pay by transfer, or no longer.
@@ -97,13 +97,13 @@ impl Desk {
         id: ShowtimeId,
         key: &IdempotencyKey,
         terms: Option<TransferTerms>,
-    ) -> Result<Done<()>, Fault> {
-        let (organiser, showtime) = self.own_showtime(caller, id).await?;
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let (organiser, showtime) = self.get_own_showtime(caller, id).await?;
         if let Some(TransferTerms { until, .. }) = terms {
             if until <= self.clock.now() {
                 return Err(out_of_bounds("until", format!("{} has passed", time_text(until))));
             }
-            if !self.see_transfer_terms(caller, id).await?.1 {
+            if !self.get_transfer_terms(caller, id).await?.1 {
                 return Err(out_of_bounds(
                     "iban",
                     "the seller has no bank account yet: set accountHolder and iban first",
@@ -111,67 +111,67 @@ impl Desk {
             }
         }
         let command = ShardCommand::OfferTransfer(OfferTransfer { showtime: id, terms });
-        let done = self
+        let written = self
             .cluster
-            .shard(id.group(), key.request(&*self.ids, organiser.user), command)
+            .shard(id.group(), key.request_id(&*self.ids, organiser.user), command)
             .await?
-            .done(None, |_| Ok(()))?;
-        showtime.read_particulars(Consistency::AppliedMin(done.index)).await?;
-        Ok(done)
+            .into_write_result(None, |_| Ok(()))?;
+        showtime.read_terms(Consistency::AppliedMin(written.index)).await?;
+        Ok(written)
     }
 
     /// Keeps an order open for a transfer. A payment that is open on a provider's page is ended first.
-    pub(crate) async fn await_transfer(&self, caller: Caller, id: OrderId) -> Result<Done<OrderHere>, Fault> {
-        let BoughtView { order, name, .. } = *self.own_order(caller, id).await?;
-        let here = self.here(Box::new(order), name).await?;
-        if self.transfer_offer(&here.showtime).await?.is_none() && !self.money_of(id).await?.dealings.awaits_transfer {
+    pub(crate) async fn await_transfer(&self, caller: Caller, id: OrderId) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        let BoughtView { order, name, .. } = *self.get_own_order(caller, id).await?;
+        let loaded = self.with_showtime(Box::new(order), name).await?;
+        if self.bank_transfer_deadline(&loaded.showtime).await?.is_none() && !self.get_order_transactions(id).await?.dealings.awaits_transfer {
             return Err(out_of_bounds("method", "this sale takes no transfers now"));
         }
-        let ask = AwaitTransfer { order: id, user: here.order.user, latest: here.showtime.starts_at() };
+        let ask = AwaitTransfer { order: id, user: loaded.order.user, latest: loaded.showtime.starts_at() };
         // Repeating it changes nothing, so it needs no key.
         let send = async || {
             let command = ShardCommand::AwaitTransfer(ask.clone());
-            self.cluster.shard(id.group(), RequestId(self.ids.draw()), command).await?.done(None, ordered)
+            self.cluster.shard(id.group(), RequestId(self.ids.draw()), command).await?.into_write_result(None, extract_order)
         };
-        let done = match send().await {
-            Err(fault) if self.makes_way(&here.order, &fault).await? => send().await,
-            done => done,
+        let written = match send().await {
+            Err(error) if self.clear_blocking_payment(&loaded.order, &error).await? => send().await,
+            written => written,
         };
-        Ok(done?.map(|order| OrderHere { order, ..here }))
+        Ok(written?.map(|order| OrderWithShowtime { order, ..loaded }))
     }
 
     /// Whether the buyer of an order has chosen a transfer, as far as that can be read now.
-    pub(crate) async fn awaits_transfer(&self, id: OrderId) -> bool {
-        self.money_of(id).await.is_ok_and(|view| view.dealings.awaits_transfer)
+    pub(crate) async fn is_awaiting_transfer(&self, id: OrderId) -> bool {
+        self.get_order_transactions(id).await.is_ok_and(|view| view.dealings.awaits_transfer)
     }
 
     /// The money of an order that the caller has found. With `looks`, the provider is asked about the payment under way.
-    pub(crate) async fn see_money(&self, here: &OrderHere, looks: bool) -> Result<OrderMoney, Fault> {
-        let view = match self.money_of(here.order.order).await {
-            Err(Fault::Cluster(CallError::Upgrading)) => {
-                MoneyView { order: (*here.order).clone(), dealings: Dealings::default(), payment: None, refund: None }
+    pub(crate) async fn get_order_payment_status(&self, loaded: &OrderWithShowtime, should_poll: bool) -> Result<OrderPaymentStatus, ServiceError> {
+        let view = match self.get_order_transactions(loaded.order.order).await {
+            Err(ServiceError::Cluster(CallError::Upgrading)) => {
+                MoneyView { order: (*loaded.order).clone(), dealings: PaymentHistory::default(), payment: None, refund: None }
             }
             view => view?,
         };
-        let (view, is_current) = if looks { self.look_for_buyer(view).await? } else { (view, true) };
+        let (view, is_current) = if should_poll { self.poll_payment_for_buyer(view).await? } else { (view, true) };
         let order = &view.order;
         let mut transfer = None;
         if view.dealings.awaits_transfer && order.state == OrderState::PendingPayment {
             let amount = Money { amount: (order.total.amount - order.refund_due.amount).max(0), ..order.total };
-            transfer = Some(Instructions {
-                payee: self.payee_of(&here.showtime).await?,
+            transfer = Some(BankTransferDetails {
+                payee: self.showtime_payee(&loaded.showtime).await?,
                 reference: reference::of(order.order),
                 amount,
             });
         }
-        let repayment = self.repayment_of(here.showtime.info.organisation, &view);
-        Ok(OrderMoney { view, transfer, repayment, is_current })
+        let repayment = self.next_refund_status(loaded.showtime.info.organisation, &view);
+        Ok(OrderPaymentStatus { view, transfer, repayment, is_current })
     }
 
     /// Noon of a day of a house. Without a day, and for today, the engine takes its own time.
-    pub(super) async fn noon(&self, house: OrganisationId, day: Option<Date>) -> Result<Timestamp, Fault> {
+    pub(super) async fn manual_transaction_time(&self, organisation: OrganisationId, day: Option<Date>) -> Result<Timestamp, ServiceError> {
         let Some(day) = day else { return Ok(Timestamp(u64::MAX)) };
-        let zone = time_zones::named(self.zone_of(house).await?.as_deref());
+        let zone = time_zones::named(self.organisation_time_zone(organisation).await?.as_deref());
         let noon = time_zones::instant(day.at(12, 0, 0, 0), &zone).filter(|_| day <= time_zones::day(self.clock.now(), &zone));
         noon.ok_or_else(|| out_of_bounds("day", "it is still to come, or before 1970"))
     }
@@ -181,52 +181,52 @@ impl Desk {
         &self,
         caller: Caller,
         id: OrderId,
-        (moved, line): (Moved, Option<&str>),
+        (transaction, line): (ManualTransaction, Option<&str>),
         key: &IdempotencyKey,
-    ) -> Result<Done<OrderHere>, Fault> {
-        check_line("note", &moved.note)?;
-        let (here, _) = self.see_bought(caller, id).await?;
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        check_line("note", &transaction.note)?;
+        let (loaded, _) = self.get_organisation_order(caller, id).await?;
         if let Some(line) = line {
-            self.check_unbooked(line, id).await?;
+            self.check_statement_line_unused(line, id).await?;
         }
         let (at, line) =
-            (self.noon(here.showtime.info.organisation, moved.day).await?, line.unwrap_or_default().to_owned());
+            (self.manual_transaction_time(loaded.showtime.info.organisation, transaction.day).await?, line.unwrap_or_default().to_owned());
         let payment = payment_id(
             id,
             if line.is_empty() { key.step("transfer").required()?.to_owned() } else { line.clone() }.as_str(),
         );
-        let record = RecordTransfer { order: id, payment, amount: moved.amount, at, line, memo: moved.note };
-        self.book_by_hand(caller, here, key, ShardCommand::RecordTransfer(record)).await
+        let record = RecordTransfer { order: id, payment, amount: transaction.amount, at, line, memo: transaction.note };
+        self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordTransfer(record)).await
     }
 
     /// Books money that the house has paid back itself, so that it is not tried again.
-    pub(crate) async fn book_own_refund(
+    pub(crate) async fn record_manual_refund(
         &self,
         caller: Caller,
         id: OrderId,
-        (moved, way): (Moved, &str),
+        (transaction, way): (ManualTransaction, &str),
         key: &IdempotencyKey,
-    ) -> Result<Done<OrderHere>, Fault> {
-        check_line("reference", &moved.note)?;
-        let (here, _) = self.see_bought(caller, id).await?;
-        let at = self.noon(here.showtime.info.organisation, moved.day).await?;
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        check_line("reference", &transaction.note)?;
+        let (loaded, _) = self.get_organisation_order(caller, id).await?;
+        let at = self.manual_transaction_time(loaded.showtime.info.organisation, transaction.day).await?;
         let refund = payment_id(id, key.step("own refund").required()?);
         let record =
-            RecordOwnRefund { order: id, refund, amount: moved.amount, way: way.to_owned(), at, memo: moved.note };
-        self.book_by_hand(caller, here, key, ShardCommand::RecordOwnRefund(record)).await
+            RecordOwnRefund { order: id, refund, amount: transaction.amount, way: way.to_owned(), at, memo: transaction.note };
+        self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordOwnRefund(record)).await
     }
 
-    async fn book_by_hand(
+    async fn record_manual_transaction(
         &self,
         caller: Caller,
-        here: OrderHere,
+        loaded: OrderWithShowtime,
         key: &IdempotencyKey,
         command: ShardCommand,
-    ) -> Result<Done<OrderHere>, Fault> {
-        let (order, request) = (here.order.order, key.request(&*self.ids, caller.user));
-        let done = self.cluster.shard(order.group(), request, command).await?.done(None, recorded)?;
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
+        let (order, request) = (loaded.order.order, key.request_id(&*self.ids, caller.user));
+        let written = self.cluster.shard(order.group(), request, command).await?.into_write_result(None, extract_recorded_order)?;
         tracing::info!(%order, by = %caller.user, "money was booked by hand");
-        self.refund_soon(&done.value);
-        Ok(done.map(|order| OrderHere { order, ..here }))
+        self.expedite_refund(&written.value);
+        Ok(written.map(|order| OrderWithShowtime { order, ..loaded }))
     }
 }

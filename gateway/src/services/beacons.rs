@@ -3,9 +3,9 @@
 //! Several gateways may do so at once: a round has only one signature, and recording it again changes nothing. A
 //! gateway without addresses logs a warning for lines that have waited too long.
 
-use super::state::Desk;
-use crate::drand::{Chain, Sources};
-use crate::common::error::Fault;
+use super::state::AppState;
+use crate::drand::{Chain, DrandSources};
+use crate::common::error::ServiceError;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Weak;
 use std::time::Duration;
@@ -14,79 +14,79 @@ use vestibule_cluster::Applied;
 use vestibule_engine::{GroupId, Millis, PlannedBeacon, RecordBeacon, RequestId, ShardCommand, ShowtimeId, Timestamp};
 
 /// How often groups are asked for which rounds their lines wait.
-const ASK_EVERY: Duration = Duration::from_secs(10);
+const REFRESH_INTERVAL: Duration = Duration::from_secs(10);
 /// How often to check whether a round is due.
-const LOOK_EVERY: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// The pause after a round could not be delivered; it doubles each time.
-const PAUSE_MIN: Duration = Duration::from_secs(1);
-const PAUSE_MAX: Duration = Duration::from_secs(60);
+const BACKOFF_MIN: Duration = Duration::from_secs(1);
+const BACKOFF_MAX: Duration = Duration::from_secs(60);
 /// How long other gateways have to deliver a round, before a gateway without addresses warns that it is missing.
-const OTHERS_HAVE: Millis = Millis(10_000);
+const WARNING_DELAY: Millis = Millis(10_000);
 
 /// A round of a chain.
 type Round = (&'static str, u64);
 
 #[derive(Default)]
-struct Watch {
+struct BeaconWatcher {
     planned: BTreeMap<GroupId, Vec<PlannedBeacon>>,
-    asked_at: Option<Instant>,
+    refreshed_at: Option<Instant>,
     /// Rounds that could not be delivered: when to retry, and the length of that pause.
-    paused: BTreeMap<Round, (Instant, Duration)>,
+    backoffs: BTreeMap<Round, (Instant, Duration)>,
     /// Lines whose missing round is in the log already.
     warned: BTreeSet<ShowtimeId>,
 }
 
 /// Runs as long as the gateway exists.
-pub(crate) async fn bring_rounds(desk: Weak<Desk>, sources: Sources) {
-    let mut watch = Watch::default();
-    while let Some(desk) = desk.upgrade() {
-        watch.look(&desk, &sources).await;
-        drop(desk);
-        tokio::time::sleep(LOOK_EVERY).await;
+pub(crate) async fn run_beacon_delivery(app: Weak<AppState>, sources: DrandSources) {
+    let mut watch = BeaconWatcher::default();
+    while let Some(app) = app.upgrade() {
+        watch.poll(&app, &sources).await;
+        drop(app);
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
 }
 
-impl Watch {
-    async fn look(&mut self, desk: &Desk, sources: &Sources) {
-        if self.asked_at.is_none_or(|at| at.elapsed() >= ASK_EVERY) {
-            self.ask(desk).await;
-            self.asked_at = Some(Instant::now());
+impl BeaconWatcher {
+    async fn poll(&mut self, app: &AppState, sources: &DrandSources) {
+        if self.refreshed_at.is_none_or(|at| at.elapsed() >= REFRESH_INTERVAL) {
+            self.refresh(app).await;
+            self.refreshed_at = Some(Instant::now());
             if sources.is_empty() {
-                self.warn(desk.clock.now());
+                self.warn(app.clock.now());
             }
         }
         if sources.is_empty() {
             return;
         }
-        for (round, (chain, showtimes)) in self.due(desk) {
-            if bring(desk, sources, chain, round.1, &showtimes).await {
-                self.paused.remove(&round);
+        for (round, (chain, showtimes)) in self.due(app) {
+            if deliver_round(app, sources, chain, round.1, &showtimes).await {
+                self.backoffs.remove(&round);
                 let is_over = |beacon: &PlannedBeacon| showtimes.contains(&beacon.showtime);
                 self.planned.values_mut().for_each(|planned| planned.retain(|beacon| !is_over(beacon)));
             } else {
-                let pause = self.paused.get(&round).map_or(PAUSE_MIN, |(_, pause)| (*pause * 2).min(PAUSE_MAX));
-                self.paused.insert(round, (Instant::now() + pause, pause));
+                let pause = self.backoffs.get(&round).map_or(BACKOFF_MIN, |(_, pause)| (*pause * 2).min(BACKOFF_MAX));
+                self.backoffs.insert(round, (Instant::now() + pause, pause));
             }
         }
     }
 
     /// Asks all groups. If one does not answer, its last answer stays.
-    async fn ask(&mut self, desk: &Desk) {
-        let count = desk.mirror.group_count().await.unwrap_or_default();
+    async fn refresh(&mut self, app: &AppState) {
+        let count = app.cache.group_count().await.unwrap_or_default();
         for group in (1..=count).map(GroupId) {
-            match desk.cluster.planned_beacons(group).await.map_err(Fault::from) {
+            match app.cluster.planned_beacons(group).await.map_err(ServiceError::from) {
                 Ok(planned) => drop(self.planned.insert(group, planned)),
-                Err(fault) => {
-                    tracing::debug!(%group, code = %fault.code(), "the group does not say for which rounds its lines wait")
+                Err(error) => {
+                    tracing::debug!(%group, code = %error.code(), "the group does not say for which rounds its lines wait")
                 }
             }
         }
         let planned = |round: &Round| self.planned.values().flatten().any(|beacon| beacon.plan.round == round.1);
-        self.paused.retain(|round, _| planned(round));
+        self.backoffs.retain(|round, _| planned(round));
     }
 
     fn warn(&mut self, now: Timestamp) {
-        for (showtime, (chain, round)) in self.stranded(now) {
+        for (showtime, (chain, round)) in self.newly_overdue(now) {
             tracing::warn!(
                 %showtime,
                 chain,
@@ -97,11 +97,11 @@ impl Watch {
     }
 
     /// Lines that still wait although their round was published a while ago. Each is returned once.
-    fn stranded(&mut self, now: Timestamp) -> Vec<(ShowtimeId, Round)> {
+    fn newly_overdue(&mut self, now: Timestamp) -> Vec<(ShowtimeId, Round)> {
         let mut waiting = BTreeMap::new();
         for beacon in self.planned.values().flatten().filter(|beacon| beacon.opens_at <= Some(now)) {
             let Some(chain) = Chain::of(&beacon.plan.source) else { continue };
-            if chain.published_at(beacon.plan.round) + OTHERS_HAVE <= now {
+            if chain.published_at(beacon.plan.round) + WARNING_DELAY <= now {
                 waiting.insert(beacon.showtime, (chain.name, beacon.plan.round));
             }
         }
@@ -110,13 +110,13 @@ impl Watch {
     }
 
     /// Published rounds, and the lines that wait for them.
-    fn due(&self, desk: &Desk) -> BTreeMap<Round, (&'static Chain, Vec<ShowtimeId>)> {
-        let now = desk.clock.now();
+    fn due(&self, app: &AppState) -> BTreeMap<Round, (&'static Chain, Vec<ShowtimeId>)> {
+        let now = app.clock.now();
         let mut due = BTreeMap::new();
         for beacon in self.planned.values().flatten().filter(|beacon| beacon.opens_at <= Some(now)) {
             let Some(chain) = Chain::of(&beacon.plan.source) else { continue };
             let round = (chain.name, beacon.plan.round);
-            let is_paused = self.paused.get(&round).is_some_and(|(until, _)| *until > Instant::now());
+            let is_paused = self.backoffs.get(&round).is_some_and(|(until, _)| *until > Instant::now());
             if chain.published_at(round.1) <= now && !is_paused {
                 due.entry(round).or_insert_with(|| (chain, Vec::new())).1.push(beacon.showtime);
             }
@@ -126,18 +126,18 @@ impl Watch {
 }
 
 /// Fetches a round and gives it to these lines. `false` if one of them did not get it.
-async fn bring(desk: &Desk, sources: &Sources, chain: &'static Chain, round: u64, showtimes: &[ShowtimeId]) -> bool {
-    let Some(randomness) = sources.fetch(chain, round, &desk.heavy).await else { return false };
+async fn deliver_round(app: &AppState, sources: &DrandSources, chain: &'static Chain, round: u64, showtimes: &[ShowtimeId]) -> bool {
+    let Some(randomness) = sources.fetch(chain, round, &app.blocking_pool).await else { return false };
     let mut have_all = true;
     for &showtime in showtimes {
         let command = RecordBeacon { showtime, round, randomness: randomness.clone() };
-        let request = RequestId(desk.ids.draw());
-        let applied = desk.cluster.shard(showtime.group(), request, ShardCommand::RecordBeacon(command)).await;
-        match applied.and_then(Applied::outcome).map_err(Fault::from) {
+        let request = RequestId(app.ids.draw());
+        let applied = app.cluster.shard(showtime.group(), request, ShardCommand::RecordBeacon(command)).await;
+        match applied.and_then(Applied::outcome).map_err(ServiceError::from) {
             Ok(_) => tracing::info!(%showtime, chain = chain.name, round, "the line is drawn"),
-            Err(fault) => {
+            Err(error) => {
                 have_all = false;
-                tracing::warn!(%showtime, round, code = %fault.code(), detail = %fault, "the line does not take its round");
+                tracing::warn!(%showtime, round, code = %error.code(), detail = %error, "the line does not take its round");
             }
         }
     }
@@ -160,10 +160,10 @@ mod tests {
         };
         let (drand, other) = (planned(1, chain.source()), planned(2, "a lottery".to_owned()));
         let named = vec![(drand.showtime, (chain.name, round))];
-        let mut watch = Watch::default();
+        let mut watch = BeaconWatcher::default();
         watch.planned.insert(GroupId(1), vec![drand, other]);
-        assert!(watch.stranded(published_at).is_empty(), "another gateway may bring it");
-        assert_eq!(watch.stranded(published_at + OTHERS_HAVE), named);
-        assert!(watch.stranded(published_at + OTHERS_HAVE).is_empty(), "it was named before");
+        assert!(watch.newly_overdue(published_at).is_empty(), "another gateway may bring it");
+        assert_eq!(watch.newly_overdue(published_at + WARNING_DELAY), named);
+        assert!(watch.newly_overdue(published_at + WARNING_DELAY).is_empty(), "it was named before");
     }
 }

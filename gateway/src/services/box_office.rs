@@ -1,13 +1,13 @@
 //! The box office: organisers find orders of their house, and help the buyers.
 
-use super::write_result::{Conclude, Done};
-use super::orders::{OrderHere, ordered};
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::orders::{OrderWithShowtime, extract_order};
 use super::seat_notation;
-use super::state::Desk;
-use crate::common::error::Fault;
+use super::state::AppState;
+use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
-use crate::cache::OnTheBill;
+use crate::cache::CachedEvent;
 use crate::tokens::{Caller, PlaceGrant};
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::cmp::Reverse;
@@ -23,14 +23,14 @@ const LIMIT_MAX: u32 = 1_000;
 /// The longest text to search for, in characters: an address may have 254.
 const TEXT_LEN_MAX: usize = 254;
 /// The most queries to one group for a page: each looks through a bounded number of orders.
-const QUESTIONS_MAX: usize = 20;
+const QUERIES_MAX: usize = 20;
 /// How many groups and showtimes are asked at once.
-const AT_ONCE: usize = 8;
+const CONCURRENCY: usize = 8;
 /// How many events with future showtimes are searched for a seat, and how many of their showtimes.
 const EVENTS_MAX: u32 = 100;
 const SHOWTIMES_MAX: usize = 200;
 /// A text that names more seats than this, such as a whole row, is searched for only in names and addresses.
-const SEATS_MEANT_MAX: usize = 20;
+const MATCHING_SEATS_MAX: usize = 20;
 /// Longer texts are not read as the name of a seat, in bytes. The text is parsed once for each showtime.
 const SEAT_LEN_MAX: usize = 200;
 
@@ -48,32 +48,32 @@ pub(crate) struct OrderSearch {
 
 /// Orders of a house, the newest first.
 #[derive(Default)]
-pub(crate) struct OrdersFound {
-    pub(crate) orders: Vec<OrderHere>,
+pub(crate) struct OrderSearchResults {
+    pub(crate) orders: Vec<OrderWithShowtime>,
     /// The cursor of the next page, if there is one.
     pub(crate) next: Option<String>,
 }
 
-impl Desk {
+impl AppState {
     /// Orders of the caller's house.
-    pub(crate) async fn find_orders(&self, caller: Caller, search: &OrderSearch) -> Result<OrdersFound, Fault> {
+    pub(crate) async fn search_orders(&self, caller: Caller, search: &OrderSearch) -> Result<OrderSearchResults, ServiceError> {
         if !(1..=LIMIT_MAX).contains(&search.limit) {
-            return Err(Fault::Malformed(format!("limit is not between 1 and {LIMIT_MAX}")).of_field("limit"));
+            return Err(ServiceError::Malformed(format!("limit is not between 1 and {LIMIT_MAX}")).for_field("limit"));
         }
         let (organisation, groups) = match search.showtime {
-            Some(id) => (self.own_showtime(caller, id).await?.1.info.organisation, vec![id.group()]),
+            Some(id) => (self.get_own_showtime(caller, id).await?.1.info.organisation, vec![id.group()]),
             None => {
-                let groups = 1..=self.mirror.group_count().await?;
+                let groups = 1..=self.cache.group_count().await?;
                 (caller.organiser()?.organisation()?, groups.map(GroupId).collect())
             }
         };
         let text = search.text.trim();
         if text.chars().count() > TEXT_LEN_MAX {
             let detail = format!("a search for orders takes {TEXT_LEN_MAX} characters at most");
-            return Err(Fault::Malformed(detail).of_field("q"));
+            return Err(ServiceError::Malformed(detail).for_field("q"));
         }
-        if let Some(id) = order_named(text) {
-            let found = self.find_one(caller, id, search).await?;
+        if let Some(id) = parse_order_id(text) {
+            let found = self.search_orders_by_id(caller, id, search).await?;
             // If the text looks like an order id but no such order is found, it may be part of an address.
             if !found.orders.is_empty() {
                 return Ok(found);
@@ -84,69 +84,69 @@ impl Desk {
             showtime: search.showtime,
             state: search.state,
             text: Some(text.to_owned()).filter(|text| !text.is_empty()),
-            seats: self.seats_meant(organisation, search.showtime, text).await?,
+            seats: self.find_matching_seats(organisation, search.showtime, text).await?,
             before: None,
             limit: search.limit,
         };
-        let marks = marks_of(search.cursor.as_deref(), &groups)?;
-        let pages = stream::iter(marks.clone()).map(|mark| self.page_of_group(&filter, mark)).buffered(AT_ONCE);
-        let (orders, marks) = merge(pages.try_collect().await?, &marks, search.limit as usize);
-        let next = marks.iter().any(|mark| mark.counter() > 0).then(|| {
-            let marks: Vec<String> = marks.iter().map(|mark| format!("{:x}", mark.counter())).collect();
-            marks.join("-")
+        let group_cursors = parse_cursor(search.cursor.as_deref(), &groups)?;
+        let pages = stream::iter(group_cursors.clone()).map(|group_cursor| self.search_orders_in_group(&filter, group_cursor)).buffered(CONCURRENCY);
+        let (orders, group_cursors) = merge_pages(pages.try_collect().await?, &group_cursors, search.limit as usize);
+        let next = group_cursors.iter().any(|group_cursor| group_cursor.counter() > 0).then(|| {
+            let group_cursors: Vec<String> = group_cursors.iter().map(|group_cursor| format!("{:x}", group_cursor.counter())).collect();
+            group_cursors.join("-")
         });
-        let orders = stream::iter(orders).map(|bought| self.here(Box::new(bought.order), bought.name));
-        let orders = orders.buffered(AT_ONCE);
-        Ok(OrdersFound { orders: orders.try_collect().await?, next })
+        let orders = stream::iter(orders).map(|bought| self.with_showtime(Box::new(bought.order), bought.name));
+        let orders = orders.buffered(CONCURRENCY);
+        Ok(OrderSearchResults { orders: orders.try_collect().await?, next })
     }
 
     /// The order with this id, if it matches the search.
-    async fn find_one(&self, caller: Caller, id: OrderId, search: &OrderSearch) -> Result<OrdersFound, Fault> {
-        let found = match self.see_bought(caller, id).await.map(|(here, _)| here) {
-            Err(fault) if !fault.is_accident() => None,
+    async fn search_orders_by_id(&self, caller: Caller, id: OrderId, search: &OrderSearch) -> Result<OrderSearchResults, ServiceError> {
+        let found = match self.get_organisation_order(caller, id).await.map(|(loaded, _)| loaded) {
+            Err(error) if !error.is_server_error() => None,
             found => Some(found?),
         };
-        let is_meant = |here: &OrderHere| {
-            search.showtime.is_none_or(|showtime| showtime == here.order.showtime)
-                && search.state.is_none_or(|state| state == here.order.state)
+        let is_meant = |loaded: &OrderWithShowtime| {
+            search.showtime.is_none_or(|showtime| showtime == loaded.order.showtime)
+                && search.state.is_none_or(|state| state == loaded.order.state)
         };
-        Ok(OrdersFound { orders: found.into_iter().filter(is_meant).collect(), next: None })
+        Ok(OrderSearchResults { orders: found.into_iter().filter(is_meant).collect(), next: None })
     }
 
     /// Orders of one group before a mark, and the mark after them: its counter is 0 if there are no more.
-    async fn page_of_group(&self, filter: &OrderFilter, mark: OrderId) -> Result<(Vec<BoughtView>, OrderId), Fault> {
-        let (mut found, mut mark, limit) = (Vec::new(), mark, filter.limit as usize);
-        for _ in 0..QUESTIONS_MAX {
-            if found.len() >= limit || mark.counter() == 0 {
+    async fn search_orders_in_group(&self, filter: &OrderFilter, group_cursor: OrderId) -> Result<(Vec<BoughtView>, OrderId), ServiceError> {
+        let (mut found, mut group_cursor, limit) = (Vec::new(), group_cursor, filter.limit as usize);
+        for _ in 0..QUERIES_MAX {
+            if found.len() >= limit || group_cursor.counter() == 0 {
                 break;
             }
             let limit = (limit - found.len()) as u32;
-            let filter = OrderFilter { before: Some(mark), limit, ..filter.clone() };
-            let (orders, next) = self.cluster.orders(mark.group(), filter).await?;
+            let filter = OrderFilter { before: Some(group_cursor), limit, ..filter.clone() };
+            let (orders, next) = self.cluster.orders(group_cursor.group(), filter).await?;
             found.extend(orders);
-            mark = next.unwrap_or(OrderId::new(mark.group(), 0));
+            group_cursor = next.unwrap_or(OrderId::new(group_cursor.group(), 0));
         }
-        Ok((found, mark))
+        Ok((found, group_cursor))
     }
 
     /// The seats that a text may name, in one showtime or in all future ones.
-    async fn seats_meant(
+    async fn find_matching_seats(
         &self,
-        house: OrganisationId,
+        organisation: OrganisationId,
         only: Option<ShowtimeId>,
         text: &str,
-    ) -> Result<Vec<(ShowtimeId, SeatId)>, Fault> {
+    ) -> Result<Vec<(ShowtimeId, SeatId)>, ServiceError> {
         if text.is_empty() || text.len() > SEAT_LEN_MAX || text.contains(['@', '\n']) {
             return Ok(Vec::new());
         }
         let showtimes = match only {
             Some(id) => vec![id],
-            None => self.showtimes_to_come(house).await?.into_iter().map(|(id, _)| id).collect(),
+            None => self.list_upcoming_showtimes(organisation).await?.into_iter().map(|(id, _)| id).collect(),
         };
         let in_showtime = async |id: ShowtimeId| {
-            let showtime = self.mirror.showtime(id).await.ok()?;
+            let showtime = self.cache.showtime(id).await.ok()?;
             let seats = seat_notation::find(text, &showtime.layout);
-            Some(seats).filter(|seats| seats.len() <= SEATS_MEANT_MAX).map(|seats| (id, seats))
+            Some(seats).filter(|seats| seats.len() <= MATCHING_SEATS_MAX).map(|seats| (id, seats))
         };
         let mut meant = Vec::new();
         for id in showtimes {
@@ -157,37 +157,37 @@ impl Desk {
     }
 
     /// The future showtimes of a house, the next one first.
-    pub(crate) async fn showtimes_to_come(
+    pub(crate) async fn list_upcoming_showtimes(
         &self,
-        house: OrganisationId,
-    ) -> Result<Vec<(ShowtimeId, Arc<OnTheBill>)>, Fault> {
+        organisation: OrganisationId,
+    ) -> Result<Vec<(ShowtimeId, Arc<CachedEvent>)>, ServiceError> {
         let now = self.clock.now();
         let filter =
-            EventFilter { organisation: Some(house), from: Some(now), limit: EVENTS_MAX, ..EventFilter::default() };
+            EventFilter { organisation: Some(organisation), from: Some(now), limit: EVENTS_MAX, ..EventFilter::default() };
         let mut coming = Vec::new();
-        for event in self.see_events(filter).await?.events.iter() {
-            let Ok(bill) = self.on_the_bill(event.event).await else { continue };
-            let later = bill.showtimes.iter().filter(|showtime| showtime.starts_at > now);
-            coming.extend(later.map(|showtime| (showtime.starts_at, showtime.showtime, bill.clone())));
+        for event in self.list_events(filter).await?.events.iter() {
+            let Ok(cached_event) = self.cached_event(event.event).await else { continue };
+            let later = cached_event.showtimes.iter().filter(|showtime| showtime.starts_at > now);
+            coming.extend(later.map(|showtime| (showtime.starts_at, showtime.showtime, cached_event.clone())));
         }
         coming.sort_by_key(|(starts_at, id, _)| (*starts_at, *id));
-        Ok(coming.into_iter().take(SHOWTIMES_MAX).map(|(_, id, bill)| (id, bill)).collect())
+        Ok(coming.into_iter().take(SHOWTIMES_MAX).map(|(_, id, cached_event)| (id, cached_event)).collect())
     }
 
     /// An order of the caller's house, and the places that were refunded.
-    pub(crate) async fn see_bought(&self, caller: Caller, id: OrderId) -> Result<(OrderHere, Places), Fault> {
+    pub(crate) async fn get_organisation_order(&self, caller: Caller, id: OrderId) -> Result<(OrderWithShowtime, Places), ServiceError> {
         caller.organiser()?;
-        let (here, refunded) = self.find_here(id).await?;
-        Ok((here.run_by(caller)?, refunded))
+        let (loaded, refunded) = self.find_order_with_showtime(id).await?;
+        Ok((loaded.require_organiser(caller)?, refunded))
     }
 
     /// What organisers did to an order that the caller has found, the oldest first.
-    pub(crate) async fn notes_of(&self, order: &OrderView) -> Result<Vec<OrderNote>, Fault> {
+    pub(crate) async fn list_order_notes(&self, order: &OrderView) -> Result<Vec<OrderNote>, ServiceError> {
         Ok(self.cluster.order_notes(order.order).await?)
     }
 
     /// The place in line of the buyer, if there was a line.
-    pub(crate) async fn place_before(&self, order: &OrderView) -> Option<u64> {
+    pub(crate) async fn buyer_queue_position(&self, order: &OrderView) -> Option<u64> {
         let query = ShardQuery::Ticket { showtime: order.showtime, number: order.ticket? };
         match self.cluster.ask_shard(order.order.group(), &query, Consistency::AppliedMin(0)).await {
             Ok((ShardAnswer::Ticket(ticket), _)) => ticket?.place,
@@ -196,37 +196,37 @@ impl Desk {
     }
 
     /// Changes the address or the name of an order, or both.
-    pub(crate) async fn change_buyer(
+    pub(crate) async fn update_order_buyer(
         &self,
         caller: Caller,
         id: OrderId,
         (email, name): (Option<&str>, Option<&str>),
         key: &IdempotencyKey,
-    ) -> Result<Done<OrderHere>, Fault> {
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let organiser = caller.organiser()?;
-        let email = email.map(validation::address).transpose()?;
-        let name = name.map(validation::buyer).transpose()?;
-        let (before, _) = self.see_bought(caller, id).await?;
+        let email = email.map(validation::parse_email).transpose()?;
+        let name = name.map(validation::parse_buyer_name).transpose()?;
+        let (before, _) = self.get_organisation_order(caller, id).await?;
         let mut changed = None;
         if let Some(email) = email {
             let command = ShardCommand::ReaddressOrder(ReaddressOrder { order: id, email });
-            let applied = self.cluster.shard(id.group(), key.request(&*self.ids, organiser.user), command).await?;
-            changed = Some(applied.done(None, ordered)?);
+            let applied = self.cluster.shard(id.group(), key.request_id(&*self.ids, organiser.user), command).await?;
+            changed = Some(applied.into_write_result(None, extract_order)?);
         }
         if let Some(name) = &name {
             let command = ShardCommand::RenameOrder(RenameOrder { order: id, name: name.clone() });
-            let request = key.step("name").request(&*self.ids, organiser.user);
-            changed = Some(self.cluster.shard(id.group(), request, command).await?.done(None, ordered)?);
+            let request = key.step("name").request_id(&*self.ids, organiser.user);
+            changed = Some(self.cluster.shard(id.group(), request, command).await?.into_write_result(None, extract_order)?);
         }
-        let changed = changed.ok_or_else(|| Fault::Malformed("neither an email nor a name is given".to_owned()))?;
-        Ok(changed.map(|order| OrderHere { order, name: name.or(before.name), showtime: before.showtime }))
+        let changed = changed.ok_or_else(|| ServiceError::Malformed("neither an email nor a name is given".to_owned()))?;
+        Ok(changed.map(|order| OrderWithShowtime { order, name: name.or(before.name), showtime: before.showtime }))
     }
 
     /// What a link opens that shows the tickets of an order on any device. It acts for the buyer: like the link to a place
     /// in line it opens all that they have in this showtime, and nothing else of theirs.
-    pub(crate) async fn share_order(&self, caller: Caller, id: OrderId) -> Result<PlaceGrant, Fault> {
+    pub(crate) async fn share_order(&self, caller: Caller, id: OrderId) -> Result<PlaceGrant, ServiceError> {
         let organiser = caller.organiser()?;
-        let OrderHere { order, showtime, .. } = self.see_bought(caller, id).await?.0;
+        let OrderWithShowtime { order, showtime, .. } = self.get_organisation_order(caller, id).await?.0;
         tracing::info!(order = %id, by = %organiser.user, "a link to the tickets of an order was made");
         let owner = Caller::plain(order.user, caller.grant, false);
         let ticket = TicketId { showtime: order.showtime, number: order.ticket.unwrap_or_default() };
@@ -235,7 +235,7 @@ impl Desk {
 }
 
 /// The order with this id, with or without the prefix, or with this number as its tickets have it: `1-0042`.
-pub(crate) fn order_named(text: &str) -> Option<OrderId> {
+pub(crate) fn parse_order_id(text: &str) -> Option<OrderId> {
     if let Some((group, counter)) = text.split_once('-') {
         return Some(OrderId::new(GroupId(group.parse().ok()?), counter.parse::<u32>().ok()?.into()));
     }
@@ -244,28 +244,28 @@ pub(crate) fn order_named(text: &str) -> Option<OrderId> {
 }
 
 /// The order before which each group continues: from the cursor, or from its newest order.
-fn marks_of(cursor: Option<&str>, groups: &[GroupId]) -> Result<Vec<OrderId>, Fault> {
+fn parse_cursor(cursor: Option<&str>, groups: &[GroupId]) -> Result<Vec<OrderId>, ServiceError> {
     let Some(cursor) = cursor else { return Ok(groups.iter().map(|&group| OrderId::new(group, u64::MAX)).collect()) };
-    let counters: Option<Vec<u64>> = cursor.split('-').map(|mark| u64::from_str_radix(mark, 16).ok()).collect();
-    let fault = || Fault::Malformed("the cursor is not that of this list".to_owned()).of_field("cursor");
-    let counters = counters.filter(|counters| counters.len() == groups.len()).ok_or_else(fault)?;
+    let counters: Option<Vec<u64>> = cursor.split('-').map(|group_cursor| u64::from_str_radix(group_cursor, 16).ok()).collect();
+    let error = || ServiceError::Malformed("the cursor is not that of this list".to_owned()).for_field("cursor");
+    let counters = counters.filter(|counters| counters.len() == groups.len()).ok_or_else(error)?;
     Ok(groups.iter().zip(counters).map(|(&group, counter)| OrderId::new(group, counter)).collect())
 }
 
 /// The newest orders of all groups, and the mark of each group after them.
-fn merge(pages: Vec<(Vec<BoughtView>, OrderId)>, before: &[OrderId], limit: usize) -> (Vec<BoughtView>, Vec<OrderId>) {
+fn merge_pages(pages: Vec<(Vec<BoughtView>, OrderId)>, before: &[OrderId], limit: usize) -> (Vec<BoughtView>, Vec<OrderId>) {
     let lens: Vec<usize> = pages.iter().map(|(orders, _)| orders.len()).collect();
-    let mut marks: Vec<OrderId> = pages.iter().map(|(_, mark)| *mark).collect();
+    let mut group_cursors: Vec<OrderId> = pages.iter().map(|(_, group_cursor)| *group_cursor).collect();
     let orders =
         pages.into_iter().enumerate().flat_map(|(group, (orders, _))| orders.into_iter().map(move |it| (group, it)));
     let mut orders: Vec<(usize, BoughtView)> = orders.collect();
     orders.sort_by_key(|(group, it)| (Reverse(it.order.placed_at), *group, Reverse(it.order.order)));
     orders.truncate(limit);
-    for (group, mark) in marks.iter_mut().enumerate() {
+    for (group, group_cursor) in group_cursors.iter_mut().enumerate() {
         let mut taken = orders.iter().filter(|(of, _)| *of == group);
         if taken.clone().count() < lens[group] {
-            *mark = taken.next_back().map_or(before[group], |(_, it)| it.order.order);
+            *group_cursor = taken.next_back().map_or(before[group], |(_, it)| it.order.order);
         }
     }
-    (orders.into_iter().map(|(_, order)| order).collect(), marks)
+    (orders.into_iter().map(|(_, order)| order).collect(), group_cursors)
 }

@@ -3,9 +3,9 @@
 //! Everybody in line reloads the waiting page again and again. So it is served from a cache while nothing can have
 //! changed: a place is final once it is drawn, and the public status says how far the line has come.
 
-use super::buyer_state_cache::{CachedStanding, Standing};
-use super::state::Desk;
-use crate::common::error::Fault;
+use super::buyer_state_cache::{CachedBuyerState, BuyerState};
+use super::state::AppState;
+use crate::common::error::ServiceError;
 use crate::cache::{Showtime, Status};
 use crate::tokens::{Caller, Grant};
 use futures::stream::{self, StreamExt};
@@ -13,25 +13,25 @@ use std::sync::Arc;
 use tokio::time::Instant;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Belongings, BuyerView, GroupId, HoldAnswer, HoldId, OrderId, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, UserId,
+    BuyerHoldings, BuyerView, GroupId, HoldAnswer, HoldId, OrderId, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, UserId,
 };
 
 /// How many groups are asked at the same time for what somebody has.
-const GROUPS_AT_ONCE: usize = 16;
+const GROUP_CONCURRENCY: usize = 16;
 
 /// How many orders are shown, the newest ones.
 const ORDERS_MAX: usize = 20;
 
-impl Desk {
+impl AppState {
     /// What the caller has, as of `index_min` in the log or later.
-    pub(crate) async fn see_standing(
+    pub(crate) async fn get_buyer_state(
         &self,
         caller: Caller,
         showtime: &Showtime,
         status: &Status,
         index_min: u64,
-    ) -> Result<Arc<Standing>, Fault> {
-        if !caller.opens(showtime.id()) {
+    ) -> Result<Arc<BuyerState>, ServiceError> {
+        if !caller.covers_showtime(showtime.id()) {
             return Ok(Arc::default());
         }
         let user = caller.buyer()?;
@@ -40,44 +40,44 @@ impl Desk {
             _ => index_min,
         };
         let key = (showtime.id(), user);
-        let known = self.standings.0.lock().get(&key).cloned();
-        let standing = match known {
-            Some(known) if known.index >= index_min && known.is_still_so(status) => known.standing,
+        let cached = self.buyer_states.0.lock().get(&key).cloned();
+        let state = match cached {
+            Some(cached) if cached.index >= index_min && cached.is_fresh(status) => cached.state,
             _ => {
-                let (standing, index) = self.read_standing(key, index_min).await?;
-                let (standing, read_at, at) = (Arc::new(standing), Instant::now(), self.clock.now());
-                self.standings
+                let (state, index) = self.fetch_buyer_state(key, index_min).await?;
+                let (state, read_at, at) = (Arc::new(state), Instant::now(), self.clock.now());
+                self.buyer_states
                     .0
                     .lock()
-                    .put(key, CachedStanding { standing: Arc::clone(&standing), index, read_at, at });
-                standing
+                    .put(key, CachedBuyerState { state: Arc::clone(&state), index, read_at, at });
+                state
             }
         };
-        if let Some(ticket) = &standing.ticket {
-            self.presence.saw(ticket);
+        if let Some(ticket) = &state.ticket {
+            self.presence.record_ticket(ticket);
         }
-        Ok(standing)
+        Ok(state)
     }
 
     /// The last known standing of the caller, and when it was read.
-    pub(crate) fn last_standing(&self, caller: Caller, showtime: ShowtimeId) -> Option<(Arc<Standing>, Timestamp)> {
-        let known = self.standings.0.lock().get(&(showtime, caller.user)).cloned()?;
-        caller.opens(showtime).then_some((known.standing, known.at))
+    pub(crate) fn cached_buyer_state(&self, caller: Caller, showtime: ShowtimeId) -> Option<(Arc<BuyerState>, Timestamp)> {
+        let cached = self.buyer_states.0.lock().get(&(showtime, caller.user)).cloned()?;
+        caller.covers_showtime(showtime).then_some((cached.state, cached.at))
     }
 
     /// The order that was made from a hold of the caller, paid or not.
-    pub(crate) async fn order_of_hold(&self, caller: Caller, hold: HoldId) -> Result<Option<OrderId>, Fault> {
-        let found = self.cluster.belongings(hold.group(), caller.buyer()?).await?;
-        let order = found.orders.iter().find(|order| order.hold == hold && caller.opens(order.showtime));
+    pub(crate) async fn order_of_hold(&self, caller: Caller, hold: HoldId) -> Result<Option<OrderId>, ServiceError> {
+        let found = self.cluster.holdings(hold.group(), caller.buyer()?).await?;
+        let order = found.orders.iter().find(|order| order.hold == hold && caller.covers_showtime(order.showtime));
         Ok(order.map(|order| order.order))
     }
 
     /// What the caller has in all showtimes, and whether that is all: groups that have been silent for long are left out.
-    pub(crate) async fn see_everything(&self, caller: Caller) -> Result<(Belongings, bool), Fault> {
+    pub(crate) async fn get_buyer_holdings(&self, caller: Caller) -> Result<(BuyerHoldings, bool), ServiceError> {
         let user = caller.buyer()?;
-        let (mut all, mut is_complete) = (Belongings::default(), true);
-        let groups = stream::iter(1..=self.mirror.group_count().await?);
-        let mut answers = groups.map(|group| self.cluster.belongings(GroupId(group), user)).buffered(GROUPS_AT_ONCE);
+        let (mut all, mut is_complete) = (BuyerHoldings::default(), true);
+        let groups = stream::iter(1..=self.cache.group_count().await?);
+        let mut answers = groups.map(|group| self.cluster.holdings(GroupId(group), user)).buffered(GROUP_CONCURRENCY);
         while let Some(answer) = answers.next().await {
             let found = match answer {
                 Err(error) if error.silent_for().is_some() => {
@@ -86,46 +86,46 @@ impl Desk {
                 }
                 found => found?,
             };
-            all.orders.extend(found.orders.into_iter().filter(|order| caller.opens(order.showtime)));
-            all.places.extend(found.places.into_iter().filter(|&showtime| caller.opens(showtime)));
+            all.orders.extend(found.orders.into_iter().filter(|order| caller.covers_showtime(order.showtime)));
+            all.places.extend(found.places.into_iter().filter(|&showtime| caller.covers_showtime(showtime)));
         }
         Ok((all, is_complete))
     }
 
     /// Reads it from any replica that has applied `index_min`.
-    async fn read_standing(
+    async fn fetch_buyer_state(
         &self,
         (showtime, user): (ShowtimeId, UserId),
         index_min: u64,
-    ) -> Result<(Standing, u64), Fault> {
+    ) -> Result<(BuyerState, u64), ServiceError> {
         let group = showtime.group();
-        let asked = Consistency::AppliedMin(index_min);
+        let consistency = Consistency::AppliedMin(index_min);
         let query = ShardQuery::TicketOf { showtime, user };
-        let (ShardAnswer::Ticket(ticket), position) = self.cluster.ask_shard(group, &query, asked).await? else {
-            return Err(Fault::internal("asking for a ticket gave something else"));
+        let (ShardAnswer::Ticket(ticket), position) = self.cluster.ask_shard(group, &query, consistency).await? else {
+            return Err(ServiceError::internal("asking for a ticket gave something else"));
         };
-        let asked = Consistency::AppliedMin(position.index);
+        let consistency = Consistency::AppliedMin(position.index);
         let query = ShardQuery::Buyer { showtime, user };
-        let (ShardAnswer::Buyer(buyer), _) = self.cluster.ask_shard(group, &query, asked).await? else {
-            return Err(Fault::internal("asking for a buyer gave something else"));
+        let (ShardAnswer::Buyer(buyer), _) = self.cluster.ask_shard(group, &query, consistency).await? else {
+            return Err(ServiceError::internal("asking for a buyer gave something else"));
         };
         let BuyerView { holds, orders, taken } = buyer.unwrap_or_default();
-        let mut standing = Standing { ticket, taken, ..Standing::default() };
+        let mut state = BuyerState { ticket, taken, ..BuyerState::default() };
         for hold in holds {
             // A hold that has ended meanwhile is left out.
             if let (ShardAnswer::Hold(HoldAnswer::Live(hold)), _) =
-                self.cluster.ask_shard(group, &ShardQuery::Hold(hold), asked).await?
+                self.cluster.ask_shard(group, &ShardQuery::Hold(hold), consistency).await?
             {
-                standing.holds.push(*hold);
+                state.holds.push(*hold);
             }
         }
         for &order in orders.iter().skip(orders.len().saturating_sub(ORDERS_MAX)) {
             if let (ShardAnswer::Order(Some(order)), _) =
-                self.cluster.ask_shard(group, &ShardQuery::Order(order), asked).await?
+                self.cluster.ask_shard(group, &ShardQuery::Order(order), consistency).await?
             {
-                standing.orders.push(*order);
+                state.orders.push(*order);
             }
         }
-        Ok((standing, position.index))
+        Ok((state, position.index))
     }
 }

@@ -10,17 +10,17 @@ use tokio::time::Instant;
 use vestibule_engine::{HoldView, OrderView, QueueState, ShowtimeId, TicketState, TicketView, Timestamp, UserId};
 
 /// How many buyers are cached: each takes some hundred bytes.
-const REMEMBERED_MAX: usize = 100_000;
+const CAPACITY: usize = 100_000;
 
 /// A place may have been given up on another device. It may take this long until that shows here.
-const WAITING_AGE_MAX: Duration = Duration::from_secs(60);
+const QUEUED_TTL: Duration = Duration::from_secs(60);
 
 /// The same for somebody without a place.
-const OUTSIDE_AGE_MAX: Duration = Duration::from_secs(3);
+const NOT_QUEUED_TTL: Duration = Duration::from_secs(3);
 
 /// What somebody has in a showtime.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Standing {
+pub(crate) struct BuyerState {
     /// The newest ticket.
     pub(crate) ticket: Option<TicketView>,
     /// Live holds, in order.
@@ -32,31 +32,31 @@ pub(crate) struct Standing {
 }
 
 /// The cached standings.
-pub(super) struct Standings(pub(super) Mutex<LruCache<(ShowtimeId, UserId), CachedStanding>>);
+pub(super) struct BuyerStateCache(pub(super) Mutex<LruCache<(ShowtimeId, UserId), CachedBuyerState>>);
 
 #[derive(Clone)]
-pub(super) struct CachedStanding {
-    pub(super) standing: Arc<Standing>,
+pub(super) struct CachedBuyerState {
+    pub(super) state: Arc<BuyerState>,
     /// The log index that it reflects.
     pub(super) index: u64,
     pub(super) read_at: Instant,
     pub(super) at: Timestamp,
 }
 
-impl Default for Standings {
+impl Default for BuyerStateCache {
     fn default() -> Self {
-        Self(Mutex::new(LruCache::new(NonZeroUsize::new(REMEMBERED_MAX).unwrap_or(NonZeroUsize::MIN))))
+        Self(Mutex::new(LruCache::new(NonZeroUsize::new(CAPACITY).unwrap_or(NonZeroUsize::MIN))))
     }
 }
 
-impl CachedStanding {
+impl CachedBuyerState {
     /// Whether nothing can have changed since, except by the owner through another gateway.
-    pub(super) fn is_still_so(&self, status: &Status) -> bool {
+    pub(super) fn is_fresh(&self, status: &Status) -> bool {
         let age = self.read_at.elapsed();
-        if !self.standing.holds.is_empty() {
+        if !self.state.holds.is_empty() {
             return false;
         }
-        let Some(ticket) = &self.standing.ticket else { return age < OUTSIDE_AGE_MAX };
+        let Some(ticket) = &self.state.ticket else { return age < NOT_QUEUED_TTL };
         let waits = match ticket.state {
             TicketState::Prequeue => matches!(status.view.state, QueueState::Scheduled | QueueState::Prequeue),
             TicketState::Waiting => {
@@ -65,6 +65,6 @@ impl CachedStanding {
             }
             _ => false,
         };
-        waits && age < WAITING_AGE_MAX
+        waits && age < QUEUED_TTL
     }
 }

@@ -1,28 +1,28 @@
 //! Events and their showtimes, as everybody sees them.
 
-use super::state::Desk;
-use crate::common::error::Fault;
-use crate::cache::{Calendar, EventsFound, OnTheBill, read_event};
+use super::state::AppState;
+use crate::common::error::ServiceError;
+use crate::cache::{DateOptions, EventsFound, CachedEvent, read_event};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, Particulars, SEARCH_LEN_MAX, ShowtimeRecord,
+    DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, ShowtimeTerms, SEARCH_LEN_MAX, ShowtimeRecord,
 };
 
 /// The longest page of a list.
 const LIMIT_MAX: u32 = 1_000;
 
-impl Desk {
+impl AppState {
     /// Events by filter, from this gateway's copy of the catalogue. Without one the directory answers.
-    pub(crate) async fn see_events(&self, filter: EventFilter) -> Result<EventsFound, Fault> {
-        self.see_programme(filter, Calendar::default()).await
+    pub(crate) async fn list_events(&self, filter: EventFilter) -> Result<EventsFound, ServiceError> {
+        self.list_events_by_calendar(filter, DateOptions::default()).await
     }
 
     /// The same by the calendars of the venues.
-    pub(crate) async fn see_programme(&self, filter: EventFilter, calendar: Calendar) -> Result<EventsFound, Fault> {
+    pub(crate) async fn list_events_by_calendar(&self, filter: EventFilter, calendar: DateOptions) -> Result<EventsFound, ServiceError> {
         if !(1..=LIMIT_MAX).contains(&filter.limit) {
-            return Err(Fault::Malformed(format!("limit is not between 1 and {LIMIT_MAX}")).of_field("limit"));
+            return Err(ServiceError::Malformed(format!("limit is not between 1 and {LIMIT_MAX}")).for_field("limit"));
         }
         // No event matches such a text, so it is neither searched for nor cached.
         if [&filter.text, &filter.city, &filter.category].into_iter().flatten().any(|text| text.len() > SEARCH_LEN_MAX)
@@ -36,18 +36,18 @@ impl Desk {
             DirectoryAnswer::Events { events, next } => {
                 Ok(EventsFound { events: events.into(), next, ..EventsFound::default() })
             }
-            _ => Err(Fault::internal("asking for events gave something else")),
+            _ => Err(ServiceError::internal("asking for events gave something else")),
         }
     }
 
     /// The cities and the categories of the events that were searched last.
-    pub(crate) fn facets(&self) -> [Vec<String>; 2] {
+    pub(crate) fn event_facets(&self) -> [Vec<String>; 2] {
         self.catalogue.facets()
     }
 
     /// The prices of a showtime, and whether it is sold out or called off: for lists of events.
-    pub(crate) async fn glance(&self, record: &ShowtimeRecord) -> Arc<Particulars> {
-        self.glances.at(&self.cluster, record).await
+    pub(crate) async fn showtime_summary(&self, record: &ShowtimeRecord) -> Arc<ShowtimeTerms> {
+        self.summaries.get(&self.cluster, record).await
     }
 
     /// An event, whether or not it is public.
@@ -55,27 +55,27 @@ impl Desk {
         &self,
         id: EventId,
         consistency: Consistency,
-    ) -> Result<Option<Box<EventEntry>>, Fault> {
+    ) -> Result<Option<Box<EventEntry>>, ServiceError> {
         match self.cluster.ask_directory(&DirectoryQuery::Event(id), consistency).await? {
             DirectoryAnswer::Event(event) => Ok(event),
-            _ => Err(Fault::internal("asking for an event gave something else")),
+            _ => Err(ServiceError::internal("asking for an event gave something else")),
         }
     }
 
     /// An event with its showtimes, by start, without those that are still being set up. An event that has only drafts
     /// is visible to its own house only.
-    pub(crate) async fn see_event(
+    pub(crate) async fn get_event(
         &self,
         id: EventId,
         asked_by: Option<Caller>,
-    ) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), Fault> {
+    ) -> Result<(Box<EventEntry>, Vec<ShowtimeRecord>), ServiceError> {
         let organiser = asked_by.and_then(|caller| caller.organiser().ok());
-        read_event(&self.cluster, id, |house| organiser.is_some_and(|organiser| organiser.must_own(house).is_ok()))
+        read_event(&self.cluster, id, |organisation| organiser.is_some_and(|organiser| organiser.require_owner(organisation).is_ok()))
             .await
     }
 
     /// An event with its showtimes as pages show them: see [`Playbill::event`](crate::mirror::Playbill::event).
-    pub(crate) async fn on_the_bill(&self, id: EventId) -> Result<Arc<OnTheBill>, Fault> {
-        self.playbill.event(&self.cluster, id).await
+    pub(crate) async fn cached_event(&self, id: EventId) -> Result<Arc<CachedEvent>, ServiceError> {
+        self.event_cache.event(&self.cluster, id).await
     }
 }

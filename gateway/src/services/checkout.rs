@@ -1,14 +1,14 @@
 //! Makes an order from a hold.
 
-use super::write_result::{Conclude, Done};
-use super::orders::OrderHere;
-use super::orders::ordered;
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::orders::OrderWithShowtime;
+use super::orders::extract_order;
 use super::payments::payment_id;
-use super::state::Desk;
-use crate::common::error::{Fault, no_such_hold};
+use super::state::AppState;
+use crate::common::error::{ServiceError, no_such_hold};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
-use crate::cache::Fact;
+use crate::cache::SeatWrite;
 use crate::tokens::Caller;
 use vestibule_cluster::{Applied, CallError};
 use vestibule_engine::{
@@ -16,7 +16,7 @@ use vestibule_engine::{
 };
 use vestibule_web::Language;
 
-impl Desk {
+impl AppState {
     /// Makes an order from a hold. If it costs nothing, it is paid at once, without a card.
     pub(crate) async fn place_order(
         &self,
@@ -25,41 +25,41 @@ impl Desk {
         (email, name): (&str, Option<&str>),
         language: Language,
         key: &IdempotencyKey,
-    ) -> Result<Done<OrderHere>, Fault> {
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         key.required()?;
-        let (email, name) = (validation::address(email)?, name.map(validation::buyer).transpose()?);
-        let caller = self.acting(caller, vestibule_engine::Thing::Hold(hold)).await?;
-        let user = self.buyer_of_hold(caller, hold).await?;
-        self.must_be_payable(hold).await?;
+        let (email, name) = (validation::parse_email(email)?, name.map(validation::parse_buyer_name).transpose()?);
+        let caller = self.resolve_acting_user(caller, vestibule_engine::ResourceId::Hold(hold)).await?;
+        let user = self.require_hold_owner(caller, hold).await?;
+        self.require_payable(hold).await?;
         let (applied, name) =
-            self.place_named(PlaceOrder { hold, user, email }, name, key.request(&*self.ids, user)).await?;
-        let Done { value: order, replayed, index } = applied.done(None, ordered)?;
+            self.place_named_order(PlaceOrder { hold, user, email }, name, key.request_id(&*self.ids, user)).await?;
+        let WriteResult { value: order, replayed, index } = applied.into_write_result(None, extract_order)?;
         // A remembered reply may be about a hold that has ended since, whose showtime was not checked above.
-        if !caller.opens(order.showtime) {
+        if !caller.covers_showtime(order.showtime) {
             return Err(no_such_hold());
         }
-        self.note_language(order.order, language).await?;
+        self.record_order_language(order.order, language).await?;
         if order.state != OrderState::PendingPayment || order.total.amount > 0 {
-            return Ok(Done { value: self.here(order, name).await?, replayed, index });
+            return Ok(WriteResult { value: self.with_showtime(order, name).await?, replayed, index });
         }
         let (id, payment, outcome) = (order.order, payment_id(order.order, "free"), PaymentOutcome::Succeeded);
-        let request = key.step("free").request(&*self.ids, user);
-        let done = self.record_payment(id, payment, (outcome, order.total), request).await?;
-        let value = self.here(done.value, name).await?;
-        if !done.replayed && value.order.state == OrderState::Completed {
-            value.showtime.answered(Fact::Purchased(id));
+        let request = key.step("free").request_id(&*self.ids, user);
+        let written = self.record_payment(id, payment, (outcome, order.total), request).await?;
+        let value = self.with_showtime(written.value, name).await?;
+        if !written.replayed && value.order.state == OrderState::Completed {
+            value.showtime.record_write(SeatWrite::Purchased(id));
         }
-        Ok(Done { value, replayed, index: done.index })
+        Ok(WriteResult { value, replayed, index: written.index })
     }
 
     /// Makes an order with the buyer's name, in one step. Returns the stored name: while the cluster is being upgraded,
     /// the order is made without one.
-    async fn place_named(
+    async fn place_named_order(
         &self,
         order: PlaceOrder,
         name: Option<String>,
         request: RequestId,
-    ) -> Result<(Applied, Option<String>), Fault> {
+    ) -> Result<(Applied, Option<String>), ServiceError> {
         let group = order.hold.group();
         if let Some(name) = name {
             let named = PlaceNamedOrder { order: order.clone(), name: name.clone() };

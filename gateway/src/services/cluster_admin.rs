@@ -1,26 +1,26 @@
 //! What operators see of the cluster and change in it, with the same functions as `vestibule ctl`.
 
-use super::admin_client::{ClusterOverview, Operators};
-use super::state::Desk;
-use crate::common::error::{Fault, out_of_bounds};
+use super::admin_client::{ClusterOverview, ClusterAdminClient};
+use super::state::AppState;
+use crate::common::error::{ServiceError, out_of_bounds};
 use std::sync::Arc;
 use vestibule_cluster::admin::{Admin, AdminError, Rebalanced};
 use vestibule_cluster::seams::check_address;
 use vestibule_engine::{GroupId, NodeRecord};
 
-impl Desk {
-    fn operators(&self) -> Result<Arc<Operators>, Fault> {
-        self.operators.read().clone().ok_or(Fault::NoWayToNodes)
+impl AppState {
+    fn cluster_admin(&self) -> Result<Arc<ClusterAdminClient>, ServiceError> {
+        self.admin_client.read().clone().ok_or(ServiceError::AdminNotConfigured)
     }
 
     /// The state of the cluster, at most a few seconds old. Immediate, unless nobody has asked for a while.
-    pub(crate) async fn see_cluster(&self) -> Result<Arc<ClusterOverview>, Fault> {
-        self.operators()?.look(&self.clock).await
+    pub(crate) async fn get_cluster_overview(&self) -> Result<Arc<ClusterOverview>, ServiceError> {
+        self.cluster_admin()?.overview(&self.clock).await
     }
 
     /// Whether the nodes take changes from this gateway.
     pub(crate) fn may_change_cluster(&self) -> bool {
-        self.operators.read().as_ref().is_some_and(|operators| operators.changes.is_some())
+        self.admin_client.read().as_ref().is_some_and(|operators| operators.changes.is_some())
     }
 
     /// Changes the cluster. If the nodes accept no changes from here, the fault names the command that does the same.
@@ -28,37 +28,37 @@ impl Desk {
         &self,
         command: String,
         change: impl FnOnce(Admin) -> F,
-    ) -> Result<T, Fault> {
-        let operators = self.operators()?;
+    ) -> Result<T, ServiceError> {
+        let operators = self.cluster_admin()?;
         let command = format!("vestibule ctl {command}");
         let Some(admin) = operators.changes.clone() else {
-            return Err(Fault::UseCommand { command });
+            return Err(ServiceError::UseCommand { command });
         };
         let changed = change(admin).await;
         tracing::info!(command, is_done = changed.is_ok(), "an operator asked for a change of the cluster");
-        operators.note_change();
+        operators.invalidate();
         Ok(changed?)
     }
 
     /// Moves all groups and leaderships away from a node.
-    pub(crate) async fn drain_node(&self, node: u64, force: bool) -> Result<NodeRecord, Fault> {
-        let command = format!("drain {node}{}", forced(force));
+    pub(crate) async fn drain_node(&self, node: u64, force: bool) -> Result<NodeRecord, ServiceError> {
+        let command = format!("drain {node}{}", force_flag(force));
         self.change_cluster(command, |admin| async move { admin.drain(node, force).await }).await
     }
 
     /// Lets a node that was drained take groups again.
-    pub(crate) async fn activate_node(&self, node: u64) -> Result<NodeRecord, Fault> {
+    pub(crate) async fn activate_node(&self, node: u64) -> Result<NodeRecord, ServiceError> {
         self.change_cluster(format!("drain {node} --undo"), |admin| async move { admin.activate(node).await }).await
     }
 
     /// Replaces a node in all its groups, and removes it for good.
-    pub(crate) async fn remove_node(&self, node: u64, force: bool) -> Result<NodeRecord, Fault> {
-        let command = format!("remove-node {node}{}", forced(force));
+    pub(crate) async fn remove_node(&self, node: u64, force: bool) -> Result<NodeRecord, ServiceError> {
+        let command = format!("remove-node {node}{}", force_flag(force));
         self.change_cluster(command, |admin| async move { admin.remove_node(node, force).await }).await
     }
 
     /// Makes a running node part of the cluster.
-    pub(crate) async fn add_node(&self, node: u64, address: &str) -> Result<NodeRecord, Fault> {
+    pub(crate) async fn add_node(&self, node: u64, address: &str) -> Result<NodeRecord, ServiceError> {
         if node == 0 {
             return Err(out_of_bounds("id", "nodes are numbered from 1"));
         }
@@ -71,17 +71,17 @@ impl Desk {
     }
 
     /// Spreads the groups evenly over the active nodes.
-    pub(crate) async fn rebalance(&self) -> Result<Rebalanced, Fault> {
+    pub(crate) async fn rebalance(&self) -> Result<Rebalanced, ServiceError> {
         self.change_cluster("rebalance".to_owned(), |admin| async move { admin.rebalance().await }).await
     }
 
     /// Transfers the leadership of a group to a node.
-    pub(crate) async fn transfer(&self, group: GroupId, to: u64) -> Result<(), Fault> {
+    pub(crate) async fn transfer_leadership(&self, group: GroupId, to: u64) -> Result<(), ServiceError> {
         self.change_cluster(format!("transfer {group} {to}"), |admin| async move { admin.transfer(group, to).await })
             .await
     }
 }
 
-fn forced(force: bool) -> &'static str {
+fn force_flag(force: bool) -> &'static str {
     if force { " --force" } else { "" }
 }

@@ -1,14 +1,14 @@
 //! What operators see of relays: how far each sink has come, and what could not be delivered. They retry it or drop it.
 
-use super::state::Desk;
-use crate::common::error::Fault;
+use super::state::AppState;
+use crate::common::error::ServiceError;
 use futures::future::{join_all, try_join_all};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    GroupId, Lane, LaneFilter, LaneView, Lanes, MendLanes, Outcome, ParcelId, Refusal, Remedy, RemoveSink,
+    GroupId, Lane, LaneFilter, LaneView, Lanes, MendLanes, Outcome, OutboxMessageId, Refusal, DeadLetterAction, RemoveSink,
     ShardCommand, ShowtimeId, SinkView,
 };
 
@@ -21,30 +21,30 @@ pub(crate) struct DeadLetters {
     /// By name, each summed over all groups.
     pub(crate) sinks: Vec<SinkView>,
     /// Some of each sink, with its name.
-    pub(crate) lanes: Vec<(String, LaneName, LaneView)>,
+    pub(crate) lanes: Vec<(String, DeadLetterLaneId, LaneView)>,
     /// Groups that gave no answer.
-    pub(crate) silent: Vec<GroupId>,
+    pub(crate) unreachable_groups: Vec<GroupId>,
 }
 
 /// A parked lane, and the parcel that was first in it when somebody looked.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct LaneName {
+pub(crate) struct DeadLetterLaneId {
     pub(crate) group: GroupId,
     lane: Lane,
-    pub(crate) first: ParcelId,
+    pub(crate) first: OutboxMessageId,
 }
 
-impl fmt::Display for LaneName {
+impl fmt::Display for DeadLetterLaneId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { group, lane: Lane { receiver, showtime, key }, first: (sequence, part) } = self;
         write!(f, "{}-{receiver}-{}-{key}-{sequence}-{part}", group.0, showtime.map_or(0, |it| it.0))
     }
 }
 
-impl FromStr for LaneName {
-    type Err = Fault;
+impl FromStr for DeadLetterLaneId {
+    type Err = ServiceError;
 
-    fn from_str(text: &str) -> Result<Self, Fault> {
+    fn from_str(text: &str) -> Result<Self, ServiceError> {
         let numbers: Option<Vec<u64>> = text.split('-').map(|number| number.parse().ok()).collect();
         let Some(&[group @ 0..=0xffff, receiver, showtime, key, sequence, part]) = numbers.as_deref() else {
             return Err(Refusal::NoSuchDelivery.into());
@@ -55,22 +55,22 @@ impl FromStr for LaneName {
 }
 
 /// Adds a sink of one group to the same of others.
-fn add(sum: &mut SinkView, view: &SinkView) {
+fn accumulate_sink(sum: &mut SinkView, view: &SinkView) {
     sum.waits_since = sum.waits_since.into_iter().chain(view.waits_since).min();
     sum.next_at = sum.next_at.into_iter().chain(view.next_at).min();
     sum.leased_until = sum.leased_until.max(view.leased_until);
     (sum.parked, sum.given_up) = (sum.parked + view.parked, sum.given_up + view.given_up);
 }
 
-impl Desk {
-    pub(crate) async fn see_dead_letters(&self) -> Result<DeadLetters, Fault> {
+impl AppState {
+    pub(crate) async fn list_dead_letters(&self) -> Result<DeadLetters, ServiceError> {
         let of_group = async |group| (group, self.cluster.sinks(group, None, Consistency::AppliedMin(0)).await);
         let (mut found, mut sums) = (DeadLetters::default(), BTreeMap::<String, (SinkView, usize)>::new());
         for (group, view) in join_all(self.all_groups().await?.map(of_group)).await {
-            found.silent.extend(view.is_err().then_some(group));
+            found.unreachable_groups.extend(view.is_err().then_some(group));
             for sink in view.into_iter().flat_map(|view| view.sinks) {
                 let (_, listed) =
-                    sums.entry(sink.sink.clone()).and_modify(|(sum, _)| add(sum, &sink)).or_insert((sink.clone(), 0));
+                    sums.entry(sink.sink.clone()).and_modify(|(sum, _)| accumulate_sink(sum, &sink)).or_insert((sink.clone(), 0));
                 if sink.parked > 0 && *listed < LISTED_MAX {
                     let filter = LaneFilter {
                         sink: sink.sink.clone(),
@@ -83,7 +83,7 @@ impl Desk {
                     found.lanes.extend(
                         lanes
                             .into_iter()
-                            .map(|it| (sink.sink.clone(), LaneName { group, lane: it.lane, first: it.first }, it)),
+                            .map(|it| (sink.sink.clone(), DeadLetterLaneId { group, lane: it.lane, first: it.first }, it)),
                     );
                 }
             }
@@ -93,20 +93,20 @@ impl Desk {
     }
 
     /// Retries or drops one lane of a sink, or all of them. Gives how many lanes were retried, or parcels dropped.
-    pub(crate) async fn mend(&self, sink: &str, lane: Option<LaneName>, remedy: Remedy) -> Result<u64, Fault> {
+    pub(crate) async fn retry_or_drop_dead_letters(&self, sink: &str, lane: Option<DeadLetterLaneId>, action: DeadLetterAction) -> Result<u64, ServiceError> {
         match lane {
-            Some(LaneName { group, lane, .. }) => {
-                self.mirror.check_group(group, || Refusal::NoSuchDelivery.into()).await?;
-                self.mend_in(group, sink, Lanes::One(lane), remedy).await
+            Some(DeadLetterLaneId { group, lane, .. }) => {
+                self.cache.check_group(group, || Refusal::NoSuchDelivery.into()).await?;
+                self.retry_or_drop_in_group(group, sink, Lanes::One(lane), action).await
             }
-            None if self.groups_with(sink).await?.is_empty() => Err(Refusal::NoSuchSink.into()),
-            None => self.mend_everywhere(sink, Lanes::All, remedy).await,
+            None if self.groups_with_sink(sink).await?.is_empty() => Err(Refusal::NoSuchSink.into()),
+            None => self.retry_or_drop_in_all_groups(sink, Lanes::All, action).await,
         }
     }
 
     /// Removes a sink that no relay is to serve any more, so that no events are kept for it.
-    pub(crate) async fn remove_sink(&self, sink: &str) -> Result<(), Fault> {
-        let groups = self.groups_with(sink).await?;
+    pub(crate) async fn remove_sink(&self, sink: &str) -> Result<(), ServiceError> {
+        let groups = self.groups_with_sink(sink).await?;
         if groups.is_empty() || groups.iter().any(|(_, view)| view.parked > 0) {
             return Err(if groups.is_empty() { Refusal::NoSuchSink } else { Refusal::InUse }.into());
         }
@@ -120,7 +120,7 @@ impl Desk {
     }
 
     /// The groups that have a sink, as of now.
-    async fn groups_with(&self, sink: &str) -> Result<Vec<(GroupId, SinkView)>, Fault> {
+    async fn groups_with_sink(&self, sink: &str) -> Result<Vec<(GroupId, SinkView)>, ServiceError> {
         let of_group = async |group| match self.cluster.sinks(group, Some(sink), Consistency::Linearizable).await {
             Err(CallError::Upgrading) => Ok(None),
             view => view.map(|view| view.sinks.into_iter().next().map(|view| (group, view))),
@@ -128,17 +128,17 @@ impl Desk {
         Ok(try_join_all(self.all_groups().await?.map(of_group)).await?.into_iter().flatten().collect())
     }
 
-    pub(super) async fn mend_everywhere(&self, sink: &str, lanes: Lanes, remedy: Remedy) -> Result<u64, Fault> {
-        let groups = self.groups_with(sink).await?.into_iter().filter(|(_, view)| view.parked > 0);
-        Ok(try_join_all(groups.map(|(group, _)| self.mend_in(group, sink, lanes, remedy))).await?.into_iter().sum())
+    pub(super) async fn retry_or_drop_in_all_groups(&self, sink: &str, lanes: Lanes, action: DeadLetterAction) -> Result<u64, ServiceError> {
+        let groups = self.groups_with_sink(sink).await?.into_iter().filter(|(_, view)| view.parked > 0);
+        Ok(try_join_all(groups.map(|(group, _)| self.retry_or_drop_in_group(group, sink, lanes, action))).await?.into_iter().sum())
     }
 
-    async fn mend_in(&self, group: GroupId, sink: &str, lanes: Lanes, remedy: Remedy) -> Result<u64, Fault> {
+    async fn retry_or_drop_in_group(&self, group: GroupId, sink: &str, lanes: Lanes, action: DeadLetterAction) -> Result<u64, ServiceError> {
         /// Enough for all that a group can have. Lanes that fail again as fast as they are retried must not keep this going.
         const STEPS_MAX: usize = 200;
         let mut sum = 0;
         for _ in 0..STEPS_MAX {
-            let command = ShardCommand::MendLanes(MendLanes { sink: sink.to_owned(), lanes, remedy });
+            let command = ShardCommand::MendLanes(MendLanes { sink: sink.to_owned(), lanes, remedy: action });
             let Outcome::Mended { count, has_more } = self.cluster.tell_shard(group, command).await?.outcome()? else {
                 break;
             };

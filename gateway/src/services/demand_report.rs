@@ -1,73 +1,73 @@
 //! How far the buyers of a showtime got, where they gave up, and how fast it sold; alone or beside other showtimes.
 
-use super::state::Desk;
-use crate::common::error::{Fault, no_such_showtime, out_of_bounds};
+use super::state::AppState;
+use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::spreadsheet::{Cell, Table, headers};
 use crate::common::time_zones;
-use crate::cache::{OnTheBill, Showtime};
+use crate::cache::{CachedEvent, Showtime};
 use crate::tokens::Caller;
 use futures::stream::{self, StreamExt, TryStreamExt};
 use std::sync::Arc;
-use vestibule_engine::{Demand, Money, ShowtimeId, Stage, Timestamp};
+use vestibule_engine::{Demand, Money, ShowtimeId, FunnelStage, Timestamp};
 use vestibule_web::Language;
 
 /// The most showtimes side by side.
 pub(crate) const COMPARED_MAX: usize = 20;
 /// How many showtimes are asked at once.
-const AT_ONCE: usize = 4;
+const CONCURRENCY: usize = 4;
 
 /// The figures of one showtime.
-pub(crate) struct ShowDemand {
+pub(crate) struct DemandReport {
     pub(crate) showtime: Arc<Showtime>,
-    pub(crate) bill: Arc<OnTheBill>,
+    pub(crate) cached_event: Arc<CachedEvent>,
     pub(crate) demand: Box<Demand>,
 }
 
 /// A step on the way to a ticket. `reached` is the sum of `stage` and the `reached` of the next step.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Step {
+pub(crate) struct DemandFunnelStep {
     /// One of [`Step::NAMES`].
     pub(crate) name: &'static str,
     pub(crate) reached: u64,
-    pub(crate) stage: Stage,
+    pub(crate) stage: FunnelStage,
 }
 
-impl Step {
+impl DemandFunnelStep {
     /// In the order in which buyers take them.
     pub(crate) const NAMES: [&'static str; 6] = ["queued", "called", "entered", "chose", "ordered", "paid"];
 }
 
-impl Desk {
+impl AppState {
     /// The figures of a showtime of the caller's house.
-    pub(crate) async fn see_demand(&self, caller: Caller, id: ShowtimeId) -> Result<ShowDemand, Fault> {
-        let (_, showtime) = self.own_showtime(caller, id).await?;
-        let bill = self.on_the_bill(showtime.info.event).await?;
+    pub(crate) async fn get_demand_report(&self, caller: Caller, id: ShowtimeId) -> Result<DemandReport, ServiceError> {
+        let (_, showtime) = self.get_own_showtime(caller, id).await?;
+        let cached_event = self.cached_event(showtime.info.event).await?;
         let demand = self.cluster.demand(id).await?.ok_or_else(no_such_showtime)?;
-        Ok(ShowDemand { showtime, bill, demand })
+        Ok(DemandReport { showtime, cached_event, demand })
     }
 
     /// The same of several, in the order given.
-    pub(crate) async fn compare_demand(&self, caller: Caller, ids: Vec<ShowtimeId>) -> Result<Vec<ShowDemand>, Fault> {
+    pub(crate) async fn compare_demand(&self, caller: Caller, ids: Vec<ShowtimeId>) -> Result<Vec<DemandReport>, ServiceError> {
         caller.organiser()?;
         if ids.len() > COMPARED_MAX {
             return Err(out_of_bounds("showtimeIds", format!("{} are more than {COMPARED_MAX}", ids.len())));
         }
-        stream::iter(ids).map(|id| self.see_demand(caller, id)).buffered(AT_ONCE).try_collect().await
+        stream::iter(ids).map(|id| self.get_demand_report(caller, id)).buffered(CONCURRENCY).try_collect().await
     }
 }
 
-impl ShowDemand {
+impl DemandReport {
     /// The steps that are counted. Without a line they begin with the order.
-    pub(crate) fn steps(&self) -> Vec<Step> {
+    pub(crate) fn steps(&self) -> Vec<DemandFunnelStep> {
         let (stages, paid) = match self.demand.line {
             Some(it) => ([Some(it.queued), Some(it.called), Some(it.entered), it.chose, Some(it.ordered)], it.paid),
             None => ([None, None, None, None, Some(self.demand.direct_unpaid)], self.demand.direct_paid),
         };
-        let stages = stages.into_iter().chain([Some(Stage::default())]);
-        let mut steps: Vec<Step> = Step::NAMES
+        let stages = stages.into_iter().chain([Some(FunnelStage::default())]);
+        let mut steps: Vec<DemandFunnelStep> = DemandFunnelStep::NAMES
             .into_iter()
             .zip(stages)
-            .filter_map(|(name, stage)| Some(Step { name, reached: 0, stage: stage? }))
+            .filter_map(|(name, stage)| Some(DemandFunnelStep { name, reached: 0, stage: stage? }))
             .collect();
         let mut reached = paid;
         for step in steps.iter_mut().rev() {
@@ -78,7 +78,7 @@ impl ShowDemand {
     }
 
     /// Buyers who paid without a ticket in a sale that has a line.
-    pub(crate) fn paid_outside(&self) -> u64 {
+    pub(crate) fn paid_without_queue(&self) -> u64 {
         self.demand.line.map_or(0, |_| self.demand.direct_paid)
     }
 
@@ -111,18 +111,18 @@ impl ShowDemand {
             None => Cell::Text(String::new()),
         };
         let step = |name: &str| steps.iter().find(|step| step.name == name);
-        let zone = time_zones::named(self.bill.zone(info.venue));
+        let zone = time_zones::named(self.cached_event.zone(info.venue));
         let time =
             time_zones::local(self.showtime.starts_at(), &zone).map(|at| format!("{:02}:{:02}", at.hour(), at.minute()));
         let mut row = vec![
-            Cell::Text(self.bill.event.details.title.clone()),
+            Cell::Text(self.cached_event.event.details.title.clone()),
             Cell::Day(time_zones::day(self.showtime.starts_at(), &zone)),
             Cell::Text(time.unwrap_or_default()),
         ];
-        row.extend(Step::NAMES.map(|name| number(step(name).map(|step| step.reached))));
-        row.extend(Step::NAMES[..5].iter().map(|name| number(step(name).map(|step| step.stage.gave_up))));
+        row.extend(DemandFunnelStep::NAMES.map(|name| number(step(name).map(|step| step.reached))));
+        row.extend(DemandFunnelStep::NAMES[..5].iter().map(|name| number(step(name).map(|step| step.stage.gave_up))));
         let still = steps.iter().map(|step| step.stage.still).sum();
-        let counts = [still, self.paid_outside(), demand.for_sale, demand.sold].into_iter().chain(demand.sold_within);
+        let counts = [still, self.paid_without_queue(), demand.for_sale, demand.sold].into_iter().chain(demand.sold_within);
         row.extend(counts.map(|count| number(Some(count))));
         row.extend(self.sold_after_secs().map(|secs| number(secs.map(|secs| secs.div_ceil(60)))));
         let money = self.money();

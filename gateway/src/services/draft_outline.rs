@@ -1,8 +1,8 @@
 //! What a draft says so far, and what it still lacks.
 
-use super::expected_demand::Crowd;
+use super::expected_demand::ExpectedDemand;
 use super::sale_settings::SaleChange;
-use crate::common::error::{Fault, out_of_bounds};
+use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::time_zones;
 use crate::cache::Layout;
 use serde::{Deserialize, Serialize};
@@ -34,7 +34,7 @@ pub(crate) struct Outline {
     /// The showtime of which this is a copy. What that keeps back when the draft is published is kept back here too,
     /// if both have the same layout.
     pub(crate) original: Option<ShowtimeId>,
-    pub(crate) crowd: Crowd,
+    pub(crate) crowd: ExpectedDemand,
 }
 
 /// See [`SaleChange::accessible_opens_hours`].
@@ -45,65 +45,65 @@ pub(crate) struct AccessibleHours {
 
 /// What is missing before a draft can be published.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Gap {
+pub(crate) enum PublishBlocker {
     /// The event has no title.
-    Title,
+    MissingTitle,
     /// There is no date.
-    Date,
+    MissingDate,
     /// A date has passed.
-    Passed(Timestamp),
+    DateInPast(Timestamp),
     /// No venue is chosen.
-    Venue,
+    MissingVenue,
     /// A category of the venue has no price.
-    Price(String),
+    MissingPrice(String),
     /// The line would open after the sale of one of the dates has ended.
     OpensLate,
     /// The sale has ended already.
-    Ended,
+    SaleEnded,
 }
 
-impl Gap {
+impl PublishBlocker {
     /// The field that it is about, as the API names it.
     pub(crate) fn field(&self) -> String {
         match self {
-            Self::Title => "event.title".to_owned(),
-            Self::Date | Self::Passed(_) => "startsAt".to_owned(),
-            Self::Venue => "venueId".to_owned(),
-            Self::Price(category) => format!("prices.{category}"),
+            Self::MissingTitle => "event.title".to_owned(),
+            Self::MissingDate | Self::DateInPast(_) => "startsAt".to_owned(),
+            Self::MissingVenue => "venueId".to_owned(),
+            Self::MissingPrice(category) => format!("prices.{category}"),
             Self::OpensLate => "sale.opensAt".to_owned(),
-            Self::Ended => "sale.closesAt".to_owned(),
+            Self::SaleEnded => "sale.closesAt".to_owned(),
         }
     }
 
     pub(crate) fn detail(&self) -> String {
         match self {
-            Self::Title => "the event needs a title".to_owned(),
-            Self::Date => "it needs a date".to_owned(),
-            Self::Passed(at) => format!("{} has passed", time_text(*at)),
-            Self::Venue => "it needs a venue".to_owned(),
-            Self::Price(_) => "every category needs a price".to_owned(),
+            Self::MissingTitle => "the event needs a title".to_owned(),
+            Self::MissingDate => "it needs a date".to_owned(),
+            Self::DateInPast(at) => format!("{} has passed", time_text(*at)),
+            Self::MissingVenue => "it needs a venue".to_owned(),
+            Self::MissingPrice(_) => "every category needs a price".to_owned(),
             Self::OpensLate => "the sale has ended by then".to_owned(),
-            Self::Ended => "this has passed".to_owned(),
+            Self::SaleEnded => "this has passed".to_owned(),
         }
     }
 
-    pub(super) fn fault(&self) -> Fault {
+    pub(super) fn to_error(&self) -> ServiceError {
         match self {
-            Self::Price(category) => Fault::PriceMissing { category: category.clone() },
-            _ => Fault::DraftIncomplete { field: self.field(), reason: self.detail() },
+            Self::MissingPrice(category) => ServiceError::PriceMissing { category: category.clone() },
+            _ => ServiceError::DraftIncomplete { field: self.field(), reason: self.detail() },
         }
     }
 }
 
 impl Outline {
     /// The time zone in which a draft is planned: that of its venue, once one is chosen.
-    pub(crate) fn zone_among<'a>(&'a self, venues: &'a [VenueDetails]) -> Option<&'a str> {
+    pub(crate) fn effective_time_zone<'a>(&'a self, venues: &'a [VenueDetails]) -> Option<&'a str> {
         let venue = venues.iter().find(|venue| Some(venue.venue) == self.venue);
         venue.and_then(|venue| venue.time_zone.as_deref()).or(self.zone.as_deref())
     }
 
     /// The settings of the sale of one date.
-    pub(super) fn sale_on(&self, date: Timestamp) -> Sale {
+    pub(super) fn sale_for_date(&self, date: Timestamp) -> Sale {
         let first = self.dates.first().copied().unwrap_or(date);
         let zone = time_zones::named(self.zone.as_deref());
         // As long before or after the start as on the first date, by the clock of the venue: noon stays noon when the clocks
@@ -118,7 +118,7 @@ impl Outline {
     }
 
     /// Changes any part of the settings of its sale.
-    pub(crate) fn change_sale(&mut self, change: SaleChange) -> Result<(), Fault> {
+    pub(crate) fn change_sale(&mut self, change: SaleChange) -> Result<(), ServiceError> {
         if change.limit_by_address == Some(true) {
             return Err(out_of_bounds(
                 "limitByAddress",
@@ -135,29 +135,29 @@ impl Outline {
     }
 
     /// What is missing, in the order of the planner's steps.
-    pub(crate) fn gaps(&self, is_new_event: bool, layout: Option<&Layout>, now: Timestamp) -> Vec<Gap> {
-        let mut gaps = Vec::new();
-        gaps.extend((is_new_event && self.event.title.trim().is_empty()).then_some(Gap::Title));
-        gaps.extend(self.dates.is_empty().then_some(Gap::Date));
-        gaps.extend(self.dates.iter().filter(|date| **date <= now).map(|date| Gap::Passed(*date)));
+    pub(crate) fn publish_blockers(&self, is_new_event: bool, layout: Option<&Layout>, now: Timestamp) -> Vec<PublishBlocker> {
+        let mut blockers = Vec::new();
+        blockers.extend((is_new_event && self.event.title.trim().is_empty()).then_some(PublishBlocker::MissingTitle));
+        blockers.extend(self.dates.is_empty().then_some(PublishBlocker::MissingDate));
+        blockers.extend(self.dates.iter().filter(|date| **date <= now).map(|date| PublishBlocker::DateInPast(*date)));
         match layout {
-            None => gaps.push(Gap::Venue),
+            None => blockers.push(PublishBlocker::MissingVenue),
             Some(layout) => {
                 let names = layout.map.categories.iter().map(|category| &category.name);
-                gaps.extend(names.filter(|name| !self.prices.contains_key(*name)).cloned().map(Gap::Price));
+                blockers.extend(names.filter(|name| !self.prices.contains_key(*name)).cloned().map(PublishBlocker::MissingPrice));
             }
         }
-        let sales: Vec<Sale> = self.dates.iter().map(|&date| self.sale_on(date)).collect();
+        let sales: Vec<Sale> = self.dates.iter().map(|&date| self.sale_for_date(date)).collect();
         let opens_late = |sale: &Sale| sale.opens_at.max(sale.prequeue_at).is_some_and(|at| Some(at) >= sale.closes_at);
-        gaps.extend(sales.iter().any(opens_late).then_some(Gap::OpensLate));
+        blockers.extend(sales.iter().any(opens_late).then_some(PublishBlocker::OpensLate));
         // If the date itself has passed, the end of the sale is not mentioned as well.
         let is_over = |(sale, date): (&Sale, &Timestamp)| *date > now && sale.closes_at <= Some(now);
-        gaps.extend(sales.iter().zip(&self.dates).any(is_over).then_some(Gap::Ended));
-        gaps
+        blockers.extend(sales.iter().zip(&self.dates).any(is_over).then_some(PublishBlocker::SaleEnded));
+        blockers
     }
 
     /// Sets the venue, and drops prices for categories that it does not have.
-    pub(crate) fn take_venue(&mut self, venue: VenueId, layout: &Layout) {
+    pub(crate) fn set_venue(&mut self, venue: VenueId, layout: &Layout) {
         self.venue = Some(venue);
         self.prices.retain(|name, _| layout.map.categories.iter().any(|category| category.name == *name));
         if !self.has_pace {
@@ -172,7 +172,7 @@ impl Outline {
 }
 
 /// The default settings of a sale that is planned on the pages. They suit most venues.
-pub(crate) fn good_sale() -> Sale {
+pub(crate) fn recommended_sale() -> Sale {
     let sale = Sale::default();
     Sale {
         method: Method::Draw,
@@ -197,7 +197,7 @@ mod tests {
             ..Outline::default()
         };
         for (closes_at, wanted) in [(None, 124), (Some(98 * HOUR), 122), (Some(101 * HOUR), 125)] {
-            assert_eq!(outline(closes_at).sale_on(second).closes_at, Some(Timestamp(wanted * HOUR)));
+            assert_eq!(outline(closes_at).sale_for_date(second).closes_at, Some(Timestamp(wanted * HOUR)));
         }
     }
 
@@ -206,7 +206,7 @@ mod tests {
         let at = |text| vestibule_api::time::parse_time(text).unwrap();
         let sale = Sale { closes_at: Some(at("2027-03-20T12:00:00+01:00")), ..Sale::default() };
         let (dates, zone) = (vec![at("2027-03-21T19:30:00+01:00")], Some("Europe/Vienna".to_owned()));
-        let second = Outline { dates, zone, sale, ..Outline::default() }.sale_on(at("2027-03-28T19:30:00+02:00"));
+        let second = Outline { dates, zone, sale, ..Outline::default() }.sale_for_date(at("2027-03-28T19:30:00+02:00"));
         assert_eq!(second.closes_at, Some(at("2027-03-27T12:00:00+01:00")));
     }
 
@@ -214,7 +214,7 @@ mod tests {
     fn an_outline_of_an_older_program_is_read() {
         assert_eq!(serde_json::from_str::<Outline>("{}").unwrap(), Outline::default());
         let outline =
-            Outline { accessible: Some(AccessibleHours { hours: None }), sale: good_sale(), ..Outline::default() };
+            Outline { accessible: Some(AccessibleHours { hours: None }), sale: recommended_sale(), ..Outline::default() };
         assert_eq!(serde_json::from_str::<Outline>(&serde_json::to_string(&outline).unwrap()).unwrap(), outline);
     }
 }

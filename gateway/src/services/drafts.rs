@@ -3,15 +3,15 @@
 //!
 //! A draft has the id that its showtime will have, unless that gets another group for itself. The directory stores the [`Outline`] as text, and does not read it.
 
-use super::expected_demand::Crowd;
-use super::write_result::{Conclude, Done};
-use super::events::check_details;
-use super::draft_outline::{AccessibleHours, Gap, Outline};
-use super::overlap::Named;
-use super::provisioning::{Scheduling, prices_of};
+use super::expected_demand::ExpectedDemand;
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::events::check_event_details;
+use super::draft_outline::{AccessibleHours, PublishBlocker, Outline};
+use super::overlap::OverlapResolution;
+use super::provisioning::{SchedulingOptions, prices_in_layout_order};
 use super::sale_settings::SaleChange;
-use super::state::Desk;
-use crate::common::error::{Fault, no_such_showtime, out_of_bounds};
+use super::state::AppState;
+use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::cache::Layout;
 use crate::tokens::{Caller, Organiser};
@@ -48,20 +48,20 @@ pub(crate) struct DraftChange {
     /// By category.
     pub(crate) prices: Option<BTreeMap<String, Money>>,
     pub(crate) sale: SaleChange,
-    pub(crate) crowd: Crowd,
+    pub(crate) crowd: ExpectedDemand,
 }
 
 /// What an organiser has answered to the questions that publishing can raise.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Answers {
+pub(crate) struct PublishOptions {
     /// If the planned opening has passed, the sale opens at once.
     pub(crate) opens_now: bool,
     /// Other showtimes that the venue has at that time. With `None` they are not asked for.
-    pub(crate) named: Option<Named>,
+    pub(crate) overlaps: Option<OverlapResolution>,
 }
 
-fn read(record: DraftRecord) -> Result<Draft, Fault> {
-    let mut outline: Outline = serde_json::from_str(&record.plan).map_err(Fault::internal)?;
+fn parse_draft(record: DraftRecord) -> Result<Draft, ServiceError> {
+    let mut outline: Outline = serde_json::from_str(&record.plan).map_err(ServiceError::internal)?;
     // A date that was given twice is one evening.
     let mut known = BTreeSet::new();
     outline.dates.retain(|date| known.insert(*date));
@@ -69,32 +69,32 @@ fn read(record: DraftRecord) -> Result<Draft, Fault> {
     Ok(Draft { id: showtime, organisation, event, changed_at, version, outline })
 }
 
-impl Desk {
+impl AppState {
     /// A draft of the caller's house. For other houses it does not exist.
-    pub(crate) async fn own_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, Fault> {
+    pub(crate) async fn get_own_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, ServiceError> {
         let organiser = caller.organiser()?;
         let record = self.cluster.draft(id).await?;
-        let record = record.filter(|record| organiser.must_own(record.organisation).is_ok());
-        read(*record.ok_or_else(no_such_showtime)?)
+        let record = record.filter(|record| organiser.require_owner(record.organisation).is_ok());
+        parse_draft(*record.ok_or_else(no_such_showtime)?)
     }
 
     /// The same, but a showtime that was published is told apart from one that does not exist.
-    pub(crate) async fn unpublished_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, Fault> {
-        match self.own_draft(caller, id).await {
-            Err(fault) if fault.is_absence() => {
-                self.own_showtime(caller, id).await?;
-                Err(Fault::AlreadyOnSale)
+    pub(crate) async fn get_unpublished_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, ServiceError> {
+        match self.get_own_draft(caller, id).await {
+            Err(error) if error.is_not_found() => {
+                self.get_own_showtime(caller, id).await?;
+                Err(ServiceError::AlreadyOnSale)
             }
             draft => draft,
         }
     }
 
     /// Applies a change to what a draft says. Nothing is stored.
-    pub(crate) async fn revise(&self, caller: Caller, outline: &mut Outline, change: DraftChange) -> Result<(), Fault> {
+    pub(crate) async fn apply_draft_change(&self, caller: Caller, outline: &mut Outline, change: DraftChange) -> Result<(), ServiceError> {
         let organiser = caller.organiser()?;
         change.sale.check()?;
         if let Some(event) = change.event {
-            check_details(&event)?;
+            check_event_details(&event)?;
             outline.event = event;
         }
         if let Some(dates) = change.dates {
@@ -105,42 +105,42 @@ impl Desk {
             outline.prices = prices;
         }
         if let Some(venue) = change.venue {
-            let layout = self.mirror.layout(venue).await?;
-            organiser.must_own(layout.organisation)?;
+            let layout = self.cache.layout(venue).await?;
+            organiser.require_owner(layout.organisation)?;
             outline.has_pace = true;
-            outline.take_venue(venue, &layout);
+            outline.set_venue(venue, &layout);
         }
-        outline.crowd = change.crowd.over(outline.crowd);
+        outline.crowd = change.crowd.with_fallback(outline.crowd);
         outline.change_sale(change.sale)
     }
 
     /// The drafts of a house, the one changed last first.
-    pub(crate) async fn drafts_of(&self, house: OrganisationId) -> Result<Vec<Draft>, Fault> {
-        let drafts: Result<Vec<_>, _> = self.cluster.drafts(house).await?.into_iter().map(read).collect();
+    pub(crate) async fn list_drafts(&self, organisation: OrganisationId) -> Result<Vec<Draft>, ServiceError> {
+        let drafts: Result<Vec<_>, _> = self.cluster.drafts(organisation).await?.into_iter().map(parse_draft).collect();
         let mut drafts = drafts?;
         drafts.sort_by_key(|draft| (std::cmp::Reverse(draft.changed_at), draft.id));
         Ok(drafts)
     }
 
     /// Creates a draft, for a new event or as another showtime of an existing one.
-    pub(crate) async fn begin_draft(
+    pub(crate) async fn create_draft(
         &self,
         caller: Caller,
         key: &IdempotencyKey,
         event: Option<EventId>,
         outline: &Outline,
-    ) -> Result<Done<ShowtimeId>, Fault> {
+    ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
         let organiser = caller.organiser()?;
         self.put_draft(organiser, key, organiser.organisation()?, None, event, outline).await
     }
 
     /// Saves changes to a draft, unless it was changed by somebody else in the meantime.
-    pub(crate) async fn keep_draft(
+    pub(crate) async fn save_draft(
         &self,
         caller: Caller,
         key: &IdempotencyKey,
         draft: &Draft,
-    ) -> Result<Done<ShowtimeId>, Fault> {
+    ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
         let organiser = caller.organiser()?;
         let known = Some((draft.id, draft.version));
         self.put_draft(organiser, key, draft.organisation, known, draft.event, &draft.outline).await
@@ -154,34 +154,34 @@ impl Desk {
         known: Option<(ShowtimeId, u64)>,
         event: Option<EventId>,
         outline: &Outline,
-    ) -> Result<Done<ShowtimeId>, Fault> {
+    ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
         if outline.dates.len() > DATES_MAX {
             let reason = format!("{} dates are more than {DATES_MAX}", outline.dates.len());
             return Err(out_of_bounds("startsAt", reason));
         }
-        let plan = serde_json::to_string(outline).map_err(Fault::internal)?;
+        let plan = serde_json::to_string(outline).map_err(ServiceError::internal)?;
         // The outline is written as a whole, so it must be based on the stored version.
         let (draft, expected_version) = known.unzip();
         let put = PutDraft { by: organiser.user, organisation, draft, expected_version, event, plan };
-        let request = key.step("draft").request(&*self.ids, organiser.user);
-        self.cluster.directory(request, DirectoryCommand::PutDraft(put)).await?.done(None, |outcome| match outcome {
+        let request = key.step("draft").request_id(&*self.ids, organiser.user);
+        self.cluster.directory(request, DirectoryCommand::PutDraft(put)).await?.into_write_result(None, |outcome| match outcome {
             Outcome::DraftStored { draft, .. } => Ok(draft),
             other => Err(other),
         })
     }
 
     /// Deletes a draft.
-    pub(crate) async fn drop_draft(
+    pub(crate) async fn delete_draft(
         &self,
         caller: Caller,
         key: &IdempotencyKey,
         id: ShowtimeId,
-    ) -> Result<Done<()>, Fault> {
+    ) -> Result<WriteResult<()>, ServiceError> {
         let organiser = caller.organiser()?;
-        let request = key.step("drop").request(&*self.ids, organiser.user);
-        self.unpublished_draft(caller, id).await?;
+        let request = key.step("drop").request_id(&*self.ids, organiser.user);
+        self.get_unpublished_draft(caller, id).await?;
         let drop = DirectoryCommand::DropDraft(DropDraft { by: organiser.user, draft: id });
-        self.cluster.directory(request, drop).await?.done(None, |outcome| match outcome {
+        self.cluster.directory(request, drop).await?.into_write_result(None, |outcome| match outcome {
             Outcome::Done => Ok(()),
             other => Err(other),
         })
@@ -196,34 +196,34 @@ impl Desk {
         key: &IdempotencyKey,
         id: ShowtimeId,
         seen: Option<u64>,
-        answers: &Answers,
-    ) -> Result<Done<ShowtimeId>, Fault> {
+        options: &PublishOptions,
+    ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
         let organiser = caller.organiser()?;
-        let request = key.step("publish").request(&*self.ids, organiser.user);
-        let draft = match self.own_draft(caller, id).await {
-            Err(fault) if fault.is_absence() => {
-                return self.finish_published(organiser, id).await;
+        let request = key.step("publish").request_id(&*self.ids, organiser.user);
+        let draft = match self.get_own_draft(caller, id).await {
+            Err(error) if error.is_not_found() => {
+                return self.finish_provisioning(organiser, id).await;
             }
             draft => draft?,
         };
-        let (outline, now) = (&self.in_its_zone(draft.outline.clone()).await?, self.clock.now());
+        let (outline, now) = (&self.with_venue_time_zone(draft.outline.clone()).await?, self.clock.now());
         let layout = match outline.venue {
-            Some(venue) => Some(self.mirror.layout(venue).await?),
+            Some(venue) => Some(self.cache.layout(venue).await?),
             None => None,
         };
-        if let Some(gap) = outline.gaps(draft.event.is_none(), layout.as_deref(), now).first() {
-            return Err(gap.fault());
+        if let Some(gap) = outline.publish_blockers(draft.event.is_none(), layout.as_deref(), now).first() {
+            return Err(gap.to_error());
         }
-        let (Some(venue), Some(layout)) = (outline.venue, layout) else { return Err(Gap::Venue.fault()) };
-        organiser.must_own(layout.organisation)?;
-        if let Some(at) = outline.sale.opens_at.filter(|at| *at <= now && !answers.opens_now) {
-            return Err(Fault::OpeningPassed(at));
+        let (Some(venue), Some(layout)) = (outline.venue, layout) else { return Err(PublishBlocker::MissingVenue.to_error()) };
+        organiser.require_owner(layout.organisation)?;
+        if let Some(at) = outline.sale.opens_at.filter(|at| *at <= now && !options.opens_now) {
+            return Err(ServiceError::OpeningPassed(at));
         }
-        self.check_named(caller, answers.named.as_ref()).await?;
+        self.check_overlap_resolution(caller, options.overlaps.as_ref()).await?;
         let date = |&starts_at: &Timestamp| PlannedDate {
             starts_at,
-            sale: outline.sale_on(starts_at),
-            draw_secret: self.draw_secret(),
+            sale: outline.sale_for_date(starts_at),
+            draw_secret: self.generate_draw_secret(),
         };
         let publish = PublishDraft {
             by: organiser.user,
@@ -232,45 +232,45 @@ impl Desk {
             event: draft.event.is_none().then(|| outline.event.clone()),
             venue,
             seat_map_version: Some(layout.seat_map_version),
-            prices: prices_of(&layout, outline.prices.clone())?,
+            prices: prices_in_layout_order(&layout, outline.prices.clone())?,
             dates: outline.dates.iter().map(date).collect(),
         };
         let accessible = outline.accessible.map(|accessible| accessible.hours);
-        let (named, original) = (answers.named.as_ref(), outline.original);
-        let how = Scheduling { accessible, named, original, is_hot: outline.crowd.is_hot() };
-        let applied = self.schedule(request, Planned::Draft(publish), &layout, how).await?;
-        self.note_layout(venue, &applied.result);
+        let (named, original) = (options.overlaps.as_ref(), outline.original);
+        let how = SchedulingOptions { accessible, overlaps: named, original, is_hot: outline.crowd.is_hot() };
+        let applied = self.schedule_showtimes(request, Planned::Draft(publish), &layout, how).await?;
+        self.evict_stale_layout(venue, &applied.result);
         if applied.result == Err(Refusal::NoSuchShowtime) {
             // Somebody else has published it in the meantime.
-            return self.finish_published(organiser, id).await;
+            return self.finish_provisioning(organiser, id).await;
         }
         if applied.result == Err(Refusal::VenueTaken) {
-            return Err(self.venue_taken(venue, &outline.dates).await);
+            return Err(self.venue_conflict_error(venue, &outline.dates).await);
         }
-        let done = applied.done(None, |outcome| match outcome {
+        let written = applied.into_write_result(None, |outcome| match outcome {
             Outcome::DraftPublished { showtimes } => Ok(showtimes),
             other => Err(other),
         })?;
-        for record in &done.value {
+        for record in &written.value {
             // The request ids follow from the showtime, so the steps are the same whoever takes them.
             let request = step(RequestId(record.showtime.0.into()), "published");
-            self.set_up(request, record, &layout, accessible).await?;
+            self.provision_showtime(request, record, &layout, accessible).await?;
         }
-        Ok(done.map(|showtimes| showtimes.first().map_or(id, |first| first.showtime)))
+        Ok(written.map(|showtimes| showtimes.first().map_or(id, |first| first.showtime)))
     }
 
     /// A draft that no longer exists was published. Finishes the remaining steps for its event.
-    pub(super) async fn finish_published(
+    pub(super) async fn finish_provisioning(
         &self,
         organiser: Organiser,
         id: ShowtimeId,
-    ) -> Result<Done<ShowtimeId>, Fault> {
+    ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
         let find = async |id| match self
             .cluster
             .ask_directory(&DirectoryQuery::Showtime(id), Consistency::Linearizable)
             .await?
         {
-            DirectoryAnswer::Showtime(record) => Ok::<_, Fault>(record),
+            DirectoryAnswer::Showtime(record) => Ok::<_, ServiceError>(record),
             _ => Ok(None),
         };
         let record = match find(id).await? {
@@ -281,21 +281,21 @@ impl Desk {
                 .ok_or_else(no_such_showtime)?,
         };
         let id = record.showtime;
-        organiser.must_own(record.organisation)?;
+        organiser.require_owner(record.organisation)?;
         let query = DirectoryQuery::Showtimes(record.event);
         let DirectoryAnswer::Showtimes(mut left) =
             self.cluster.ask_directory(&query, Consistency::Linearizable).await?
         else {
-            return Err(Fault::internal("asking for showtimes gave something else"));
+            return Err(ServiceError::internal("asking for showtimes gave something else"));
         };
         left.retain(|record| record.state == ShowtimeState::Provisioning);
         for record in left {
-            let layout = self.mirror.layout(record.venue).await?;
+            let layout = self.cache.layout(record.venue).await?;
             let request = step(RequestId(record.showtime.0.into()), "finished");
             let hours = self.cluster.scheduled_hours(record.showtime).await?;
-            self.set_up(request, &record, &layout, Some(hours)).await?;
+            self.provision_showtime(request, &record, &layout, Some(hours)).await?;
         }
-        Ok(Done { value: id, replayed: true, index: 0 })
+        Ok(WriteResult { value: id, replayed: true, index: 0 })
     }
 
     /// Makes a draft for other dates from a draft or a showtime.
@@ -305,40 +305,40 @@ impl Desk {
         key: &IdempotencyKey,
         id: ShowtimeId,
         dates: Vec<Timestamp>,
-    ) -> Result<Done<ShowtimeId>, Fault> {
-        let (event, outline, first) = match self.own_draft(caller, id).await {
-            Err(fault) if fault.is_absence() => self.outline_of(caller, id).await?,
+    ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
+        let (event, outline, first) = match self.get_own_draft(caller, id).await {
+            Err(error) if error.is_not_found() => self.outline_from_showtime(caller, id).await?,
             draft => {
                 let draft = draft?;
                 let first = draft.outline.dates.first().copied();
                 (draft.event, draft.outline, first)
             }
         };
-        let mut outline = self.in_its_zone(outline).await?;
+        let mut outline = self.with_venue_time_zone(outline).await?;
         let now = self.clock.now();
         // An opening in the past is not copied.
         if outline.sale.opens_at.is_some_and(|at| at <= now) {
             (outline.sale.prequeue_at, outline.sale.opens_at, outline.sale.beacon) = (None, None, None);
         }
         outline.sale.closes_at = match (first, dates.first()) {
-            (Some(first), Some(&date)) => Outline { dates: vec![first], ..outline.clone() }.sale_on(date).closes_at,
+            (Some(first), Some(&date)) => Outline { dates: vec![first], ..outline.clone() }.sale_for_date(date).closes_at,
             _ => None,
         };
         outline.dates = dates;
-        self.begin_draft(caller, key, event, &outline).await
+        self.create_draft(caller, key, event, &outline).await
     }
 
     /// The outline from which a showtime could have been made, and when it begins.
-    async fn outline_of(
+    async fn outline_from_showtime(
         &self,
         caller: Caller,
         id: ShowtimeId,
-    ) -> Result<(Option<EventId>, Outline, Option<Timestamp>), Fault> {
-        let (_, showtime) = self.own_showtime(caller, id).await?;
+    ) -> Result<(Option<EventId>, Outline, Option<Timestamp>), ServiceError> {
+        let (_, showtime) = self.get_own_showtime(caller, id).await?;
         let (info, layout) = (&showtime.info, &showtime.layout);
         let names = layout.map.categories.iter().map(|category| category.name.clone());
         let hours = self.accessible_hours(&showtime).await?;
-        let (sale, prices) = (showtime.status().await?.view.sale.clone(), &showtime.particulars().prices);
+        let (sale, prices) = (showtime.status().await?.view.sale.clone(), &showtime.terms().prices);
         let outline = Outline {
             venue: Some(info.venue),
             currency: prices.first().map(|price| price.currency),
@@ -353,7 +353,7 @@ impl Desk {
     }
 
     /// The outline with the time zone of its venue, if that has one.
-    async fn in_its_zone(&self, mut outline: Outline) -> Result<Outline, Fault> {
+    async fn with_venue_time_zone(&self, mut outline: Outline) -> Result<Outline, ServiceError> {
         if let Some(query) = outline.venue.map(DirectoryQuery::VenueDetails)
             && let DirectoryAnswer::VenueDetails(Some(venue)) =
                 self.cluster.ask_directory(&query, Consistency::Linearizable).await?
@@ -364,9 +364,9 @@ impl Desk {
     }
 
     /// The layout of a draft's venue, if one is chosen.
-    pub(crate) async fn layout_of(&self, outline: &Outline) -> Result<Option<Arc<Layout>>, Fault> {
+    pub(crate) async fn draft_layout(&self, outline: &Outline) -> Result<Option<Arc<Layout>>, ServiceError> {
         match outline.venue {
-            Some(venue) => self.mirror.layout(venue).await.map(Some),
+            Some(venue) => self.cache.layout(venue).await.map(Some),
             None => Ok(None),
         }
     }

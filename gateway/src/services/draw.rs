@@ -1,8 +1,8 @@
 //! The draw: who takes part, and how anybody can check it.
 
-use super::state::Desk;
+use super::state::AppState;
 use crate::drand::Chain;
-use crate::common::error::{Fault, no_such_showtime};
+use crate::common::error::{ServiceError, no_such_showtime};
 use crate::cache::Showtime;
 use crate::tokens::Caller;
 use std::sync::Arc;
@@ -10,15 +10,15 @@ use vestibule_api::bodies::draw::PublicDraw;
 use vestibule_engine::{DrawView, Entrants, Inclusion, ShardAnswer, ShardQuery, ShowtimeId, TicketId};
 
 /// The proof that a ticket takes part in a draw.
-pub(crate) struct Proof {
+pub(crate) struct DrawInclusionProof {
     pub(crate) inclusion: Box<Inclusion>,
     /// Its place in line, once it is drawn.
     pub(crate) place: Option<u64>,
 }
 
-impl Desk {
+impl AppState {
     /// The draw of a showtime.
-    pub(crate) async fn see_draw(&self, showtime: &Arc<Showtime>) -> Result<PublicDraw, Fault> {
+    pub(crate) async fn get_draw(&self, showtime: &Arc<Showtime>) -> Result<PublicDraw, ServiceError> {
         let (id, group) = (showtime.id(), showtime.group());
         let pick = |answer| if let ShardAnswer::Draw(draw) = answer { draw } else { None };
         let found = self.cluster.find_in_shard(group, &ShardQuery::Draw(id), 0, pick).await?;
@@ -36,33 +36,33 @@ impl Desk {
     }
 
     /// Returns the randomness for a draw, or a fault if it claims to be a round of drand and its signature is wrong.
-    pub(super) async fn checked_beacon(
+    pub(super) async fn verify_beacon(
         &self,
         showtime: ShowtimeId,
         round: u64,
         randomness: Vec<u8>,
-    ) -> Result<Vec<u8>, Fault> {
-        let status = self.mirror.showtime(showtime).await?.status().await?;
+    ) -> Result<Vec<u8>, ServiceError> {
+        let status = self.cache.showtime(showtime).await?.status().await?;
         let plan = status.view.sale.beacon.as_ref().filter(|plan| plan.round == round);
         let Some(chain) = plan.and_then(|plan| Chain::of(&plan.source)) else { return Ok(randomness) };
-        let (checked, randomness) = self.heavy.run(move || (chain.check(round, &randomness), randomness)).await?;
-        checked.map_err(|error| Fault::WrongBeacon(error.to_string()))?;
+        let (checked, randomness) = self.blocking_pool.run(move || (chain.check(round, &randomness), randomness)).await?;
+        checked.map_err(|error| ServiceError::WrongBeacon(error.to_string()))?;
         Ok(randomness)
     }
 
     /// The proof that a ticket of the caller takes part in the draw.
-    pub(crate) async fn see_proof(&self, caller: Caller, ticket: TicketId) -> Result<Proof, Fault> {
-        self.see_ticket(caller, ticket).await?;
+    pub(crate) async fn get_draw_proof(&self, caller: Caller, ticket: TicketId) -> Result<DrawInclusionProof, ServiceError> {
+        self.get_queue_ticket(caller, ticket).await?;
         let TicketId { showtime, number } = ticket;
         let pick = |answer| if let ShardAnswer::Receipt(receipt) = answer { receipt } else { None };
         let query = ShardQuery::Receipt { showtime, number };
         if let Some((receipt, _)) = self.cluster.find_in_shard(showtime.group(), &query, 0, pick).await? {
             let vestibule_engine::Receipt { number, subject_hash, leaf, proof, merkle_root, place } = *receipt;
             let inclusion = Box::new(Inclusion { number, subject_hash, leaf, proof, merkle_root });
-            return Ok(Proof { inclusion, place: Some(place) });
+            return Ok(DrawInclusionProof { inclusion, place: Some(place) });
         }
         let inclusion = self.cluster.inclusion(ticket).await?;
-        let inclusion = inclusion.ok_or(Fault::NoReceipt)?;
-        Ok(Proof { inclusion, place: None })
+        let inclusion = inclusion.ok_or(ServiceError::NoReceipt)?;
+        Ok(DrawInclusionProof { inclusion, place: None })
     }
 }

@@ -1,34 +1,34 @@
 //! What organisers do about mail: their own words and colour, trials, messages to ticket holders, tickets once more.
 
-use super::write_result::{Conclude, Done};
-use super::state::Desk;
-use crate::common::error::{Fault, out_of_bounds};
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::state::AppState;
+use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::{self, check_lines, check_name};
 use crate::tokens::Caller;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    DirectoryCommand, Errand, HolderMessage, LanguageCode, MESSAGE_LEN_MAX, OrderChanged, OrderId, ResendTickets,
+    DirectoryCommand, RelayJob, HolderMessage, LanguageCode, MESSAGE_LEN_MAX, OrderChanged, OrderId, ResendTickets,
     SUBJECT_LEN_MAX, SetLanguage, ShardCommand, ShowtimeId, Timestamp, WriteToHolders,
 };
-use vestibule_notifications::{Facts, House, Kind, Letter, Wording, colour_named, unknown_placeholder};
+use vestibule_notifications::{BookingDetails, OrganisationSettings, EmailKind, Email, EmailTemplate, parse_colour, unknown_placeholder};
 use vestibule_web::Language;
 
 /// The most characters of the opening of a mail. All of a house together have to fit into its settings.
-const OPENING_LEN_MAX: usize = 2_000;
+const INTRO_LEN_MAX: usize = 2_000;
 
-pub(super) fn code_of(language: Language) -> LanguageCode {
+pub(super) fn to_language_code(language: Language) -> LanguageCode {
     LanguageCode::new(language.code()).unwrap_or(LanguageCode::USUAL)
 }
 
 /// The words for a kind of mail, or with `None` for a message, as they are stored.
-pub(crate) fn checked_wording(kind: Option<Kind>, subject: &str, text: &str) -> Result<Wording, Fault> {
+pub(crate) fn validate_email_template(kind: Option<EmailKind>, subject: &str, text: &str) -> Result<EmailTemplate, ServiceError> {
     let (subject, text) = (subject.trim().to_owned(), text.trim().replace("\r\n", "\n"));
     check_name("subject", &subject)?;
     check_lines("text", &text)?;
-    let known = Kind::placeholders(kind);
+    let known = EmailKind::placeholders(kind);
     for (field, typed, max) in
-        [("subject", &subject, SUBJECT_LEN_MAX), ("text", &text, kind.map_or(MESSAGE_LEN_MAX, |_| OPENING_LEN_MAX))]
+        [("subject", &subject, SUBJECT_LEN_MAX), ("text", &text, kind.map_or(MESSAGE_LEN_MAX, |_| INTRO_LEN_MAX))]
     {
         if !(1..=max).contains(&typed.chars().count()) {
             return Err(out_of_bounds(field, format!("it needs 1 to {max} characters")));
@@ -37,13 +37,13 @@ pub(crate) fn checked_wording(kind: Option<Kind>, subject: &str, text: &str) -> 
             return Err(out_of_bounds(field, format!("{{{name}}} is none of {{{}}}", known.join("}, {"))));
         }
     }
-    Ok(Wording { subject, text })
+    Ok(EmailTemplate { subject, text })
 }
 
-impl Desk {
+impl AppState {
     /// Notes in which language an order was made, for its mails. While the cluster is being upgraded they stay English.
-    pub(super) async fn note_language(&self, order: OrderId, language: Language) -> Result<(), Fault> {
-        let language = code_of(language);
+    pub(super) async fn record_order_language(&self, order: OrderId, language: Language) -> Result<(), ServiceError> {
+        let language = to_language_code(language);
         if language == LanguageCode::USUAL {
             return Ok(());
         }
@@ -54,75 +54,75 @@ impl Desk {
     }
 
     /// Stores the words of the caller's house for a mail. With `None` it has the usual ones again.
-    pub(crate) async fn change_wording(
+    pub(crate) async fn update_email_template(
         &self,
         caller: Caller,
-        (kind, language): (Kind, Language),
+        (kind, language): (EmailKind, Language),
         key: &IdempotencyKey,
-        wording: Option<&Wording>,
-    ) -> Result<Done<()>, Fault> {
-        let own = wording.filter(|wording| **wording != Wording::usual(kind, language));
-        self.change_setting(caller, key, House::with_wording(caller.organiser()?.organisation()?, kind, language, own))
+        template: Option<&EmailTemplate>,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let own = template.filter(|template| **template != EmailTemplate::usual(kind, language));
+        self.update_organisation_setting(caller, key, OrganisationSettings::with_wording(caller.organiser()?.organisation()?, kind, language, own))
             .await
     }
 
     /// Stores the colour of the caller's house.
-    pub(crate) async fn change_colour(
+    pub(crate) async fn update_brand_colour(
         &self,
         caller: Caller,
         key: &IdempotencyKey,
         colour: &str,
-    ) -> Result<Done<()>, Fault> {
-        let colour = colour_named(colour).ok_or_else(|| out_of_bounds("colour", "it is no colour such as #ffc72c"))?;
-        self.change_setting(caller, key, House::with_colour(caller.organiser()?.organisation()?, colour)).await
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let colour = parse_colour(colour).ok_or_else(|| out_of_bounds("colour", "it is no colour such as #ffc72c"))?;
+        self.update_organisation_setting(caller, key, OrganisationSettings::with_colour(caller.organiser()?.organisation()?, colour)).await
     }
 
-    pub(super) async fn change_setting(
+    pub(super) async fn update_organisation_setting(
         &self,
         caller: Caller,
         key: &IdempotencyKey,
         command: DirectoryCommand,
-    ) -> Result<Done<()>, Fault> {
-        self.cluster.directory(key.request(&*self.ids, caller.user), command).await?.done(None, |_| Ok(()))
+    ) -> Result<WriteResult<()>, ServiceError> {
+        self.cluster.directory(key.request_id(&*self.ids, caller.user), command).await?.into_write_result(None, |_| Ok(()))
     }
 
     /// A mail of the caller's house with sample facts. `wording` stands in for what is stored.
-    pub(crate) async fn sample_mail(
+    pub(crate) async fn preview_email(
         &self,
         caller: Caller,
-        kind: Kind,
+        kind: EmailKind,
         language: Language,
-        wording: Option<&Wording>,
-    ) -> Result<Letter, Fault> {
-        let facts = Facts::sample(self.own_house(caller).await?, language, self.clock.now(), self.site().url("/"));
-        Ok(Letter::sample(kind, facts, wording, String::new())?)
+        template: Option<&EmailTemplate>,
+    ) -> Result<Email, ServiceError> {
+        let facts = BookingDetails::sample(self.get_notification_settings(caller).await?, language, self.clock.now(), self.site().url("/"));
+        Ok(Email::sample(kind, facts, template, String::new())?)
     }
 
     /// A message as the ticket holders of a showtime would get it.
-    pub(crate) async fn sample_message(
+    pub(crate) async fn preview_announcement(
         &self,
         caller: Caller,
         id: ShowtimeId,
         language: Language,
-        wording: Wording,
-    ) -> Result<Letter, Fault> {
-        self.own_showtime(caller, id).await?;
-        Ok(self.writer().sample_message(id, language, wording).await?)
+        template: EmailTemplate,
+    ) -> Result<Email, ServiceError> {
+        self.get_own_showtime(caller, id).await?;
+        Ok(self.email_composer().sample_message(id, language, template).await?)
     }
 
     /// Has a mail with sample facts sent to an address.
-    pub(crate) async fn send_trial_mail(
+    pub(crate) async fn send_test_email(
         &self,
         caller: Caller,
-        (kind, language): (Kind, Language),
+        (kind, language): (EmailKind, Language),
         key: &IdempotencyKey,
         to: &str,
-    ) -> Result<Done<()>, Fault> {
-        let errand =
-            Errand::TrialMail { kind: kind.name().to_owned(), language: code_of(language), to: validation::address(to)? };
-        let group = self.group_of_house(caller.organiser()?.organisation()?).await?;
-        self.must_mail(group).await?;
-        Ok(self.ask_errand(caller, group, key, errand).await?.map(drop))
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let job =
+            RelayJob::TrialMail { kind: kind.name().to_owned(), language: to_language_code(language), to: validation::parse_email(to)? };
+        let group = self.organisation_home_group(caller.organiser()?.organisation()?).await?;
+        self.require_email_relay(group).await?;
+        Ok(self.enqueue_relay_job(caller, group, key, job).await?.map(drop))
     }
 
     /// Sends a message to all who have tickets for a showtime, also from the sales that it has replaced. Repeating the call with
@@ -132,28 +132,28 @@ impl Desk {
         caller: Caller,
         id: ShowtimeId,
         key: &IdempotencyKey,
-        wording: &Wording,
-    ) -> Result<Done<()>, Fault> {
-        self.own_showtime(caller, id).await?;
-        self.must_mail(id.group()).await?;
+        template: &EmailTemplate,
+    ) -> Result<WriteResult<()>, ServiceError> {
+        self.get_own_showtime(caller, id).await?;
+        self.require_email_relay(id.group()).await?;
         let write = async |showtime: ShowtimeId, key: &IdempotencyKey| {
-            let ask = WriteToHolders { showtime, subject: wording.subject.clone(), text: wording.text.clone() };
-            let request = key.request(&*self.ids, caller.user);
+            let ask = WriteToHolders { showtime, subject: template.subject.clone(), text: template.text.clone() };
+            let request = key.request_id(&*self.ids, caller.user);
             self.cluster
                 .shard(showtime.group(), request, ShardCommand::WriteToHolders(ask))
                 .await?
-                .done(None, |_| Ok(()))
+                .into_write_result(None, |_| Ok(()))
         };
-        let done = write(id, key).await?;
-        for old in self.earlier_sales(id).await? {
+        let written = write(id, key).await?;
+        for old in self.list_replaced_showtimes(id).await? {
             write(old.id(), &key.step(&old.id().to_string())).await?;
         }
-        Ok(done)
+        Ok(written)
     }
 
     /// The messages to the ticket holders of a showtime, the oldest first.
-    pub(crate) async fn see_messages(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<HolderMessage>, Fault> {
-        self.own_showtime(caller, id).await?;
+    pub(crate) async fn list_announcements(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<HolderMessage>, ServiceError> {
+        self.get_own_showtime(caller, id).await?;
         Ok(self.cluster.messages(id).await?)
     }
 
@@ -163,20 +163,20 @@ impl Desk {
         caller: Caller,
         order: OrderId,
         key: &IdempotencyKey,
-    ) -> Result<Done<()>, Fault> {
-        self.see_bought(caller, order).await?;
-        self.must_mail(order.group()).await?;
+    ) -> Result<WriteResult<()>, ServiceError> {
+        self.get_organisation_order(caller, order).await?;
+        self.require_email_relay(order.group()).await?;
         let command = ShardCommand::ResendTickets(ResendTickets { order });
-        self.cluster.shard(order.group(), key.request(&*self.ids, caller.user), command).await?.done(None, |_| Ok(()))
+        self.cluster.shard(order.group(), key.request_id(&*self.ids, caller.user), command).await?.into_write_result(None, |_| Ok(()))
     }
 
     /// The mails of such an order that have not arrived, the oldest first: when, to which address, and why.
-    pub(crate) async fn see_bounces(
+    pub(crate) async fn list_bounces(
         &self,
         caller: Caller,
         order: OrderId,
-    ) -> Result<Vec<(Timestamp, String, String)>, Fault> {
-        self.see_bought(caller, order).await?;
+    ) -> Result<Vec<(Timestamp, String, String)>, ServiceError> {
+        self.get_organisation_order(caller, order).await?;
         let bounces = self.cluster.order_notes(order).await?.into_iter().filter_map(|note| match note.change {
             OrderChanged::Bounced { address, why } => Some((note.at, address, why)),
             _ => None,

@@ -1,8 +1,8 @@
 //! Organisers make, change and delete the events of their house.
 
-use super::write_result::{Conclude, Done};
-use super::state::Desk;
-use crate::common::error::{Fault, no_such_event};
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::state::AppState;
+use crate::common::error::{ServiceError, no_such_event};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::{check_line, check_lines, check_name};
 use crate::tokens::Caller;
@@ -16,7 +16,7 @@ use vestibule_engine::{
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct OwnEvent {
     pub(super) id: EventId,
-    pub(super) house: OrganisationId,
+    pub(super) organisation: OrganisationId,
     pub(super) by: UserId,
     /// Its version now.
     pub(crate) version: u64,
@@ -31,54 +31,54 @@ pub(crate) struct EventChange {
     pub(crate) performers: Option<Vec<String>>,
 }
 
-impl Desk {
+impl AppState {
     /// Makes an event. Returns its id and its version.
     pub(crate) async fn create_event(
         &self,
         caller: Caller,
         key: &IdempotencyKey,
         details: EventDetails,
-    ) -> Result<Done<(EventId, u64)>, Fault> {
+    ) -> Result<WriteResult<(EventId, u64)>, ServiceError> {
         let organiser = caller.organiser()?;
-        check_details(&details)?;
+        check_event_details(&details)?;
         let (by, organisation) = (organiser.user, organiser.organisation()?);
         let command = DirectoryCommand::CreateEvent(CreateEvent { by, organisation, details });
-        self.cluster.directory(key.request(&*self.ids, by), command).await?.done(None, |outcome| match outcome {
+        self.cluster.directory(key.request_id(&*self.ids, by), command).await?.into_write_result(None, |outcome| match outcome {
             Outcome::EventStored { event, version } => Ok((event, version)),
             other => Err(other),
         })
     }
 
     /// An event of the caller's house.
-    pub(crate) async fn own_event(&self, caller: Caller, id: EventId) -> Result<OwnEvent, Fault> {
+    pub(crate) async fn get_own_event(&self, caller: Caller, id: EventId) -> Result<OwnEvent, ServiceError> {
         let organiser = caller.organiser()?;
         let event = self.find_event(id, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
-        if let Err(fault) = organiser.must_own(event.organisation) {
+        if let Err(error) = organiser.require_owner(event.organisation) {
             // An event of another house that has only drafts must look as if it did not exist.
-            self.see_event(id, None).await?;
-            return Err(fault);
+            self.get_event(id, None).await?;
+            return Err(error);
         }
-        Ok(OwnEvent { id, house: event.organisation, by: organiser.user, version: event.version })
+        Ok(OwnEvent { id, organisation: event.organisation, by: organiser.user, version: event.version })
     }
 
     /// Changes an event, unless it has another version than is expected. Returns it as it is then.
-    pub(crate) async fn change_event(
+    pub(crate) async fn update_event(
         &self,
         OwnEvent { id, by, .. }: OwnEvent,
         key: &IdempotencyKey,
         expected_version: Option<u64>,
         change: EventChange,
-    ) -> Result<Done<Box<EventEntry>>, Fault> {
+    ) -> Result<WriteResult<Box<EventEntry>>, ServiceError> {
         let EventChange { title, description, category, city, performers } = change;
         let texts = [title.as_ref(), description.as_ref(), category.as_ref(), city.as_ref()];
         check_texts(texts, performers.as_deref().unwrap_or_default())?;
         let update = UpdateEvent { by, event: id, expected_version, title, description, category, city, performers };
         let applied =
-            self.cluster.directory(key.request(&*self.ids, by), DirectoryCommand::UpdateEvent(update)).await?;
-        let done = applied.done(None, |_| Ok(()))?;
-        self.playbill.forget(id);
+            self.cluster.directory(key.request_id(&*self.ids, by), DirectoryCommand::UpdateEvent(update)).await?;
+        let written = applied.into_write_result(None, |_| Ok(()))?;
+        self.event_cache.evict(id);
         let event = self.find_event(id, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
-        Ok(done.map(|()| event))
+        Ok(written.map(|()| event))
     }
 
     /// Deletes an event that has no showtimes, unless it has another version than is expected.
@@ -87,25 +87,25 @@ impl Desk {
         event @ OwnEvent { id, by, .. }: OwnEvent,
         key: &IdempotencyKey,
         expected_version: Option<u64>,
-    ) -> Result<Done<()>, Fault> {
+    ) -> Result<WriteResult<()>, ServiceError> {
         let picture = self.picture_name(id).await?;
         let command = DirectoryCommand::DeleteEvent(DeleteEvent { by, event: id, expected_version });
-        let done = self.cluster.directory(key.request(&*self.ids, by), command).await?.done(None, |_| Ok(()))?;
+        let written = self.cluster.directory(key.request_id(&*self.ids, by), command).await?.into_write_result(None, |_| Ok(()))?;
         if let Some(name) = picture {
             self.store_picture(event, name.group, &key.step("picture"), None).await?;
         }
-        Ok(done)
+        Ok(written)
     }
 }
 
 /// Refuses text that cannot be displayed.
-pub(super) fn check_details(details: &EventDetails) -> Result<(), Fault> {
+pub(super) fn check_event_details(details: &EventDetails) -> Result<(), ServiceError> {
     let EventDetails { title, description, category, city, performers } = details;
     check_texts([title, description, category, city].map(Some), performers)
 }
 
 /// The same for title, description, category and city, as far as they are given.
-fn check_texts(texts: [Option<&String>; 4], performers: &[String]) -> Result<(), Fault> {
+fn check_texts(texts: [Option<&String>; 4], performers: &[String]) -> Result<(), ServiceError> {
     let [title, description, category, city] = texts.map(|text| text.map_or("", String::as_str));
     check_name("title", title)?;
     check_lines("description", description)?;

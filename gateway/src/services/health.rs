@@ -1,7 +1,7 @@
 //! Which nodes this gateway reaches, and whether its clock agrees with theirs.
 
-use super::state::Desk;
-use crate::common::error::Fault;
+use super::state::AppState;
+use crate::common::error::ServiceError;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Weak;
 use std::time::Duration;
@@ -10,27 +10,27 @@ use vestibule_cluster::{Consistency, NodeReach};
 use vestibule_engine::{DirectoryQuery, Timestamp};
 
 /// The longest time for the readiness check, so that its response comes within a second.
-const READY_PATIENCE: Duration = Duration::from_millis(800);
+const READY_TIMEOUT: Duration = Duration::from_millis(800);
 /// How often the clock is compared with those of the nodes.
-const INTERVAL: Duration = Duration::from_secs(1);
+const CLOCK_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// How far the clock may differ from the median of the nodes', in milliseconds.
-const OFF_MS: u64 = 1_000;
+const CLOCK_SKEW_MAX_MS: u64 = 1_000;
 
-impl Desk {
+impl AppState {
     /// Whether the token keys are loaded, and the directory has a leader with a majority. Gives the nodes that cannot be
     /// reached, or why the gateway is not ready.
     pub(crate) async fn readiness(&self) -> Result<Vec<NodeId>, String> {
         let look = async {
             self.tokens.ring().await?;
-            Ok::<_, Fault>(self.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::Linearizable).await?)
+            Ok::<_, ServiceError>(self.cluster.ask_directory(&DirectoryQuery::Groups, Consistency::Linearizable).await?)
         };
-        match tokio::time::timeout(READY_PATIENCE, look).await {
-            Ok(Ok(_)) => Ok(self.out_of_reach()),
-            Ok(Err(fault)) => Err(fault.to_string()),
+        match tokio::time::timeout(READY_TIMEOUT, look).await {
+            Ok(Ok(_)) => Ok(self.unreachable_nodes()),
+            Ok(Err(error)) => Err(error.to_string()),
             Err(_) => Err(self.cluster.isolation().unwrap_or_else(|| {
-                let patience = READY_PATIENCE.as_millis();
+                let timeout = READY_TIMEOUT.as_millis();
                 format!(
-                    "the directory gave no answer in {patience} ms: most of its nodes are gone, or it elects a leader"
+                    "the directory gave no answer in {timeout} ms: most of its nodes are gone, or it elects a leader"
                 )
             })),
         }
@@ -38,39 +38,39 @@ impl Desk {
 
     /// Whether the token keys are loaded, and some node answers. No group is asked: what one of them lacks, it lacks for
     /// every gateway, and a proxy that left out all of them would end the sales of the other groups too.
-    pub(crate) async fn own_health(&self) -> Result<Vec<NodeId>, String> {
-        let keys = tokio::time::timeout(READY_PATIENCE, self.tokens.ring()).await;
+    pub(crate) async fn gateway_health(&self) -> Result<Vec<NodeId>, String> {
+        let keys = tokio::time::timeout(READY_TIMEOUT, self.tokens.ring()).await;
         match (self.cluster.isolation(), keys) {
             (Some(isolation), _) => Err(isolation),
-            (None, Ok(Ok(_))) => Ok(self.out_of_reach()),
+            (None, Ok(Ok(_))) => Ok(self.unreachable_nodes()),
             (None, _) => Err("it has not read the token keys yet".to_owned()),
         }
     }
 
-    fn out_of_reach(&self) -> Vec<NodeId> {
-        self.nodes_unreached().into_iter().filter_map(|(node, is_unreached)| is_unreached.then_some(node)).collect()
+    fn unreachable_nodes(&self) -> Vec<NodeId> {
+        self.node_unreachability().into_iter().filter_map(|(node, is_unreached)| is_unreached.then_some(node)).collect()
     }
 
     /// Brings the metrics up to date that are not counted as things happen.
-    pub(crate) fn measure(&self) {
-        self.mirror.measure();
+    pub(crate) fn update_gauges(&self) {
+        self.cache.update_metrics();
         self.metrics.groups_silent(self.cluster.groups_silent());
-        self.metrics.nodes(self.nodes_unreached().into_iter());
-        self.metrics.clock_ahead(self.clock_ahead().unwrap_or_default());
+        self.metrics.set_unreachable_nodes(self.node_unreachability().into_iter());
+        self.metrics.clock_ahead(self.clock_skew_ms().unwrap_or_default());
     }
 
     /// All nodes that this gateway has heard of, and whether each cannot be reached.
-    fn nodes_unreached(&self) -> BTreeMap<NodeId, bool> {
-        unreached(&self.cluster.nodes())
+    fn node_unreachability(&self) -> BTreeMap<NodeId, bool> {
+        unreachability_by_node(&self.cluster.nodes())
     }
 
     /// How many milliseconds the clock is ahead of the median of the nodes'; `None` if no node has told the time.
-    fn clock_ahead(&self) -> Option<i64> {
-        ahead(self.common_clock.uncorrected(), &self.cluster.nodes())
+    fn clock_skew_ms(&self) -> Option<i64> {
+        median_skew_ms(self.common_clock.uncorrected(), &self.cluster.nodes())
     }
 }
 
-fn unreached(nodes: &[NodeReach]) -> BTreeMap<NodeId, bool> {
+fn unreachability_by_node(nodes: &[NodeReach]) -> BTreeMap<NodeId, bool> {
     let mut unreached = BTreeMap::new();
     for node in nodes.iter().filter(|node| node.node > 0) {
         // A node may have several addresses. One that answers is enough.
@@ -79,7 +79,7 @@ fn unreached(nodes: &[NodeReach]) -> BTreeMap<NodeId, bool> {
     unreached
 }
 
-fn ahead(now: Timestamp, nodes: &[NodeReach]) -> Option<i64> {
+fn median_skew_ms(now: Timestamp, nodes: &[NodeReach]) -> Option<i64> {
     let theirs = nodes.iter().filter_map(|node| node.clock);
     let mut ahead: Vec<i64> = theirs.map(|theirs| now.0.cast_signed().saturating_sub(theirs.0.cast_signed())).collect();
     ahead.sort_unstable();
@@ -90,21 +90,21 @@ fn ahead(now: Timestamp, nodes: &[NodeReach]) -> Option<i64> {
 
 /// Whether two nodes have told the time, or all that there are. A single one of several may have a wild clock, and other
 /// gateways would refuse the tokens that are made by it.
-fn is_confirmed(nodes: &[NodeReach]) -> bool {
-    let told: BTreeSet<NodeId> = nodes.iter().filter(|node| node.clock.is_some()).map(|node| node.node).collect();
-    told.len() > 1 || nodes.iter().all(|node| told.contains(&node.node))
+fn has_enough_clock_samples(nodes: &[NodeReach]) -> bool {
+    let sampled: BTreeSet<NodeId> = nodes.iter().filter(|node| node.clock.is_some()).map(|node| node.node).collect();
+    sampled.len() > 1 || nodes.iter().all(|node| sampled.contains(&node.node))
 }
 
 /// Compares the clock with those of the nodes for as long as the gateway exists. Logs when it is off, and when it is
 /// right again.
-pub(crate) async fn watch_clock(desk: Weak<Desk>) {
+pub(crate) async fn monitor_clock_skew(app: Weak<AppState>) {
     let mut was_off = false;
     loop {
-        tokio::time::sleep(INTERVAL).await;
-        let Some(desk) = desk.upgrade() else { return };
-        let Some(ahead_ms) = desk.clock_ahead().filter(|_| is_confirmed(&desk.cluster.nodes())) else { continue };
-        let is_off = ahead_ms.unsigned_abs() > OFF_MS;
-        desk.common_clock.correct(if is_off { ahead_ms } else { 0 });
+        tokio::time::sleep(CLOCK_CHECK_INTERVAL).await;
+        let Some(app) = app.upgrade() else { return };
+        let Some(ahead_ms) = app.clock_skew_ms().filter(|_| has_enough_clock_samples(&app.cluster.nodes())) else { continue };
+        let is_off = ahead_ms.unsigned_abs() > CLOCK_SKEW_MAX_MS;
+        app.common_clock.set_skew(if is_off { ahead_ms } else { 0 });
         if is_off && !was_off {
             tracing::warn!(ahead_ms, "the clock of this gateway is off: repair the time service of this machine");
         } else if was_off && !is_off {
@@ -120,14 +120,14 @@ mod tests {
 
     #[test]
     fn the_time_of_one_node_counts_only_if_there_is_no_other() {
-        let node = |id, has_told: bool| {
+        let node = |id, has_sample: bool| {
             let mut node = NodeReach::new(id, "");
-            node.clock = has_told.then_some(Timestamp(7));
+            node.clock = has_sample.then_some(Timestamp(7));
             node
         };
-        assert!(is_confirmed(&[node(1, true), node(1, false)]), "one node under two addresses");
-        assert!(is_confirmed(&[node(1, true), node(2, true), node(0, false)]));
-        assert!(!is_confirmed(&[node(1, true), node(0, false)]));
-        assert!(!is_confirmed(&[node(1, true), node(1, true), node(2, false)]));
+        assert!(has_enough_clock_samples(&[node(1, true), node(1, false)]), "one node under two addresses");
+        assert!(has_enough_clock_samples(&[node(1, true), node(2, true), node(0, false)]));
+        assert!(!has_enough_clock_samples(&[node(1, true), node(0, false)]));
+        assert!(!has_enough_clock_samples(&[node(1, true), node(1, true), node(2, false)]));
     }
 }

@@ -7,15 +7,15 @@ mod basket;
 mod offers;
 mod search;
 
-pub(crate) use basket::{Found, Shopper, best_of};
-pub(crate) use offers::{Reason, Wishes};
+pub(crate) use basket::{SeatSearchOutcome, BasketRequest, to_best_seats};
+pub(crate) use offers::{SeatOfferReason, SeatPreferences};
 
 use super::channels::Channel;
-use super::write_result::{Conclude, Done};
-use super::state::Desk;
-use crate::common::error::{Fault, no_such_hold, no_such_showtime};
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::state::AppState;
+use crate::common::error::{ServiceError, no_such_hold, no_such_showtime};
 use crate::common::idempotency::IdempotencyKey;
-use crate::cache::{Fact, Layout, Showtime};
+use crate::cache::{SeatWrite, Layout, Showtime};
 use crate::tokens::{Caller, Grant};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -26,7 +26,7 @@ use vestibule_engine::{
 };
 
 /// The most seats that a request may name. No sale allows a hold of more than a tenth of this.
-const SEATS_NAMED_MAX: usize = 1_000;
+const REQUESTED_SEATS_MAX: usize = 1_000;
 
 /// What a buyer wants to hold, with seats and areas by name.
 #[derive(Debug, Clone)]
@@ -40,10 +40,10 @@ pub(crate) enum SeatRequest {
 }
 
 impl SeatRequest {
-    pub(super) fn choice(self, layout: &Layout) -> Result<SeatChoice, Fault> {
+    pub(super) fn into_choice(self, layout: &Layout) -> Result<SeatChoice, ServiceError> {
         match self {
-            Self::Seats { labels, .. } if labels.len() > SEATS_NAMED_MAX => {
-                Err(Fault::TooManyNamed { max: SEATS_NAMED_MAX })
+            Self::Seats { labels, .. } if labels.len() > REQUESTED_SEATS_MAX => {
+                Err(ServiceError::TooManySeats { max: REQUESTED_SEATS_MAX })
             }
             Self::Seats { labels, .. } => {
                 let mut seen = BTreeSet::new();
@@ -52,13 +52,13 @@ impl SeatRequest {
                 twice.dedup();
                 if !twice.is_empty() {
                     // Dropping the duplicate would hold fewer seats than the buyer wants.
-                    return Err(Fault::NamedTwice { seats: twice.into_iter().map(str::to_owned).collect() });
+                    return Err(ServiceError::DuplicateSeats { seats: twice.into_iter().map(str::to_owned).collect() });
                 }
                 seat_ids(&labels, layout).map(SeatChoice::Named)
             }
             Self::Best(best) => Ok(SeatChoice::Best(best)),
             Self::Area { area, quantity } => {
-                let area = layout.map.area_id(&area).ok_or(Fault::UnknownArea { area })?;
+                let area = layout.map.area_id(&area).ok_or(ServiceError::UnknownArea { area })?;
                 Ok(SeatChoice::Area { area, quantity })
             }
         }
@@ -66,18 +66,18 @@ impl SeatRequest {
 }
 
 /// A hold, with the showtime that names its seats and prices.
-pub(crate) struct HeldHere {
+pub(crate) struct HoldWithShowtime {
     pub(crate) hold: Box<HoldView>,
     pub(crate) showtime: Arc<Showtime>,
 }
 
 /// A hold that was made or changed, with a showtime that knows its prices.
-async fn held_in(done: Done<Box<HoldView>>, showtime: Arc<Showtime>) -> Done<HeldHere> {
-    showtime.know_prices(done.value.hold, &done.value.places, done.value.total).await;
-    done.map(|hold| HeldHere { hold, showtime })
+async fn attach_showtime(written: WriteResult<Box<HoldView>>, showtime: Arc<Showtime>) -> WriteResult<HoldWithShowtime> {
+    showtime.ensure_prices(written.value.hold, &written.value.places, written.value.total).await;
+    written.map(|hold| HoldWithShowtime { hold, showtime })
 }
 
-impl Desk {
+impl AppState {
     /// Keeps seats for the caller.
     pub(crate) async fn hold_seats(
         &self,
@@ -86,84 +86,84 @@ impl Desk {
         wanted: SeatRequest,
         channel: Option<Channel>,
         key: &IdempotencyKey,
-    ) -> Result<Done<HeldHere>, Fault> {
+    ) -> Result<WriteResult<HoldWithShowtime>, ServiceError> {
         key.required()?;
         let ticket = match caller.grant {
             Grant::Admission { showtime, number } if showtime == id => Some(number),
             Grant::Admission { .. } => {
-                return Err(Fault::NotAdmitted("this admission is to another showtime"));
+                return Err(ServiceError::NotAdmitted("this admission is to another showtime"));
             }
-            Grant::Place { .. } if !caller.opens(id) => {
-                return Err(Fault::NotAdmitted("this token is for another line"));
+            Grant::Place { .. } if !caller.covers_showtime(id) => {
+                return Err(ServiceError::NotAdmitted("this token is for another line"));
             }
             // Pages send no admission token. The engine checks whether this ticket was admitted.
-            Grant::Access { .. } | Grant::Place { .. } if caller.by_cookie => self.ticket_of(caller.user, id).await?,
+            Grant::Access { .. } | Grant::Place { .. } if caller.by_cookie => self.latest_ticket_number(caller.user, id).await?,
             // Without a ticket the engine allows a hold only if there is no line.
             Grant::Access { .. } | Grant::Place { .. } => None,
             Grant::Ticket { .. } => {
-                return Err(Fault::NotAdmitted("holding needs the admission token: claim it first"));
+                return Err(ServiceError::NotAdmitted("holding needs the admission token: claim it first"));
             }
         };
         let user = caller.buyer()?;
-        let showtime = self.mirror.showtime(id).await?;
-        let choice = self.choice(caller, &showtime, wanted, key).await?;
+        let showtime = self.cache.showtime(id).await?;
+        let choice = self.resolve_seat_request(caller, &showtime, wanted, key).await?;
         let channel = channel.map(Channel::into_name);
         let is_accessible = matches!(&choice, SeatChoice::Best(best) if best.accessible || best.companion);
         let command = ShardCommand::HoldSeats(HoldSeats { showtime: id, user, ticket, channel, choice });
         let again = caller.has_credentials().then(|| command.clone());
-        let mut applied = self.cluster.shard(id.group(), key.request(&*self.ids, user), command).await?;
+        let mut applied = self.cluster.shard(id.group(), key.request_id(&*self.ids, user), command).await?;
         if let Some(command) = again.filter(|_| applied.result == Err(vestibule_engine::Denial::NotEligible.into())) {
             Box::pin(self.pass_gate(caller, id, Default::default())).await?;
-            applied = self.cluster.shard(id.group(), key.step("passed").request(&*self.ids, user), command).await?;
+            applied = self.cluster.shard(id.group(), key.step("passed").request_id(&*self.ids, user), command).await?;
         }
         if applied.result == Err(vestibule_engine::Refusal::NoSeatsFit)
             && !is_accessible
             && let Ok(status) = showtime.status().await
             && self.is_only_accessible_left(&showtime, &status).await
         {
-            return Err(Fault::OnlyAccessible { replayed: applied.replayed });
+            return Err(ServiceError::OnlyAccessible { replayed: applied.replayed });
         }
-        let done = applied.done(Some(&showtime.layout), held)?;
-        if !done.replayed {
-            self.mirror.hold_made(done.value.hold, user, &showtime);
+        let written = applied.into_write_result(Some(&showtime.layout), extract_hold)?;
+        if !written.replayed {
+            self.cache.record_hold(written.value.hold, user, &showtime);
         }
-        Ok(held_in(done, showtime).await)
+        Ok(attach_showtime(written, showtime).await)
     }
 
     /// The seats that a buyer wants, unless they are reserved for others.
-    async fn choice(
+    async fn resolve_seat_request(
         &self,
         caller: Caller,
         showtime: &Showtime,
         wanted: SeatRequest,
         key: &IdempotencyKey,
-    ) -> Result<SeatChoice, Fault> {
+    ) -> Result<SeatChoice, ServiceError> {
         let needs_accessible = matches!(wanted, SeatRequest::Seats { accessible: true, .. });
-        let choice = wanted.choice(&showtime.layout)?;
+        let choice = wanted.into_choice(&showtime.layout)?;
         if let SeatChoice::Named(seats) = &choice
             && !needs_accessible
-            && let Err(fault) = self.check_need(caller, showtime, seats).await
+            && let Err(error) = self.check_accessible_seats(caller, showtime, seats).await
             // They may have been reserved only since. A request that comes again gets its first answer.
-            && !self.cluster.remembers(showtime.group(), key.request(&*self.ids, caller.user)).await?
+            && !self.cluster.remembers(showtime.group(), key.request_id(&*self.ids, caller.user)).await?
         {
-            return Err(fault);
+            return Err(error);
         }
         Ok(choice)
     }
 
     /// The number of the user's newest ticket.
-    async fn ticket_of(&self, user: UserId, showtime: ShowtimeId) -> Result<Option<TicketNumber>, Fault> {
-        self.mirror.check_group(showtime.group(), no_such_showtime).await?;
+    async fn latest_ticket_number(&self, user: UserId, showtime: ShowtimeId) -> Result<Option<TicketNumber>, ServiceError> {
+        self.cache.check_group(showtime.group(), no_such_showtime).await?;
         let query = ShardQuery::TicketOf { showtime, user };
         match self.cluster.ask_shard(showtime.group(), &query, Consistency::Linearizable).await? {
             (ShardAnswer::Ticket(ticket), _) => Ok(ticket.map(|ticket| ticket.number)),
-            _ => Err(Fault::internal("asking for a ticket gave something else")),
+            _ => Err(ServiceError::internal("asking for a ticket gave something else")),
         }
     }
 
     /// The showtime of a live hold; `None` if the hold has ended.
-    pub(crate) async fn showtime_of_hold(&self, id: HoldId) -> Result<Option<ShowtimeId>, Fault> {
-        if self.mirror.check_group(id.group(), no_such_hold).await.is_err() {
+    pub(crate) async fn showtime_of_hold(&self, id: HoldId) -> Result<Option<ShowtimeId>, ServiceError> {
+        if self.cache.check_group(id.group(), no_such_hold).await.is_err() {
             return Ok(None);
         }
         match self.cluster.ask_shard(id.group(), &ShardQuery::Hold(id), Consistency::Linearizable).await? {
@@ -173,16 +173,16 @@ impl Desk {
     }
 
     /// The user who asks about a hold. Refuses if the hold is known to be somebody else's; if not, the engine decides.
-    pub(super) async fn buyer_of_hold(&self, caller: Caller, id: HoldId) -> Result<UserId, Fault> {
+    pub(super) async fn require_hold_owner(&self, caller: Caller, id: HoldId) -> Result<UserId, ServiceError> {
         let user = caller.buyer()?;
-        self.mirror.check_group(id.group(), no_such_hold).await?;
-        let holder = match self.mirror.holder(id) {
+        self.cache.check_group(id.group(), no_such_hold).await?;
+        let holder = match self.cache.holder(id) {
             Some(holder) => Some(holder),
             None => self.cluster.holder(id).await?,
         };
         // The engine would reveal that a hold of somebody else has ended.
         match holder {
-            Some(holder) if holder.user == user && caller.opens(holder.showtime) => Ok(user),
+            Some(holder) if holder.user == user && caller.covers_showtime(holder.showtime) => Ok(user),
             Some(_) => Err(no_such_hold()),
             // The holder is not known: the hold ended long ago, or on a level below 2, or never existed.
             None => Ok(user),
@@ -190,17 +190,17 @@ impl Desk {
     }
 
     /// A live hold of the caller.
-    pub(crate) async fn see_hold(&self, caller: Caller, id: HoldId) -> Result<HeldHere, Fault> {
-        let user = self.buyer_of_hold(caller, id).await?;
+    pub(crate) async fn get_hold(&self, caller: Caller, id: HoldId) -> Result<HoldWithShowtime, ServiceError> {
+        let user = self.require_hold_owner(caller, id).await?;
         let query = ShardQuery::Hold(id);
         let (answer, _) = self.cluster.ask_shard(id.group(), &query, Consistency::Linearizable).await?;
         match answer {
-            ShardAnswer::Hold(HoldAnswer::Live(hold)) if hold.user == user && caller.opens(hold.showtime) => {
-                let showtime = self.mirror.showtime(hold.showtime).await?;
-                showtime.know_prices(id, &hold.places, hold.total).await;
-                Ok(HeldHere { hold, showtime })
+            ShardAnswer::Hold(HoldAnswer::Live(hold)) if hold.user == user && caller.covers_showtime(hold.showtime) => {
+                let showtime = self.cache.showtime(hold.showtime).await?;
+                showtime.ensure_prices(id, &hold.places, hold.total).await;
+                Ok(HoldWithShowtime { hold, showtime })
             }
-            ShardAnswer::Hold(HoldAnswer::Gone) => Err(Fault::HoldGone),
+            ShardAnswer::Hold(HoldAnswer::Gone) => Err(ServiceError::HoldGone),
             _ => Err(no_such_hold()),
         }
     }
@@ -216,34 +216,34 @@ impl Desk {
         add: Option<SeatRequest>,
         remove: Option<SeatRequest>,
         key: &IdempotencyKey,
-    ) -> Result<Done<HeldHere>, Fault> {
+    ) -> Result<WriteResult<HoldWithShowtime>, ServiceError> {
         key.required()?;
-        let HeldHere { hold, showtime } = self.see_hold(caller, id).await?;
-        let of = |field: &'static str| move |fault: Fault| fault.of_field(field);
+        let HoldWithShowtime { hold, showtime } = self.get_hold(caller, id).await?;
+        let of = |field: &'static str| move |error: ServiceError| error.for_field(field);
         let add = match add {
-            Some(wanted) => Some(self.choice(caller, &showtime, wanted, key).await.map_err(of("add"))?),
+            Some(wanted) => Some(self.resolve_seat_request(caller, &showtime, wanted, key).await.map_err(of("add"))?),
             None => None,
         };
-        let remove = remove.map(|wanted| wanted.choice(&showtime.layout)).transpose().map_err(of("remove"))?;
+        let remove = remove.map(|wanted| wanted.into_choice(&showtime.layout)).transpose().map_err(of("remove"))?;
         let user = hold.user;
         let command = ShardCommand::ChangeHold(ChangeHold { hold: id, user, add, remove });
-        let applied = self.cluster.shard(id.group(), key.request(&*self.ids, user), command).await?;
+        let applied = self.cluster.shard(id.group(), key.request_id(&*self.ids, user), command).await?;
         // The names were found in the layout above, so it is the hold that does not have them.
         let replayed = applied.replayed;
         match applied.result {
             Err(Refusal::NoSuchSeat(seat)) => {
                 let seats = showtime.layout.index.label(seat).into_iter().map(str::to_owned).collect();
-                return Err(Fault::SeatNotHeld { seats, replayed });
+                return Err(ServiceError::SeatNotHeld { seats, replayed });
             }
-            Err(Refusal::NoSuchArea(_)) => return Err(Fault::AreaNotHeld { replayed }),
+            Err(Refusal::NoSuchArea(_)) => return Err(ServiceError::AreaNotHeld { replayed }),
             _ => {}
         }
-        let done = applied.done(Some(&showtime.layout), held)?;
+        let written = applied.into_write_result(Some(&showtime.layout), extract_hold)?;
         // The best free seats may be the ones just given back. Then nothing changed, and the feed delivers no event.
-        if !done.replayed && done.value.places != hold.places {
-            showtime.answered(Fact::Changed(id));
+        if !written.replayed && written.value.places != hold.places {
+            showtime.record_write(SeatWrite::Changed(id));
         }
-        Ok(held_in(done, showtime).await)
+        Ok(attach_showtime(written, showtime).await)
     }
 
     /// Extends a hold of the caller.
@@ -252,17 +252,17 @@ impl Desk {
         caller: Caller,
         id: HoldId,
         key: &IdempotencyKey,
-    ) -> Result<Done<HeldHere>, Fault> {
-        let user = self.buyer_of_hold(caller, id).await?;
+    ) -> Result<WriteResult<HoldWithShowtime>, ServiceError> {
+        let user = self.require_hold_owner(caller, id).await?;
         let command = ShardCommand::ExtendHold(ExtendHold { hold: id, user });
-        let applied = self.cluster.shard(id.group(), key.request(&*self.ids, user), command).await?;
-        let done = applied.done(None, held)?;
+        let applied = self.cluster.shard(id.group(), key.request_id(&*self.ids, user), command).await?;
+        let written = applied.into_write_result(None, extract_hold)?;
         // A remembered reply may be about a hold that has ended since, whose showtime was not checked above.
-        if !caller.opens(done.value.showtime) {
+        if !caller.covers_showtime(written.value.showtime) {
             return Err(no_such_hold());
         }
-        let showtime = self.mirror.showtime(done.value.showtime).await?;
-        Ok(held_in(done, showtime).await)
+        let showtime = self.cache.showtime(written.value.showtime).await?;
+        Ok(attach_showtime(written, showtime).await)
     }
 
     /// Releases a hold.
@@ -271,24 +271,24 @@ impl Desk {
         caller: Caller,
         id: HoldId,
         key: &IdempotencyKey,
-    ) -> Result<Done<()>, Fault> {
-        let user = self.buyer_of_hold(caller, id).await?;
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let user = self.require_hold_owner(caller, id).await?;
         let command = ShardCommand::ReleaseHold(ReleaseHold { hold: id, user });
-        let applied = self.cluster.shard(id.group(), key.request(&*self.ids, user), command).await?;
-        let done = applied.done(None, |_| Ok(()))?;
-        if !done.replayed {
-            self.mirror.hold_released(id);
+        let applied = self.cluster.shard(id.group(), key.request_id(&*self.ids, user), command).await?;
+        let written = applied.into_write_result(None, |_| Ok(()))?;
+        if !written.replayed {
+            self.cache.record_release(id);
         }
-        Ok(done)
+        Ok(written)
     }
 }
 
-fn held(outcome: Outcome) -> Result<Box<HoldView>, Outcome> {
+fn extract_hold(outcome: Outcome) -> Result<Box<HoldView>, Outcome> {
     if let Outcome::Held { hold } = outcome { Ok(hold) } else { Err(outcome) }
 }
 
 /// The ids of seats that are given by name.
-pub(crate) fn seat_ids(labels: &[String], layout: &Layout) -> Result<Vec<SeatId>, Fault> {
+pub(crate) fn seat_ids(labels: &[String], layout: &Layout) -> Result<Vec<SeatId>, ServiceError> {
     let (mut seats, mut unknown) = (Vec::with_capacity(labels.len()), Vec::new());
     for label in labels {
         match layout.index.seat_id(label) {
@@ -299,6 +299,6 @@ pub(crate) fn seat_ids(labels: &[String], layout: &Layout) -> Result<Vec<SeatId>
     if unknown.is_empty() {
         return Ok(seats);
     }
-    unknown.truncate(SEATS_NAMED_MAX);
-    Err(Fault::UnknownSeats { seats: unknown })
+    unknown.truncate(REQUESTED_SEATS_MAX);
+    Err(ServiceError::UnknownSeats { seats: unknown })
 }

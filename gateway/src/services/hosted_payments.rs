@@ -1,12 +1,12 @@
 //! Payments on a provider's page: the buyer is sent there, and may come back.
 
-use super::orders::OrderHere;
+use super::orders::OrderWithShowtime;
 use super::payments::payment_id;
-use super::payment_polling::Aim;
-use super::provider_state::Prompt;
+use super::payment_polling::PollAction;
+use super::provider_state::PollTrigger;
 use super::poll_schedule;
-use super::state::Desk;
-use crate::common::error::{Fault, no_such_order, out_of_bounds};
+use super::state::AppState;
+use crate::common::error::{ServiceError, no_such_order, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::order_number;
 use crate::tokens::Caller;
@@ -15,39 +15,39 @@ use vestibule_engine::{
     BoughtView, MoneyView, NoteTransaction, OrderId, OrderView, PaymentId, PaymentOutcome, Refusal, Transaction,
     TransactionKind, TransactionState,
 };
-use vestibule_payments::{Account, Begin, Begun, ProviderError};
+use vestibule_payments::{Account, BeginRequest, BeginOutcome, ProviderError};
 
 /// Where providers send their notices. The name of the account follows.
-pub(crate) const NOTICES: &str = "/api/v1/webhooks/payments/";
+pub(crate) const PROVIDER_WEBHOOK_PATH: &str = "/api/v1/webhooks/payments/";
 /// The most characters of a title on a provider's page.
 const TITLE_LEN_MAX: usize = 100;
 
 /// How a payment stands for its buyer.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Stage {
+pub(crate) enum PaymentStage {
     /// It can be paid at this address.
-    Away(String),
+    Redirect(String),
     /// Nothing is to be done but to wait.
     Pending,
-    Over(PaymentOutcome),
+    Finished(PaymentOutcome),
 }
 
-impl Stage {
+impl PaymentStage {
     pub(crate) fn of(payment: &Transaction) -> Self {
         match payment.state {
-            TransactionState::Open if !payment.url.is_empty() => Self::Away(payment.url.clone()),
+            TransactionState::Open if !payment.url.is_empty() => Self::Redirect(payment.url.clone()),
             TransactionState::Open | TransactionState::Pending => Self::Pending,
-            TransactionState::Done => Self::Over(PaymentOutcome::Succeeded),
-            TransactionState::Failed | TransactionState::Ended => Self::Over(PaymentOutcome::Failed),
+            TransactionState::Done => Self::Finished(PaymentOutcome::Succeeded),
+            TransactionState::Failed | TransactionState::Ended => Self::Finished(PaymentOutcome::Failed),
         }
     }
 }
 
 /// A payment on a provider's page, and its order.
-pub(crate) struct Sent {
+pub(crate) struct HostedPayment {
     pub(crate) payment: PaymentId,
-    pub(crate) stage: Stage,
-    pub(crate) here: OrderHere,
+    pub(crate) stage: PaymentStage,
+    pub(crate) loaded: OrderWithShowtime,
 }
 
 /// Where a buyer comes back to. Whoever has the address learns how this payment stands, and nothing else.
@@ -55,23 +55,23 @@ pub(crate) fn return_path(order: OrderId, payment: PaymentId) -> String {
     format!("/paid/{order}/{payment}")
 }
 
-impl Desk {
+impl AppState {
     /// Opens a payment on the page of the house's provider. Under the same key it tells how that one stands. If another one
     /// can still be paid, that is the answer, so two tabs lead to one payment.
-    pub(crate) async fn pay_away(
+    pub(crate) async fn start_hosted_payment(
         self: &Arc<Self>,
         caller: Caller,
         id: OrderId,
         key: &IdempotencyKey,
-    ) -> Result<Sent, Fault> {
+    ) -> Result<HostedPayment, ServiceError> {
         let payment = payment_id(id, key.step("away").required()?);
-        let BoughtView { order, name, .. } = *self.own_order(caller, id).await?;
+        let BoughtView { order, name, .. } = *self.get_own_order(caller, id).await?;
         if order.total.amount == 0 {
-            let paid = self.pay(caller, id, "", key).await?.value;
-            return Ok(Sent { payment: paid.payment, stage: Stage::Over(paid.outcome), here: paid.here });
+            let paid = self.pay_by_card(caller, id, "", key).await?.value;
+            return Ok(HostedPayment { payment: paid.payment, stage: PaymentStage::Finished(paid.outcome), loaded: paid.loaded });
         }
-        let here = self.here(Box::new(order), name).await?;
-        let account = self.account_of(here.showtime.info.organisation).ok_or(Fault::NoPaymentProvider)?;
+        let loaded = self.with_showtime(Box::new(order), name).await?;
+        let account = self.payment_account(loaded.showtime.info.organisation).ok_or(ServiceError::NoPaymentProvider)?;
         if !account.provider.abilities().has_page {
             return Err(out_of_bounds(
                 "method.token",
@@ -79,61 +79,61 @@ impl Desk {
             ));
         }
 
-        let mut opened = self.open_payment(&here.order, payment, &account).await;
-        if let Err(Fault::Refused { refusal: Refusal::PaymentInProgress { payment: other, .. }, .. }) = opened {
-            let (view, _) = self.look_for_buyer(self.money_of(id).await?).await?;
-            match view.dealings.get(other).map(Stage::of) {
-                Some(stage @ Stage::Away(_)) => return Ok(Sent { payment: other, stage, here }),
-                _ => opened = self.open_payment(&here.order, payment, &account).await,
+        let mut opened = self.open_payment(&loaded.order, payment, &account).await;
+        if let Err(ServiceError::Refused { refusal: Refusal::PaymentInProgress { payment: other, .. }, .. }) = opened {
+            let (view, _) = self.poll_payment_for_buyer(self.get_order_transactions(id).await?).await?;
+            match view.dealings.get(other).map(PaymentStage::of) {
+                Some(stage @ PaymentStage::Redirect(_)) => return Ok(HostedPayment { payment: other, stage, loaded }),
+                _ => opened = self.open_payment(&loaded.order, payment, &account).await,
             }
         }
         match opened {
             Ok(Some(open)) if open.is_under_way() && open.reference.is_empty() => {
-                let stage = self.send_away(&here, &open).await?;
-                return Ok(Sent { payment, stage, here });
+                let stage = self.create_hosted_page(&loaded, &open).await?;
+                return Ok(HostedPayment { payment, stage, loaded });
             }
             Ok(_) => {}
             // The order has ended since this request was first made.
-            Err(fault)
-                if !fault.is_accident()
-                    && self.money_of(id).await?.dealings.get(payment).is_some_and(|it| it.is_under_way()) => {}
-            Err(fault) => return Err(fault),
+            Err(error)
+                if !error.is_server_error()
+                    && self.get_order_transactions(id).await?.dealings.get(payment).is_some_and(|it| it.is_under_way()) => {}
+            Err(error) => return Err(error),
         }
-        let (view, _) = self.look_for_buyer(self.money_of(id).await?).await?;
-        let stage = view.dealings.get(payment).map_or(Stage::Over(PaymentOutcome::Failed), Stage::of);
-        Ok(Sent { payment, stage, here: OrderHere { order: Box::new(view.order), ..here } })
+        let (view, _) = self.poll_payment_for_buyer(self.get_order_transactions(id).await?).await?;
+        let stage = view.dealings.get(payment).map_or(PaymentStage::Finished(PaymentOutcome::Failed), PaymentStage::of);
+        Ok(HostedPayment { payment, stage, loaded: OrderWithShowtime { order: Box::new(view.order), ..loaded } })
     }
 
     /// Begins a payment at its provider, and notes the reference. Only then may the buyer learn the address.
-    async fn send_away(&self, here: &OrderHere, open: &Transaction) -> Result<Stage, Fault> {
-        let (order, id) = (here.order.order, open.id);
-        let account = self.account_named(&open.way).ok_or(Fault::ProviderUnavailable)?;
-        let bill = self.on_the_bill(here.showtime.info.event).await?;
-        let begin = self.begin_of(&here.order, open, &bill.event.details.title, &account);
-        let fault = match self.hear(&account, self.config.provider_patience(), account.provider.begin(&begin)).await {
-            Ok(Begun::Away { reference, url }) => {
+    async fn create_hosted_page(&self, loaded: &OrderWithShowtime, open: &Transaction) -> Result<PaymentStage, ServiceError> {
+        let (order, id) = (loaded.order.order, open.id);
+        let account = self.payment_account_by_name(&open.way).ok_or(ServiceError::ProviderUnavailable)?;
+        let cached_event = self.cached_event(loaded.showtime.info.event).await?;
+        let begin = self.hosted_page_request(&loaded.order, open, &cached_event.event.details.title, &account);
+        let error = match self.await_provider(&account, self.config.provider_timeout(), account.provider.begin(&begin)).await {
+            Ok(BeginOutcome::Away { reference, url }) => {
                 let now = self.clock.now();
-                let look_at = Some(poll_schedule::payment(&here.order, Some(open), open.begun_at, now));
+                let look_at = Some(poll_schedule::next_payment_poll(&loaded.order, Some(open), open.begun_at, now));
                 let note = NoteTransaction { order, id, reference, url, look_at, ..NoteTransaction::default() };
-                let noted = self.note(note).await?;
+                let noted = self.update_transaction(note).await?;
                 // Another request has given it up meanwhile.
                 return if noted.reference.is_empty() {
-                    Err(Fault::ProviderUnavailable)
+                    Err(ServiceError::ProviderUnavailable)
                 } else {
-                    Ok(Stage::of(&noted))
+                    Ok(PaymentStage::of(&noted))
                 };
             }
-            Err(ProviderError::Refused(_) | ProviderError::BadAmount(_)) => Fault::PaymentRefused,
-            Ok(Begun::Over(_)) | Err(_) => Fault::ProviderUnavailable,
+            Err(ProviderError::Refused(_) | ProviderError::BadAmount(_)) => ServiceError::PaymentRefused,
+            Ok(BeginOutcome::Over(_)) | Err(_) => ServiceError::ProviderUnavailable,
         };
         // Whatever the provider has made, nobody has its address. The next try has another key, which no stored error spoils.
         self.give_up_payment(order, id).await?;
-        Err(fault)
+        Err(error)
     }
 
-    fn begin_of(&self, order: &OrderView, open: &Transaction, title: &str, account: &Account) -> Begin {
+    fn hosted_page_request(&self, order: &OrderView, open: &Transaction, title: &str, account: &Account) -> BeginRequest {
         let (site, title) = (self.site(), title.chars().take(TITLE_LEN_MAX).collect::<String>());
-        Begin {
+        BeginRequest {
             order: order.order,
             payment: open.id,
             begun_at: open.begun_at,
@@ -142,31 +142,31 @@ impl Desk {
             title: format!("{title} ({})", order_number(order.order)),
             email: order.email.clone(),
             return_url: site.url(&return_path(order.order, open.id)),
-            notice_url: site.url(&format!("{NOTICES}{}", account.name)),
+            notice_url: site.url(&format!("{PROVIDER_WEBHOOK_PATH}{}", account.name)),
         }
     }
 
     /// Asks about the payment under way, for a buyer who may be faster than its notice. Gives the order as it is then, and
     /// whether the provider has answered.
-    pub(super) async fn look_for_buyer(&self, view: MoneyView) -> Result<(MoneyView, bool), Fault> {
+    pub(super) async fn poll_payment_for_buyer(&self, view: MoneyView) -> Result<(MoneyView, bool), ServiceError> {
         let order = view.order.order;
         let Some((payment, _)) = view.payment else { return Ok((view, true)) };
-        if !self.providers.await_turn(order, Prompt::Buyer).await {
+        if !self.providers.await_poll_slot(order, PollTrigger::Buyer).await {
             return Ok((view, false));
         }
-        match self.poll_payment(&view, payment, Aim::Learn, self.config.provider_patience() / 3).await {
-            Err(Fault::ProviderUnavailable) => Ok((view, false)),
-            polled => polled.map(drop).and(self.money_of(order).await).map(|view| (view, true)),
+        match self.poll_payment(&view, payment, PollAction::Check, self.config.provider_timeout() / 3).await {
+            Err(ServiceError::ProviderUnavailable) => Ok((view, false)),
+            polled => polled.map(drop).and(self.get_order_transactions(order).await).map(|view| (view, true)),
         }
     }
 
     /// How a payment stands, for whoever comes back from its page. A bank's app may open another browser than the buyer's.
-    pub(crate) async fn come_back(&self, order: OrderId, payment: PaymentId) -> Result<Stage, Fault> {
-        let view = self.money_of(order).await?;
+    pub(crate) async fn handle_payment_return(&self, order: OrderId, payment: PaymentId) -> Result<PaymentStage, ServiceError> {
+        let view = self.get_order_transactions(order).await?;
         view.dealings.get(payment).filter(|it| it.kind == TransactionKind::Payment).ok_or_else(no_such_order)?;
-        let (view, has_answered) = self.look_for_buyer(view).await?;
-        Ok(match view.dealings.get(payment).map(Stage::of).ok_or_else(no_such_order)? {
-            Stage::Away(_) if !has_answered => Stage::Pending,
+        let (view, has_answered) = self.poll_payment_for_buyer(view).await?;
+        Ok(match view.dealings.get(payment).map(PaymentStage::of).ok_or_else(no_such_order)? {
+            PaymentStage::Redirect(_) if !has_answered => PaymentStage::Pending,
             stage => stage,
         })
     }

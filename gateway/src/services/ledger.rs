@@ -1,9 +1,9 @@
 //! The books of a house: all money that moved in a span of days, what is still owed, and a provider's payouts beside them.
 
-use super::refund_processing::{OFFSET, Repayment};
-use super::state::Desk;
+use super::refund_processing::{OFFSET_METHOD, NextRefundStatus};
+use super::state::AppState;
 use super::venues::time_zone;
-use crate::common::error::{Fault, out_of_bounds};
+use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::spreadsheet::{Cell, Table, export_text, headers};
 use crate::common::validation::order_number;
 use crate::common::time_zones;
@@ -23,7 +23,7 @@ use vestibule_web::Language;
 /// The most lines of one ledger, and the most orders that owe money.
 const LINES_MAX: usize = 200_000;
 /// How many groups and showtimes are asked at once.
-const AT_ONCE: usize = 8;
+const CONCURRENCY: usize = 8;
 /// The most showtimes that a ledger names by their titles. Others have their ids.
 const TITLES_MAX: usize = 500;
 /// How far before and after the days of a payout list the ledger is searched.
@@ -31,7 +31,7 @@ const PAYOUT_MARGIN: Millis = Millis(45 * 24 * 60 * 60 * 1_000);
 
 /// Which part of the books is wanted.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Span {
+pub(crate) struct LedgerSelection {
     /// The first day. Without one: that of the last day's month.
     pub(crate) from: Option<Date>,
     /// The last day. Without one: today.
@@ -39,12 +39,12 @@ pub(crate) struct Span {
     /// Without one: that of the house's first venue.
     pub(crate) zone: Option<String>,
     /// Only this way.
-    pub(crate) way: Option<String>,
+    pub(crate) method: Option<String>,
 }
 
 /// Money of one way and currency, in minor units.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct WaySums {
+pub(crate) struct PaymentMethodTotals {
     pub(crate) paid: i64,
     /// Less those that bounced.
     pub(crate) refunded: i64,
@@ -62,33 +62,33 @@ pub(crate) struct Ledger {
 }
 
 /// An order that owes money.
-pub(crate) struct Owing {
+pub(crate) struct OutstandingRefund {
     pub(crate) order: OrderId,
     pub(crate) email: String,
     pub(crate) amount: Money,
-    pub(crate) repayment: Repayment,
+    pub(crate) repayment: NextRefundStatus,
     /// Whether it is a part payment of an order that waits for the rest.
-    pub(crate) is_part: bool,
+    pub(crate) is_partial_payment: bool,
 }
 
 /// A payout list beside the ledger.
-pub(crate) struct Payout {
+pub(crate) struct PayoutReconciliation {
     rows: Vec<Row>,
     ledger: Vec<LedgerLine>,
     comparison: Comparison,
 }
 
 /// The way of a line. Payments from before groups kept transactions have none, and were made by card.
-pub(crate) fn way_of(line: &LedgerLine) -> &str {
+pub(crate) fn ledger_line_method(line: &LedgerLine) -> &str {
     if line.way.is_empty() { "card" } else { &line.way }
 }
 
 /// What a line is, as the API and the texts call it.
-pub(crate) fn kind_of(line: &LedgerLine) -> &'static str {
+pub(crate) fn ledger_line_kind(line: &LedgerLine) -> &'static str {
     match (line.kind, line.amount.amount > 0) {
         (TransactionKind::Payment, _) => "payment",
         (TransactionKind::Refund, false) => "refund",
-        (TransactionKind::OutsideRefund, true) if line.way == OFFSET => "offset",
+        (TransactionKind::OutsideRefund, true) if line.way == OFFSET_METHOD => "offset",
         (TransactionKind::Refund | TransactionKind::OutsideRefund, true) => "bounce",
         (TransactionKind::OutsideRefund, false) => "outsideRefund",
         (TransactionKind::Dispute, false) => "dispute",
@@ -97,7 +97,7 @@ pub(crate) fn kind_of(line: &LedgerLine) -> &'static str {
 }
 
 /// What the house or the provider calls a line.
-pub(crate) fn reference_of(line: &LedgerLine) -> &str {
+pub(crate) fn ledger_line_reference(line: &LedgerLine) -> &str {
     match &*line.way {
         vestibule_engine::BY_TRANSFER | "cash" => &line.memo,
         _ if line.charge.is_empty() => &line.reference,
@@ -105,7 +105,7 @@ pub(crate) fn reference_of(line: &LedgerLine) -> &str {
     }
 }
 
-impl WaySums {
+impl PaymentMethodTotals {
     fn add(&mut self, line: &LedgerLine) {
         let amount = line.amount.amount;
         match line.kind {
@@ -126,11 +126,11 @@ impl WaySums {
 
 impl Ledger {
     /// The sums of each way, and with `None` of all of them.
-    pub(crate) fn sums(&self) -> BTreeMap<(Currency, Option<&str>), WaySums> {
-        let mut sums = BTreeMap::<_, WaySums>::new();
+    pub(crate) fn sums(&self) -> BTreeMap<(Currency, Option<&str>), PaymentMethodTotals> {
+        let mut sums = BTreeMap::<_, PaymentMethodTotals>::new();
         for line in &self.lines {
-            for way in [None, Some(way_of(line))] {
-                sums.entry((line.amount.currency, way)).or_default().add(line);
+            for method in [None, Some(ledger_line_method(line))] {
+                sums.entry((line.amount.currency, method)).or_default().add(line);
             }
         }
         sums
@@ -140,20 +140,20 @@ impl Ledger {
     pub(crate) fn table(&self, language: Language) -> Table {
         let (zone, mut words) = (time_zones::named(Some(&self.zone)), BTreeMap::new());
         let rows = self.lines.iter().map(|line| {
-            let (local, kind) = (time_zones::local(line.at, &zone).unwrap_or_default(), kind_of(line));
-            let mut sums = WaySums::default();
+            let (local, kind) = (time_zones::local(line.at, &zone).unwrap_or_default(), ledger_line_kind(line));
+            let mut sums = PaymentMethodTotals::default();
             sums.add(line);
             let title = self.titles.get(&line.showtime).cloned().unwrap_or_else(|| line.showtime.to_string());
             let texts = [
                 local.strftime("%H:%M:%S").to_string(),
-                way_of(line).to_owned(),
+                ledger_line_method(line).to_owned(),
                 words.entry(kind).or_insert_with(|| export_text("ledger", &format!("kind-{kind}"), language)).clone(),
             ];
             let ids = [
                 line.amount.currency.to_string(),
                 order_number(line.order),
                 title,
-                reference_of(line).to_owned(),
+                ledger_line_reference(line).to_owned(),
                 line.id.to_string(),
             ];
             let cells = std::iter::once(Cell::Day(local.date())).chain(texts.map(Cell::Text));
@@ -166,23 +166,23 @@ impl Ledger {
     }
 }
 
-impl Desk {
+impl AppState {
     /// The time zone of a house's first venue.
-    pub(crate) async fn zone_of(&self, house: OrganisationId) -> Result<Option<String>, Fault> {
-        Ok(self.cluster.venues(house).await?.into_iter().find_map(|venue| venue.time_zone))
+    pub(crate) async fn organisation_time_zone(&self, organisation: OrganisationId) -> Result<Option<String>, ServiceError> {
+        Ok(self.cluster.venues(organisation).await?.into_iter().find_map(|venue| venue.time_zone))
     }
 
     /// The currency of a house's first show.
-    pub(crate) async fn currency_of(&self, house: OrganisationId) -> Result<Option<Currency>, Fault> {
-        let Some(&event) = self.see_events_of(house, None, 1).await?.0.first() else { return Ok(None) };
-        Ok(self.on_the_bill(event).await?.showtimes.iter().find_map(|it| it.prices.first()).map(|price| price.currency))
+    pub(crate) async fn organisation_currency(&self, organisation: OrganisationId) -> Result<Option<Currency>, ServiceError> {
+        let Some(&event) = self.list_organisation_events(organisation, None, 1).await?.0.first() else { return Ok(None) };
+        Ok(self.cached_event(event).await?.showtimes.iter().find_map(|it| it.prices.first()).map(|price| price.currency))
     }
 
-    pub(crate) async fn see_ledger(&self, caller: Caller, span: &Span) -> Result<Ledger, Fault> {
-        let house = caller.organiser()?.organisation()?;
+    pub(crate) async fn get_ledger(&self, caller: Caller, span: &LedgerSelection) -> Result<Ledger, ServiceError> {
+        let organisation = caller.organiser()?.organisation()?;
         let name = match &span.zone {
             Some(name) => time_zone(name)?,
-            None => self.zone_of(house).await?.unwrap_or_else(|| "UTC".to_owned()),
+            None => self.organisation_time_zone(organisation).await?.unwrap_or_else(|| "UTC".to_owned()),
         };
         let zone = time_zones::named(Some(&name));
         let to = span.to.unwrap_or_else(|| time_zones::day(self.clock.now(), &zone));
@@ -193,40 +193,40 @@ impl Desk {
         let begin = |day: Date| time_zones::instant(day.at(0, 0, 0, 0), &zone);
         let until =
             to.tomorrow().ok().and_then(begin).unwrap_or(Timestamp(if to.year() < 1971 { 0 } else { u64::MAX }));
-        let mut lines = self.ledger_lines(house, begin(from).unwrap_or_default(), until).await?;
-        lines.retain(|line| span.way.as_deref().is_none_or(|way| way == way_of(line)));
+        let mut lines = self.ledger_lines(organisation, begin(from).unwrap_or_default(), until).await?;
+        lines.retain(|line| span.method.as_deref().is_none_or(|method| method == ledger_line_method(line)));
         let showtimes: BTreeSet<ShowtimeId> = lines.iter().map(|line| line.showtime).collect();
-        let titles = stream::iter(showtimes).take(TITLES_MAX).map(|id| self.title_of(id)).buffered(AT_ONCE);
+        let titles = stream::iter(showtimes).take(TITLES_MAX).map(|id| self.ledger_showtime_title(id)).buffered(CONCURRENCY);
         let titles = titles.filter_map(std::future::ready).collect().await;
         Ok(Ledger { from, to, zone: name, lines, titles })
     }
 
-    async fn title_of(&self, id: ShowtimeId) -> Option<(ShowtimeId, String)> {
-        let showtime = self.mirror.showtime(id).await.ok()?;
-        let bill = self.on_the_bill(showtime.info.event).await.ok()?;
-        let starts = time_zones::local(showtime.starts_at(), &time_zones::named(bill.zone(showtime.info.venue)))?;
-        Some((id, format!("{}, {}", bill.event.details.title, starts.strftime("%Y-%m-%d %H:%M"))))
+    async fn ledger_showtime_title(&self, id: ShowtimeId) -> Option<(ShowtimeId, String)> {
+        let showtime = self.cache.showtime(id).await.ok()?;
+        let cached_event = self.cached_event(showtime.info.event).await.ok()?;
+        let starts = time_zones::local(showtime.starts_at(), &time_zones::named(cached_event.zone(showtime.info.venue)))?;
+        Some((id, format!("{}, {}", cached_event.event.details.title, starts.strftime("%Y-%m-%d %H:%M"))))
     }
 
     /// The lines of all groups, the oldest first. Books with a gap would mislead, so a group that is silent fails them.
     async fn ledger_lines(
         &self,
-        house: OrganisationId,
+        organisation: OrganisationId,
         from: Timestamp,
         until: Timestamp,
-    ) -> Result<Vec<LedgerLine>, Fault> {
+    ) -> Result<Vec<LedgerLine>, ServiceError> {
         let of_group = async |group| {
-            let (mut filter, mut lines) = (LedgerFilter { organisation: house, from, until, before: None }, Vec::new());
+            let (mut filter, mut lines) = (LedgerFilter { organisation: organisation, from, until, before: None }, Vec::new());
             loop {
                 let (page, next) = self.cluster.ledger(GroupId(group), filter).await?;
                 lines.extend(page);
                 filter.before = next;
                 if next.is_none() || lines.len() > LINES_MAX {
-                    return Ok::<_, Fault>(lines);
+                    return Ok::<_, ServiceError>(lines);
                 }
             }
         };
-        let mut groups = stream::iter(1..=self.mirror.group_count().await?).map(of_group).buffered(AT_ONCE);
+        let mut groups = stream::iter(1..=self.cache.group_count().await?).map(of_group).buffered(CONCURRENCY);
         let mut lines = Vec::new();
         while let Some(more) = groups.try_next().await? {
             lines.extend(more);
@@ -242,41 +242,41 @@ impl Desk {
             let amount = Money { amount: -line.amount.amount, ..line.amount };
             LedgerLine { kind: TransactionKind::OutsideRefund, amount, ..line.clone() }
         };
-        lines.extend(lines.iter().filter(|line| line.way == OFFSET).map(counterpart).collect::<Vec<_>>());
+        lines.extend(lines.iter().filter(|line| line.way == OFFSET_METHOD).map(counterpart).collect::<Vec<_>>());
         lines.sort_by_key(|line| (line.at, line.order));
         Ok(lines)
     }
 
     /// The orders of the caller's house that owe money now.
-    pub(crate) async fn see_owing(&self, caller: Caller) -> Result<Vec<Owing>, Fault> {
-        let (house, mut all) = (caller.organiser()?.organisation()?, Vec::new());
-        let groups = stream::iter(1..=self.mirror.group_count().await?);
-        let mut groups = groups.map(|group| self.owing_in(GroupId(group), house)).buffered(AT_ONCE);
+    pub(crate) async fn list_outstanding_refunds(&self, caller: Caller) -> Result<Vec<OutstandingRefund>, ServiceError> {
+        let (organisation, mut all) = (caller.organiser()?.organisation()?, Vec::new());
+        let groups = stream::iter(1..=self.cache.group_count().await?);
+        let mut groups = groups.map(|group| self.outstanding_refunds_in_group(GroupId(group), organisation)).buffered(CONCURRENCY);
         while let Some(more) = groups.next().await {
             all.extend(more?);
             if all.len() > LINES_MAX {
-                return Err(Fault::TooManyOrders);
+                return Err(ServiceError::TooManyOrders);
             }
         }
         Ok(all)
     }
 
-    async fn owing_in(&self, group: GroupId, house: OrganisationId) -> Result<Vec<Owing>, Fault> {
+    async fn outstanding_refunds_in_group(&self, group: GroupId, organisation: OrganisationId) -> Result<Vec<OutstandingRefund>, ServiceError> {
         let mut all = Vec::new();
-        let mut filter = MoneyFilter { owed_by: Some(house), ..MoneyFilter::default() };
+        let mut filter = MoneyFilter { owed_by: Some(organisation), ..MoneyFilter::default() };
         loop {
             let page = self.cluster.money_due(group, filter, Consistency::Linearizable).await?;
             for view in page.orders {
                 // A node of an older version gives the orders of all houses.
-                let (Some(due), true) = (view.refund, self.house_of(&view).await? == house) else { continue };
-                let Some(repayment) = self.repayment_of(house, &view) else { continue };
+                let (Some(due), true) = (view.refund, self.order_organisation(&view).await? == organisation) else { continue };
+                let Some(repayment) = self.next_refund_status(organisation, &view) else { continue };
                 let is_own = due.amount.currency == view.order.total.currency;
                 let is_part = is_own && view.dealings.awaits_transfer && view.order.state == OrderState::PendingPayment;
                 let amount = if is_own { view.order.refund_due } else { due.amount };
-                all.push(Owing { order: view.order.order, email: view.order.email, amount, repayment, is_part });
+                all.push(OutstandingRefund { order: view.order.order, email: view.order.email, amount, repayment, is_partial_payment: is_part });
             }
             if all.len() > LINES_MAX {
-                return Err(Fault::TooManyOrders);
+                return Err(ServiceError::TooManyOrders);
             }
             filter.after = page.next;
             if page.next.is_none() {
@@ -287,18 +287,18 @@ impl Desk {
     }
 
     /// Compares a provider's payout list with the ledger. Changes nothing.
-    pub(crate) async fn compare_payout(&self, caller: Caller, file: Bytes) -> Result<Payout, Fault> {
-        let house = caller.organiser()?.organisation()?;
-        let rows = self.file_work.run(move || payout::read(&file)).await?.map_err(Fault::BadFile)?;
+    pub(crate) async fn compare_payout(&self, caller: Caller, file: Bytes) -> Result<PayoutReconciliation, ServiceError> {
+        let organisation = caller.organiser()?.organisation()?;
+        let rows = self.file_pool.run(move || payout::read(&file)).await?.map_err(ServiceError::BadFile)?;
         let days = || rows.iter().filter_map(|row| time_zones::instant(row.day?.at(0, 0, 0, 0), &time_zones::named(None)));
         let from = days().min().map_or(Timestamp(0), |first| Timestamp(first.0.saturating_sub(PAYOUT_MARGIN.0)));
         let until = days().max().map_or(Timestamp(u64::MAX), |last| last + PAYOUT_MARGIN);
-        let ledger = self.ledger_lines(house, from, until).await?;
-        self.file_work.run(move || Payout { comparison: payout::compare(&rows, &ledger), rows, ledger }).await
+        let ledger = self.ledger_lines(organisation, from, until).await?;
+        self.file_pool.run(move || PayoutReconciliation { comparison: payout::compare(&rows, &ledger), rows, ledger }).await
     }
 }
 
-impl Payout {
+impl PayoutReconciliation {
     /// Each row with what was found of it, as the API and the texts call that, and with its line of the ledger.
     pub(crate) fn compared(&self) -> impl Iterator<Item = (&Row, &'static str, Option<&LedgerLine>)> {
         self.rows.iter().zip(&self.comparison.verdicts).map(|(row, verdict)| match *verdict {

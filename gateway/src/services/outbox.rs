@@ -1,32 +1,32 @@
 //! What the use cases about mail and webhooks share. A gateway sends neither: it asks the cluster, and relays do it.
 
-use super::write_result::{Conclude, Done};
-use super::state::Desk;
-use crate::common::error::Fault;
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::state::AppState;
+use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::{CallError, Consistency};
-use vestibule_engine::{AskErrand, Errand, GroupId, OrganisationId, Outcome, Refusal, Sequence, ShardCommand};
-use vestibule_notifications::{House, Writer, sinks};
-use vestibule_web::views::Relayed;
+use vestibule_engine::{AskErrand, RelayJob, GroupId, OrganisationId, Outcome, Refusal, Sequence, ShardCommand};
+use vestibule_notifications::{OrganisationSettings, Composer, sinks};
+use vestibule_web::views::EnabledChannels;
 
 /// For how long it is believed what relays send.
-const RELAYED_AGE_MAX: Duration = Duration::from_secs(5);
+const RELAY_CAPABILITIES_TTL: Duration = Duration::from_secs(5);
 
-impl Desk {
-    pub(super) fn writer(&self) -> Writer {
-        Writer::new(Arc::clone(&self.post.reader), &self.site().origin)
+impl AppState {
+    pub(super) fn email_composer(&self) -> Composer {
+        Composer::new(Arc::clone(&self.notification_state.reader), &self.site().origin)
     }
 
     /// What relays send for a group, for pages that promise it. One request at a time asks; the others get the last answer.
-    pub(crate) async fn relayed(&self, group: GroupId) -> Relayed {
+    pub(crate) async fn cached_relay_capabilities(&self, group: GroupId) -> EnabledChannels {
         let last = {
-            let mut all = self.post.relayed.lock();
+            let mut all = self.notification_state.relay_capabilities.lock();
             match all.get(&group).copied() {
-                Some((last, at)) if at.elapsed() < RELAYED_AGE_MAX || self.cluster.is_silent(group) => return last,
+                Some((last, at)) if at.elapsed() < RELAY_CAPABILITIES_TTL || self.cluster.is_silent(group) => return last,
                 known => {
                     let last = known.map(|(last, _)| last).unwrap_or_default();
                     all.insert(group, (last, Instant::now()));
@@ -34,56 +34,56 @@ impl Desk {
                 }
             }
         };
-        self.relayed_now(group).await.unwrap_or(last)
+        self.fetch_relay_capabilities(group).await.unwrap_or(last)
     }
 
     /// The same as any replica has it now.
-    pub(crate) async fn relayed_now(&self, group: GroupId) -> Result<Relayed, Fault> {
+    pub(crate) async fn fetch_relay_capabilities(&self, group: GroupId) -> Result<EnabledChannels, ServiceError> {
         let view = match self.cluster.sinks(group, None, Consistency::AppliedMin(0)).await {
             Err(CallError::Upgrading) => Default::default(),
             view => view?,
         };
         let has = |name| view.sinks.iter().any(|sink| sink.sink == name);
-        let mut relayed = Relayed::default();
+        let mut relayed = EnabledChannels::default();
         (relayed.mail, relayed.sms, relayed.push) = (has(sinks::MAIL), has(sinks::SMS), has(sinks::PUSH));
-        (relayed.webhooks, relayed.mailbox) = (has(sinks::WEBHOOKS), self.post.mailbox.get().is_some());
-        self.post.relayed.lock().insert(group, (relayed, Instant::now()));
+        (relayed.webhooks, relayed.mailbox) = (has(sinks::WEBHOOKS), self.notification_state.mailbox.get().is_some());
+        self.notification_state.relay_capabilities.lock().insert(group, (relayed, Instant::now()));
         Ok(relayed)
     }
 
     /// Refuses to ask for a mail that nobody would send.
-    pub(super) async fn must_mail(&self, group: GroupId) -> Result<(), Fault> {
-        if self.relayed_now(group).await?.mail { Ok(()) } else { Err(Fault::NotRelayed("mail")) }
+    pub(super) async fn require_email_relay(&self, group: GroupId) -> Result<(), ServiceError> {
+        if self.fetch_relay_capabilities(group).await?.mail { Ok(()) } else { Err(ServiceError::NotRelayed("mail")) }
     }
 
     /// The caller's house, as of now.
-    pub(crate) async fn own_house(&self, caller: Caller) -> Result<Arc<House>, Fault> {
-        Ok(self.post.reader.house_now(caller.organiser()?.organisation()?).await?)
+    pub(crate) async fn get_notification_settings(&self, caller: Caller) -> Result<Arc<OrganisationSettings>, ServiceError> {
+        Ok(self.notification_state.reader.organisation_uncached(caller.organiser()?.organisation()?).await?)
     }
 
     /// The group that takes what belongs to a house and to none of its showtimes.
-    pub(crate) async fn group_of_house(&self, house: OrganisationId) -> Result<GroupId, Fault> {
-        let groups = u64::from(self.mirror.group_count().await?);
-        Ok(GroupId(house.0.checked_rem(groups).ok_or(Refusal::NoGroups)? as u32 + 1))
+    pub(crate) async fn organisation_home_group(&self, organisation: OrganisationId) -> Result<GroupId, ServiceError> {
+        let groups = u64::from(self.cache.group_count().await?);
+        Ok(GroupId(organisation.0.checked_rem(groups).ok_or(Refusal::NoGroups)? as u32 + 1))
     }
 
     /// All shard groups.
-    pub(super) async fn all_groups(&self) -> Result<impl Iterator<Item = GroupId> + use<>, Fault> {
-        Ok((1..=self.mirror.group_count().await?).map(GroupId))
+    pub(super) async fn all_groups(&self) -> Result<impl Iterator<Item = GroupId> + use<>, ServiceError> {
+        Ok((1..=self.cache.group_count().await?).map(GroupId))
     }
 
     /// Has a relay do something for the caller's house. Gives the sequence of the event that asks for it.
-    pub(super) async fn ask_errand(
+    pub(super) async fn enqueue_relay_job(
         &self,
         caller: Caller,
         group: GroupId,
         key: &IdempotencyKey,
-        errand: Errand,
-    ) -> Result<Done<Sequence>, Fault> {
-        let command = ShardCommand::AskErrand(AskErrand { organisation: caller.organiser()?.organisation()?, errand });
+        job: RelayJob,
+    ) -> Result<WriteResult<Sequence>, ServiceError> {
+        let command = ShardCommand::AskErrand(AskErrand { organisation: caller.organiser()?.organisation()?, errand: job });
         self.cluster
-            .shard(group, key.request(&*self.ids, caller.user), command)
+            .shard(group, key.request_id(&*self.ids, caller.user), command)
             .await?
-            .done(None, |outcome| if let Outcome::Stored { version } = outcome { Ok(version) } else { Err(outcome) })
+            .into_write_result(None, |outcome| if let Outcome::Stored { version } = outcome { Ok(version) } else { Err(outcome) })
     }
 }

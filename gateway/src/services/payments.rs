@@ -1,12 +1,12 @@
 //! Payments: each is opened in the engine, made by the provider, and recorded. Here are the cards that are charged at once.
 
-use super::write_result::{Conclude, Done};
-use super::orders::OrderHere;
-use super::state::Desk;
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::orders::OrderWithShowtime;
+use super::state::AppState;
 use crate::common::config::PROVIDER_CALL_MAX;
-use crate::common::error::{Fault, unexpected};
+use crate::common::error::{ServiceError, unexpected};
 use crate::common::idempotency::{IdempotencyKey, digest};
-use crate::cache::Fact;
+use crate::cache::SeatWrite;
 use crate::tokens::Caller;
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,35 +16,35 @@ use vestibule_engine::{
     Outcome, PaymentId, PaymentOutcome, RecordPayment, Refusal, RequestId, ShardAnswer, ShardCommand, ShardQuery,
     Transaction,
 };
-use vestibule_payments::{Account, Begin, Begun, ProviderError, Status};
+use vestibule_payments::{Account, BeginRequest, BeginOutcome, ProviderError, Status};
 
 /// The pause between two tries of a payment whose outcome is unknown: at first, and the longest.
-const RETRY_PAUSE_MIN: Duration = Duration::from_secs(1);
+const RETRY_BACKOFF_MIN: Duration = Duration::from_secs(1);
 
-const RETRY_PAUSE_MAX: Duration = Duration::from_secs(30);
+const RETRY_BACKOFF_MAX: Duration = Duration::from_secs(30);
 
 /// A payment that the provider has accepted or declined.
-pub(crate) struct Paid {
+pub(crate) struct CardPaymentResult {
     pub(crate) payment: PaymentId,
     pub(crate) outcome: PaymentOutcome,
-    pub(crate) here: OrderHere,
+    pub(crate) loaded: OrderWithShowtime,
 }
 
-impl Desk {
+impl AppState {
     /// Charges a card for an order, and records the outcome.
     ///
     /// The payment id follows from order and key: a retry charges under the same one, so the provider charges once, and
     /// the engine records it once. Of two requests with different keys, only one is charged at a time: see
     /// [`begin_payment`](Self::begin_payment).
-    pub(crate) async fn pay(
+    pub(crate) async fn pay_by_card(
         self: &Arc<Self>,
         caller: Caller,
         id: OrderId,
         card: &str,
         key: &IdempotencyKey,
-    ) -> Result<Done<Paid>, Fault> {
+    ) -> Result<WriteResult<CardPaymentResult>, ServiceError> {
         let payment = payment_id(id, key.required()?);
-        let BoughtView { order, name, .. } = *self.own_order(caller, id).await?;
+        let BoughtView { order, name, .. } = *self.get_own_order(caller, id).await?;
         let is_known = order.payments.iter().any(|known| known.payment == payment);
         if order.state != OrderState::PendingPayment && !is_known {
             return Err(Refusal::WrongOrderState { state: order.state }.into());
@@ -52,58 +52,58 @@ impl Desk {
 
         let outcome = match order.total.amount {
             0 => PaymentOutcome::Succeeded,
-            _ => self.charge(&order, payment, card, is_known).await?,
+            _ => self.charge_card(&order, payment, card, is_known).await?,
         };
-        let request = key.request(&*self.ids, caller.user);
-        let Done { value: order, replayed, index } =
+        let request = key.request_id(&*self.ids, caller.user);
+        let WriteResult { value: order, replayed, index } =
             self.record_payment(id, payment, (outcome, order.total), request).await?;
-        let here = self.here(order, name).await?;
-        if !replayed && outcome == PaymentOutcome::Succeeded && here.order.state == OrderState::Completed {
-            here.showtime.answered(Fact::Purchased(id));
+        let loaded = self.with_showtime(order, name).await?;
+        if !replayed && outcome == PaymentOutcome::Succeeded && loaded.order.state == OrderState::Completed {
+            loaded.showtime.record_write(SeatWrite::Purchased(id));
         }
-        Ok(Done { value: Paid { payment, outcome, here }, replayed, index })
+        Ok(WriteResult { value: CardPaymentResult { payment, outcome, loaded }, replayed, index })
     }
 
     /// Asks the provider to charge a card, if no other payment of the order is under way. If it takes longer than a request
     /// may, the call goes on without the request, and its outcome is recorded all the same.
-    async fn charge(
+    async fn charge_card(
         self: &Arc<Self>,
         order: &OrderView,
         payment: PaymentId,
         card: &str,
         is_known: bool,
-    ) -> Result<PaymentOutcome, Fault> {
-        let house = self.mirror.showtime(order.showtime).await?.info.organisation;
-        let account = self.account_of(house).ok_or(Fault::NoPaymentProvider)?;
+    ) -> Result<PaymentOutcome, ServiceError> {
+        let organisation = self.cache.showtime(order.showtime).await?.info.organisation;
+        let account = self.payment_account(organisation).ok_or(ServiceError::NoPaymentProvider)?;
         if !account.provider.abilities().takes_tokens {
-            return Err(Fault::UnknownCard);
+            return Err(ServiceError::UnknownCard);
         }
         if !is_known {
             self.begin_payment(order, payment, &account).await?;
         }
-        let (id, amount, desk) = (order.order, order.total, Arc::clone(self));
+        let (id, amount, app) = (order.order, order.total, Arc::clone(self));
         let (title, email, return_url, notice_url) = Default::default();
         let (begun_at, token) = (order.placed_at, Some(card.to_owned()));
-        let begin = Begin { order: id, payment, begun_at, amount, token, title, email, return_url, notice_url };
+        let begin = BeginRequest { order: id, payment, begun_at, amount, token, title, email, return_url, notice_url };
         let mut charging = Box::pin(async move {
-            match desk.hear(&account, PROVIDER_CALL_MAX, account.provider.begin(&begin)).await {
-                Ok(Begun::Over(Status::Paid { .. })) => Ok(PaymentOutcome::Succeeded),
-                Ok(Begun::Over(Status::Failed)) => Ok(PaymentOutcome::Failed),
-                Err(ProviderError::UnknownCard) => Err(Fault::UnknownCard),
-                Ok(_) | Err(_) => Err(Fault::ProviderSilent),
+            match app.await_provider(&account, PROVIDER_CALL_MAX, account.provider.begin(&begin)).await {
+                Ok(BeginOutcome::Over(Status::Paid { .. })) => Ok(PaymentOutcome::Succeeded),
+                Ok(BeginOutcome::Over(Status::Failed)) => Ok(PaymentOutcome::Failed),
+                Err(ProviderError::UnknownCard) => Err(ServiceError::UnknownCard),
+                Ok(_) | Err(_) => Err(ServiceError::ProviderTimeout),
             }
         });
-        let Ok(charged) = tokio::time::timeout(self.config.provider_patience(), &mut charging).await else {
-            let desk = Arc::clone(self);
-            self.follow_up(async move {
+        let Ok(charged) = tokio::time::timeout(self.config.provider_timeout(), &mut charging).await else {
+            let app = Arc::clone(self);
+            self.spawn_payment_task(async move {
                 if let Ok(outcome) = charging.await {
                     // If this fails, the reconciler asks the provider.
-                    let _ = desk.record_payment(id, payment, (outcome, amount), RequestId(desk.ids.draw())).await;
+                    let _ = app.record_payment(id, payment, (outcome, amount), RequestId(app.ids.draw())).await;
                 }
             });
-            return Err(Fault::ProviderSilent);
+            return Err(ServiceError::ProviderTimeout);
         };
-        if charged == Err(Fault::UnknownCard) && !is_known {
+        if charged == Err(ServiceError::UnknownCard) && !is_known {
             self.give_up_payment(id, payment).await?;
         }
         charged
@@ -116,30 +116,30 @@ impl Desk {
         payment: PaymentId,
         (outcome, amount): (PaymentOutcome, Money),
         request: RequestId,
-    ) -> Result<Done<Box<OrderView>>, Fault> {
+    ) -> Result<WriteResult<Box<OrderView>>, ServiceError> {
         let record = ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount });
-        let done = self.cluster.shard(order.group(), request, record).await?.done(None, recorded)?;
-        self.refund_soon(&done.value);
-        Ok(done)
+        let written = self.cluster.shard(order.group(), request, record).await?.into_write_result(None, extract_recorded_order)?;
+        self.expedite_refund(&written.value);
+        Ok(written)
     }
 
     /// Records a charge in the engine before it is made, so that no other payment of the order can begin meanwhile. If
     /// one is under way, its gateway may have died or its buyer changed their mind, so the provider is asked about it.
-    async fn begin_payment(&self, order: &OrderView, payment: PaymentId, account: &Account) -> Result<(), Fault> {
+    async fn begin_payment(&self, order: &OrderView, payment: PaymentId, account: &Account) -> Result<(), ServiceError> {
         let begin = async || match self.open_payment(order, payment, account).await {
-            Err(Fault::Cluster(CallError::Upgrading)) => {
+            Err(ServiceError::Cluster(CallError::Upgrading)) => {
                 let begin = BeginPayment { order: order.order, user: order.user, payment };
                 let request = RequestId(self.ids.draw());
                 match self.cluster.shard(order.order.group(), request, ShardCommand::BeginPayment(begin)).await {
                     // While the cluster is being upgraded, it cannot keep payments apart yet. Orders are paid all the same.
                     Err(CallError::Upgrading) => Ok(()),
-                    applied => applied?.done(None, |_| Ok(())).map(drop),
+                    applied => applied?.into_write_result(None, |_| Ok(())).map(drop),
                 }
             }
             opened => opened.map(drop),
         };
         match begin().await {
-            Err(fault) if self.makes_way(order, &fault).await? => begin().await,
+            Err(error) if self.clear_blocking_payment(order, &error).await? => begin().await,
             begun => begun,
         }
     }
@@ -150,7 +150,7 @@ impl Desk {
         order: &OrderView,
         payment: PaymentId,
         account: &Account,
-    ) -> Result<Option<Transaction>, Fault> {
+    ) -> Result<Option<Transaction>, ServiceError> {
         let open = OpenPayment { order: order.order, user: order.user, payment, way: account.name.clone() };
         // Not under the caller's key: after the payment was given up, a repeated request would get the remembered reply
         // that it has begun.
@@ -163,7 +163,7 @@ impl Desk {
     }
 
     /// Records that nothing was charged under this id, nor will be.
-    pub(super) async fn give_up_payment(&self, order: OrderId, payment: PaymentId) -> Result<(), Fault> {
+    pub(super) async fn give_up_payment(&self, order: OrderId, payment: PaymentId) -> Result<(), ServiceError> {
         let command = ShardCommand::GiveUpPayment(GiveUpPayment { order, payment });
         match self.cluster.shard(order.group(), RequestId(self.ids.draw()), command).await {
             Ok(_) | Err(CallError::Upgrading) => Ok(()),
@@ -172,20 +172,20 @@ impl Desk {
     }
 
     /// The id that [`pay`](Self::pay) gives to a payment of this order under this key.
-    pub(crate) fn payment_under(&self, id: OrderId, key: &IdempotencyKey) -> Result<PaymentId, Fault> {
+    pub(crate) fn payment_id_for_key(&self, id: OrderId, key: &IdempotencyKey) -> Result<PaymentId, ServiceError> {
         Ok(payment_id(id, key.required()?))
     }
 
     /// Retries a payment whose outcome is unknown, under its key, until it is known or the order has ended. If too many
     /// are under way, it does nothing, and the buyer has to retry.
     pub(crate) fn retry_payment(self: &Arc<Self>, caller: Caller, id: OrderId, card: String, key: IdempotencyKey) {
-        let desk = Arc::clone(self);
-        self.follow_up(async move {
-            let mut pause = RETRY_PAUSE_MIN;
+        let app = Arc::clone(self);
+        self.spawn_payment_task(async move {
+            let mut pause = RETRY_BACKOFF_MIN;
             loop {
                 tokio::time::sleep(pause).await;
-                match desk.pay(caller, id, &card, &key).await {
-                    Err(fault) if fault.is_accident() => pause = (pause * 2).min(RETRY_PAUSE_MAX),
+                match app.pay_by_card(caller, id, &card, &key).await {
+                    Err(error) if error.is_server_error() => pause = (pause * 2).min(RETRY_BACKOFF_MAX),
                     Ok(_) | Err(_) => return,
                 }
             }
@@ -193,7 +193,7 @@ impl Desk {
     }
 
     /// Pays a due refund of an order soon, instead of in the next round.
-    pub(super) fn refund_soon(&self, order: &OrderView) {
+    pub(super) fn expedite_refund(&self, order: &OrderView) {
         let owes_foreign = order.foreign.iter().any(|foreign| foreign.captured.amount > foreign.refunded.amount);
         if order.refund_due.amount > 0 || owes_foreign {
             self.due_groups.add(order.order.group());
@@ -201,23 +201,23 @@ impl Desk {
     }
 
     /// Refuses an order of this hold if there is no way to pay it: otherwise its seats would be kept for nothing.
-    pub(super) async fn must_be_payable(&self, id: HoldId) -> Result<(), Fault> {
-        if self.serves_all_houses() {
+    pub(super) async fn require_payable(&self, id: HoldId) -> Result<(), ServiceError> {
+        if self.has_default_payment_account() {
             return Ok(());
         }
         let (answer, _) = self.cluster.ask_shard(id.group(), &ShardQuery::Hold(id), Consistency::Linearizable).await?;
         let ShardAnswer::Hold(HoldAnswer::Live(hold)) = answer else { return Ok(()) };
-        let showtime = self.mirror.showtime(hold.showtime).await?;
-        let has_account = self.account_of(showtime.info.organisation).is_some();
-        if hold.total.amount == 0 || has_account || self.transfer_offer(&showtime).await?.is_some() {
+        let showtime = self.cache.showtime(hold.showtime).await?;
+        let has_account = self.payment_account(showtime.info.organisation).is_some();
+        if hold.total.amount == 0 || has_account || self.bank_transfer_deadline(&showtime).await?.is_some() {
             return Ok(());
         }
-        Err(Fault::NoPaymentProvider)
+        Err(ServiceError::NoPaymentProvider)
     }
 }
 
 /// The order after money was recorded, for the first time or again.
-pub(super) fn recorded(outcome: Outcome) -> Result<Box<OrderView>, Outcome> {
+pub(super) fn extract_recorded_order(outcome: Outcome) -> Result<Box<OrderView>, Outcome> {
     match outcome {
         Outcome::Ordered { order } | Outcome::PaymentKnown { order, .. } => Ok(order),
         other => Err(other),

@@ -11,34 +11,34 @@ const NEXT_ROUND: u64 = 3 * SECOND;
 /// How long before the deadline of an order its payment is ended: some rounds.
 const MARGIN: u64 = 15 * SECOND;
 
-fn after(now: Timestamp, span: u64, (min, max): (u64, u64)) -> Timestamp {
+fn after_clamped(now: Timestamp, span: u64, (min, max): (u64, u64)) -> Timestamp {
     now + Millis(span.clamp(min, max))
 }
 
 /// When a payment on a provider's page is ended. Who begins in the last moment still has the time to pay.
-fn end_of(order: &OrderView, payment: &Transaction) -> Timestamp {
+fn payment_deadline(order: &OrderView, payment: &Transaction) -> Timestamp {
     let margin = MARGIN.min((order.pay_by - order.placed_at).0 / 4);
     Timestamp(order.pay_by.0.saturating_sub(margin)).max(payment.begun_at + Millis(margin))
 }
 
 /// Whether nobody should be able to pay it any more.
-pub(super) fn is_over(order: &OrderView, payment: &Transaction, now: Timestamp) -> bool {
-    order.state != OrderState::PendingPayment || now >= end_of(order, payment)
+pub(super) fn should_cancel(order: &OrderView, payment: &Transaction, now: Timestamp) -> bool {
+    order.state != OrderState::PendingPayment || now >= payment_deadline(order, payment)
 }
 
 /// The next look at a payment that began then. `page` is its transaction, if it is on a provider's page.
-pub(super) fn payment(order: &OrderView, page: Option<&Transaction>, begun_at: Timestamp, now: Timestamp) -> Timestamp {
+pub(super) fn next_payment_poll(order: &OrderView, page: Option<&Transaction>, begun_at: Timestamp, now: Timestamp) -> Timestamp {
     let age = (now - begun_at).0;
     match page {
-        None => after(now, age / 16, (NEXT_ROUND, HOUR)),
-        Some(page) if page.state == TransactionState::Pending => after(now, age / 4, (15 * SECOND, HOUR)),
-        Some(page) if is_over(order, page, now) => after(now, (now - end_of(order, page)).0 / 4, (10 * SECOND, HOUR)),
-        Some(page) => after(now, age, (MINUTE, HOUR)).min(end_of(order, page)),
+        None => after_clamped(now, age / 16, (NEXT_ROUND, HOUR)),
+        Some(page) if page.state == TransactionState::Pending => after_clamped(now, age / 4, (15 * SECOND, HOUR)),
+        Some(page) if should_cancel(order, page, now) => after_clamped(now, (now - payment_deadline(order, page)).0 / 4, (10 * SECOND, HOUR)),
+        Some(page) => after_clamped(now, age, (MINUTE, HOUR)).min(payment_deadline(order, page)),
     }
 }
 
 /// The next look at a refund that has been due since then. `is_pending`: the provider has accepted it.
-pub(super) fn refund(since: Timestamp, is_pending: bool, now: Timestamp) -> Timestamp {
+pub(super) fn next_refund_poll(since: Timestamp, is_pending: bool, now: Timestamp) -> Timestamp {
     let age = (now - since).0;
-    if is_pending { after(now, age / 4, (10 * MINUTE, 6 * HOUR)) } else { after(now, age / 8, (NEXT_ROUND, HOUR)) }
+    if is_pending { after_clamped(now, age / 4, (10 * MINUTE, 6 * HOUR)) } else { after_clamped(now, age / 8, (NEXT_ROUND, HOUR)) }
 }

@@ -1,14 +1,14 @@
 //! What buyers are told besides names, dates and prices: facts and the picture of an event, the way to its venue, and who
 //! sells.
 
-use super::write_result::{Conclude, Done};
+use super::write_result::{IntoWriteResult, WriteResult};
 use super::events::OwnEvent;
-use super::state::Desk;
+use super::state::AppState;
 use super::venues::time_zone;
-use crate::common::error::{Fault, out_of_bounds};
+use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::{self, check_line, check_lines, check_name};
-use crate::cache::{PictureName, Shown};
+use crate::cache::{PictureName, CachedPicture};
 use crate::tokens::Caller;
 use bytes::Bytes;
 use vestibule_cluster::Consistency;
@@ -19,11 +19,11 @@ use vestibule_engine::{
 use vestibule_payments::bank::payee;
 
 /// The name under which the profile of an event has its [`PictureName`].
-pub(crate) const PICTURE: &str = "picture";
+pub(crate) const PICTURE_FIELD: &str = "picture";
 
 /// What a text of a profile has to be.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Kind {
+pub(crate) enum ProfileFieldKind {
     /// A whole number up to this.
     Number(u32),
     Line,
@@ -39,31 +39,31 @@ pub(crate) enum Kind {
 }
 
 /// The texts of each kind of profile, by the names that they have in the API and in forms.
-pub(crate) const OF_EVENT: &[(&str, Kind)] = &[
-    ("lengthMinutes", Kind::Number(10_080)),
-    ("intervalMinutes", Kind::Number(600)),
-    ("doorsMinutes", Kind::Number(1_440)),
-    ("ageMin", Kind::Number(99)),
-    ("pictureText", Kind::Line),
+pub(crate) const EVENT_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
+    ("lengthMinutes", ProfileFieldKind::Number(10_080)),
+    ("intervalMinutes", ProfileFieldKind::Number(600)),
+    ("doorsMinutes", ProfileFieldKind::Number(1_440)),
+    ("ageMin", ProfileFieldKind::Number(99)),
+    ("pictureText", ProfileFieldKind::Line),
 ];
-pub(crate) const OF_VENUE: &[(&str, Kind)] = &[("address", Kind::Line), ("access", Kind::Lines)];
-pub(crate) const OF_SELLER: &[(&str, Kind)] = &[
-    ("email", Kind::Email),
-    ("phone", Kind::Phone),
-    ("returns", Kind::Line),
-    ("termsUrl", Kind::Link),
-    ("imprintUrl", Kind::Link),
-    ("privacyUrl", Kind::Link),
-    ("accessibilityUrl", Kind::Link),
+pub(crate) const VENUE_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[("address", ProfileFieldKind::Line), ("access", ProfileFieldKind::Lines)];
+pub(crate) const SELLER_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
+    ("email", ProfileFieldKind::Email),
+    ("phone", ProfileFieldKind::Phone),
+    ("returns", ProfileFieldKind::Line),
+    ("termsUrl", ProfileFieldKind::Link),
+    ("imprintUrl", ProfileFieldKind::Link),
+    ("privacyUrl", ProfileFieldKind::Link),
+    ("accessibilityUrl", ProfileFieldKind::Link),
 ];
 
 /// The bank account of a seller, which only buyers who pay by transfer see.
-pub(crate) const OF_BANK: &[(&str, Kind)] =
-    &[("accountHolder", Kind::Holder), ("iban", Kind::Iban), ("bic", Kind::Bic)];
+pub(crate) const BANK_ACCOUNT_FIELDS: &[(&str, ProfileFieldKind)] =
+    &[("accountHolder", ProfileFieldKind::Holder), ("iban", ProfileFieldKind::Iban), ("bic", ProfileFieldKind::Bic)];
 
-impl Kind {
+impl ProfileFieldKind {
     /// The text as it is stored. An empty one removes what was there.
-    pub(crate) fn checked(self, name: &str, text: &str) -> Result<String, Fault> {
+    pub(crate) fn validate(self, name: &str, text: &str) -> Result<String, ServiceError> {
         let (text, refuse) = (text.trim(), |reason: &str| Err(out_of_bounds(name, reason)));
         if text.chars().count() > PROFILE_TEXT_LEN_MAX {
             return refuse("it has more than 1,000 characters");
@@ -74,7 +74,7 @@ impl Kind {
             Self::Number(max) => return refuse(&format!("it is no whole number from 0 to {max}")),
             Self::Line => check_line(name, text)?,
             Self::Lines => check_lines(name, text)?,
-            Self::Email => return validation::address(text),
+            Self::Email => return validation::parse_email(text),
             Self::Holder if text.chars().count() > payee::HOLDER_LEN_MAX => {
                 return refuse("it has more than 70 characters");
             }
@@ -102,9 +102,9 @@ fn is_link(text: &str) -> bool {
 }
 
 /// Those of the texts that a kind of profile has, checked.
-fn checked(kinds: &[(&str, Kind)], texts: &Profile) -> Result<Profile, Fault> {
+fn validate(kinds: &[(&str, ProfileFieldKind)], texts: &Profile) -> Result<Profile, ServiceError> {
     let given = kinds.iter().filter_map(|&(name, kind)| Some((name, kind, texts.get(name)?)));
-    given.map(|(name, kind, text)| Ok((name.to_owned(), kind.checked(name, text)?))).collect()
+    given.map(|(name, kind, text)| Ok((name.to_owned(), kind.validate(name, text)?))).collect()
 }
 
 /// Any part of a venue but its seats. What is `None` or not named stays as it is.
@@ -116,64 +116,64 @@ pub(crate) struct VenueChange {
     pub(crate) texts: Profile,
 }
 
-impl Desk {
+impl AppState {
     /// Changes facts of an event.
-    pub(crate) async fn change_facts(
+    pub(crate) async fn update_event_profile(
         &self,
         event: OwnEvent,
         key: &IdempotencyKey,
         texts: &Profile,
-    ) -> Result<Done<()>, Fault> {
-        self.change_profile(event.by, key, ProfileOf::Event(event.id), checked(OF_EVENT, texts)?).await
+    ) -> Result<WriteResult<()>, ServiceError> {
+        self.update_profile(event.by, key, ProfileOf::Event(event.id), validate(EVENT_PROFILE_FIELDS, texts)?).await
     }
 
     /// Changes what buyers read of a house: how to reach it, its terms, and its bank account.
-    pub(crate) async fn change_seller(
+    pub(crate) async fn update_seller_profile(
         &self,
         caller: Caller,
-        house: OrganisationId,
+        organisation: OrganisationId,
         key: &IdempotencyKey,
         texts: &Profile,
-    ) -> Result<Done<()>, Fault> {
+    ) -> Result<WriteResult<()>, ServiceError> {
         let organiser = caller.organiser()?;
-        organiser.must_own(house)?;
-        let texts = checked(&[OF_SELLER, OF_BANK].concat(), texts)?;
+        organiser.require_owner(organisation)?;
+        let texts = validate(&[SELLER_PROFILE_FIELDS, BANK_ACCOUNT_FIELDS].concat(), texts)?;
         // This says where buyers send their money.
-        if OF_BANK.iter().any(|(name, _)| texts.contains_key(*name)) {
-            caller.may(vestibule_api::rights::Scope::Money)?;
+        if BANK_ACCOUNT_FIELDS.iter().any(|(name, _)| texts.contains_key(*name)) {
+            caller.require_scope(vestibule_api::rights::Scope::Money)?;
             if caller.session().is_ok() {
-                self.fresh_account(caller).await?;
+                self.require_recent_auth(caller).await?;
             }
         }
-        self.change_profile(organiser.user, key, ProfileOf::Organisation(house), texts).await
+        self.update_profile(organiser.user, key, ProfileOf::Organisation(organisation), texts).await
     }
 
     /// Changes a venue. It takes up to three commands, and repeating the call finishes them all.
-    pub(crate) async fn change_venue(
+    pub(crate) async fn update_venue(
         &self,
         caller: Caller,
         venue: VenueId,
         key: &IdempotencyKey,
         VenueChange { name, city, time_zone: zone, texts }: VenueChange,
-    ) -> Result<Done<()>, Fault> {
+    ) -> Result<WriteResult<()>, ServiceError> {
         let organiser = caller.organiser()?;
         check_name("name", name.as_deref().unwrap_or_default())?;
         check_line("city", city.as_deref().unwrap_or_default())?;
         let (by, zone, texts) =
-            (organiser.user, zone.as_deref().map(time_zone).transpose()?, checked(OF_VENUE, &texts)?);
-        organiser.must_own(self.mirror.layout(venue).await?.organisation)?;
+            (organiser.user, zone.as_deref().map(time_zone).transpose()?, validate(VENUE_PROFILE_FIELDS, &texts)?);
+        organiser.require_owner(self.cache.layout(venue).await?.organisation)?;
 
         let update = UpdateVenue { by, venue, expected_version: None, name, city, country: None, map: None };
-        let mut done = self.tell_directory(by, key, DirectoryCommand::UpdateVenue(update)).await?;
+        let mut written = self.send_catalogue_update(by, key, DirectoryCommand::UpdateVenue(update)).await?;
         if let Some(time_zone) = zone {
             let describe = DirectoryCommand::DescribeVenue(DescribeVenue { by, venue, time_zone });
-            done.index = self.tell_directory(by, &key.step("time zone"), describe).await?.index;
+            written.index = self.send_catalogue_update(by, &key.step("time zone"), describe).await?.index;
         }
-        self.mirror.forget_venue(venue);
+        self.cache.evict_venue(venue);
         if !texts.is_empty() {
-            done.index = self.change_profile(by, &key.step("profile"), ProfileOf::Venue(venue), texts).await?.index;
+            written.index = self.update_profile(by, &key.step("profile"), ProfileOf::Venue(venue), texts).await?.index;
         }
-        Ok(done)
+        Ok(written)
     }
 
     /// Gives an event the picture in this file, or with `None` takes its picture away. The picture goes to a shard, and its
@@ -183,11 +183,11 @@ impl Desk {
         event: OwnEvent,
         key: &IdempotencyKey,
         file: Option<Bytes>,
-    ) -> Result<Done<()>, Fault> {
+    ) -> Result<WriteResult<()>, ServiceError> {
         let picture = match file {
             Some(file) => {
                 let made =
-                    self.file_work.run(move || vestibule_picture::prepare(&file)).await?.map_err(Fault::NoPicture)?;
+                    self.file_pool.run(move || vestibule_picture::prepare(&file)).await?.map_err(ServiceError::InvalidImage)?;
                 Some(Picture { small: made.small, large: made.large })
             }
             None => None,
@@ -195,18 +195,18 @@ impl Desk {
         let before = self.picture_name(event.id).await?;
         // All pictures of a house lie in one group, which keeps its quota. When the cluster gets more groups, that may be another:
         // one that is replaced stays where it was.
-        let of_house = self.group_of_house(event.house).await?;
-        let group = before.map_or(of_house, |name| name.group);
+        let of_organisation = self.organisation_home_group(event.organisation).await?;
+        let group = before.map_or(of_organisation, |name| name.group);
         let name = picture.as_ref().map(|picture| PictureName::of(group, picture).to_string());
         self.store_picture(event, group, key, picture).await?;
-        let texts = Profile::from([(PICTURE.to_owned(), name.unwrap_or_default())]);
-        self.change_profile(event.by, &key.step("name"), ProfileOf::Event(event.id), texts).await
+        let texts = Profile::from([(PICTURE_FIELD.to_owned(), name.unwrap_or_default())]);
+        self.update_profile(event.by, &key.step("name"), ProfileOf::Event(event.id), texts).await
     }
 
     /// The name of an event's picture, as of now.
-    pub(super) async fn picture_name(&self, event: EventId) -> Result<Option<PictureName>, Fault> {
+    pub(super) async fn picture_name(&self, event: EventId) -> Result<Option<PictureName>, ServiceError> {
         let profiles = self.cluster.profiles(vec![ProfileOf::Event(event)], Consistency::Linearizable).await?;
-        Ok(profiles.values().find_map(|profile| PictureName::parse(profile.get(PICTURE)?)))
+        Ok(profiles.values().find_map(|profile| PictureName::parse(profile.get(PICTURE_FIELD)?)))
     }
 
     pub(super) async fn store_picture(
@@ -215,38 +215,38 @@ impl Desk {
         group: GroupId,
         key: &IdempotencyKey,
         picture: Option<Picture>,
-    ) -> Result<(), Fault> {
-        let command = ShardCommand::PutPicture(PutPicture { organisation: event.house, event: event.id, picture });
-        self.cluster.shard(group, key.request(&*self.ids, event.by), command).await?.outcome()?;
+    ) -> Result<(), ServiceError> {
+        let command = ShardCommand::PutPicture(PutPicture { organisation: event.organisation, event: event.id, picture });
+        self.cluster.shard(group, key.request_id(&*self.ids, event.by), command).await?.outcome()?;
         Ok(())
     }
 
     /// The picture of an event, if it has one.
-    pub(crate) async fn see_picture(&self, id: EventId) -> Result<Option<Shown>, Fault> {
-        let bill = self.on_the_bill(id).await?;
-        let Some(name) = bill.text(ProfileOf::Event(id), PICTURE).and_then(PictureName::parse) else { return Ok(None) };
-        self.pictures.get(&self.cluster, bill.event.organisation, (id, name)).await
+    pub(crate) async fn get_picture(&self, id: EventId) -> Result<Option<CachedPicture>, ServiceError> {
+        let cached_event = self.cached_event(id).await?;
+        let Some(name) = cached_event.text(ProfileOf::Event(id), PICTURE_FIELD).and_then(PictureName::parse) else { return Ok(None) };
+        self.pictures.get(&self.cluster, cached_event.event.organisation, (id, name)).await
     }
 
-    async fn change_profile(
+    async fn update_profile(
         &self,
         by: UserId,
         key: &IdempotencyKey,
         of: ProfileOf,
         texts: Profile,
-    ) -> Result<Done<()>, Fault> {
-        self.tell_directory(by, key, DirectoryCommand::ChangeProfile(ChangeProfile { by, of, texts })).await
+    ) -> Result<WriteResult<()>, ServiceError> {
+        self.send_catalogue_update(by, key, DirectoryCommand::ChangeProfile(ChangeProfile { by, of, texts })).await
     }
 
     /// Sends a command that changes what pages say of some events.
-    async fn tell_directory(
+    async fn send_catalogue_update(
         &self,
         by: UserId,
         key: &IdempotencyKey,
         command: DirectoryCommand,
-    ) -> Result<Done<()>, Fault> {
-        let done = self.cluster.directory(key.request(&*self.ids, by), command).await?.done(None, |_| Ok(()))?;
-        self.playbill.forget_all();
-        Ok(done)
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let written = self.cluster.directory(key.request_id(&*self.ids, by), command).await?.into_write_result(None, |_| Ok(()))?;
+        self.event_cache.evict_all();
+        Ok(written)
     }
 }

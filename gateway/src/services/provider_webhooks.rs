@@ -1,50 +1,50 @@
 //! What providers send by themselves. A notice only says which payment to ask about, so a forged, old or repeated one can
 //! change nothing.
 
-use super::payment_polling::Aim;
-use super::provider_state::Prompt;
-use super::state::Desk;
-use crate::common::error::Fault;
+use super::payment_polling::PollAction;
+use super::provider_state::PollTrigger;
+use super::state::AppState;
+use crate::common::error::ServiceError;
 use futures::stream::{self, StreamExt};
 use vestibule_engine::{GroupId, OrderId, PaymentId, TransactionKind, TransactionState};
-use vestibule_payments::{Account, Notice};
+use vestibule_payments::{Account, WebhookEvent};
 
 /// How many groups are asked at once.
-const AT_ONCE: usize = 8;
+const CONCURRENCY: usize = 8;
 
-impl Desk {
+impl AppState {
     /// Takes a notice for the account with this name. After an accident the provider sends it again.
-    pub(crate) async fn take_notice(&self, name: &str, headers: &[(&str, &str)], body: &[u8]) -> Result<(), Fault> {
-        let account = self.account_named(name).ok_or(Fault::NoSuchAccount)?;
-        let notice = account.provider.notice(headers, body, self.clock.now());
-        self.metrics.notice(name, notice.is_ok());
-        match notice.map_err(Fault::BadNotice)? {
-            Some(notice) => self.look_again(&account, notice).await,
+    pub(crate) async fn handle_provider_webhook(&self, name: &str, headers: &[(&str, &str)], body: &[u8]) -> Result<(), ServiceError> {
+        let account = self.payment_account_by_name(name).ok_or(ServiceError::NoSuchAccount)?;
+        let event = account.provider.notice(headers, body, self.clock.now());
+        self.metrics.record_provider_webhook(name, event.is_ok());
+        match event.map_err(ServiceError::InvalidWebhook)? {
+            Some(event) => self.poll_after_webhook(&account, event).await,
             None => Ok(()),
         }
     }
 
-    pub(super) async fn look_again(&self, account: &Account, notice: Notice) -> Result<(), Fault> {
-        let Notice { reference, of_returns } = notice;
+    pub(super) async fn poll_after_webhook(&self, account: &Account, event: WebhookEvent) -> Result<(), ServiceError> {
+        let WebhookEvent { reference, of_returns } = event;
         // The account may take money for something else too.
-        let Some((order, id)) = self.find_reference(&reference).await? else { return Ok(()) };
-        if !self.providers.await_turn(order, Prompt::Notice { payment: id, of_returns }).await {
+        let Some((order, id)) = self.find_transaction_by_reference(&reference).await? else { return Ok(()) };
+        if !self.providers.await_poll_slot(order, PollTrigger::Webhook { payment: id, of_returns }).await {
             return Ok(());
         }
-        let (view, patience) = (self.money_of(order).await?, self.config.provider_patience());
+        let (view, timeout) = (self.get_order_transactions(order).await?, self.config.provider_timeout());
         let payment = view.dealings.get(id).filter(|it| it.kind == TransactionKind::Payment && it.way == account.name);
         match payment.map(|payment| payment.state) {
-            Some(TransactionState::Done) if of_returns => self.poll_returns(&view, (account, id), patience).await,
+            Some(TransactionState::Done) if of_returns => self.poll_refunds_and_disputes(&view, (account, id), timeout).await,
             Some(TransactionState::Done) | None => Ok(()),
-            Some(_) => self.poll_payment(&view, id, Aim::Learn, patience).await.map(drop),
+            Some(_) => self.poll_payment(&view, id, PollAction::Check, timeout).await.map(drop),
         }
     }
 
     /// The transaction with this reference. A group that does not answer matters only if no other has it.
-    async fn find_reference(&self, reference: &str) -> Result<Option<(OrderId, PaymentId)>, Fault> {
-        let groups = stream::iter(1..=self.mirror.group_count().await?);
+    async fn find_transaction_by_reference(&self, reference: &str) -> Result<Option<(OrderId, PaymentId)>, ServiceError> {
+        let groups = stream::iter(1..=self.cache.group_count().await?);
         let answers = groups.map(|group| self.cluster.referenced(GroupId(group), vec![reference.to_owned()]));
-        let (mut answers, mut nothing) = (answers.buffer_unordered(AT_ONCE), Ok(None));
+        let (mut answers, mut nothing) = (answers.buffer_unordered(CONCURRENCY), Ok(None));
         while let Some(answer) = answers.next().await {
             match answer.map(|found| found.into_iter().flatten().next()) {
                 Ok(Some(found)) => return Ok(Some(found)),

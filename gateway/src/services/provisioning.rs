@@ -1,12 +1,12 @@
 //! Puts showtimes on sale.
 
-use super::accessible_seats::opens_hours;
-use super::expected_demand::Crowd;
-use super::write_result::{Conclude, Done};
-use super::overlap::Named;
+use super::accessible_seats::initial_opens_hours;
+use super::expected_demand::ExpectedDemand;
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::overlap::OverlapResolution;
 use super::sale_settings::SaleChange;
-use super::state::Desk;
-use crate::common::error::{Fault, no_such_event, out_of_bounds, unexpected};
+use super::state::AppState;
+use crate::common::error::{ServiceError, no_such_event, out_of_bounds, unexpected};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::cache::Layout;
 use crate::tokens::Caller;
@@ -27,23 +27,23 @@ pub(crate) struct NewShowtime {
     pub(crate) prices: BTreeMap<String, Money>,
     pub(crate) sale: SaleChange,
     /// Others that the venue has at that time. With `None` they are not asked for.
-    pub(crate) named: Option<Named>,
-    pub(crate) crowd: Crowd,
+    pub(crate) overlaps: Option<OverlapResolution>,
+    pub(crate) crowd: ExpectedDemand,
 }
 
 /// What the directory is told about new showtimes besides their sale.
-pub(super) struct Scheduling<'a> {
+pub(super) struct SchedulingOptions<'a> {
     /// See [`SaleChange::accessible_opens_hours`]. Groups store them apart from the settings, and with them here another
     /// gateway can finish an interrupted showtime.
     pub(super) accessible: Option<Option<u32>>,
-    pub(super) named: Option<&'a Named>,
+    pub(super) overlaps: Option<&'a OverlapResolution>,
     /// The showtime of which they are copies.
     pub(super) original: Option<ShowtimeId>,
     /// Whether each is to have a group for itself.
     pub(super) is_hot: bool,
 }
 
-impl Desk {
+impl AppState {
     /// Puts a showtime on sale. The directory gives it an id and a group; [`set_up`](Self::set_up) does the rest. The
     /// request id of each step follows from the first, so a retry through any gateway finishes the steps that are left.
     pub(crate) async fn put_on_sale(
@@ -51,19 +51,19 @@ impl Desk {
         caller: Caller,
         key: &IdempotencyKey,
         new: NewShowtime,
-    ) -> Result<Done<Box<ShowtimeRecord>>, Fault> {
+    ) -> Result<WriteResult<Box<ShowtimeRecord>>, ServiceError> {
         let organiser = caller.organiser()?;
         let entry = self.find_event(new.event, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
-        organiser.must_own(entry.organisation)?;
-        let layout = self.mirror.layout(new.venue).await?;
-        organiser.must_own(layout.organisation)?;
-        let prices = prices_of(&layout, new.prices)?;
+        organiser.require_owner(entry.organisation)?;
+        let layout = self.cache.layout(new.venue).await?;
+        organiser.require_owner(layout.organisation)?;
+        let prices = prices_in_layout_order(&layout, new.prices)?;
         new.sale.check()?;
         let (accessible, by_address) = (new.sale.accessible_opens_hours, new.sale.limit_by_address);
-        let sale = sale_until(new.starts_at, new.sale, self.clock.now())?;
-        self.check_named(caller, new.named.as_ref()).await?;
+        let sale = new_sale_settings(new.starts_at, new.sale, self.clock.now())?;
+        self.check_overlap_resolution(caller, new.overlaps.as_ref()).await?;
 
-        let request = key.request(&*self.ids, organiser.user);
+        let request = key.request_id(&*self.ids, organiser.user);
         let schedule = Planned::Showtime(ScheduleShowtime {
             by: organiser.user,
             event: new.event,
@@ -72,37 +72,37 @@ impl Desk {
             starts_at: new.starts_at,
             prices,
             sale,
-            draw_secret: self.draw_secret(),
+            draw_secret: self.generate_draw_secret(),
         });
-        let how = Scheduling { accessible, named: new.named.as_ref(), original: None, is_hot: new.crowd.is_hot() };
-        let applied = self.schedule(request, schedule, &layout, how).await?;
-        self.note_layout(new.venue, &applied.result);
+        let options = SchedulingOptions { accessible, overlaps: new.overlaps.as_ref(), original: None, is_hot: new.crowd.is_hot() };
+        let applied = self.schedule_showtimes(request, schedule, &layout, options).await?;
+        self.evict_stale_layout(new.venue, &applied.result);
         if applied.result == Err(Refusal::VenueTaken) {
-            return Err(self.venue_taken(new.venue, &[new.starts_at]).await);
+            return Err(self.venue_conflict_error(new.venue, &[new.starts_at]).await);
         }
-        let done = applied.done(None, |outcome| match outcome {
+        let written = applied.into_write_result(None, |outcome| match outcome {
             Outcome::ShowtimeStored { showtime } => Ok(showtime),
             other => Err(other),
         })?;
-        self.set_up(request, &done.value, &layout, accessible).await?;
+        self.provision_showtime(request, &written.value, &layout, accessible).await?;
         if by_address == Some(true) {
-            self.change_limit_by_address(caller, done.value.showtime, key, by_address).await?;
+            self.update_email_limit(caller, written.value.showtime, key, by_address).await?;
         }
-        Ok(done)
+        Ok(written)
     }
 
     /// Schedules showtimes in the directory.
-    pub(super) async fn schedule(
+    pub(super) async fn schedule_showtimes(
         &self,
         request: RequestId,
         planned: Planned,
         layout: &Layout,
-        Scheduling { accessible, named, original, is_hot }: Scheduling<'_>,
-    ) -> Result<Applied, Fault> {
+        SchedulingOptions { accessible, overlaps: named, original, is_hot }: SchedulingOptions<'_>,
+    ) -> Result<Applied, ServiceError> {
         if named.is_some() || original.is_some() || is_hot {
-            let Named { alongside: beside, replaces: replaced } = named.cloned().unwrap_or_default();
+            let OverlapResolution { alongside: beside, replaces: replaced } = named.cloned().unwrap_or_default();
             let (names_all, replaces) = (named.is_some(), !replaced.is_empty());
-            let (hours, planned) = (opens_hours(layout, accessible), planned.clone());
+            let (hours, planned) = (initial_opens_hours(layout, accessible), planned.clone());
             let overlapping = ScheduleOverlapping { beside, replaced, names_all, original, hours, is_hot, planned };
             match self.cluster.directory(request, DirectoryCommand::ScheduleOverlapping(overlapping)).await {
                 // Until all nodes know the command, showtimes may overlap anyway, none can take anything over, and all share their groups.
@@ -116,7 +116,7 @@ impl Desk {
                 applied => return Ok(applied?),
             }
         }
-        if let Some(hours) = opens_hours(layout, accessible) {
+        if let Some(hours) = initial_opens_hours(layout, accessible) {
             let planned = planned.clone();
             let command = DirectoryCommand::ScheduleAccessible(ScheduleAccessible { hours, planned });
             match self.cluster.directory(request, command).await {
@@ -133,7 +133,7 @@ impl Desk {
     }
 
     /// The secret of a draw, which no buyer may know before the line opens.
-    pub(super) fn draw_secret(&self) -> [u8; 32] {
+    pub(super) fn generate_draw_secret(&self) -> [u8; 32] {
         let mut secret = [0; 32];
         secret[..16].copy_from_slice(&self.ids.draw().to_be_bytes());
         secret[16..].copy_from_slice(&self.ids.draw().to_be_bytes());
@@ -142,25 +142,25 @@ impl Desk {
 
     /// If the layout of a venue was not the expected version, drops the cached one, so that a retry reads the current
     /// one.
-    pub(super) fn note_layout(&self, venue: VenueId, result: &Result<Outcome, Refusal>) {
+    pub(super) fn evict_stale_layout(&self, venue: VenueId, result: &Result<Outcome, Refusal>) {
         if matches!(result, Err(Refusal::VersionMismatch { .. })) {
-            self.mirror.forget_layout(venue);
+            self.cache.evict_layout(venue);
         }
     }
 
     /// Takes a scheduled showtime to its sale: the group creates it and stores what is not in its settings, then the
     /// directory activates it. Repeating this changes nothing.
-    pub(super) async fn set_up(
+    pub(super) async fn provision_showtime(
         &self,
         request: RequestId,
         record: &ShowtimeRecord,
         layout: &Layout,
         accessible: Option<Option<u32>>,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), ServiceError> {
         let showtime = record.showtime;
         let inheritance = self.cluster.inherit(showtime).await?;
         for &(old, index) in inheritance.ended() {
-            self.mirror.showtime(old).await?.changed(index);
+            self.cache.showtime(old).await?.record_change(index);
         }
         let create = ShardCommand::CreateShowtime(CreateShowtime {
             showtime,
@@ -177,21 +177,21 @@ impl Desk {
         for command in inheritance.blocks(showtime, &layout.map) {
             self.cluster.shard(showtime.group(), RequestId(self.ids.draw()), command).await?.outcome()?;
         }
-        self.begin_accessible(step(request, "accessible"), showtime, layout, accessible).await?;
+        self.init_accessible_hours(step(request, "accessible"), showtime, layout, accessible).await?;
         // Activation only goes forward, so it does no harm if somebody else has done it.
         let activate = DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None });
         match self.cluster.directory(step(request, "activate"), activate).await?.outcome()? {
             Outcome::ShowtimeStored { .. } => {}
             other => return Err(unexpected(&other)),
         }
-        self.mirror.appeared(showtime);
-        self.playbill.forget(record.event);
+        self.cache.record_created(showtime);
+        self.event_cache.evict(record.event);
         Ok(())
     }
 }
 
 /// The settings of a new sale. By default it ends when the show begins.
-fn sale_until(starts_at: Timestamp, input: SaleChange, now: Timestamp) -> Result<Sale, Fault> {
+fn new_sale_settings(starts_at: Timestamp, input: SaleChange, now: Timestamp) -> Result<Sale, ServiceError> {
     if starts_at <= now {
         return Err(out_of_bounds("startsAt", format!("{} has passed", time_text(starts_at))));
     }
@@ -207,11 +207,11 @@ fn sale_until(starts_at: Timestamp, input: SaleChange, now: Timestamp) -> Result
 }
 
 /// One price for every category, in the order of the layout.
-pub(super) fn prices_of(layout: &Layout, mut given: BTreeMap<String, Money>) -> Result<Vec<Money>, Fault> {
+pub(super) fn prices_in_layout_order(layout: &Layout, mut given: BTreeMap<String, Money>) -> Result<Vec<Money>, ServiceError> {
     let mut prices = Vec::with_capacity(layout.map.categories.len());
     for category in &layout.map.categories {
-        let missing = || Fault::PriceMissing { category: category.name.clone() };
+        let missing = || ServiceError::PriceMissing { category: category.name.clone() };
         prices.push(given.remove(&category.name).ok_or_else(missing)?);
     }
-    given.into_keys().next().map_or(Ok(prices), |category| Err(Fault::UnknownCategory { category }))
+    given.into_keys().next().map_or(Ok(prices), |category| Err(ServiceError::UnknownCategory { category }))
 }

@@ -1,8 +1,8 @@
 //! The line: joining it, being admitted, leaving it.
 
-use super::write_result::{Conclude, Done};
-use super::state::Desk;
-use crate::common::error::{Fault, no_such_showtime, no_such_ticket};
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::state::AppState;
+use crate::common::error::{ServiceError, no_such_showtime, no_such_ticket};
 use crate::common::idempotency::IdempotencyKey;
 use crate::cache::Showtime;
 use crate::tokens::{Caller, Grant, PlaceGrant};
@@ -12,83 +12,83 @@ use vestibule_engine::{
 };
 
 /// A place in line, new or existing.
-pub(crate) struct Queued {
+pub(crate) struct QueueJoinResult {
     pub(crate) ticket: Box<TicketView>,
     /// Whether it is new.
     pub(crate) joined: bool,
 }
 
-impl Desk {
+impl AppState {
     /// Gives the caller a place in line, or returns the one they have.
     pub(crate) async fn join_queue(
         &self,
         caller: Caller,
         showtime: ShowtimeId,
         key: &IdempotencyKey,
-    ) -> Result<Done<Queued>, Fault> {
+    ) -> Result<WriteResult<QueueJoinResult>, ServiceError> {
         let user = caller.buyer()?;
-        if !caller.opens(showtime) {
-            return Err(Fault::WrongToken("this token is for another line"));
+        if !caller.covers_showtime(showtime) {
+            return Err(ServiceError::WrongToken("this token is for another line"));
         }
-        self.mirror.check_group(showtime.group(), no_such_showtime).await?;
+        self.cache.check_group(showtime.group(), no_such_showtime).await?;
         let applied = if caller.has_credentials() {
-            Box::pin(self.qualify(caller, showtime, Default::default(), Some(key))).await?
+            Box::pin(self.submit_gate_credentials(caller, showtime, Default::default(), Some(key))).await?
         } else {
             let command = ShardCommand::JoinQueue(JoinQueue { showtime, user });
-            self.cluster.shard(showtime.group(), key.request(&*self.ids, user), command).await?
+            self.cluster.shard(showtime.group(), key.request_id(&*self.ids, user), command).await?
         };
-        let done = applied.done(None, |outcome| match outcome {
+        let written = applied.into_write_result(None, |outcome| match outcome {
             Outcome::Queued { ticket, joined } => Ok((ticket, joined)),
             other => Err(other),
         })?;
-        self.presence.saw(&done.value.0);
-        let id = TicketId { showtime, number: done.value.0.number };
-        self.mirror.ticket_changed(id, done.index);
-        Ok(done.map(|(ticket, joined)| Queued { ticket, joined }))
+        self.presence.record_ticket(&written.value.0);
+        let id = TicketId { showtime, number: written.value.0.number };
+        self.cache.record_ticket_change(id, written.index);
+        Ok(written.map(|(ticket, joined)| QueueJoinResult { ticket, joined }))
     }
 
     /// When a show begins; 0 if that is not known now.
-    pub(crate) async fn starts_at(&self, showtime: ShowtimeId) -> Timestamp {
-        self.mirror.showtime(showtime).await.map_or(Timestamp::default(), |showtime| showtime.starts_at())
+    pub(crate) async fn showtime_start(&self, showtime: ShowtimeId) -> Timestamp {
+        self.cache.showtime(showtime).await.map_or(Timestamp::default(), |showtime| showtime.starts_at())
     }
 
     /// What a link opens that carries the caller's place, holds and orders in a showtime to another device.
-    pub(crate) async fn share_ticket(&self, caller: Caller, ticket: TicketId) -> Result<PlaceGrant, Fault> {
-        let ticket = self.see_ticket(caller, ticket).await?;
-        let showtime = self.mirror.showtime(ticket.showtime).await?;
-        self.share_place(caller, &ticket, &showtime)
+    pub(crate) async fn share_queue_ticket(&self, caller: Caller, ticket: TicketId) -> Result<PlaceGrant, ServiceError> {
+        let ticket = self.get_queue_ticket(caller, ticket).await?;
+        let showtime = self.cache.showtime(ticket.showtime).await?;
+        self.queue_position_grant(caller, &ticket, &showtime)
     }
 
     /// The same for a ticket of the caller that was just read.
-    pub(crate) fn share_place(
+    pub(crate) fn queue_position_grant(
         &self,
         caller: Caller,
         ticket: &TicketView,
         showtime: &Showtime,
-    ) -> Result<PlaceGrant, Fault> {
+    ) -> Result<PlaceGrant, ServiceError> {
         // Only for callers who may buy already: a token must not be exchanged for a stronger one.
         if !matches!(caller.grant, Grant::Access { .. } | Grant::Place { .. }) {
-            return Err(Fault::WrongToken("this needs an access token"));
+            return Err(ServiceError::WrongToken("this needs an access token"));
         }
         let id = TicketId { showtime: ticket.showtime, number: ticket.number };
-        let (position, starts_at) = (self.mirror.ticket_position(id), showtime.starts_at());
+        let (position, starts_at) = (self.cache.ticket_log_index(id), showtime.starts_at());
         Ok(PlaceGrant { owner: caller, ticket: id, position, starts_at })
     }
 
     /// The caller's ticket, from any replica that has applied the last change of it that is known here.
-    pub(crate) async fn see_ticket(&self, caller: Caller, ticket: TicketId) -> Result<TicketView, Fault> {
+    pub(crate) async fn get_queue_ticket(&self, caller: Caller, ticket: TicketId) -> Result<TicketView, ServiceError> {
         let user = caller.holder_of(ticket)?;
-        self.mirror.check_group(ticket.showtime.group(), no_such_ticket).await?;
+        self.cache.check_group(ticket.showtime.group(), no_such_ticket).await?;
         let joined_at = match caller.grant {
             Grant::Ticket { position, .. } | Grant::Place { position, .. } => position,
             Grant::Access { .. } | Grant::Admission { .. } => 0,
         };
-        let index = joined_at.max(self.mirror.ticket_position(ticket));
+        let index = joined_at.max(self.cache.ticket_log_index(ticket));
         let query = ShardQuery::Ticket { showtime: ticket.showtime, number: ticket.number };
         let pick = |answer| if let ShardAnswer::Ticket(ticket) = answer { ticket } else { None };
         let found = self.cluster.find_in_shard(ticket.showtime.group(), &query, index, pick).await?;
         let ticket = found.map(|(ticket, _)| ticket).filter(|ticket| ticket.user == user).ok_or_else(no_such_ticket)?;
-        self.presence.saw(&ticket);
+        self.presence.record_ticket(&ticket);
         Ok(ticket)
     }
 
@@ -98,10 +98,10 @@ impl Desk {
         caller: Caller,
         ticket: TicketId,
         key: &IdempotencyKey,
-    ) -> Result<Done<Timestamp>, Fault> {
+    ) -> Result<WriteResult<Timestamp>, ServiceError> {
         let TicketId { showtime, number } = ticket;
         let user = caller.holder_of(ticket)?;
-        self.admit(caller, ticket, key, ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket: number }))
+        self.send_admission_command(caller, ticket, key, ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket: number }))
             .await
     }
 
@@ -111,31 +111,31 @@ impl Desk {
         caller: Caller,
         ticket: TicketId,
         key: &IdempotencyKey,
-    ) -> Result<Done<Timestamp>, Fault> {
+    ) -> Result<WriteResult<Timestamp>, ServiceError> {
         let TicketId { showtime, number } = ticket;
         let user = caller.holder_of(ticket)?;
-        self.admit(caller, ticket, key, ShardCommand::ExtendSession(ExtendSession { showtime, user, ticket: number }))
+        self.send_admission_command(caller, ticket, key, ShardCommand::ExtendSession(ExtendSession { showtime, user, ticket: number }))
             .await
     }
 
     /// Sends a command that answers with a session.
-    async fn admit(
+    async fn send_admission_command(
         &self,
         caller: Caller,
         ticket: TicketId,
         key: &IdempotencyKey,
         command: ShardCommand,
-    ) -> Result<Done<Timestamp>, Fault> {
+    ) -> Result<WriteResult<Timestamp>, ServiceError> {
         let (showtime, user) = (ticket.showtime, caller.holder_of(ticket)?);
-        self.mirror.check_group(showtime.group(), no_such_ticket).await?;
-        let applied = self.cluster.shard(showtime.group(), key.request(&*self.ids, user), command).await?;
-        self.mirror.ticket_changed(ticket, applied.position.index);
-        let done = applied.done(None, |outcome| match outcome {
+        self.cache.check_group(showtime.group(), no_such_ticket).await?;
+        let applied = self.cluster.shard(showtime.group(), key.request_id(&*self.ids, user), command).await?;
+        self.cache.record_ticket_change(ticket, applied.position.index);
+        let written = applied.into_write_result(None, |outcome| match outcome {
             Outcome::Claimed { ticket, expires_at } => Ok((ticket, expires_at)),
             other => Err(other),
         })?;
-        self.presence.saw(&done.value.0);
-        Ok(done.map(|(_, expires_at)| expires_at))
+        self.presence.record_ticket(&written.value.0);
+        Ok(written.map(|(_, expires_at)| expires_at))
     }
 
     /// Gives up a place in line.
@@ -144,27 +144,27 @@ impl Desk {
         caller: Caller,
         ticket: TicketId,
         key: &IdempotencyKey,
-    ) -> Result<Done<()>, Fault> {
+    ) -> Result<WriteResult<()>, ServiceError> {
         let TicketId { showtime, number } = ticket;
         let user = caller.holder_of(ticket)?;
-        self.mirror.check_group(showtime.group(), no_such_ticket).await?;
+        self.cache.check_group(showtime.group(), no_such_ticket).await?;
         let command = ShardCommand::LeaveQueue(LeaveQueue { showtime, user, ticket: number });
-        let applied = self.cluster.shard(showtime.group(), key.request(&*self.ids, user), command).await?;
-        self.mirror.ticket_changed(ticket, applied.position.index);
-        applied.done(None, |_| Ok(()))
+        let applied = self.cluster.shard(showtime.group(), key.request_id(&*self.ids, user), command).await?;
+        self.cache.record_ticket_change(ticket, applied.position.index);
+        applied.into_write_result(None, |_| Ok(()))
     }
 
     /// Whether a ticket of the caller that was just read has missed its call, and keeps its place.
-    pub(crate) async fn keeps_place(&self, ticket: TicketId) -> Result<bool, Fault> {
+    pub(crate) async fn keeps_queue_position(&self, ticket: TicketId) -> Result<bool, ServiceError> {
         Ok(self.cluster.keeps_place(ticket).await?)
     }
 
     /// For how long nothing can happen to a ticket that waits for the opening.
-    pub(crate) async fn quiet_for(&self, ticket: &TicketView) -> Option<Millis> {
+    pub(crate) async fn time_until_opening(&self, ticket: &TicketView) -> Option<Millis> {
         if ticket.state != TicketState::Prequeue {
             return None;
         }
-        let showtime = self.mirror.showtime(ticket.showtime).await.ok()?;
+        let showtime = self.cache.showtime(ticket.showtime).await.ok()?;
         let opens_at = match showtime.opens_at() {
             Some(opens_at) => opens_at,
             None => showtime.status().await.ok()?.view.sale.opens_at?,

@@ -1,9 +1,9 @@
 //! How somebody in line wants to hear of their turn.
 
-use super::write_result::{Conclude, Done};
-use super::emails::code_of;
-use super::state::Desk;
-use crate::common::error::{Fault, out_of_bounds};
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::emails::to_language_code;
+use super::state::AppState;
+use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::{self, check_line};
 use crate::tokens::Caller;
@@ -15,14 +15,14 @@ const DAY: Millis = Millis(24 * 60 * 60_000);
 
 /// The ways as they were typed.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct Ways<'a> {
+pub(crate) struct ContactMethods<'a> {
     pub(crate) email: Option<&'a str>,
     pub(crate) phone: Option<&'a str>,
     pub(crate) push: Option<&'a str>,
 }
 
 /// A telephone number as E.164 writes it. Without its country it could be anybody's.
-fn phone(typed: &str) -> Result<String, Fault> {
+fn phone(typed: &str) -> Result<String, ServiceError> {
     let plain: String =
         typed.replace("(0)", "").chars().filter(|it| !it.is_whitespace() && !"-/().".contains(*it)).collect();
     let digits = plain.strip_prefix('+').or_else(|| plain.strip_prefix("00"));
@@ -32,31 +32,31 @@ fn phone(typed: &str) -> Result<String, Fault> {
     digits.filter(is_number).map(|digits| format!("+{digits}")).ok_or_else(wrong)
 }
 
-impl Desk {
+impl AppState {
     /// The contact that the caller has left.
-    pub(crate) async fn see_contact(&self, caller: Caller, ticket: TicketId) -> Result<Option<Contact>, Fault> {
-        self.see_ticket(caller, ticket).await?;
+    pub(crate) async fn get_queue_contact(&self, caller: Caller, ticket: TicketId) -> Result<Option<Contact>, ServiceError> {
+        self.get_queue_ticket(caller, ticket).await?;
         Ok(self.cluster.contact(ticket, Consistency::Linearizable).await?.map(|found| found.1))
     }
 
     /// Stores the caller's contact in place of the last. Without any way it is removed.
-    pub(crate) async fn leave_contact(
+    pub(crate) async fn set_queue_contact(
         &self,
         caller: Caller,
         ticket: TicketId,
         key: &IdempotencyKey,
-        ways: Ways<'_>,
+        methods: ContactMethods<'_>,
         language: Language,
-    ) -> Result<Done<Option<Contact>>, Fault> {
-        let (email, phone) = (ways.email.map(validation::address).transpose()?, ways.phone.map(phone).transpose()?);
-        ways.push.map(|push| check_line("push", push)).transpose()?;
+    ) -> Result<WriteResult<Option<Contact>>, ServiceError> {
+        let (email, phone) = (methods.email.map(validation::parse_email).transpose()?, methods.phone.map(phone).transpose()?);
+        methods.push.map(|push| check_line("push", push)).transpose()?;
         // The message has a link to the place, so this needs what that link needs.
-        let (grant, group) = (self.share_ticket(caller, ticket).await?, ticket.showtime.group());
-        let relayed = self.relayed_now(group).await?;
+        let (grant, group) = (self.share_queue_ticket(caller, ticket).await?, ticket.showtime.group());
+        let relayed = self.fetch_relay_capabilities(group).await?;
         let asked =
-            [("mail", ways.email, relayed.mail), ("SMS", ways.phone, relayed.sms), ("push", ways.push, relayed.push)];
+            [("mail", methods.email, relayed.mail), ("SMS", methods.phone, relayed.sms), ("push", methods.push, relayed.push)];
         if let Some((what, ..)) = asked.into_iter().find(|(_, given, is_sent)| given.is_some() && !is_sent) {
-            return Err(Fault::NotRelayed(what));
+            return Err(ServiceError::NotRelayed(what));
         }
         let mut contact = None;
         if asked.iter().any(|(_, given, _)| given.is_some()) {
@@ -65,17 +65,17 @@ impl Desk {
             let code = self.tokens.ring().await?.place_code(&crate::tokens::PlaceGrant { position: 0, ..grant }, until);
             let place_code = code.filter(|_| until > self.clock.now()).unwrap_or_default();
             contact = Some(Contact {
-                language: code_of(language),
+                language: to_language_code(language),
                 email,
                 phone,
-                push: ways.push.map(str::to_owned),
+                push: methods.push.map(str::to_owned),
                 place_code,
             });
         }
         let ask = PutContact { showtime: ticket.showtime, user: caller.user, contact: contact.clone() };
         let applied =
-            self.cluster.shard(group, key.request(&*self.ids, caller.user), ShardCommand::PutContact(ask)).await?;
-        applied.done(None, |_| Ok(contact))
+            self.cluster.shard(group, key.request_id(&*self.ids, caller.user), ShardCommand::PutContact(ask)).await?;
+        applied.into_write_result(None, |_| Ok(contact))
     }
 }
 

@@ -8,13 +8,13 @@
 //!                                └─▶ refund?  ──returns, refund─▶ RecordRefund, or it is pending
 //! ```
 
-use super::refund_processing::Route;
-use super::payment_polling::Aim;
+use super::refund_processing::RefundRoute;
+use super::payment_polling::PollAction;
 use super::poll_schedule;
-use super::state::Desk;
+use super::state::AppState;
 use crate::common::config::PROVIDER_CALL_MAX;
-use crate::common::error::Fault;
-use crate::common::metrics::Reconciled;
+use crate::common::error::ServiceError;
+use crate::common::metrics::ReconcileOutcome;
 use futures::stream::{self, FuturesUnordered, StreamExt};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -27,61 +27,61 @@ use vestibule_engine::{
 
 /// The time between two rounds over all groups, and by how much it is shortened at random: gateways that were started
 /// together should not ask together.
-const ROUND_EVERY: Duration = Duration::from_secs(5);
-const ROUND_SPREAD_MS: u128 = 1_000;
+const ROUND_INTERVAL: Duration = Duration::from_secs(5);
+const ROUND_JITTER_MS: u128 = 1_000;
 /// The least pause between two looks at a group, even if there is more to do.
 const PAUSE_MIN: Duration = Duration::from_millis(100);
 /// How many groups are reconciled at once, and how many orders of each.
-const GROUPS_AT_ONCE: usize = 4;
-const AT_ONCE: usize = 8;
+const GROUP_CONCURRENCY: usize = 4;
+const ORDER_CONCURRENCY: usize = 8;
 /// How long the gateway that began a payment has to record it, or its reference.
 const POLL_AFTER: Millis = Millis(10_000);
 
 /// What a look at one page of a group has found.
-struct Swept {
+struct SweepResult {
     /// After which order there is more.
     next: Option<OrderId>,
     /// How many orders of the group owe money.
     owing: u64,
 }
 
-impl Desk {
+impl AppState {
     /// Reconciles payments for ever. A group that is slow holds up no other.
-    pub(crate) async fn reconcile(&self) {
+    pub(crate) async fn run_reconciler(&self) {
         // The groups that wait for a look, where it begins, and whether something is known to be due there.
         let mut waiting = BTreeMap::<GroupId, (Option<OrderId>, bool)>::new();
         let (mut sweeping, mut busy, mut owing) = (FuturesUnordered::new(), BTreeSet::new(), BTreeMap::new());
         let (mut next_round, mut last) = (Instant::now(), GroupId::DIRECTORY);
         loop {
-            while busy.len() < GROUPS_AT_ONCE {
+            while busy.len() < GROUP_CONCURRENCY {
                 // In turn, so that groups with much to do starve no other.
                 let mut in_turn = waiting.range(last..).chain(&waiting).filter(|(group, _)| !busy.contains(*group));
-                let Some((&group, &(after, is_soon))) = in_turn.next() else { break };
+                let Some((&group, &(after, has_due_work))) = in_turn.next() else { break };
                 last = GroupId(group.0 + 1);
                 waiting.remove(&group);
                 busy.insert(group);
-                sweeping.push(async move { (group, self.reconcile_group(group, after, is_soon).await) });
+                sweeping.push(async move { (group, self.reconcile_group(group, after, has_due_work).await) });
             }
             tokio::select! {
                 biased;
                 Some((group, swept)) = sweeping.next() => {
                     busy.remove(&group);
                     match swept {
-                        Ok(Swept { next, owing: count }) => {
+                        Ok(SweepResult { next, owing: count }) => {
                             waiting.extend(next.map(|next| (group, (Some(next), true))));
                             owing.insert(group, count);
                             self.metrics.refunds_due(owing.values().sum());
                         }
-                        Err(Fault::Cluster(CallError::Upgrading)) => {}
-                        Err(fault) => tracing::debug!(%group, code = %fault.code(), "payments could not be reconciled"),
+                        Err(ServiceError::Cluster(CallError::Upgrading)) => {}
+                        Err(error) => tracing::debug!(%group, code = %error.code(), "payments could not be reconciled"),
                     }
                 }
                 () = tokio::time::sleep_until(next_round) => {
                     for group in self.shard_groups().await {
                         waiting.entry(group).or_default();
                     }
-                    let earlier = Duration::from_millis((self.ids.draw() % ROUND_SPREAD_MS) as u64);
-                    next_round = Instant::now() + ROUND_EVERY - earlier;
+                    let earlier = Duration::from_millis((self.ids.draw() % ROUND_JITTER_MS) as u64);
+                    next_round = Instant::now() + ROUND_INTERVAL - earlier;
                 }
                 () = self.due_groups.added.notified() => {
                     self.due_groups.take().into_iter().for_each(|group| waiting.entry(group).or_default().1 = true);
@@ -98,29 +98,29 @@ impl Desk {
     }
 
     /// Reconciles a page of orders.
-    async fn reconcile_group(&self, group: GroupId, after: Option<OrderId>, is_soon: bool) -> Result<Swept, Fault> {
-        if is_soon {
+    async fn reconcile_group(&self, group: GroupId, after: Option<OrderId>, has_due_work: bool) -> Result<SweepResult, ServiceError> {
+        if has_due_work {
             tokio::time::sleep(PAUSE_MIN).await;
         }
         let filter = MoneyFilter { due_at: Some(self.clock.now()), owed_by: None, after };
         // Usually there is nothing to do, and any replica can say so. Decisions need the current state.
-        if !is_soon {
+        if !has_due_work {
             let page = self.cluster.money_due(group, filter, Consistency::AppliedMin(0)).await?;
             if page.orders.is_empty() {
-                return Ok(Swept { next: page.next, owing: page.owing });
+                return Ok(SweepResult { next: page.next, owing: page.owing });
             }
         }
         let page = self.cluster.money_due(group, filter, Consistency::Linearizable).await?;
         let reconcile = async |view: MoneyView| {
             if let Some((payment, begun_at)) = view.payment {
-                self.note_reconciled(&view, payment, self.reconcile_payment(&view, payment, begun_at).await);
+                self.record_reconciliation(&view, payment, self.reconcile_payment(&view, payment, begun_at).await);
             }
             if let Some(due) = view.refund.filter(|due| due.from <= self.clock.now()) {
-                self.note_reconciled(&view, due.refund, self.reconcile_refund(&view, due).await);
+                self.record_reconciliation(&view, due.refund, self.reconcile_refund(&view, due).await);
             }
         };
-        stream::iter(page.orders).for_each_concurrent(AT_ONCE, reconcile).await;
-        Ok(Swept { next: page.next, owing: page.owing })
+        stream::iter(page.orders).for_each_concurrent(ORDER_CONCURRENCY, reconcile).await;
+        Ok(SweepResult { next: page.next, owing: page.owing })
     }
 
     async fn reconcile_payment(
@@ -128,35 +128,35 @@ impl Desk {
         view: &MoneyView,
         id: PaymentId,
         begun_at: Timestamp,
-    ) -> Result<Option<Reconciled>, Fault> {
+    ) -> Result<Option<ReconcileOutcome>, ServiceError> {
         let (now, known) = (self.clock.now(), view.dealings.get(id));
         let page = known.filter(|known| !known.reference.is_empty());
         if page.is_none() && now < begun_at + POLL_AFTER {
             return Ok(None);
         }
         // While the settings are being changed, another gateway may have the account.
-        let is_ours = known.is_none_or(|known| self.account_named(&known.way).is_some());
-        let until = poll_schedule::payment(&view.order, page, page.map_or(begun_at, |page| page.begun_at), now);
-        if is_ours && !self.take_look(view, id, until).await? {
+        let is_ours = known.is_none_or(|known| self.payment_account_by_name(&known.way).is_some());
+        let until = poll_schedule::next_payment_poll(&view.order, page, page.map_or(begun_at, |page| page.begun_at), now);
+        if is_ours && !self.acquire_poll_lease(view, id, until).await? {
             return Ok(None);
         }
-        let is_over = page.is_some_and(|page| poll_schedule::is_over(&view.order, page, now));
-        self.poll_payment(view, id, if is_over { Aim::End } else { Aim::Learn }, PROVIDER_CALL_MAX).await
+        let is_over = page.is_some_and(|page| poll_schedule::should_cancel(&view.order, page, now));
+        self.poll_payment(view, id, if is_over { PollAction::Cancel } else { PollAction::Check }, PROVIDER_CALL_MAX).await
     }
 
-    async fn reconcile_refund(&self, view: &MoneyView, due: DueRefund) -> Result<Option<Reconciled>, Fault> {
-        if let Route::ByHand(_) | Route::Disputed = self.route(self.house_of(view).await?, view, &due) {
+    async fn reconcile_refund(&self, view: &MoneyView, due: DueRefund) -> Result<Option<ReconcileOutcome>, ServiceError> {
+        if let RefundRoute::Manual(_) | RefundRoute::Disputed = self.refund_route(self.order_organisation(view).await?, view, &due) {
             return Ok(None);
         }
         let is_pending = view.dealings.get(due.refund).is_some_and(|it| it.state == TransactionState::Pending);
-        if !self.take_look(view, due.refund, poll_schedule::refund(due.from, is_pending, self.clock.now())).await? {
+        if !self.acquire_poll_lease(view, due.refund, poll_schedule::next_refund_poll(due.from, is_pending, self.clock.now())).await? {
             return Ok(None);
         }
-        self.pay_refund(view, due).await
+        self.issue_refund(view, due).await
     }
 
     /// Whether this gateway is the one that asks now.
-    async fn take_look(&self, view: &MoneyView, id: PaymentId, until: Timestamp) -> Result<bool, Fault> {
+    async fn acquire_poll_lease(&self, view: &MoneyView, id: PaymentId, until: Timestamp) -> Result<bool, ServiceError> {
         let order = view.order.order;
         let take = ShardCommand::TakeLook(TakeLook { order, id, until });
         match self.cluster.shard(order.group(), RequestId(self.ids.draw()), take).await {
@@ -165,7 +165,7 @@ impl Desk {
         }
     }
 
-    fn note_reconciled(&self, view: &MoneyView, payment: PaymentId, reconciled: Result<Option<Reconciled>, Fault>) {
+    fn record_reconciliation(&self, view: &MoneyView, payment: PaymentId, reconciled: Result<Option<ReconcileOutcome>, ServiceError>) {
         let order = view.order.order;
         let reconciled = match reconciled {
             Ok(None) => return,
@@ -173,11 +173,11 @@ impl Desk {
                 tracing::debug!(%order, %payment, reconciled = reconciled.as_str(), "a payment under way was reconciled");
                 reconciled
             }
-            Err(fault) if fault.is_accident() => Reconciled::Unanswered,
-            Err(fault) => {
+            Err(error) if error.is_server_error() => ReconcileOutcome::Unanswered,
+            Err(error) => {
                 // The provider has moved money, but the engine refuses to record it.
-                tracing::error!(%order, %payment, code = %fault.code(), "money cannot be booked: {fault}");
-                Reconciled::Unanswered
+                tracing::error!(%order, %payment, code = %error.code(), "money cannot be booked: {error}");
+                ReconcileOutcome::Unanswered
             }
         };
         self.metrics.reconciled(reconciled);

@@ -1,10 +1,10 @@
 //! Refunds by the organiser, with or without taking places back.
 
-use super::write_result::{Conclude, Done};
+use super::write_result::{IntoWriteResult, WriteResult};
 use super::holds::{SeatRequest, seat_ids};
-use super::orders::{OrderHere, ordered};
-use super::state::Desk;
-use crate::common::error::Fault;
+use super::orders::{OrderWithShowtime, extract_order};
+use super::state::AppState;
+use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::cache::Layout;
 use crate::tokens::Caller;
@@ -14,7 +14,7 @@ use vestibule_engine::{
 
 /// What a refund is for, with seats and areas by name.
 #[derive(Debug, Clone)]
-pub(crate) enum Part {
+pub(crate) enum RefundSelection {
     /// For the whole order.
     Whole,
     /// These seats, by name.
@@ -25,14 +25,14 @@ pub(crate) enum Part {
     Amount(Money),
 }
 
-impl Part {
-    fn of_order(self, layout: &Layout) -> Result<OrderPart, Fault> {
+impl RefundSelection {
+    fn into_order_part(self, layout: &Layout) -> Result<OrderPart, ServiceError> {
         Ok(match self {
             Self::Whole => OrderPart::Whole,
             Self::Seats(labels) => OrderPart::Seats(seat_ids(&labels, layout)?),
-            Self::Area { area, quantity } => match (SeatRequest::Area { area, quantity }).choice(layout)? {
+            Self::Area { area, quantity } => match (SeatRequest::Area { area, quantity }).into_choice(layout)? {
                 SeatChoice::Area { area, quantity } => OrderPart::Area { area, quantity },
-                other => return Err(Fault::internal(format!("places of an area are {other:?}"))),
+                other => return Err(ServiceError::internal(format!("places of an area are {other:?}"))),
             },
             Self::Amount(amount) => OrderPart::Amount(amount),
         })
@@ -41,44 +41,44 @@ impl Part {
 
 /// What a refund would do.
 pub(crate) struct RefundPreview {
-    pub(crate) here: OrderHere,
+    pub(crate) loaded: OrderWithShowtime,
     /// The places that it is for.
     pub(crate) places: Places,
     pub(crate) amount: Money,
 }
 
 /// The amount of an order that can still be refunded.
-pub(crate) fn left(order: &OrderView) -> Money {
+pub(crate) fn refundable_amount(order: &OrderView) -> Money {
     Money { amount: order.captured.amount - order.refund_due.amount - order.refunded.amount, ..order.captured }
 }
 
-impl Desk {
+impl AppState {
     /// What [`refund_order`](Self::refund_order) would do for these parts, one after the other. Changes nothing.
     pub(crate) async fn preview_refund(
         &self,
         caller: Caller,
         id: OrderId,
-        parts: &[Part],
+        parts: &[RefundSelection],
         keeps_places: bool,
         reason: &str,
-    ) -> Result<RefundPreview, Fault> {
-        let (here, _) = self.see_bought(caller, id).await?;
-        let layout = &here.showtime.layout;
+    ) -> Result<RefundPreview, ServiceError> {
+        let (loaded, _) = self.get_organisation_order(caller, id).await?;
+        let layout = &loaded.showtime.layout;
         let (mut places, mut sum) = (Places::default(), 0_i64);
         for part in parts {
-            let part = part.clone().of_order(layout)?;
+            let part = part.clone().into_order_part(layout)?;
             match &part {
-                OrderPart::Whole => places = here.order.places.clone(),
+                OrderPart::Whole => places = loaded.order.places.clone(),
                 OrderPart::Seats(seats) => places.seats = seats.clone().into(),
                 OrderPart::Area { area, quantity } => places.areas.push((*area, *quantity)),
                 OrderPart::Amount(_) => {}
             }
             let ask = RefundPart { order: id, part, keeps_places, reason: reason.to_owned() };
-            let amount = self.cluster.refund_of(ask).await?.map_err(|refusal| refused(refusal, layout, false))?;
+            let amount = self.cluster.refund_of(ask).await?.map_err(|refusal| refund_error(refusal, layout, false))?;
             sum = sum.saturating_add(amount.amount);
         }
-        let left = left(&here.order);
-        Ok(RefundPreview { places, amount: Money { amount: sum.min(left.amount), ..left }, here })
+        let left = refundable_amount(&loaded.order);
+        Ok(RefundPreview { places, amount: Money { amount: sum.min(left.amount), ..left }, loaded })
     }
 
     /// Refunds a part of an order. The places that it is for go back on sale, unless the buyer keeps them.
@@ -86,15 +86,15 @@ impl Desk {
         &self,
         caller: Caller,
         id: OrderId,
-        part: Part,
+        part: RefundSelection,
         keeps_places: bool,
         reason: String,
         key: &IdempotencyKey,
-    ) -> Result<Done<OrderHere>, Fault> {
+    ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let organiser = caller.organiser()?;
-        let OrderHere { showtime, name, .. } = self.see_bought(caller, id).await?.0;
+        let OrderWithShowtime { showtime, name, .. } = self.get_organisation_order(caller, id).await?.0;
         // Prefers the older command, which works while the cluster is being upgraded.
-        let command = match part.of_order(&showtime.layout)? {
+        let command = match part.into_order_part(&showtime.layout)? {
             OrderPart::Whole if !keeps_places => {
                 ShardCommand::RefundOrder(RefundOrder { order: id, seats: None, reason })
             }
@@ -103,20 +103,20 @@ impl Desk {
             }
             part => ShardCommand::RefundPart(RefundPart { order: id, part, keeps_places, reason }),
         };
-        let applied = self.cluster.shard(id.group(), key.request(&*self.ids, organiser.user), command).await?;
+        let applied = self.cluster.shard(id.group(), key.request_id(&*self.ids, organiser.user), command).await?;
         if let Err(refusal) = &applied.result {
-            return Err(refused(refusal.clone(), &showtime.layout, applied.replayed));
+            return Err(refund_error(refusal.clone(), &showtime.layout, applied.replayed));
         }
-        let done = applied.done(Some(&showtime.layout), ordered)?;
-        self.refund_soon(&done.value);
-        Ok(done.map(|order| OrderHere { order, name, showtime }))
+        let written = applied.into_write_result(Some(&showtime.layout), extract_order)?;
+        self.expedite_refund(&written.value);
+        Ok(written.map(|order| OrderWithShowtime { order, name, showtime }))
     }
 }
 
-fn refused(refusal: Refusal, layout: &Layout, replayed: bool) -> Fault {
+fn refund_error(refusal: Refusal, layout: &Layout, replayed: bool) -> ServiceError {
     match refusal {
         // The names were found in the layout, so it is the order that does not have them.
-        Refusal::NoSuchSeat(_) | Refusal::NoSuchArea(_) => Fault::NotInOrder { replayed },
-        refusal => Fault::refused(refusal, Some(&layout.index), replayed),
+        Refusal::NoSuchSeat(_) | Refusal::NoSuchArea(_) => ServiceError::NotInOrder { replayed },
+        refusal => ServiceError::refused(refusal, Some(&layout.index), replayed),
     }
 }

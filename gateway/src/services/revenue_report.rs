@@ -1,8 +1,8 @@
 //! The money of a showtime, one movement after the other: each payment and each refund, on its own day.
 
 use super::sales_report::quantity;
-use super::state::Desk;
-use crate::common::error::Fault;
+use super::state::AppState;
+use crate::common::error::ServiceError;
 use crate::common::spreadsheet::{Cell, Table, export_text, headers};
 use crate::common::time_zones;
 use crate::cache::Showtime;
@@ -23,76 +23,76 @@ const PAGES_MAX: usize = 1_000;
 
 /// What money moved for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Purpose {
+pub(crate) enum RevenueEntryKind {
     /// Places of the category with this index.
     Sale(usize),
     /// A payment that bought nothing: a second one, or one that came too late.
     Payment,
     Refund,
     /// A refund that is on its way. It stands under today until it has its day.
-    Due,
+    PendingRefund,
 }
 
 /// Seats and money, in minor units.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Sums {
+pub(crate) struct RevenueTotals {
     /// Less than 0 if they were returned.
     pub(crate) seats: i64,
     pub(crate) gross: i64,
     pub(crate) returned: i64,
 }
 
-pub(crate) struct Movement {
+pub(crate) struct RevenueEntry {
     /// At the venue.
     pub(crate) day: Date,
     pub(crate) order: OrderId,
     pub(crate) channel: Option<String>,
-    pub(crate) purpose: Purpose,
-    pub(crate) sums: Sums,
+    pub(crate) purpose: RevenueEntryKind,
+    pub(crate) sums: RevenueTotals,
 }
 
 /// All movements in the currency of a showtime, by day.
-pub(crate) struct Movements {
+pub(crate) struct RevenueReport {
     pub(crate) showtime: Arc<Showtime>,
-    list: Vec<Movement>,
+    entries: Vec<RevenueEntry>,
     /// The same by the index of the category. What belongs to none comes last.
-    pub(crate) by_category: BTreeMap<usize, Sums>,
+    pub(crate) by_category: BTreeMap<usize, RevenueTotals>,
 }
 
-impl Desk {
-    pub(crate) async fn see_movements(&self, caller: Caller, id: ShowtimeId) -> Result<Movements, Fault> {
-        let (_, showtime) = self.own_showtime(caller, id).await?;
-        let zone = time_zones::named(self.on_the_bill(showtime.info.event).await?.zone(showtime.info.venue));
+impl AppState {
+    pub(crate) async fn get_revenue_report(&self, caller: Caller, id: ShowtimeId) -> Result<RevenueReport, ServiceError> {
+        let (_, showtime) = self.get_own_showtime(caller, id).await?;
+        let zone = time_zones::named(self.cached_event(showtime.info.event).await?.zone(showtime.info.venue));
         let categories: Vec<usize> = showtime.layout.map.seats().map(|seat| seat.category.0.into()).collect();
         let organisation = showtime.info.organisation;
         let mut filter = OrderFilter { organisation, showtime: Some(id), limit: PAGE_LEN, ..OrderFilter::default() };
-        let (mut movements, now) =
-            (Movements { showtime, list: Vec::new(), by_category: BTreeMap::new() }, self.clock.now());
+        let (mut report, now) =
+            (RevenueReport { showtime, entries: Vec::new(), by_category: BTreeMap::new() }, self.clock.now());
         for _ in 0..PAGES_MAX {
             let (orders, next) = self.cluster.orders(id.group(), filter.clone()).await?;
             // After the orders, so that the prices of all of them are known.
-            movements.showtime.read_particulars(Consistency::Linearizable).await?;
-            let particulars = movements.showtime.particulars();
+            report.showtime.read_terms(Consistency::Linearizable).await?;
+            let terms = report.showtime.terms();
             for bought in &orders {
-                movements.add(bought, particulars.prices_of(bought.order.hold), &categories, now, &zone);
+                report.add_order(bought, terms.prices_of(bought.order.hold), &categories, now, &zone);
             }
             if next.is_none() {
-                movements.list.sort_by_key(|movement| (movement.day, movement.order));
-                return Ok(movements);
+                report.entries.sort_by_key(|entry| (entry.day, entry.order));
+                return Ok(report);
             }
             filter.before = next;
         }
-        Err(Fault::TooManyOrders)
+        Err(ServiceError::TooManyOrders)
     }
 }
 
-fn worth(prices: &[Money], category: usize, seats: i64) -> i64 {
+fn face_value(prices: &[Money], category: usize, seats: i64) -> i64 {
     prices.get(category).map_or(0, |price| price.amount.saturating_mul(seats))
 }
 
-impl Movements {
+impl RevenueReport {
     /// Adds those of an order. They add up to what it has taken and returned, also if it no longer lists every payment.
-    fn add(
+    fn add_order(
         &mut self,
         BoughtView { order, refunded, .. }: &BoughtView,
         prices: &[Money],
@@ -101,9 +101,9 @@ impl Movements {
         zone: &TimeZone,
     ) {
         let kept = (order.state == OrderState::Completed).then_some(&order.places);
-        let sold = self.count(kept.into_iter().chain([refunded]), categories);
+        let sold = self.count_by_category(kept.into_iter().chain([refunded]), categories);
         let returned = order.refunded.amount.saturating_add(order.refund_due.amount);
-        self.add_to_categories(prices, &sold, &self.count([refunded], categories), order.captured.amount, returned);
+        self.add_to_categories(prices, &sold, &self.count_by_category([refunded], categories), order.captured.amount, returned);
         let mut moved: Vec<_> = order.payments.iter().collect();
         moved.retain(|payment| {
             payment.outcome == PaymentOutcome::Succeeded && payment.amount.currency == order.total.currency
@@ -112,27 +112,27 @@ impl Movements {
             moved.iter().position(|payment| !sold.is_empty() && !payment.refund && payment.amount == order.total);
         let paid_at = paid.map_or(order.placed_at, |at| moved.remove(at).at);
 
-        let (came, went) = (|gross| Sums { gross, ..Sums::default() }, |returned| Sums { returned, ..Sums::default() });
+        let (came, went) = (|gross| RevenueTotals { gross, ..RevenueTotals::default() }, |returned| RevenueTotals { returned, ..RevenueTotals::default() });
         let sale = |(category, seats): (usize, i64)| {
-            (paid_at, Purpose::Sale(category), Sums { seats, ..came(worth(prices, category, seats)) })
+            (paid_at, RevenueEntryKind::Sale(category), RevenueTotals { seats, ..came(face_value(prices, category, seats)) })
         };
         let mut lines: Vec<_> = sold.into_iter().map(sale).collect();
         lines.extend(moved.iter().map(|payment| match payment.refund {
-            true => (payment.at, Purpose::Refund, went(payment.amount.amount)),
-            false => (payment.at, Purpose::Payment, came(payment.amount.amount)),
+            true => (payment.at, RevenueEntryKind::Refund, went(payment.amount.amount)),
+            false => (payment.at, RevenueEntryKind::Payment, came(payment.amount.amount)),
         }));
-        let listed = lines.iter().fold(Sums::default(), |all, (.., sums)| all.plus(*sums));
-        lines.push((paid_at, Purpose::Payment, came(order.captured.amount - listed.gross)));
-        lines.push((paid_at, Purpose::Refund, went(order.refunded.amount - listed.returned)));
-        lines.push((now, Purpose::Due, went(order.refund_due.amount)));
+        let listed = lines.iter().fold(RevenueTotals::default(), |all, (.., sums)| all.plus(*sums));
+        lines.push((paid_at, RevenueEntryKind::Payment, came(order.captured.amount - listed.gross)));
+        lines.push((paid_at, RevenueEntryKind::Refund, went(order.refunded.amount - listed.returned)));
+        lines.push((now, RevenueEntryKind::PendingRefund, went(order.refund_due.amount)));
         // A refund does not say for which seats it is: they stand beside the largest one.
         let refunds =
-            lines.iter_mut().rev().filter(|(_, purpose, _)| matches!(purpose, Purpose::Refund | Purpose::Due));
+            lines.iter_mut().rev().filter(|(_, purpose, _)| matches!(purpose, RevenueEntryKind::Refund | RevenueEntryKind::PendingRefund));
         if let Some((.., sums)) = refunds.max_by_key(|(.., sums)| sums.returned) {
             sums.seats = -i64::from(quantity(refunded));
         }
-        let lines = lines.into_iter().filter(|(.., sums)| *sums != Sums::default());
-        self.list.extend(lines.map(|(at, purpose, sums)| Movement {
+        let lines = lines.into_iter().filter(|(.., sums)| *sums != RevenueTotals::default());
+        self.entries.extend(lines.map(|(at, purpose, sums)| RevenueEntry {
             day: time_zones::day(at, zone),
             order: order.order,
             channel: order.channel.clone(),
@@ -142,7 +142,7 @@ impl Movements {
     }
 
     /// How many places of each category these are.
-    fn count<'a>(&self, all: impl IntoIterator<Item = &'a Places>, categories: &[usize]) -> BTreeMap<usize, i64> {
+    fn count_by_category<'a>(&self, all: impl IntoIterator<Item = &'a Places>, categories: &[usize]) -> BTreeMap<usize, i64> {
         let mut counts = BTreeMap::new();
         for places in all {
             let seats = places.seats.iter().filter_map(|seat| Some((*categories.get(seat.0 as usize)?, 1)));
@@ -164,37 +164,37 @@ impl Movements {
         gross: i64,
         returned: i64,
     ) {
-        let mut rest = Sums { seats: 0, gross, returned };
+        let mut rest = RevenueTotals { seats: 0, gross, returned };
         let mut shares = Vec::new();
         for (&category, &seats) in sold {
-            let (back, gross) = (back.get(&category).copied().unwrap_or(0), worth(prices, category, seats));
+            let (back, gross) = (back.get(&category).copied().unwrap_or(0), face_value(prices, category, seats));
             let is_all = sold.len() == 1 && gross == rest.gross;
-            let returned = if is_all { rest.returned } else { worth(prices, category, back).min(rest.returned) };
+            let returned = if is_all { rest.returned } else { face_value(prices, category, back).min(rest.returned) };
             (rest.gross, rest.returned) = (rest.gross - gross, rest.returned - returned);
-            shares.push((category, Sums { seats: seats - back, gross, returned }));
+            shares.push((category, RevenueTotals { seats: seats - back, gross, returned }));
         }
-        for (category, share) in shares.into_iter().chain((rest != Sums::default()).then_some((usize::MAX, rest))) {
+        for (category, share) in shares.into_iter().chain((rest != RevenueTotals::default()).then_some((usize::MAX, rest))) {
             let sums = self.by_category.entry(category).or_default();
             *sums = sums.plus(share);
         }
     }
 
     /// The sums of those that have something in common.
-    pub(crate) fn by<K: Ord>(&self, key: impl Fn(&Movement) -> K) -> BTreeMap<K, Sums> {
-        let mut all: BTreeMap<K, Sums> = BTreeMap::new();
-        for movement in &self.list {
-            let sums = all.entry(key(movement)).or_default();
-            *sums = sums.plus(movement.sums);
+    pub(crate) fn totals_by<K: Ord>(&self, key: impl Fn(&RevenueEntry) -> K) -> BTreeMap<K, RevenueTotals> {
+        let mut all: BTreeMap<K, RevenueTotals> = BTreeMap::new();
+        for entry in &self.entries {
+            let sums = all.entry(key(entry)).or_default();
+            *sums = sums.plus(entry.sums);
         }
         all
     }
 
-    pub(crate) fn total(&self) -> Sums {
-        self.list.iter().fold(Sums::default(), |all, movement| all.plus(movement.sums))
+    pub(crate) fn total(&self) -> RevenueTotals {
+        self.entries.iter().fold(RevenueTotals::default(), |all, entry| all.plus(entry.sums))
     }
 
     /// Gross, returned and net.
-    pub(crate) fn money(&self, sums: Sums) -> [Money; 3] {
+    pub(crate) fn money(&self, sums: RevenueTotals) -> [Money; 3] {
         let currency = self.showtime.info.currency;
         [sums.gross, sums.returned, sums.gross.saturating_sub(sums.returned)].map(|amount| Money { amount, currency })
     }
@@ -208,24 +208,24 @@ impl Movements {
     pub(crate) fn table(&self, language: Language) -> Table {
         let [everybody, payment, refund, due] = ["general-sale", "kind-payment", "kind-refund", "kind-refund-pending"]
             .map(|key| export_text("sales", key, language));
-        let rows = self.list.iter().map(|movement| {
-            let [gross, returned, net] = self.money(movement.sums);
-            let what = match movement.purpose {
-                Purpose::Sale(category) => self.category(category),
-                Purpose::Payment => payment.clone(),
-                Purpose::Refund => refund.clone(),
-                Purpose::Due => due.clone(),
+        let rows = self.entries.iter().map(|entry| {
+            let [gross, returned, net] = self.money(entry.sums);
+            let what = match entry.purpose {
+                RevenueEntryKind::Sale(category) => self.category(category),
+                RevenueEntryKind::Payment => payment.clone(),
+                RevenueEntryKind::Refund => refund.clone(),
+                RevenueEntryKind::PendingRefund => due.clone(),
             };
             vec![
-                Cell::Day(movement.day),
-                Cell::Text(movement.channel.as_ref().unwrap_or(&everybody).clone()),
+                Cell::Day(entry.day),
+                Cell::Text(entry.channel.as_ref().unwrap_or(&everybody).clone()),
                 Cell::Text(what),
-                Cell::Number(movement.sums.seats),
+                Cell::Number(entry.sums.seats),
                 Cell::Money(gross),
                 Cell::Money(returned),
                 Cell::Text(gross.currency.to_string()),
                 Cell::Money(net),
-                Cell::Text(movement.order.to_string()),
+                Cell::Text(entry.order.to_string()),
             ]
         });
         let heads = headers("sales", "day allocation price-band seats gross refunded currency net order", language);
@@ -233,7 +233,7 @@ impl Movements {
     }
 }
 
-impl Sums {
+impl RevenueTotals {
     fn plus(self, more: Self) -> Self {
         let (gross, returned) = (self.gross.saturating_add(more.gross), self.returned.saturating_add(more.returned));
         Self { seats: self.seats + more.seats, gross, returned }

@@ -1,10 +1,10 @@
 //! The settings of a sale, and changes of them.
 
 use super::accessible_seats::check_opens_hours;
-use super::write_result::Done;
-use super::state::Desk;
+use super::write_result::WriteResult;
+use super::state::AppState;
 use crate::drand::with_round;
-use crate::common::error::{Fault, out_of_bounds};
+use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::cache::{Showtime, Status};
 use crate::tokens::Caller;
@@ -25,7 +25,7 @@ pub(crate) struct SaleChange {
 }
 
 /// All settings of a sale.
-pub(crate) struct Settings {
+pub(crate) struct FullSaleSettings {
     pub(crate) sale: Sale,
     pub(crate) accessible_opens_hours: Option<u32>,
     pub(crate) limit_by_address: bool,
@@ -41,12 +41,12 @@ impl From<SaleInput> for SaleChange {
 
 impl SaleChange {
     /// Refuses what the engine would refuse only after other parts of the change were made.
-    pub(crate) fn check(&self) -> Result<(), Fault> {
+    pub(crate) fn check(&self) -> Result<(), ServiceError> {
         check_opens_hours(self.accessible_opens_hours)
     }
 
     /// The change of the settings that the engine stores together.
-    pub(crate) fn patch(self, before: &Sale) -> Result<SalePatch, Fault> {
+    pub(crate) fn patch(self, before: &Sale) -> Result<SalePatch, ServiceError> {
         if self.settings.waitlist == Some(true) && !before.waitlist {
             return Err(out_of_bounds("waitlist", "nobody can join one yet"));
         }
@@ -54,31 +54,31 @@ impl SaleChange {
     }
 }
 
-impl Desk {
+impl AppState {
     /// The settings of a sale with this status.
-    pub(crate) async fn see_settings(&self, showtime: &Showtime, status: &Status) -> Result<Settings, Fault> {
-        Ok(Settings {
+    pub(crate) async fn get_sale_settings(&self, showtime: &Showtime, status: &Status) -> Result<FullSaleSettings, ServiceError> {
+        Ok(FullSaleSettings {
             sale: status.view.sale.clone(),
             accessible_opens_hours: self.accessible_hours(showtime).await?,
-            limit_by_address: self.limits_by_address(showtime.id()).await?,
+            limit_by_address: self.has_email_limit(showtime.id()).await?,
         })
     }
 
     /// Changes any part of the settings of a sale.
-    pub(crate) async fn change_settings(
+    pub(crate) async fn update_sale_settings(
         &self,
         caller: Caller,
         id: ShowtimeId,
         key: &IdempotencyKey,
         change: SaleChange,
-    ) -> Result<Done<Settings>, Fault> {
+    ) -> Result<WriteResult<FullSaleSettings>, ServiceError> {
         change.check()?;
-        let (_, showtime) = self.own_showtime(caller, id).await?;
+        let (_, showtime) = self.get_own_showtime(caller, id).await?;
         let (hours, by_address) = (change.accessible_opens_hours, change.limit_by_address);
         let patch = change.patch(&showtime.status_now().await?.view.sale)?;
-        let done = self.change_sale(caller, id, key, patch).await?;
-        let accessible_opens_hours = self.change_accessible(caller, id, key, hours).await?;
-        let limit_by_address = self.change_limit_by_address(caller, id, key, by_address).await?;
-        Ok(done.map(|sale| Settings { sale: *sale, accessible_opens_hours, limit_by_address }))
+        let written = self.update_sale(caller, id, key, patch).await?;
+        let accessible_opens_hours = self.update_accessible_hours(caller, id, key, hours).await?;
+        let limit_by_address = self.update_email_limit(caller, id, key, by_address).await?;
+        Ok(written.map(|sale| FullSaleSettings { sale: *sale, accessible_opens_hours, limit_by_address }))
     }
 }

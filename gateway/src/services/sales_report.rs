@@ -1,11 +1,11 @@
 //! What a showtime has sold, and who comes.
 
 use super::last_names::last_name;
-use super::seat_notation::write_places;
-use super::state::Desk;
-use crate::common::error::{Fault, no_such_showtime};
+use super::seat_notation::format_places;
+use super::state::AppState;
+use crate::common::error::{ServiceError, no_such_showtime};
 use crate::common::spreadsheet::{Cell, Table, headers};
-use crate::cache::{Layout, OnTheBill, Showtime};
+use crate::cache::{Layout, CachedEvent, Showtime};
 use crate::tokens::Caller;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
@@ -23,13 +23,13 @@ const DAYS_MAX: i64 = 400;
 /// The most orders on a guest list.
 const GUESTS_MAX: usize = 50_000;
 /// The most queries for one guest list: each looks through a bounded number of orders.
-const QUESTIONS_MAX: usize = 500;
+const QUERIES_MAX: usize = 500;
 /// The most orders in one answer.
 const PAGE_LEN: u32 = 1_000;
 
 /// What was sold of one category, on one day and through one channel, without refunded places.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Sold {
+pub(crate) struct DailySales {
     /// In the time zone of the venue.
     pub(crate) day: Date,
     pub(crate) channel: Option<String>,
@@ -42,7 +42,7 @@ pub(crate) struct Sold {
 
 /// Refunds, paid or due, for orders of one day and one channel.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Returned {
+pub(crate) struct DailyRefunds {
     /// In the time zone of the venue.
     pub(crate) day: Date,
     pub(crate) channel: Option<String>,
@@ -50,12 +50,12 @@ pub(crate) struct Returned {
 }
 
 /// What a showtime has sold.
-pub(crate) struct Sales {
+pub(crate) struct DailySalesReport {
     pub(crate) showtime: Arc<Showtime>,
     /// By day, then by channel, then by category.
-    pub(crate) sold: Vec<Sold>,
+    pub(crate) sold: Vec<DailySales>,
     /// By day, then by channel.
-    pub(crate) returned: Vec<Returned>,
+    pub(crate) returned: Vec<DailyRefunds>,
 }
 
 /// Somebody who comes.
@@ -68,41 +68,41 @@ pub(crate) struct Guest {
 }
 
 /// The guests of a showtime, by last name; those without a name by address.
-pub(crate) struct Guests {
+pub(crate) struct ShowtimeGuestList {
     pub(crate) showtime: Arc<Showtime>,
-    pub(crate) bill: Option<Arc<OnTheBill>>,
+    pub(crate) cached_event: Option<Arc<CachedEvent>>,
     pub(crate) list: Vec<Guest>,
     /// Whether the list is complete: its length is limited.
-    pub(crate) is_whole: bool,
+    pub(crate) is_complete: bool,
 }
 
-impl Desk {
+impl AppState {
     /// Sales by day, channel and category.
-    pub(crate) async fn see_sales(&self, caller: Caller, id: ShowtimeId) -> Result<Sales, Fault> {
-        let (_, showtime) = self.own_showtime(caller, id).await?;
-        let bill = self.on_the_bill(showtime.info.event).await.ok();
-        let zone = crate::common::time_zones::named(bill.as_ref().and_then(|bill| bill.zone(showtime.info.venue)));
+    pub(crate) async fn get_sales_report(&self, caller: Caller, id: ShowtimeId) -> Result<DailySalesReport, ServiceError> {
+        let (_, showtime) = self.get_own_showtime(caller, id).await?;
+        let cached_event = self.cached_event(showtime.info.event).await.ok();
+        let zone = crate::common::time_zones::named(cached_event.as_ref().and_then(|cached_event| cached_event.zone(showtime.info.venue)));
         let days = days_until(self.clock.now(), &zone)?;
-        let (found, worth) = self.takings(&showtime, days.iter().map(|(_, at)| *at).collect()).await?;
+        let (found, worth) = self.sales_with_revenue(&showtime, days.iter().map(|(_, at)| *at).collect()).await?;
         let sold = found.sold.into_iter().zip(worth).filter_map(|(sold, revenue)| {
             let (day, category) = (days.get(sold.day as usize)?.0, usize::from(sold.category.0));
-            Some(Sold { day, channel: sold.channel, category, quantity: sold.quantity, revenue })
+            Some(DailySales { day, channel: sold.channel, category, quantity: sold.quantity, revenue })
         });
         let returned = found.returned.into_iter().filter_map(|back| {
-            Some(Returned { day: days.get(back.day as usize)?.0, channel: back.channel, amount: back.amount })
+            Some(DailyRefunds { day: days.get(back.day as usize)?.0, channel: back.channel, amount: back.amount })
         });
-        Ok(Sales { sold: sold.collect(), returned: returned.collect(), showtime })
+        Ok(DailySalesReport { sold: sold.collect(), returned: returned.collect(), showtime })
     }
 
     /// The sales, and what each line of what is sold is worth.
-    async fn takings(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<(SalesView, Vec<Money>), Fault> {
+    async fn sales_with_revenue(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<(SalesView, Vec<Money>), ServiceError> {
         if let Some(takings) = self.cluster.takings(showtime.id(), begins.clone()).await? {
             return Ok(takings);
         }
         // The cluster is being upgraded, so no price has changed yet.
-        let (sales, particulars) = (self.cluster.sales(showtime.id(), begins).await?, showtime.particulars());
+        let (sales, terms) = (self.cluster.sales(showtime.id(), begins).await?, showtime.terms());
         let worth = sales.sold.iter().map(|sold| {
-            let price = particulars.prices.get(usize::from(sold.category.0)).map_or(0, |price| price.amount);
+            let price = terms.prices.get(usize::from(sold.category.0)).map_or(0, |price| price.amount);
             let amount = price.saturating_mul(i64::try_from(sold.quantity).unwrap_or(i64::MAX));
             Money { amount, currency: showtime.info.currency }
         });
@@ -111,18 +111,18 @@ impl Desk {
     }
 
     /// What a showtime of the caller's house has sold, in spans that begin at these times.
-    pub(crate) async fn sold_since(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<SalesView, Fault> {
+    pub(crate) async fn sales_by_period(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<SalesView, ServiceError> {
         Ok(self.cluster.sales(showtime.id(), begins).await?)
     }
 
     /// How many tickets of a showtime were called, by time. `None` while the cluster is being upgraded.
-    pub(crate) async fn see_calls(&self, id: ShowtimeId) -> Result<Option<Calls>, Fault> {
+    pub(crate) async fn get_queue_call_history(&self, id: ShowtimeId) -> Result<Option<Calls>, ServiceError> {
         Ok(self.cluster.calls(id).await?)
     }
 
     /// The state of every seat, as one byte each: see [`SeatsView`](vestibule_engine::SeatsView).
-    pub(crate) async fn see_states(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<u8>, Fault> {
-        self.own_showtime(caller, id).await?;
+    pub(crate) async fn get_seat_states(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<u8>, ServiceError> {
+        self.get_own_showtime(caller, id).await?;
         match self.cluster.ask_shard(id.group(), &ShardQuery::Seats(id), Consistency::Linearizable).await? {
             (ShardAnswer::Seats(Some(seats)), _) => Ok(seats.states),
             _ => Err(no_such_showtime()),
@@ -130,9 +130,9 @@ impl Desk {
     }
 
     /// The guests, with their places.
-    pub(crate) async fn see_guests(&self, caller: Caller, id: ShowtimeId) -> Result<Guests, Fault> {
-        let (_, showtime) = self.own_showtime(caller, id).await?;
-        let bill = self.on_the_bill(showtime.info.event).await.ok();
+    pub(crate) async fn get_guest_list(&self, caller: Caller, id: ShowtimeId) -> Result<ShowtimeGuestList, ServiceError> {
+        let (_, showtime) = self.get_own_showtime(caller, id).await?;
+        let cached_event = self.cached_event(showtime.info.event).await.ok();
         let mut filter = OrderFilter {
             organisation: showtime.info.organisation,
             showtime: Some(id),
@@ -140,8 +140,8 @@ impl Desk {
             limit: PAGE_LEN,
             ..OrderFilter::default()
         };
-        let (mut list, mut is_whole) = (Vec::new(), false);
-        for _ in 0..QUESTIONS_MAX {
+        let (mut list, mut is_complete) = (Vec::new(), false);
+        for _ in 0..QUERIES_MAX {
             let (orders, next) = self.cluster.orders(id.group(), filter.clone()).await?;
             list.extend(orders.into_iter().map(|BoughtView { order, name, .. }| Guest {
                 order: order.order,
@@ -149,7 +149,7 @@ impl Desk {
                 email: order.email,
                 places: order.places,
             }));
-            is_whole = next.is_none() && list.len() <= GUESTS_MAX;
+            is_complete = next.is_none() && list.len() <= GUESTS_MAX;
             if next.is_none() || list.len() >= GUESTS_MAX {
                 break;
             }
@@ -157,7 +157,7 @@ impl Desk {
         }
         list.truncate(GUESTS_MAX);
         // Sorted outside the async workers: a long list would hold up other requests.
-        let list = self.file_work.run(move || {
+        let list = self.file_pool.run(move || {
             list.sort_by_cached_key(|guest| {
                 let name = guest.name.as_deref();
                 let last = name.and_then(|name| name.get(last_name(name))).unwrap_or(&guest.email);
@@ -166,28 +166,28 @@ impl Desk {
             list
         });
         let list = list.await?;
-        Ok(Guests { showtime, bill, list, is_whole })
+        Ok(ShowtimeGuestList { showtime, cached_event, list, is_complete })
     }
 }
 
 /// The last days up to now, and when each begins.
-fn days_until(now: Timestamp, zone: &TimeZone) -> Result<Vec<(Date, Timestamp)>, Fault> {
-    let now = Instant::from_millisecond(i64::try_from(now.0).unwrap_or(i64::MAX)).map_err(Fault::internal)?;
+fn days_until(now: Timestamp, zone: &TimeZone) -> Result<Vec<(Date, Timestamp)>, ServiceError> {
+    let now = Instant::from_millisecond(i64::try_from(now.0).unwrap_or(i64::MAX)).map_err(ServiceError::internal)?;
     let today = now.to_zoned_datetime(zone.clone()).date();
     let day = |back: i64| {
         let date = today.checked_sub(Span::new().days(back))?;
         let begins = date.to_zoned_datetime(zone.clone())?.timestamp().as_millisecond();
         Ok::<_, jiff::Error>((date, Timestamp(u64::try_from(begins).unwrap_or_default())))
     };
-    (0..DAYS_MAX).rev().map(day).collect::<Result<_, _>>().map_err(Fault::internal)
+    (0..DAYS_MAX).rev().map(day).collect::<Result<_, _>>().map_err(ServiceError::internal)
 }
 
-impl Guests {
+impl ShowtimeGuestList {
     /// As a table for a file, one line for each order.
     pub(crate) fn table(&self, language: Language) -> Table {
         let wheelchairs = wheelchair_spaces(&self.showtime.layout);
         let rows = self.list.iter().map(|guest| {
-            let places = write_places(&guest.places, &self.showtime.layout);
+            let places = format_places(&guest.places, &self.showtime.layout);
             vec![
                 Cell::Text(guest.name.clone().unwrap_or_default()),
                 Cell::Text(guest.email.clone()),

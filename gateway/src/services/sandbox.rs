@@ -1,90 +1,90 @@
 //! The sandbox at this gateway. Its state is the memos of its transactions, so every gateway finds it.
 
-use super::state::Desk;
-use crate::common::error::Fault;
+use super::state::AppState;
+use crate::common::error::ServiceError;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 use vestibule_cluster::seams::Clock;
-use vestibule_engine::{Dealings, Money, OrderId, PaymentId, ShardCommand, SwapMemo, Timestamp};
-use vestibule_payments::sandbox::{Choice, NAME, Sandbox, Shelf, named_by};
-use vestibule_payments::{Accounts, Asked, Notice, ProviderError, Status};
+use vestibule_engine::{PaymentHistory, Money, OrderId, PaymentId, ShardCommand, SwapMemo, Timestamp};
+use vestibule_payments::sandbox::{Choice, NAME, Sandbox, SandboxStore, parse_reference};
+use vestibule_payments::{Accounts, ProviderFuture, WebhookEvent, ProviderError, Status};
 
 /// The desk, as the sandbox sees it. The desk owns the sandbox.
-struct DeskShelf {
-    desk: Weak<Desk>,
+struct ClusterSandboxStore {
+    app: Weak<AppState>,
     clock: Arc<dyn Clock>,
 }
 
 /// A payment on the page of the sandbox.
-pub(crate) struct TestPayment {
+pub(crate) struct SandboxPagePayment {
     pub(crate) order: OrderId,
     pub(crate) payment: PaymentId,
     pub(crate) amount: Money,
     pub(crate) status: Status,
 }
 
-fn unanswered(fault: Fault) -> ProviderError {
-    ProviderError::NoAnswer(fault.to_string())
+fn to_provider_error(error: ServiceError) -> ProviderError {
+    ProviderError::NoAnswer(error.to_string())
 }
 
-impl DeskShelf {
-    fn desk(&self) -> Result<Arc<Desk>, ProviderError> {
-        self.desk.upgrade().ok_or_else(|| ProviderError::NoAnswer("the gateway has stopped".to_owned()))
+impl ClusterSandboxStore {
+    fn app(&self) -> Result<Arc<AppState>, ProviderError> {
+        self.app.upgrade().ok_or_else(|| ProviderError::NoAnswer("the gateway has stopped".to_owned()))
     }
 }
 
-impl Shelf for DeskShelf {
+impl SandboxStore for ClusterSandboxStore {
     fn now(&self) -> Timestamp {
         self.clock.now()
     }
 
-    fn read(&self, order: OrderId) -> Asked<'_, Dealings> {
+    fn read(&self, order: OrderId) -> ProviderFuture<'_, PaymentHistory> {
         Box::pin(async move {
-            match self.desk()?.money_of(order).await {
+            match self.app()?.get_order_transactions(order).await {
                 // Groups that are being upgraded have no transactions yet.
-                Err(fault) if fault.is_absence() || fault.code() == vestibule_api::Code::Upgrading => {
-                    Ok(Dealings::default())
+                Err(error) if error.is_not_found() || error.code() == vestibule_api::Code::Upgrading => {
+                    Ok(PaymentHistory::default())
                 }
-                view => Ok(view.map_err(unanswered)?.dealings),
+                view => Ok(view.map_err(to_provider_error)?.dealings),
             }
         })
     }
 
-    fn write(&self, order: OrderId, id: PaymentId, memo: String) -> Asked<'_, String> {
+    fn write(&self, order: OrderId, id: PaymentId, memo: String) -> ProviderFuture<'_, String> {
         Box::pin(async move {
             let swap = ShardCommand::SwapMemo(SwapMemo { order, id, from: String::new(), to: memo });
-            Ok(self.desk()?.transact(order, swap).await.map_err(unanswered)?.memo)
+            Ok(self.app()?.send_transaction_command(order, swap).await.map_err(to_provider_error)?.memo)
         })
     }
 
-    fn notify(&self, notice: Notice, after: Duration) {
-        let Ok(desk) = self.desk() else { return };
-        let Some(account) = desk.account_named(NAME) else { return };
-        Arc::clone(&desk).follow_up(async move {
+    fn notify(&self, notice: WebhookEvent, after: Duration) {
+        let Ok(app) = self.app() else { return };
+        let Some(account) = app.payment_account_by_name(NAME) else { return };
+        Arc::clone(&app).spawn_payment_task(async move {
             tokio::time::sleep(after).await;
-            desk.metrics.notice(NAME, true);
+            app.metrics.record_provider_webhook(NAME, true);
             // A notice that fails is one that never came.
-            let _ = desk.look_again(&account, notice).await;
+            let _ = app.poll_after_webhook(&account, notice).await;
         });
     }
 }
 
-impl Desk {
+impl AppState {
     /// Adds the sandbox to these accounts, for the houses that have none.
     pub(crate) fn add_sandbox(self: &Arc<Self>, accounts: &mut Accounts) {
-        let shelf = DeskShelf { desk: Arc::downgrade(self), clock: Arc::clone(&self.clock) };
-        let sandbox = Arc::new(Sandbox::new(Arc::new(shelf)));
+        let store = ClusterSandboxStore { app: Arc::downgrade(self), clock: Arc::clone(&self.clock) };
+        let sandbox = Arc::new(Sandbox::new(Arc::new(store)));
         accounts.add(NAME, sandbox.clone(), accounts.serves_all().then_some(&[]));
         *self.providers.sandbox.write() = Some(sandbox);
     }
 
     /// A payment of the sandbox, after a choice on its page if one is given. Whoever has its reference may make it.
-    pub(crate) async fn test_payment(&self, reference: &str, choice: Option<Choice>) -> Result<TestPayment, Fault> {
+    pub(crate) async fn visit_sandbox_payment(&self, reference: &str, choice: Option<Choice>) -> Result<SandboxPagePayment, ServiceError> {
         let sandbox = self.providers.sandbox.read().clone();
-        let (sandbox, (order, payment)) = sandbox.zip(named_by(reference)).ok_or(Fault::NoSuchAccount)?;
+        let (sandbox, (order, payment)) = sandbox.zip(parse_reference(reference)).ok_or(ServiceError::NoSuchAccount)?;
         let found =
-            sandbox.visit(order, payment, choice).await.map_err(|error| Fault::Unavailable(error.to_string()))?;
-        let (amount, status) = found.ok_or(Fault::NoSuchAccount)?;
-        Ok(TestPayment { order, payment, amount, status })
+            sandbox.visit(order, payment, choice).await.map_err(|error| ServiceError::Unavailable(error.to_string()))?;
+        let (amount, status) = found.ok_or(ServiceError::NoSuchAccount)?;
+        Ok(SandboxPagePayment { order, payment, amount, status })
     }
 }

@@ -1,6 +1,6 @@
 //! Seats as people write and say them: `Stalls H 7–9, 12`.
 
-use crate::common::error::Fault;
+use crate::common::error::ServiceError;
 use crate::cache::Layout;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{Places, RowSpan, SeatId, SeatRow, Section};
@@ -12,16 +12,16 @@ const SEATS_NAMED_MAX: usize = 1_000_000;
 
 /// The seats that a text names. Each line names a part of the venue: `Stalls`, `Stalls H`, `Stalls H–K`, `Stalls H 7–9,
 /// 12`, or a seat as the API calls it, `Stalls-H-7`.
-pub(crate) fn read(text: &str, layout: &Layout) -> Result<Vec<SeatId>, Fault> {
-    let refused = |line: &str, reason: &str| Fault::UnreadSeats { line: line.to_owned(), reason: reason.to_owned() };
+pub(crate) fn parse(text: &str, layout: &Layout) -> Result<Vec<SeatId>, ServiceError> {
+    let refused = |line: &str, reason: &str| ServiceError::InvalidSeatList { line: line.to_owned(), reason: reason.to_owned() };
     let (mut seats, mut named) = (BTreeSet::new(), 0);
     for (index, line) in text.lines().map(str::trim).filter(|line| !line.is_empty()).enumerate() {
         if index == LINES_MAX {
             return Err(refused(line, &format!("there are more than {LINES_MAX} lines")));
         }
-        let mut meanings = meanings(line, layout);
+        let mut meanings = interpretations(line, layout);
         if meanings.is_empty() {
-            meanings = self::meanings(&without_words(line), layout);
+            meanings = self::interpretations(&strip_row_and_seat_words(line), layout);
         }
         let meant = meanings.pop_first().ok_or_else(|| refused(line, "there are no such seats"))?;
         if !meanings.is_empty() {
@@ -38,26 +38,26 @@ pub(crate) fn read(text: &str, layout: &Layout) -> Result<Vec<SeatId>, Fault> {
 
 /// The seats that somebody may mean who looks for one: without a section, those of every section.
 pub(crate) fn find(text: &str, layout: &Layout) -> Vec<SeatId> {
-    read(text, layout).unwrap_or_else(|_| {
-        let (text, mut rows, mut found) = (without_words(&format!(", {text}")), layout.index.rows(), Vec::new());
+    parse(text, layout).unwrap_or_else(|_| {
+        let (text, mut rows, mut found) = (strip_row_and_seat_words(&format!(", {text}")), layout.index.rows(), Vec::new());
         let text = text.trim_start_matches([',', ' ']);
         for section in layout.map.sections.iter().filter(|_| text.contains(' ')) {
             let (spans, others) = rows.split_at(section.rows.len());
             rows = others;
-            found.extend(in_section(text, section, spans).into_iter().flatten());
+            found.extend(parse_in_section(text, section, spans).into_iter().flatten());
         }
         found
     })
 }
 
 /// A seat as tickets print it, `Stalls, row H, seat 7`, without the words for row and seat.
-fn without_words(line: &str) -> String {
+fn strip_row_and_seat_words(line: &str) -> String {
     let line = line.to_lowercase().replace('\u{a0}', " ");
     [", row ", ", seat ", ", reihe ", ", platz "].iter().fold(line, |line, word| line.replace(word, " "))
 }
 
 /// Everything that a line can mean. Names of sections and rows may contain any character, so there can be several.
-fn meanings(line: &str, layout: &Layout) -> BTreeSet<Vec<SeatId>> {
+fn interpretations(line: &str, layout: &Layout) -> BTreeSet<Vec<SeatId>> {
     if let Some(seat) = layout.index.seat_id(line) {
         return BTreeSet::from([vec![seat]]);
     }
@@ -71,25 +71,25 @@ fn meanings(line: &str, layout: &Layout) -> BTreeSet<Vec<SeatId>> {
     for section in &layout.map.sections {
         let (spans, others) = rows.split_at(section.rows.len());
         rows = others;
-        match after(&line, &section.name) {
+        match strip_name(&line, &section.name) {
             None => {}
             Some("") => drop(found.insert(seats_of(spans))),
-            Some(rest) => found.extend(in_section(rest, section, spans)),
+            Some(rest) => found.extend(parse_in_section(rest, section, spans)),
         }
     }
     found
 }
 
-fn in_section(text: &str, section: &Section, spans: &[RowSpan]) -> BTreeSet<Vec<SeatId>> {
-    let row = |name: &str| section.rows.iter().position(|row| is_called(&row.name, name));
+fn parse_in_section(text: &str, section: &Section, spans: &[RowSpan]) -> BTreeSet<Vec<SeatId>> {
+    let row = |name: &str| section.rows.iter().position(|row| name_matches(&row.name, name));
     let span = text.split_once('-').and_then(|(from, to)| Some((row(from)?, row(to)?)));
     let mut found: BTreeSet<Vec<SeatId>> =
         span.into_iter().map(|(from, to)| seats_of(&spans[from.min(to)..=from.max(to)])).collect();
     for (row, span) in section.rows.iter().zip(spans) {
-        found.extend(match after(text, &row.name) {
+        found.extend(match strip_name(text, &row.name) {
             None => None,
             Some("") => Some(seats_of(std::slice::from_ref(span))),
-            Some(rest) => in_row(rest, row, span.first),
+            Some(rest) => parse_in_row(rest, row, span.first),
         });
     }
     found
@@ -97,10 +97,10 @@ fn in_section(text: &str, section: &Section, spans: &[RowSpan]) -> BTreeSet<Vec<
 
 /// Seats of a row: `7–9, 12`. A range between two numbers has all numbers between them, even if odd and even seats
 /// stand apart.
-fn in_row(text: &str, row: &SeatRow, first: SeatId) -> Option<Vec<SeatId>> {
+fn parse_in_row(text: &str, row: &SeatRow, first: SeatId) -> Option<Vec<SeatId>> {
     let exactly = |number: &str| row.seats.iter().position(|seat| seat.number == number);
     let position =
-        |number: &str| exactly(number).or_else(|| row.seats.iter().position(|seat| is_called(&seat.number, number)));
+        |number: &str| exactly(number).or_else(|| row.seats.iter().position(|seat| name_matches(&seat.number, number)));
     let mut positions = BTreeSet::new();
     for part in text.split(',').map(str::trim) {
         if let Some(one) = position(part) {
@@ -127,15 +127,15 @@ fn seats_of(rows: &[RowSpan]) -> Vec<SeatId> {
 }
 
 /// Whether the text is the name, apart from upper and lower case.
-fn is_called(name: &str, text: &str) -> bool {
-    !name.is_empty() && after(text, name) == Some("") && !text.ends_with([' ', ','])
+fn name_matches(name: &str, text: &str) -> bool {
+    !name.is_empty() && strip_name(text, name) == Some("") && !text.ends_with([' ', ','])
 }
 
 /// What follows a name at the beginning of a lower-case text.
-fn after<'a>(text: &'a str, name: &str) -> Option<&'a str> {
+fn strip_name<'a>(text: &'a str, name: &str) -> Option<&'a str> {
     // Any space is a space, and 5 is 05.
     let is_number = !name.is_empty() && name.bytes().all(|digit| digit.is_ascii_digit());
-    let (text, name) = if is_number { (unpadded(text), unpadded(name)) } else { (text, name) };
+    let (text, name) = if is_number { (strip_leading_zeros(text), strip_leading_zeros(name)) } else { (text, name) };
     let mut rest = text.chars();
     let is_same = |letter: char, typed: char| letter == typed || letter.is_whitespace() && typed.is_whitespace();
     if !name.chars().flat_map(char::to_lowercase).all(|letter| rest.next().is_some_and(|typed| is_same(letter, typed)))
@@ -148,7 +148,7 @@ fn after<'a>(text: &'a str, name: &str) -> Option<&'a str> {
 }
 
 /// The text without the zeros that fill the number at its beginning.
-fn unpadded(mut text: &str) -> &str {
+fn strip_leading_zeros(mut text: &str) -> &str {
     while let Some(rest) =
         text.strip_prefix('0').filter(|rest| rest.starts_with(|letter: char| letter.is_ascii_digit()))
     {
@@ -158,7 +158,7 @@ fn unpadded(mut text: &str) -> &str {
 }
 
 /// Seats by row, in the form that [`read`] accepts: `Stalls H 7–9, 12`.
-pub(crate) fn write(seats: &[SeatId], layout: &Layout) -> Vec<String> {
+pub(crate) fn format_seats(seats: &[SeatId], layout: &Layout) -> Vec<String> {
     let mut rows: BTreeMap<SeatId, (RowSpan, BTreeSet<usize>)> = BTreeMap::new();
     for &seat in seats {
         let Some(span) = layout.index.row_of(seat) else { continue };
@@ -169,13 +169,13 @@ pub(crate) fn write(seats: &[SeatId], layout: &Layout) -> Vec<String> {
         let section = layout.map.sections.get(span.section as usize)?;
         let row = section.rows.get(span.row as usize)?;
         let name = if row.name.is_empty() { section.name.clone() } else { format!("{} {}", section.name, row.name) };
-        Some(format!("{name} {}", numbers(row, &positions)))
+        Some(format!("{name} {}", format_numbers(row, &positions)))
     });
     written.collect()
 }
 
 /// The numbers of some seats of a row. Three or more in sequence are written as a range.
-fn numbers(row: &SeatRow, chosen: &BTreeSet<usize>) -> String {
+fn format_numbers(row: &SeatRow, chosen: &BTreeSet<usize>) -> String {
     let number = |position: &usize| row.seats[*position].number.as_str();
     let mut order: Vec<usize> = (0..row.seats.len()).collect();
     let is_counted = row.seats.iter().all(|seat| seat.number.parse::<u32>().is_ok());
@@ -196,12 +196,12 @@ fn numbers(row: &SeatRow, chosen: &BTreeSet<usize>) -> String {
 }
 
 /// Seats and places: `Stalls H 7, 9`, `Standing × 2`.
-pub(crate) fn write_places(places: &Places, layout: &Layout) -> Vec<String> {
+pub(crate) fn format_places(places: &Places, layout: &Layout) -> Vec<String> {
     let areas = places.areas.iter().filter_map(|&(id, quantity)| {
         let area = layout.map.area(id)?;
         Some(format!("{} × {quantity}", area.name))
     });
-    write(&places.seats, layout).into_iter().chain(areas).collect()
+    format_seats(&places.seats, layout).into_iter().chain(areas).collect()
 }
 
 #[cfg(test)]
@@ -243,10 +243,10 @@ mod tests {
         Layout::new(&record).unwrap_or_else(|_| panic!("a layout"))
     }
 
-    fn meaning(text: &str, layout: &Layout) -> String {
-        match read(text, layout) {
-            Ok(seats) => write(&seats, layout).join("; "),
-            Err(Fault::UnreadSeats { line, .. }) => line + "?",
+    fn normalise(text: &str, layout: &Layout) -> String {
+        match parse(text, layout) {
+            Ok(seats) => format_seats(&seats, layout).join("; "),
+            Err(ServiceError::InvalidSeatList { line, .. }) => line + "?",
             Err(other) => panic!("{other}"),
         }
     }
@@ -272,14 +272,14 @@ mod tests {
             ("Box 7-12", "Box 7 12; Box 12 1"),
             ("", ""),
         ] {
-            assert_eq!(meaning(text, &venue), meant, "{text:?}");
+            assert_eq!(normalise(text, &venue), meant, "{text:?}");
         }
         // No match, or more than one: it is refused.
         for text in ["Stalls H 7", "Stalls Z", "Stall", "Balcony", "Box 3 A 7", "Stalls H 1-9"] {
-            assert_eq!(meaning(text, &venue), format!("{text}?"));
+            assert_eq!(normalise(text, &venue), format!("{text}?"));
         }
         let long = "Stalls\n".repeat(LINES_MAX + 1);
-        assert!(read(&long, &venue).is_err());
+        assert!(parse(&long, &venue).is_err());
     }
 
     #[test]
@@ -287,8 +287,8 @@ mod tests {
         let venue = venue();
         for chosen in 1..1_u32 << 10 {
             let seats: Vec<SeatId> = (0..10).filter(|seat| chosen >> seat & 1 == 1).map(SeatId).collect();
-            let text = write(&seats, &venue).join("\n");
-            assert_eq!(read(&text, &venue).ok(), Some(seats), "{text}");
+            let text = format_seats(&seats, &venue).join("\n");
+            assert_eq!(parse(&text, &venue).ok(), Some(seats), "{text}");
         }
     }
 }

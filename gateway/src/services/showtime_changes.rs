@@ -1,27 +1,27 @@
 //! Organisers correct what is on sale: they move a showtime, change its prices, or call it off.
 
-use super::write_result::{Conclude, Done};
-use super::state::Desk;
-use crate::common::error::{Fault, no_such_showtime, out_of_bounds};
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::state::AppState;
+use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation::check_name;
-use crate::cache::{OnTheBill, Showtime};
+use crate::cache::{CachedEvent, Showtime};
 use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_api::time::time_text;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    CancelShowtime, DirectoryCommand, Money, MoveShowtime, QueueState, Refusal, Repayment, SalePatch, SetPrices,
+    CancelShowtime, DirectoryCommand, Money, MoveShowtime, QueueState, Refusal, RefundProgress, SalePatch, SetPrices,
     ShardCommand, ShowtimeId, Timestamp, UserId,
 };
 
 /// The most replaced sales that are changed along with a showtime.
-const EARLIER_MAX: usize = 100;
+const REPLACED_SALES_MAX: usize = 100;
 
 /// Another start for a showtime.
 #[derive(Debug, Clone)]
-pub(crate) struct NewStart {
+pub(crate) struct RescheduleRequest {
     pub(crate) starts_at: Timestamp,
     /// For buyers. It may be empty.
     pub(crate) reason: String,
@@ -29,29 +29,29 @@ pub(crate) struct NewStart {
     pub(crate) alongside: bool,
 }
 
-impl Desk {
+impl AppState {
     /// A showtime of the caller's house with its event, and all that can change about both as of now.
-    pub(crate) async fn own_show_now(
+    pub(crate) async fn reload_own_showtime(
         &self,
         caller: Caller,
         id: ShowtimeId,
-    ) -> Result<(Arc<Showtime>, Arc<OnTheBill>), Fault> {
-        let (_, showtime) = self.own_showtime(caller, id).await?;
-        showtime.read_billing(Consistency::Linearizable).await?;
-        showtime.read_particulars(Consistency::Linearizable).await?;
-        let bill = self.playbill.event_now(&self.cluster, showtime.info.event).await?;
-        Ok((showtime, bill))
+    ) -> Result<(Arc<Showtime>, Arc<CachedEvent>), ServiceError> {
+        let (_, showtime) = self.get_own_showtime(caller, id).await?;
+        showtime.read_schedule(Consistency::Linearizable).await?;
+        showtime.read_terms(Consistency::Linearizable).await?;
+        let cached_event = self.event_cache.refresh(&self.cluster, showtime.info.event).await?;
+        Ok((showtime, cached_event))
     }
 
     /// The sales that one has replaced, and those that they have, the oldest first. Their tickets are for the same show.
-    pub(super) async fn earlier_sales(&self, id: ShowtimeId) -> Result<Vec<Arc<Showtime>>, Fault> {
+    pub(super) async fn list_replaced_showtimes(&self, id: ShowtimeId) -> Result<Vec<Arc<Showtime>>, ServiceError> {
         let (mut found, mut open) = (Vec::new(), vec![id]);
         while let Some(id) = open.pop() {
             for old in self.cluster.succession(id).await?.0 {
-                if found.len() == EARLIER_MAX {
-                    return Err(out_of_bounds("showtimeId", format!("it has replaced more than {EARLIER_MAX} sales")));
+                if found.len() == REPLACED_SALES_MAX {
+                    return Err(out_of_bounds("showtimeId", format!("it has replaced more than {REPLACED_SALES_MAX} sales")));
                 }
-                found.push(self.mirror.showtime(old).await?);
+                found.push(self.cache.showtime(old).await?);
                 open.push(old);
             }
         }
@@ -67,29 +67,29 @@ impl Desk {
         id: ShowtimeId,
         key: &IdempotencyKey,
         reason: &str,
-    ) -> Result<Done<()>, Fault> {
+    ) -> Result<WriteResult<()>, ServiceError> {
         check_name("reason", reason)?;
-        let (organiser, showtime) = self.own_showtime(caller, id).await?;
+        let (organiser, showtime) = self.get_own_showtime(caller, id).await?;
         let cancel = async |showtime: &Showtime, key: &IdempotencyKey| {
             let ask = CancelShowtime { showtime: showtime.id(), reason: reason.to_owned() };
-            let done = self.amend(showtime, organiser.user, key, ShardCommand::CancelShowtime(ask)).await?;
+            let written = self.update_showtime_terms(showtime, organiser.user, key, ShardCommand::CancelShowtime(ask)).await?;
             tracing::info!(showtime = %showtime.id(), by = %organiser.user, "a showtime was called off");
             self.due_groups.add(showtime.group());
-            Ok::<_, Fault>(done)
+            Ok::<_, ServiceError>(written)
         };
-        for old in self.earlier_sales(id).await? {
+        for old in self.list_replaced_showtimes(id).await? {
             cancel(&old, &key.step(&old.id().to_string())).await?;
         }
-        let done = cancel(&showtime, key).await?;
-        self.keep_group_anew(id, None).await;
-        Ok(done)
+        let written = cancel(&showtime, key).await?;
+        self.update_group_reservation(id, None).await;
+        Ok(written)
     }
 
     /// How far the buyers of a showtime, and of the sales that it has replaced, have got their money back.
-    pub(crate) async fn see_repayment(&self, caller: Caller, id: ShowtimeId) -> Result<Box<Repayment>, Fault> {
-        self.own_showtime(caller, id).await?;
+    pub(crate) async fn get_refund_progress(&self, caller: Caller, id: ShowtimeId) -> Result<Box<RefundProgress>, ServiceError> {
+        self.get_own_showtime(caller, id).await?;
         let mut all = self.cluster.repayment(id).await?.ok_or_else(no_such_showtime)?;
-        for old in self.earlier_sales(id).await? {
+        for old in self.list_replaced_showtimes(id).await? {
             let part = self.cluster.repayment(old.id()).await?.ok_or_else(no_such_showtime)?;
             all.waiting += part.waiting;
             all.under_way += part.under_way;
@@ -105,10 +105,10 @@ impl Desk {
     }
 
     /// Whether these are all called off.
-    async fn are_called_off(&self, ids: Vec<ShowtimeId>) -> Result<bool, Fault> {
+    async fn are_all_cancelled(&self, ids: Vec<ShowtimeId>) -> Result<bool, ServiceError> {
         for id in ids {
-            let particulars = self.cluster.particulars(id, Consistency::Linearizable).await?;
-            if particulars.is_none_or(|particulars| particulars.cancellation.is_none()) {
+            let terms = self.cluster.showtime_terms(id, Consistency::Linearizable).await?;
+            if terms.is_none_or(|terms| terms.cancellation.is_none()) {
                 return Ok(false);
             }
         }
@@ -116,35 +116,35 @@ impl Desk {
     }
 
     /// Changes the prices of these categories, for holds that are made from now on.
-    pub(crate) async fn change_prices(
+    pub(crate) async fn update_prices(
         &self,
         caller: Caller,
         id: ShowtimeId,
         key: &IdempotencyKey,
         mut given: BTreeMap<String, Money>,
-    ) -> Result<Done<()>, Fault> {
-        let (organiser, showtime) = self.own_showtime(caller, id).await?;
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let (organiser, showtime) = self.get_own_showtime(caller, id).await?;
         let prices: Vec<_> =
             showtime.layout.map.categories.iter().map(|category| given.remove(&category.name)).collect();
         if let Some(category) = given.into_keys().next() {
-            return Err(Fault::UnknownCategory { category });
+            return Err(ServiceError::UnknownCategory { category });
         }
-        self.amend(&showtime, organiser.user, key, ShardCommand::SetPrices(SetPrices { showtime: id, prices })).await
+        self.update_showtime_terms(&showtime, organiser.user, key, ShardCommand::SetPrices(SetPrices { showtime: id, prices })).await
     }
 
-    async fn amend(
+    async fn update_showtime_terms(
         &self,
         showtime: &Showtime,
         by: UserId,
         key: &IdempotencyKey,
         command: ShardCommand,
-    ) -> Result<Done<()>, Fault> {
-        let applied = self.cluster.shard(showtime.group(), key.request(&*self.ids, by), command).await?;
-        let done = applied.done(None, |_| Ok(()))?;
-        showtime.changed(done.index);
-        self.glances.forget(showtime.id());
-        showtime.read_particulars(Consistency::AppliedMin(done.index)).await?;
-        Ok(done)
+    ) -> Result<WriteResult<()>, ServiceError> {
+        let applied = self.cluster.shard(showtime.group(), key.request_id(&*self.ids, by), command).await?;
+        let written = applied.into_write_result(None, |_| Ok(()))?;
+        showtime.record_change(written.index);
+        self.summaries.evict(showtime.id());
+        showtime.read_terms(Consistency::AppliedMin(written.index)).await?;
+        Ok(written)
     }
 
     /// Gives a showtime another start. Tickets stay valid. The sales that it has replaced move along, and the end of its
@@ -154,15 +154,15 @@ impl Desk {
         caller: Caller,
         id: ShowtimeId,
         key: &IdempotencyKey,
-        NewStart { starts_at, reason, alongside }: NewStart,
-    ) -> Result<Done<()>, Fault> {
+        RescheduleRequest { starts_at, reason, alongside }: RescheduleRequest,
+    ) -> Result<WriteResult<()>, ServiceError> {
         check_name("reason", &reason)?;
-        let (organiser, showtime) = self.own_showtime(caller, id).await?;
+        let (organiser, showtime) = self.get_own_showtime(caller, id).await?;
         self.check_not_replaced(id).await?;
         let status = showtime.status_now().await?;
-        showtime.read_billing(Consistency::Linearizable).await?;
+        showtime.read_schedule(Consistency::Linearizable).await?;
         let is_new = showtime.starts_at() != starts_at;
-        if showtime.particulars().cancellation.is_some() {
+        if showtime.terms().cancellation.is_some() {
             return Err(Refusal::ShowtimeCanceled.into());
         }
         if starts_at <= self.clock.now() {
@@ -175,42 +175,42 @@ impl Desk {
         // The directory does not know which shows were called off.
         let others = self.cluster.overlapping(showtime.info.venue, vec![starts_at]).await?;
         let others: Vec<_> = others.iter().map(|other| other.showtime).filter(|other| *other != id).collect();
-        let may_overlap = alongside || !others.is_empty() && self.are_called_off(others).await?;
+        let may_overlap = alongside || !others.is_empty() && self.are_all_cancelled(others).await?;
         let ask = MoveShowtime { by: organiser.user, showtime: id, starts_at, reason, may_overlap };
-        let request = key.request(&*self.ids, organiser.user);
+        let request = key.request_id(&*self.ids, organiser.user);
         let applied = self.cluster.directory(request, DirectoryCommand::MoveShowtime(ask.clone())).await?;
         if applied.result == Err(Refusal::VenueTaken) {
-            return Err(match self.venue_taken(showtime.info.venue, &[starts_at]).await {
-                Fault::VenueTaken(others) => Fault::VenueTaken(others.into_iter().filter(|it| it.0 != id).collect()),
+            return Err(match self.venue_conflict_error(showtime.info.venue, &[starts_at]).await {
+                ServiceError::VenueTaken(others) => ServiceError::VenueTaken(others.into_iter().filter(|it| it.0 != id).collect()),
                 other => other,
             });
         }
-        let done = applied.done(None, |_| Ok(()))?;
-        self.playbill.forget(showtime.info.event);
-        showtime.read_billing(Consistency::AppliedMin(done.index)).await?;
+        let written = applied.into_write_result(None, |_| Ok(()))?;
+        self.event_cache.evict(showtime.info.event);
+        showtime.read_schedule(Consistency::AppliedMin(written.index)).await?;
 
-        for old in self.earlier_sales(id).await? {
+        for old in self.list_replaced_showtimes(id).await? {
             let ask = MoveShowtime { showtime: old.id(), may_overlap: true, ..ask.clone() };
-            let request = key.step(&old.id().to_string()).request(&*self.ids, organiser.user);
+            let request = key.step(&old.id().to_string()).request_id(&*self.ids, organiser.user);
             let moved = self.cluster.directory(request, DirectoryCommand::MoveShowtime(ask)).await?;
-            let index = moved.done(None, |_| Ok(()))?.index;
-            self.playbill.forget(old.info.event);
-            old.read_billing(Consistency::AppliedMin(index)).await?;
+            let index = moved.into_write_result(None, |_| Ok(()))?.index;
+            self.event_cache.evict(old.info.event);
+            old.read_schedule(Consistency::AppliedMin(index)).await?;
         }
 
-        let (billing, sale) = (showtime.billing(), &status.view.sale);
-        let is_this_move = (is_new || done.replayed) && billing.starts_at == starts_at;
+        let (billing, sale) = (showtime.schedule(), &status.view.sale);
+        let is_this_move = (is_new || written.replayed) && billing.starts_at == starts_at;
         let before = billing.moved.as_ref().map(|moved| moved.before).filter(|_| is_this_move);
         if let Some((before, end)) = before.zip(sale.closes_at).filter(|_| status.view.state != QueueState::Closed) {
             let end = Timestamp(end.0.saturating_add(starts_at.0).saturating_sub(before.0));
             let end = if end > self.clock.now() && sale.opens_at < Some(end) { end } else { starts_at };
             let patch = SalePatch { closes_at: Some(Some(end)), ..SalePatch::default() };
-            match self.change_sale(caller, id, &key.step("end"), patch).await {
+            match self.update_sale(caller, id, &key.step("end"), patch).await {
                 // The first call has moved it.
-                Ok(_) | Err(Fault::Refused { refusal: Refusal::RequestIdReused, .. }) => {}
-                Err(fault) => return Err(fault),
+                Ok(_) | Err(ServiceError::Refused { refusal: Refusal::RequestIdReused, .. }) => {}
+                Err(error) => return Err(error),
             }
         }
-        Ok(done)
+        Ok(written)
     }
 }

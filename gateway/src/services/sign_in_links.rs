@@ -1,9 +1,9 @@
 //! Organisers and operators sign in by a link that works once.
 
-use super::state::Desk;
-use crate::common::error::{Fault, unexpected};
+use super::state::AppState;
+use crate::common::error::{ServiceError, unexpected};
 use crate::common::idempotency::IdempotencyKey;
-use crate::tokens::{Caller, Grant, Via};
+use crate::tokens::{Caller, Grant, AuthSource};
 use sha2::{Digest, Sha256};
 use std::time::Duration;
 use vestibule_api::hex::hex;
@@ -14,7 +14,7 @@ use vestibule_engine::{
 };
 
 /// The hash under which the directory stores the secret of a link.
-fn hash_of(code: &str) -> u128 {
+fn link_hash(code: &str) -> u128 {
     let mut first = [0; 16];
     first.copy_from_slice(&Sha256::digest(code)[..16]);
     u128::from_be_bytes(first)
@@ -27,12 +27,12 @@ fn session_hash(secret: u128) -> u128 {
 }
 
 /// How long the session of an operator lasts after their link has ended, and how long the directory keeps either.
-const SESSION: Duration = Duration::from_secs(24 * 60 * 60);
-const KEPT_MAX: Duration = Duration::from_secs(7 * 24 * 60 * 60 - 60);
+const OPERATOR_SESSION_TTL: Duration = Duration::from_secs(24 * 60 * 60);
+const STORED_TTL_MAX: Duration = Duration::from_secs(7 * 24 * 60 * 60 - 60);
 
-impl Desk {
+impl AppState {
     /// The organisation with this name. It is made if there is none.
-    pub(crate) async fn organisation_named(&self, name: &str, by: UserId) -> Result<OrganisationId, Fault> {
+    pub(crate) async fn find_or_create_organisation(&self, name: &str, by: UserId) -> Result<OrganisationId, ServiceError> {
         let query = DirectoryQuery::Organisations;
         let answer = self.cluster.ask_directory(&query, Consistency::Linearizable).await?;
         if let DirectoryAnswer::Organisations(organisations) = answer
@@ -45,24 +45,24 @@ impl Desk {
         let applied = self.cluster.directory(RequestId(by.0), command).await?;
         match applied.outcome()? {
             Outcome::OrganisationCreated { organisation } => Ok(organisation),
-            other => Err(Fault::internal(format!("making an organisation gave {other:?}"))),
+            other => Err(ServiceError::internal(format!("making an organisation gave {other:?}"))),
         }
     }
 
     /// The path of a link that signs somebody in once.
-    pub(crate) async fn sign_in_path(
+    pub(crate) async fn create_sign_in_link(
         &self,
         user: UserId,
         role: Role,
         organisation: Option<OrganisationId>,
-        lives: Duration,
-    ) -> Result<String, Fault> {
+        ttl: Duration,
+    ) -> Result<String, ServiceError> {
         let secret = self.ids.draw();
         let code = hex(&secret.to_be_bytes());
         let session =
-            (role == Role::Admin).then(|| (session_hash(secret), lives.saturating_add(SESSION).min(KEPT_MAX)));
-        for (secret_hash, lives) in [(hash_of(&code), lives)].into_iter().chain(session) {
-            let ends_at = self.clock.now() + Millis::from_secs(lives.as_secs());
+            (role == Role::Admin).then(|| (session_hash(secret), ttl.saturating_add(OPERATOR_SESSION_TTL).min(STORED_TTL_MAX)));
+        for (secret_hash, ttl) in [(link_hash(&code), ttl)].into_iter().chain(session) {
+            let ends_at = self.clock.now() + Millis::from_secs(ttl.as_secs());
             let command = DirectoryCommand::PutSignIn(PutSignIn { secret_hash, user, role, organisation, ends_at });
             self.cluster.directory(RequestId(self.ids.draw()), command).await?.outcome()?;
         }
@@ -70,20 +70,20 @@ impl Desk {
     }
 
     /// Uses up a link. Returns whom it signs in.
-    pub(crate) async fn sign_in(&self, code: &str, key: &IdempotencyKey) -> Result<Caller, Fault> {
-        let secret_hash = hash_of(code);
+    pub(crate) async fn redeem_sign_in_link(&self, code: &str, key: &IdempotencyKey) -> Result<Caller, ServiceError> {
+        let secret_hash = link_hash(code);
         let command = DirectoryCommand::TakeSignIn(TakeSignIn { secret_hash });
         // There is no user yet, so the key belongs to the link.
-        let request = key.request(&*self.ids, UserId(secret_hash));
+        let request = key.request_id(&*self.ids, UserId(secret_hash));
         match self.cluster.directory(request, command).await?.outcome()? {
-            Outcome::SignedIn { role: Role::Guest | Role::Customer, .. } => Err(Fault::SignInOver),
+            Outcome::SignedIn { role: Role::Guest | Role::Customer, .. } => Err(ServiceError::SignInLinkExpired),
             Outcome::SignedIn { user, role, organisation } => {
                 let mut caller = Caller::plain(user, Grant::Access { role, organisation }, false);
                 // The link of an older `vestibule ctl` has no session. It works until operators have their own key.
                 if let (Ok(()), Ok(secret)) = (caller.admin(), u128::from_str_radix(code, 16))
-                    && self.check_operator(secret).await.is_ok()
+                    && self.require_operator_session(secret).await.is_ok()
                 {
-                    caller.via = Via::Link(secret);
+                    caller.via = AuthSource::Link(secret);
                 }
                 Ok(caller)
             }
@@ -93,13 +93,13 @@ impl Desk {
 
     /// Refuses the session of an operator that has ended. While the directory does not answer, operators need their page most:
     /// a session that this gateway has seen goes on then.
-    pub(super) async fn check_operator(&self, secret: u128) -> Result<(), Fault> {
+    pub(super) async fn require_operator_session(&self, secret: u128) -> Result<(), ServiceError> {
         let ask = async |consistency| {
             let answer = self.cluster.ask_staff(StaffQuery::OperatorSession(session_hash(secret)), consistency).await?;
-            Ok::<_, Fault>(if let StaffAnswer::OperatorSession(ends_at) = answer { ends_at } else { None })
+            Ok::<_, ServiceError>(if let StaffAnswer::OperatorSession(ends_at) = answer { ends_at } else { None })
         };
-        let known = self.people.operators.last(&secret).flatten();
-        let read = self.people.operators.get(
+        let known = self.identity_state.operator_sessions.get_stale(&secret).flatten();
+        let read = self.identity_state.operator_sessions.get(
             secret,
             Option::is_some,
             ask(known.map_or(Consistency::Linearizable, |_| Consistency::AppliedMin(0))),
@@ -119,13 +119,13 @@ impl Desk {
     }
 
     /// Ends what stands behind the cookie of an organiser or operator.
-    pub(crate) async fn sign_out(&self, caller: Caller) -> Result<(), Fault> {
+    pub(crate) async fn sign_out(&self, caller: Caller) -> Result<(), ServiceError> {
         match caller.via {
-            Via::Session(..) => self.end_session(caller, None).await,
-            Via::Link(secret) => {
+            AuthSource::Session(..) => self.end_session(caller, None).await,
+            AuthSource::Link(secret) => {
                 let command = DirectoryCommand::TakeSignIn(TakeSignIn { secret_hash: session_hash(secret) });
                 self.cluster.directory(RequestId(self.ids.draw()), command).await?;
-                self.people.operators.forget(&secret);
+                self.identity_state.operator_sessions.evict(&secret);
                 Ok(())
             }
             _ => Ok(()),

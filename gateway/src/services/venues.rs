@@ -1,8 +1,8 @@
 //! Reads seating plans and seat lists, and makes venues from them.
 
-use super::write_result::{Conclude, Done};
-use super::state::Desk;
-use crate::common::error::{Fault, unexpected};
+use super::write_result::{IntoWriteResult, WriteResult};
+use super::state::AppState;
+use crate::common::error::{ServiceError, unexpected};
 use crate::common::idempotency::{IdempotencyKey, step};
 use crate::common::validation::{check_line, check_name};
 use crate::tokens::Caller;
@@ -30,24 +30,24 @@ pub(crate) struct VenueFile {
 }
 
 /// The text of a body in any Unicode encoding. A plan that was pasted into it may bring a second byte order mark.
-pub(crate) fn text_of(body: &[u8]) -> Result<Cow<'_, str>, Fault> {
+pub(crate) fn decode_body_text(body: &[u8]) -> Result<Cow<'_, str>, ServiceError> {
     let text =
-        plan::json_text(body).ok_or_else(|| Fault::Malformed("the body is neither UTF-8 nor UTF-16".to_owned()))?;
+        plan::json_text(body).ok_or_else(|| ServiceError::Malformed("the body is neither UTF-8 nor UTF-16".to_owned()))?;
     Ok(if text.contains("\u{feff}{") { Cow::Owned(text.replace("\u{feff}{", "{")) } else { text })
 }
 
 /// Reads a seating plan, or a seat list from a box office. Large files take seconds.
-pub(crate) fn understand(file: &[u8], is_csv: bool, answers: &Answers) -> Result<VenueFile, Fault> {
-    let text = if is_csv || vestibule_seatlist::is_workbook(file) { None } else { text_of(file).ok() };
+pub(crate) fn parse_venue_file(file: &[u8], is_csv: bool, answers: &Answers) -> Result<VenueFile, ServiceError> {
+    let text = if is_csv || vestibule_seatlist::is_workbook(file) { None } else { decode_body_text(file).ok() };
     let read = match text.filter(|text| text.trim_start().starts_with(['{', '['])) {
-        Some(text) => of_plan(&text, answers),
-        None => of_list(file, answers),
+        Some(text) => parse_seating_plan(&text, answers),
+        None => parse_seat_list(file, answers),
     };
-    read.map_err(Fault::internal)
+    read.map_err(ServiceError::internal)
 }
 
 /// A plan alone, or the body of `POST /venues` with one.
-fn of_plan(text: &str, answers: &Answers) -> Result<VenueFile, Error> {
+fn parse_seating_plan(text: &str, answers: &Answers) -> Result<VenueFile, Error> {
     #[derive(Deserialize)]
     struct Venue<'a> {
         #[serde(borrow)]
@@ -83,7 +83,7 @@ fn of_plan(text: &str, answers: &Answers) -> Result<VenueFile, Error> {
     })
 }
 
-fn of_list(file: &[u8], answers: &Answers) -> Result<VenueFile, Error> {
+fn parse_seat_list(file: &[u8], answers: &Answers) -> Result<VenueFile, Error> {
     let list = vestibule_seatlist::read_answered(file, answers);
     let (map, problems) = match plan::read(list.plan.as_bytes(), &[]) {
         Ok(read) => (Some(read.map), list.problems),
@@ -106,7 +106,7 @@ pub(crate) struct NewVenue {
 
 impl NewVenue {
     /// Refuses text that cannot be displayed. Replaces the time zone by its spelling in the IANA database.
-    pub(crate) fn check(&mut self) -> Result<(), Fault> {
+    pub(crate) fn check(&mut self) -> Result<(), ServiceError> {
         check_name("name", &self.name)?;
         check_line("city", &self.city)?;
         check_line("country", &self.country)?;
@@ -116,46 +116,46 @@ impl NewVenue {
 }
 
 /// The time zone of this name, as the IANA database spells it.
-pub(super) fn time_zone(name: &str) -> Result<String, Fault> {
+pub(super) fn time_zone(name: &str) -> Result<String, ServiceError> {
     // Uses the zones built into the program: those of the machine may be missing, or differ between gateways.
     let zone = TimeZoneDatabase::bundled().get(name).ok();
-    let unknown = || Fault::UnknownTimeZone { name: name.chars().take(64).collect() };
+    let unknown = || ServiceError::UnknownTimeZone { name: name.chars().take(64).collect() };
     zone.as_ref().and_then(|zone| zone.iana_name()).map(str::to_owned).ok_or_else(unknown)
 }
 
-impl Desk {
+impl AppState {
     /// Makes a venue whose details were checked. Returns its id and the version of its layout.
     ///
     /// A venue and its time zone take two commands. The request id of each follows from that of the call, so repeating
     /// the call finishes both.
-    pub(crate) async fn make_venue(
+    pub(crate) async fn create_venue(
         &self,
         caller: Caller,
         key: &IdempotencyKey,
         new: NewVenue,
         map: Arc<SeatMap>,
-    ) -> Result<Done<(VenueId, u32)>, Fault> {
+    ) -> Result<WriteResult<(VenueId, u32)>, ServiceError> {
         let organiser = caller.organiser()?;
         let (by, organisation) = (organiser.user, organiser.organisation()?);
         let NewVenue { name, city, country, time_zone } = new;
-        let request = key.request(&*self.ids, by);
+        let request = key.request_id(&*self.ids, by);
         let create = DirectoryCommand::CreateVenue(CreateVenue { by, organisation, name, city, country, map });
-        let done = self.cluster.directory(request, create).await?.done(None, |outcome| match outcome {
+        let written = self.cluster.directory(request, create).await?.into_write_result(None, |outcome| match outcome {
             Outcome::VenueCreated { venue, version } => Ok((venue, version)),
             other => Err(other),
         })?;
         if let Some(time_zone) = time_zone {
-            let describe = DirectoryCommand::DescribeVenue(DescribeVenue { by, venue: done.value.0, time_zone });
+            let describe = DirectoryCommand::DescribeVenue(DescribeVenue { by, venue: written.value.0, time_zone });
             match self.cluster.directory(step(request, "time zone"), describe).await?.outcome()? {
                 Outcome::Done => {}
                 other => return Err(unexpected(&other)),
             }
         }
-        Ok(done)
+        Ok(written)
     }
 
     /// The venues of the caller's house.
-    pub(crate) async fn own_venues(&self, caller: Caller) -> Result<Vec<VenueDetails>, Fault> {
+    pub(crate) async fn list_own_venues(&self, caller: Caller) -> Result<Vec<VenueDetails>, ServiceError> {
         Ok(self.cluster.venues(caller.organiser()?.organisation()?).await?)
     }
 }

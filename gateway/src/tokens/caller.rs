@@ -1,6 +1,6 @@
 //! Who asks, and what their token lets them do.
 
-use crate::common::error::{Fault, no_such_ticket};
+use crate::common::error::{ServiceError, no_such_ticket};
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{OrganisationId, Role, ShowtimeId, TicketId, TicketNumber, UserId};
 
@@ -16,14 +16,14 @@ pub(crate) struct Caller {
     /// Whether the token came in a cookie, from one of our pages.
     pub(crate) by_cookie: bool,
     /// What stands behind the token, and can end before it.
-    pub(crate) via: Via,
+    pub(crate) via: AuthSource,
     /// What they may do for their house.
     pub(crate) scopes: Scopes,
 }
 
 /// What stands behind a token.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Via {
+pub(crate) enum AuthSource {
     /// Nothing but its signature: those of guests, of tickets, and from `vestibule ctl`.
     Token,
     /// A session of an account. The caller's user may be a former self of it.
@@ -62,24 +62,24 @@ pub(crate) enum Staff {
 impl Caller {
     /// Somebody who works for no house, with nothing behind their token.
     pub(crate) fn plain(user: UserId, grant: Grant, is_guest: bool) -> Self {
-        Self { user, grant, is_guest, staff: None, by_cookie: false, via: Via::Token, scopes: Scopes::default() }
+        Self { user, grant, is_guest, staff: None, by_cookie: false, via: AuthSource::Token, scopes: Scopes::default() }
     }
 
     /// Whether something is known of them that the gate of a sale may ask for.
     pub(crate) fn has_credentials(&self) -> bool {
-        matches!(self.via, Via::Session(..) | Via::Shop(_))
+        matches!(self.via, AuthSource::Session(..) | AuthSource::Shop(_))
     }
 
     /// Their account and its session.
-    pub(crate) fn session(&self) -> Result<(UserId, u64), Fault> {
-        let Via::Session(user, id) = self.via else {
-            return Err(Fault::WrongRole("this needs the access token of an account"));
+    pub(crate) fn session(&self) -> Result<(UserId, u64), ServiceError> {
+        let AuthSource::Session(user, id) = self.via else {
+            return Err(ServiceError::WrongRole("this needs the access token of an account"));
         };
         Ok((user, id))
     }
 
     /// The same caller as one who does not work for a house.
-    pub(crate) fn off_duty(self) -> Self {
+    pub(crate) fn as_customer(self) -> Self {
         Self {
             grant: Grant::Access { role: Role::Customer, organisation: None },
             staff: None,
@@ -89,9 +89,9 @@ impl Caller {
     }
 
     /// Refuses anybody who may not do this for a house.
-    pub(crate) fn may(&self, scope: Scope) -> Result<Organiser, Fault> {
+    pub(crate) fn require_scope(&self, scope: Scope) -> Result<Organiser, ServiceError> {
         self.organiser()
-            .and_then(|organiser| if self.scopes.has(scope) { Ok(organiser) } else { Err(Fault::LacksScope(scope)) })
+            .and_then(|organiser| if self.scopes.has(scope) { Ok(organiser) } else { Err(ServiceError::LacksScope(scope)) })
     }
 
     /// Whether they work for this house.
@@ -101,18 +101,18 @@ impl Caller {
 
     /// A buyer: the owner of an access, admission or place token. A ticket token is not enough. The caller must check
     /// [`opens`](Self::opens) as well.
-    pub(crate) fn buyer(&self) -> Result<UserId, Fault> {
+    pub(crate) fn buyer(&self) -> Result<UserId, ServiceError> {
         match self.grant {
-            _ if matches!(self.via, Via::Key(_)) => {
-                Err(Fault::WrongToken("an API key buys nothing: vouch for a buyer"))
+            _ if matches!(self.via, AuthSource::Key(_)) => {
+                Err(ServiceError::WrongToken("an API key buys nothing: vouch for a buyer"))
             }
             Grant::Access { .. } | Grant::Admission { .. } | Grant::Place { .. } => Ok(self.user),
-            Grant::Ticket { .. } => Err(Fault::WrongToken("a ticket token only opens its ticket")),
+            Grant::Ticket { .. } => Err(ServiceError::WrongToken("a ticket token only opens its ticket")),
         }
     }
 
     /// The one showtime that the token is for. `None` for an access token, which is for all of them.
-    pub(crate) fn only_for(&self) -> Option<ShowtimeId> {
+    pub(crate) fn restricted_to(&self) -> Option<ShowtimeId> {
         match self.grant {
             Grant::Access { .. } => None,
             Grant::Ticket { showtime, .. } | Grant::Admission { showtime, .. } | Grant::Place { showtime, .. } => {
@@ -122,12 +122,12 @@ impl Caller {
     }
 
     /// Whether the token gives access to what its owner has in this showtime.
-    pub(crate) fn opens(&self, asked: ShowtimeId) -> bool {
-        self.only_for().is_none_or(|showtime| showtime == asked)
+    pub(crate) fn covers_showtime(&self, asked: ShowtimeId) -> bool {
+        self.restricted_to().is_none_or(|showtime| showtime == asked)
     }
 
     /// The user who may act on this ticket. A ticket or admission token must be for this very ticket.
-    pub(crate) fn holder_of(&self, ticket: TicketId) -> Result<UserId, Fault> {
+    pub(crate) fn holder_of(&self, ticket: TicketId) -> Result<UserId, ServiceError> {
         match self.grant {
             Grant::Access { .. } => Ok(self.user),
             Grant::Place { showtime, .. } if showtime == ticket.showtime => Ok(self.user),
@@ -139,15 +139,15 @@ impl Caller {
     }
 
     /// Refuses anybody but an operator.
-    pub(crate) fn admin(&self) -> Result<(), Fault> {
+    pub(crate) fn admin(&self) -> Result<(), ServiceError> {
         match self.grant {
             Grant::Access { role: Role::Admin, organisation: None } => Ok(()),
-            _ => Err(Fault::WrongRole("this is only for operators")),
+            _ => Err(ServiceError::WrongRole("this is only for operators")),
         }
     }
 
     /// An organiser, with the organisation they act for; an operator may act for all.
-    pub(crate) fn organiser(&self) -> Result<Organiser, Fault> {
+    pub(crate) fn organiser(&self) -> Result<Organiser, ServiceError> {
         match self.grant {
             Grant::Access { role: Role::Admin, organisation: None } => {
                 Ok(Organiser { user: self.user, organisation: None, admin: true })
@@ -155,7 +155,7 @@ impl Caller {
             Grant::Access { role: Role::Organizer, organisation: Some(organisation) } => {
                 Ok(Organiser { user: self.user, organisation: Some(organisation), admin: false })
             }
-            _ => Err(Fault::WrongRole("this needs the access token of an organiser")),
+            _ => Err(ServiceError::WrongRole("this needs the access token of an organiser")),
         }
     }
 }
@@ -170,12 +170,12 @@ pub(crate) struct Organiser {
 
 impl Organiser {
     /// The organisation that new things belong to.
-    pub(crate) fn organisation(&self) -> Result<OrganisationId, Fault> {
-        self.organisation.ok_or(Fault::WrongRole("this token names no organisation"))
+    pub(crate) fn organisation(&self) -> Result<OrganisationId, ServiceError> {
+        self.organisation.ok_or(ServiceError::WrongRole("this token names no organisation"))
     }
 
     /// Refuses to touch what belongs to another organisation.
-    pub(crate) fn must_own(&self, owner: OrganisationId) -> Result<(), Fault> {
-        if self.admin || self.organisation == Some(owner) { Ok(()) } else { Err(Fault::WrongOrganisation) }
+    pub(crate) fn require_owner(&self, owner: OrganisationId) -> Result<(), ServiceError> {
+        if self.admin || self.organisation == Some(owner) { Ok(()) } else { Err(ServiceError::WrongOrganisation) }
     }
 }

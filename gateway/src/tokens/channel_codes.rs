@@ -13,14 +13,14 @@ use vestibule_notifications::links::{LETTERS, digit};
 /// The number of letters after the name, in groups of four.
 const LETTERS_LEN: u32 = 24;
 /// The bits of the HMAC. The expiry is in the 30 bits above.
-const SEAL_LEN: u32 = 90;
+const MAC_BITS: u32 = 90;
 const MINUTE: u64 = 60_000;
 
-fn seal(key: &hmac::Key, showtime: ShowtimeId, channel: &str, minutes: u128) -> u128 {
+fn mac(key: &hmac::Key, showtime: ShowtimeId, channel: &str, minutes: u128) -> u128 {
     let message = [&showtime.0.to_be_bytes(), &minutes.to_be_bytes()[..], channel.as_bytes()].concat();
     let tag = hmac::sign(key, &message);
     let first = tag.as_ref().iter().take(16).fold(0, |bits: u128, &byte| bits << 8 | u128::from(byte));
-    first >> (128 - SEAL_LEN)
+    first >> (128 - MAC_BITS)
 }
 
 /// The channel that a code names, and the value of its letters.
@@ -39,9 +39,9 @@ fn parse(code: &str) -> Option<(&str, u128)> {
 impl KeyRing {
     /// The code that opens a channel until then, to the minute. `None` if the name could not be told apart from the
     /// letters after it.
-    pub(crate) fn code(&self, showtime: ShowtimeId, channel: &str, until: Timestamp) -> Option<String> {
+    pub(crate) fn channel_code(&self, showtime: ShowtimeId, channel: &str, until: Timestamp) -> Option<String> {
         let minutes = u128::from(until.0 / MINUTE).min((1 << 30) - 1);
-        let value = minutes << SEAL_LEN | seal(self.codes.first()?, showtime, channel, minutes);
+        let value = minutes << MAC_BITS | mac(self.codes.first()?, showtime, channel, minutes);
         let mut code = channel.to_owned();
         for place in (0..LETTERS_LEN).rev() {
             if place % 4 == 3 {
@@ -53,12 +53,12 @@ impl KeyRing {
     }
 
     /// The channel that a code opens, and until when; `None` for a code that we have not made.
-    pub(crate) fn channel_of(&self, showtime: ShowtimeId, code: &str) -> Option<(String, Timestamp)> {
+    pub(crate) fn verify_channel_code(&self, showtime: ShowtimeId, code: &str) -> Option<(String, Timestamp)> {
         let (channel, value) = parse(code)?;
-        let (minutes, given) = (value >> SEAL_LEN, value & ((1 << SEAL_LEN) - 1));
+        let (minutes, given) = (value >> MAC_BITS, value & ((1 << MAC_BITS) - 1));
         let is_ours = |channel: &String| {
             self.codes.iter().any(|key| {
-                let wanted = seal(key, showtime, channel, minutes);
+                let wanted = mac(key, showtime, channel, minutes);
                 verify_slices_are_equal(&wanted.to_be_bytes(), &given.to_be_bytes()).is_ok()
             })
         };
@@ -72,43 +72,43 @@ impl KeyRing {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::tokens::key_ring::{make_keys, set_of};
+    use crate::tokens::key_ring::{generate_keys, initial_key_set};
 
     #[test]
     fn a_code_opens_its_channel_and_no_other() {
-        let (ring, other) = [7, 8].map(|now| KeyRing::new(&set_of(make_keys(Timestamp(now)).unwrap())).unwrap()).into();
+        let (ring, other) = [7, 8].map(|now| KeyRing::new(&initial_key_set(generate_keys(Timestamp(now)).unwrap())).unwrap()).into();
         let (showtime, until) = (ShowtimeId(7), Timestamp(1_795_165_200_000));
         for name in ["press", "Freunde des Hauses", "A-1", "ABCD", "клуб", "0"] {
-            let code = ring.code(showtime, name, until).unwrap();
+            let code = ring.channel_code(showtime, name, until).unwrap();
             let opened = Some((name.to_owned(), until));
-            assert_eq!(ring.channel_of(showtime, &code), opened, "{code}");
+            assert_eq!(ring.verify_channel_code(showtime, &code), opened, "{code}");
             let (name, letters) = code.split_at(name.len());
             let typed =
                 format!(" {name} {} ", letters.replace('-', " ").to_lowercase().replace('0', "o").replace('1', "l"));
-            assert_eq!(ring.channel_of(showtime, &typed), opened, "{typed}");
-            assert_eq!(ring.channel_of(ShowtimeId(8), &code), None);
-            assert_eq!(other.channel_of(showtime, &code), None);
-            assert_eq!(ring.channel_of(showtime, &format!("x{code}")), None);
+            assert_eq!(ring.verify_channel_code(showtime, &typed), opened, "{typed}");
+            assert_eq!(ring.verify_channel_code(ShowtimeId(8), &code), None);
+            assert_eq!(other.verify_channel_code(showtime, &code), None);
+            assert_eq!(ring.verify_channel_code(showtime, &format!("x{code}")), None);
             // The first letters encode the expiry.
             for at in 0..letters.len() {
                 let mut changed = letters.to_owned().into_bytes();
                 if changed[at] != b'-' {
                     changed[at] = if changed[at] == b'7' { b'8' } else { b'7' };
                     let changed = format!("{name}{}", String::from_utf8(changed).unwrap());
-                    assert_eq!(ring.channel_of(showtime, &changed), None, "{changed}");
+                    assert_eq!(ring.verify_channel_code(showtime, &changed), None, "{changed}");
                 }
             }
         }
-        let code = ring.code(showtime, "press", until).unwrap();
+        let code = ring.channel_code(showtime, "press", until).unwrap();
         for typed in [code.replace("press", "Press"), code.to_uppercase()] {
-            assert_eq!(ring.channel_of(showtime, &typed), Some(("press".to_owned(), until)), "{typed}");
+            assert_eq!(ring.verify_channel_code(showtime, &typed), Some(("press".to_owned(), until)), "{typed}");
         }
         for name in ["", "press-", " press"] {
-            assert_eq!(ring.code(showtime, name, until), None, "{name:?}");
+            assert_eq!(ring.channel_code(showtime, name, until), None, "{name:?}");
         }
         for code in ["", "-", "press", "press-0000-0000", &"0".repeat(10_000), "press-ÄÖÜ0-0000-0000-0000-0000-0000"]
         {
-            assert_eq!(ring.channel_of(showtime, code), None);
+            assert_eq!(ring.verify_channel_code(showtime, code), None);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! What stands in a token.
 
-use super::caller::{Caller, Staff, Via};
+use super::caller::{Caller, Staff, AuthSource};
 use serde::{Deserialize, Serialize};
 
 /// The audience of access tokens.
@@ -64,8 +64,8 @@ pub(crate) struct Claims {
 
 /// Prefix of the `jti` in tokens that are derived from theirs. Those of members say nothing of their house: they would
 /// outlive the membership.
-pub(super) fn mark(caller: Caller) -> String {
-    match caller.staff.filter(|_| caller.via == Via::Token) {
+pub(super) fn jti_prefix(caller: Caller) -> String {
+    match caller.staff.filter(|_| caller.via == AuthSource::Token) {
         Some(Staff::Of(organisation)) => format!("{STAFF}{organisation}-"),
         Some(Staff::OfAll) => format!("{STAFF}-"),
         None => if caller.is_guest { GUEST } else { "" }.to_owned(),

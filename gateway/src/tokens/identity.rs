@@ -1,10 +1,10 @@
 //! Tokens with something behind them, the key of operators, and texts that only gateways can make.
 
-use super::caller::{Caller, Grant, Via};
+use super::caller::{Caller, Grant, AuthSource};
 use super::claims::SIGNED_IN;
 use super::issuer::Tokens;
-use super::key_ring::{make_keys, make_operator_key, sign_as_operator};
-use crate::common::error::Fault;
+use super::key_ring::{generate_keys, generate_operator_key, sign_as_operator};
+use crate::common::error::ServiceError;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
 use base64::Engine;
@@ -19,55 +19,55 @@ use vestibule_engine::{
 
 impl Tokens {
     /// An access token that says what the caller is, for so many seconds. `signed_in_at` is when they began to work.
-    pub(crate) async fn of_caller(
+    pub(crate) async fn issue_for_caller(
         self: &Arc<Self>,
         caller: Caller,
-        lives_secs: u64,
+        ttl_secs: u64,
         signed_in_at: Option<u64>,
-    ) -> Result<String, Fault> {
+    ) -> Result<String, ServiceError> {
         let (ring, Grant::Access { role, organisation }) = (self.ring().await?, caller.grant) else {
-            return Err(Fault::WrongToken("this needs an access token"));
+            return Err(ServiceError::WrongToken("this needs an access token"));
         };
-        let is_looked_up = organisation.is_some() && caller.via != Via::Token;
+        let is_looked_up = organisation.is_some() && caller.via != AuthSource::Token;
         let mut claims =
-            self.access_claims(lives_secs, caller.user, if is_looked_up { Role::Staff } else { role }, organisation);
+            self.access_claims(ttl_secs, caller.user, if is_looked_up { Role::Staff } else { role }, organisation);
         match caller.via {
-            Via::Token => {}
-            Via::Session(user, id) => (claims.sub, claims.sid) = (user.to_string(), Some(format!("{id:016x}"))),
-            Via::Key(id) => {
+            AuthSource::Token => {}
+            AuthSource::Session(user, id) => (claims.sub, claims.sid) = (user.to_string(), Some(format!("{id:016x}"))),
+            AuthSource::Key(id) => {
                 (claims.key, claims.scope) = (Some(format!("{id:016x}")), Some(caller.scopes.names().join(" ")))
             }
-            Via::Shop(house) => claims.shop = Some(house.to_string()),
-            Via::Link(secret) => claims.sid = Some(format!("{secret:032x}")),
+            AuthSource::Shop(org) => claims.shop = Some(org.to_string()),
+            AuthSource::Link(secret) => claims.sid = Some(format!("{secret:032x}")),
         }
         claims.jti.insert_str(0, &signed_in_at.map(|at| format!("{SIGNED_IN}{at}-")).unwrap_or_default());
         if caller.by_cookie && role == Role::Customer {
-            self.sign_quickly(&ring, &claims)
+            self.sign_ed25519(&ring, &claims)
         } else {
             self.sign_access(claims).await
         }
     }
 
     /// An ID token of OpenID Connect.
-    pub(crate) async fn id_token(self: &Arc<Self>, claims: serde_json::Value) -> Result<String, Fault> {
+    pub(crate) async fn id_token(self: &Arc<Self>, claims: serde_json::Value) -> Result<String, ServiceError> {
         self.sign_access(claims).await
     }
 
     /// The access token of an operator. Only a process with an operator's certificate can make it.
-    pub(crate) async fn of_operator(self: &Arc<Self>, user: UserId, lives_secs: u64) -> Result<String, Fault> {
+    pub(crate) async fn issue_for_operator(self: &Arc<Self>, user: UserId, ttl_secs: u64) -> Result<String, ServiceError> {
         self.ring().await?;
-        let claims = self.access_claims(lives_secs, user, Role::Admin, None);
+        let claims = self.access_claims(ttl_secs, user, Role::Admin, None);
         match self.operator_key().await {
-            Ok(key) => self.heavy.run(move || sign_as_operator(&key, &claims)).await?.map_err(Fault::internal),
-            Err(Fault::Cluster(CallError::Upgrading)) => self.sign_access(claims).await,
-            Err(fault) => Err(fault),
+            Ok(key) => self.pool.run(move || sign_as_operator(&key, &claims)).await?.map_err(ServiceError::internal),
+            Err(ServiceError::Cluster(CallError::Upgrading)) => self.sign_access(claims).await,
+            Err(error) => Err(error),
         }
     }
 
     /// The private key for operators. It is made if there is none.
-    pub(crate) async fn operator_key(self: &Arc<Self>) -> Result<TokenKey, Fault> {
+    pub(crate) async fn operator_key(self: &Arc<Self>) -> Result<TokenKey, ServiceError> {
         let read = async || match self.cluster.ask_staff(StaffQuery::OperatorKey, Consistency::Linearizable).await? {
-            StaffAnswer::OperatorKey(key) => Ok::<_, Fault>(key),
+            StaffAnswer::OperatorKey(key) => Ok::<_, ServiceError>(key),
             _ => Ok(None),
         };
         if let Some(key) = read().await? {
@@ -77,52 +77,52 @@ impl Tokens {
             return Err(CallError::Upgrading.into());
         }
         let now = self.clock.now();
-        let (private, public) = self.heavy.run(move || make_operator_key(now)).await?.map_err(Fault::internal)?;
+        let (private, public) = self.pool.run(move || generate_operator_key(now)).await?.map_err(ServiceError::internal)?;
         self.cluster.staff(RequestId(self.ids.draw()), StaffCommand::PutOperatorKey(private, public)).await?;
-        read().await?.ok_or_else(|| Fault::internal("the key of operators is missing"))
+        read().await?.ok_or_else(|| ServiceError::internal("the key of operators is missing"))
     }
 
     /// Replaces all keys, unless they are younger than `age_min`. Returns whether it did.
-    pub(crate) async fn turn(self: &Arc<Self>, overlap: Option<Millis>, age_min: Millis) -> Result<bool, Fault> {
+    pub(crate) async fn rotate_keys(self: &Arc<Self>, overlap: Option<Millis>, age_min: Millis) -> Result<bool, ServiceError> {
         self.ring().await?;
-        let (set, now) = (self.stored(Consistency::Linearizable).await?, self.clock.now());
+        let (set, now) = (self.fetch_key_set(Consistency::Linearizable).await?, self.clock.now());
         if age_min.0 > 0 && set.keys.iter().all(|key| now < key.created_at + age_min) {
             return Ok(false);
         }
-        let made = self.heavy.run(move || Ok((make_keys(now)?, make_operator_key(now)?))).await?;
-        let (keys, operator) = made.map_err(|error: super::key_ring::KeyError| Fault::internal(error))?;
+        let made = self.pool.run(move || Ok((generate_keys(now)?, generate_operator_key(now)?))).await?;
+        let (keys, operator) = made.map_err(|error: super::key_ring::KeyError| ServiceError::internal(error))?;
         let command = StaffCommand::TurnKeys(TurnKeys { expected_version: set.version, keys, operator, overlap });
         self.cluster.staff(RequestId(self.ids.draw()), command).await?;
         self.reload().await.map(|_| true)
     }
 
     /// 256 bits that follow from the parts and from the key that signs: the same on every gateway, and unknown to others.
-    pub(crate) async fn derive(self: &Arc<Self>, parts: &[&[u8]]) -> Result<[u8; 32], Fault> {
+    pub(crate) async fn derive(self: &Arc<Self>, parts: &[&[u8]]) -> Result<[u8; 32], ServiceError> {
         let (ring, message) =
             (self.ring().await?, [&b"vestibule:derived"[..], &fingerprint(parts).to_be_bytes()].concat());
         let tag = ring.codes.first().and_then(|key| hmac::sign(key, &message).as_ref().try_into().ok());
-        tag.ok_or_else(|| Fault::internal("there is no key for codes"))
+        tag.ok_or_else(|| ServiceError::internal("there is no key for codes"))
     }
 
     /// A text that holds the facts, readable but not changeable. It opens only for this purpose, and until the keys turn.
-    pub(crate) async fn seal(
+    pub(crate) async fn sign_payload(
         self: &Arc<Self>,
         purpose: &str,
-        facts: impl Serialize,
-        lives: Millis,
-    ) -> Result<String, Fault> {
-        let bytes = codec::encode(&(self.clock.now() + lives, facts));
-        let seal = self.derive(&[b"seal", purpose.as_bytes(), &bytes]).await?;
-        Ok(BASE64_URL_SAFE_NO_PAD.encode([&bytes[..], &seal[..16]].concat()))
+        payload: impl Serialize,
+        ttl: Millis,
+    ) -> Result<String, ServiceError> {
+        let bytes = codec::encode(&(self.clock.now() + ttl, payload));
+        let mac = self.derive(&[b"seal", purpose.as_bytes(), &bytes]).await?;
+        Ok(BASE64_URL_SAFE_NO_PAD.encode([&bytes[..], &mac[..16]].concat()))
     }
 
     /// The facts in such a text, while it lives.
-    pub(crate) async fn open<T: DeserializeOwned>(self: &Arc<Self>, purpose: &str, text: &str) -> Result<T, Fault> {
+    pub(crate) async fn verify_payload<T: DeserializeOwned>(self: &Arc<Self>, purpose: &str, text: &str) -> Result<T, ServiceError> {
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(text).ok().filter(|bytes| bytes.len() <= 4_096).unwrap_or_default();
-        let (bytes, given) = bytes.split_last_chunk::<16>().ok_or(Fault::SignInOver)?;
-        let seal = self.derive(&[b"seal", purpose.as_bytes(), bytes]).await?;
-        verify_slices_are_equal(&seal[..16], given).map_err(|_| Fault::SignInOver)?;
+        let (bytes, given) = bytes.split_last_chunk::<16>().ok_or(ServiceError::SignInLinkExpired)?;
+        let mac = self.derive(&[b"seal", purpose.as_bytes(), bytes]).await?;
+        verify_slices_are_equal(&mac[..16], given).map_err(|_| ServiceError::SignInLinkExpired)?;
         let opened = codec::decode::<(Timestamp, T)>(bytes).ok().filter(|(ends_at, _)| self.clock.now() < *ends_at);
-        opened.map(|(_, facts)| facts).ok_or(Fault::SignInOver)
+        opened.map(|(_, payload)| payload).ok_or(ServiceError::SignInLinkExpired)
     }
 }

@@ -2,13 +2,13 @@
 
 use super::verified_cache::Keys;
 use super::caller::{Caller, Grant};
-use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, TICKET, mark};
-use super::key_ring::{KeyRing, make_keys, set_of};
-use super::verify::{LIFE_SECS_MAX, TOKEN_LEN_MAX, Verified, believe, verify};
-use crate::common::blocking::Heavy;
+use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, TICKET, jti_prefix};
+use super::key_ring::{KeyRing, generate_keys, initial_key_set};
+use super::verify::{LIFE_SECS_MAX, TOKEN_LEN_MAX, Verified, validate_claims, verify};
+use crate::common::blocking::BlockingPool;
 use crate::common::config::GatewayConfig;
-use crate::common::error::{Fault, TokenFault};
-use crate::common::single_flight::Flights;
+use crate::common::error::{ServiceError, TokenError};
+use crate::common::single_flight::SingleFlight;
 use parking_lot::RwLock;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
@@ -29,11 +29,11 @@ const AFTER_SHOW_SECS: u64 = 24 * 60 * 60;
 const KEYS_AGE_MAX: Duration = Duration::from_secs(3);
 /// With keys older than this, whoever is more than a guest waits for the refresh, though not for long.
 const STALE_AFTER: Duration = Duration::from_secs(4);
-const STALE_PATIENCE: Duration = Duration::from_millis(500);
+const REFRESH_TIMEOUT: Duration = Duration::from_millis(500);
 /// A refresh that fails is logged once the keys are this old.
-const COMPLAIN_AFTER: Duration = Duration::from_secs(60);
+const WARN_AFTER: Duration = Duration::from_secs(60);
 /// An unknown `kid` or issuer causes a refresh of the keys at most this often.
-const RELOAD_PAUSE: Duration = Duration::from_millis(100);
+const RELOAD_INTERVAL_MIN: Duration = Duration::from_millis(100);
 /// From this level on all gateways accept the issuers that the directory lists.
 const ISSUERS_LEVEL: u32 = 3;
 
@@ -45,13 +45,13 @@ pub(crate) struct Tokens {
     config: Arc<GatewayConfig>,
     /// The public address, which tokens name as their issuer once the directory has it.
     address: RwLock<Option<String>>,
-    known: RwLock<Option<LoadedKeys>>,
+    loaded: RwLock<Option<LoadedKeys>>,
     /// By when the keys were loaded that are out of date, and whether the leader is asked.
-    loading: Flights<(Option<Instant>, bool), Arc<Keys>>,
+    loading: SingleFlight<(Option<Instant>, bool), Arc<Keys>>,
     refreshing: AtomicBool,
     /// That of the directory, as far as it is known. It says what every gateway accepts.
     level: AtomicU32,
-    pub(super) heavy: Heavy,
+    pub(super) pool: BlockingPool,
 }
 
 /// What a place token opens. The desk decides who may have one.
@@ -78,34 +78,34 @@ impl Tokens {
         clock: Arc<dyn Clock>,
         ids: Arc<dyn IdSource>,
         config: Arc<GatewayConfig>,
-        heavy: Heavy,
+        pool: BlockingPool,
     ) -> Self {
         Self {
             cluster,
             clock,
             ids,
             config,
-            known: RwLock::new(None),
-            loading: Flights::default(),
+            loaded: RwLock::new(None),
+            loading: SingleFlight::default(),
             refreshing: AtomicBool::new(false),
             level: AtomicU32::new(1),
             address: RwLock::default(),
-            heavy,
+            pool,
         }
     }
 
     /// The keys, loaded at the first call. Old keys are returned too, and refreshed in the background.
-    pub(crate) async fn ring(self: &Arc<Self>) -> Result<Arc<Keys>, Fault> {
-        let known = self.known.read().clone();
+    pub(crate) async fn ring(self: &Arc<Self>) -> Result<Arc<Keys>, ServiceError> {
+        let known = self.loaded.read().clone();
         let Some(known) = known else {
             return self.load(None).await;
         };
         if known.loaded_at.elapsed() > KEYS_AGE_MAX && !self.refreshing.swap(true, Ordering::AcqRel) {
             let tokens = Arc::clone(self);
             tokio::spawn(async move {
-                if let Err(fault) = tokens.load(Some(known.loaded_at)).await {
-                    if known.loaded_at.elapsed() > COMPLAIN_AFTER {
-                        tracing::warn!(code = %fault.code(), "the token keys cannot be refreshed");
+                if let Err(error) = tokens.load(Some(known.loaded_at)).await {
+                    if known.loaded_at.elapsed() > WARN_AFTER {
+                        tracing::warn!(code = %error.code(), "the token keys cannot be refreshed");
                     }
                     tokio::time::sleep(KEYS_AGE_MAX).await;
                 }
@@ -116,27 +116,27 @@ impl Tokens {
     }
 
     /// Loads the keys from the directory, unless another task has done so since `seen`.
-    async fn load(self: &Arc<Self>, seen: Option<Instant>) -> Result<Arc<Keys>, Fault> {
+    async fn load(self: &Arc<Self>, seen: Option<Instant>) -> Result<Arc<Keys>, ServiceError> {
         self.load_as(seen, Consistency::AppliedMin(0)).await
     }
 
-    async fn load_as(self: &Arc<Self>, seen: Option<Instant>, consistency: Consistency) -> Result<Arc<Keys>, Fault> {
+    async fn load_as(self: &Arc<Self>, seen: Option<Instant>, consistency: Consistency) -> Result<Arc<Keys>, ServiceError> {
         let (tokens, flight) = (Arc::clone(self), (seen, consistency == Consistency::Linearizable));
         self.loading.join(flight, || async move { tokens.read(seen, consistency).await }).await
     }
 
     /// Loads the keys as they are now.
-    pub(crate) async fn reload(self: &Arc<Self>) -> Result<Arc<Keys>, Fault> {
-        let seen = self.known.read().as_ref().map(|known| known.loaded_at);
+    pub(crate) async fn reload(self: &Arc<Self>) -> Result<Arc<Keys>, ServiceError> {
+        let seen = self.loaded.read().as_ref().map(|known| known.loaded_at);
         self.load_as(seen, Consistency::Linearizable).await
     }
 
-    pub(super) async fn stored(&self, consistency: Consistency) -> Result<KeySet, Fault> {
+    pub(super) async fn fetch_key_set(&self, consistency: Consistency) -> Result<KeySet, ServiceError> {
         match self.cluster.ask_staff(StaffQuery::Keys, consistency).await {
             Ok(StaffAnswer::Keys(set)) => Ok(*set),
             Ok(_) | Err(CallError::Upgrading) => {
                 match self.cluster.ask_directory(&DirectoryQuery::TokenKeys, consistency).await? {
-                    DirectoryAnswer::TokenKeys { keys, .. } => Ok(set_of(keys)),
+                    DirectoryAnswer::TokenKeys { keys, .. } => Ok(initial_key_set(keys)),
                     _ => Ok(KeySet::default()),
                 }
             }
@@ -144,18 +144,18 @@ impl Tokens {
         }
     }
 
-    async fn read(&self, seen: Option<Instant>, consistency: Consistency) -> Result<Arc<Keys>, Fault> {
-        let known = self.known.read().clone();
+    async fn read(&self, seen: Option<Instant>, consistency: Consistency) -> Result<Arc<Keys>, ServiceError> {
+        let known = self.loaded.read().clone();
         if let Some(known) =
             known.as_ref().filter(|known| seen != Some(known.loaded_at) && consistency != Consistency::Linearizable)
         {
             return Ok(Arc::clone(&known.ring));
         }
-        let mut set = self.stored(consistency).await?;
+        let mut set = self.fetch_key_set(consistency).await?;
         // A replica that lags must not bring back a key that was retired.
         let size = |set: &KeySet| (set.version, !set.operators.is_empty(), set.issuers.len());
         if set.keys.is_empty() || known.as_ref().is_some_and(|known| size(&set) < size(&known.ring.set)) {
-            set = self.stored(Consistency::Linearizable).await?;
+            set = self.fetch_key_set(Consistency::Linearizable).await?;
         }
         if set.keys.is_empty() {
             set = self.install().await?;
@@ -175,47 +175,47 @@ impl Tokens {
         }
         let ring = match known.filter(|known| known.ring.set == set) {
             Some(known) => known.ring,
-            None => Arc::new(KeyRing::new(&set).map_err(Fault::internal)?.into()),
+            None => Arc::new(KeyRing::new(&set).map_err(ServiceError::internal)?.into()),
         };
-        *self.known.write() = Some(LoadedKeys { ring: Arc::clone(&ring), loaded_at: Instant::now() });
+        *self.loaded.write() = Some(LoadedKeys { ring: Arc::clone(&ring), loaded_at: Instant::now() });
         Ok(ring)
     }
 
     /// Installs the first keys, unless another gateway has been faster.
-    async fn install(&self) -> Result<KeySet, Fault> {
+    async fn install(&self) -> Result<KeySet, ServiceError> {
         let now = self.clock.now();
         let keys = match &self.config.first_token_keys {
             Some(keys) => keys.clone(),
-            None => self.heavy.run(move || make_keys(now)).await?.map_err(Fault::internal)?,
+            None => self.pool.run(move || generate_keys(now)).await?.map_err(ServiceError::internal)?,
         };
         let command = DirectoryCommand::PutTokenKeys(PutTokenKeys { keys });
         match self.cluster.directory(RequestId(self.ids.draw()), command).await?.outcome()? {
             Outcome::TokenKeys { keys, version } => {
-                let mut set = set_of(keys);
+                let mut set = initial_key_set(keys);
                 set.version = version;
                 Ok(set)
             }
-            other => Err(Fault::internal(format!("installing token keys gave {other:?}"))),
+            other => Err(ServiceError::internal(format!("installing token keys gave {other:?}"))),
         }
     }
 
     /// Checks a token: says who sends it, and until when it is valid. Whether what stands behind it has ended, the desk checks.
-    pub(crate) async fn verify(self: &Arc<Self>, token: &str) -> Result<Verified, Fault> {
+    pub(crate) async fn verify(self: &Arc<Self>, token: &str) -> Result<Verified, ServiceError> {
         let ring = self.ring().await?;
         let checked = self.check(&ring, token);
         if checked.is_ok_and(|verified| verified.caller.is_guest) {
             return Ok(checked?);
         }
-        let Some(loaded_at) = self.known.read().as_ref().map(|known| known.loaded_at) else { return Ok(checked?) };
+        let Some(loaded_at) = self.loaded.read().as_ref().map(|known| known.loaded_at) else { return Ok(checked?) };
         match checked {
             Ok(_) if loaded_at.elapsed() > STALE_AFTER && !self.cluster.is_silent(GroupId::DIRECTORY) => {
-                let fresh = tokio::time::timeout(STALE_PATIENCE, self.load(Some(loaded_at))).await;
+                let fresh = tokio::time::timeout(REFRESH_TIMEOUT, self.load(Some(loaded_at))).await;
                 Ok(self.check(&fresh.ok().and_then(Result::ok).unwrap_or(ring), token)?)
             }
-            Err(TokenFault::Expired) => self.outlived(&ring, token).await?.ok_or(TokenFault::Expired.into()),
+            Err(TokenError::Expired) => self.verify_rescheduled(&ring, token).await?.ok_or(TokenError::Expired.into()),
             // Another gateway may know more. To refuse a cookie would cost a guest their place.
-            Err(TokenFault::UnknownKey | TokenFault::UnknownIssuer) => {
-                tokio::time::sleep_until(loaded_at + RELOAD_PAUSE).await;
+            Err(TokenError::UnknownKey | TokenError::UnknownIssuer) => {
+                tokio::time::sleep_until(loaded_at + RELOAD_INTERVAL_MIN).await;
                 Ok(self.check(&*self.load_as(Some(loaded_at), Consistency::Linearizable).await?, token)?)
             }
             checked => Ok(checked?),
@@ -223,7 +223,7 @@ impl Tokens {
     }
 
     /// A token that has expired with its show, if that show was moved and is not over yet.
-    async fn outlived(&self, ring: &Keys, token: &str) -> Result<Option<Verified>, Fault> {
+    async fn verify_rescheduled(&self, ring: &Keys, token: &str) -> Result<Option<Verified>, ServiceError> {
         let verified = verify(token, ring, &self.config.issuer, self.clock.now(), Duration::from_secs(LIFE_SECS_MAX));
         let Some(verified) = verified.ok().filter(|verified| self.config.guests || !verified.caller.is_guest) else {
             return Ok(None);
@@ -231,70 +231,70 @@ impl Tokens {
         let (Grant::Ticket { showtime, .. } | Grant::Place { showtime, .. }) = verified.caller.grant else {
             return Ok(None);
         };
-        let billing = self.cluster.billing(showtime, Consistency::AppliedMin(0)).await?;
-        let moved = billing.filter(|billing| billing.moved.is_some());
-        let ends = moved.map(|billing| (billing.starts_at.0 / 1_000).saturating_add(AFTER_SHOW_SECS));
+        let schedule = self.cluster.showtime_schedule(showtime, Consistency::AppliedMin(0)).await?;
+        let moved = schedule.filter(|schedule| schedule.moved.is_some());
+        let ends = moved.map(|schedule| (schedule.starts_at.0 / 1_000).saturating_add(AFTER_SHOW_SECS));
         Ok(ends.filter(|ends| *ends > self.now_secs()).map(|expires_at| Verified { expires_at, ..verified }))
     }
 
-    fn check(&self, ring: &Keys, token: &str) -> Result<Verified, TokenFault> {
+    fn check(&self, ring: &Keys, token: &str) -> Result<Verified, TokenError> {
         let (now, leeway) = (self.clock.now(), self.config.token_leeway);
-        let known = if token.len() > TOKEN_LEN_MAX { None } else { ring.believed.get(token, now, leeway) };
+        let known = if token.len() > TOKEN_LEN_MAX { None } else { ring.cache.get(token, now, leeway) };
         let verified = match known {
             Some(verified) => verified,
             None => {
-                verify(token, ring, &self.config.issuer, now, leeway).inspect(|it| ring.believed.put(token, *it))?
+                verify(token, ring, &self.config.issuer, now, leeway).inspect(|it| ring.cache.put(token, *it))?
             }
         };
         // Guests may be allowed on other gateways, or may have been allowed earlier.
         if verified.caller.is_guest && !self.config.guests {
-            return Err(TokenFault::Guest);
+            return Err(TokenError::Guest);
         }
         Ok(verified)
     }
 
     /// An access token, and its lifetime in seconds.
-    pub(crate) async fn access(
+    pub(crate) async fn issue_access(
         self: &Arc<Self>,
         user: UserId,
         role: Role,
         organisation: Option<OrganisationId>,
-    ) -> Result<(String, u64), Fault> {
+    ) -> Result<(String, u64), ServiceError> {
         // The claims name the issuer that the keys know.
         self.ring().await?;
-        let lives_secs = self.config.access_ttl.as_secs();
-        Ok((self.sign_access(self.access_claims(lives_secs, user, role, organisation)).await?, lives_secs))
+        let ttl_secs = self.config.access_ttl.as_secs();
+        Ok((self.sign_access(self.access_claims(ttl_secs, user, role, organisation)).await?, ttl_secs))
     }
 
     /// The access token for the cookie of a guest, with this lifetime in seconds. Programs never see it, and may count on
     /// RS256 in all others.
-    pub(crate) async fn guest_cookie(self: &Arc<Self>, lives_secs: u64, user: UserId) -> Result<String, Fault> {
-        let (ring, claims) = (self.ring().await?, self.access_claims(lives_secs, user, Role::Guest, None));
+    pub(crate) async fn guest_cookie(self: &Arc<Self>, ttl_secs: u64, user: UserId) -> Result<String, ServiceError> {
+        let (ring, claims) = (self.ring().await?, self.access_claims(ttl_secs, user, Role::Guest, None));
         if self.rules().signs_cookies_with_ed25519 {
-            self.sign_quickly(&ring, &claims)
+            self.sign_ed25519(&ring, &claims)
         } else {
             self.sign_access(claims).await
         }
     }
 
     /// Signs with Ed25519. The token is remembered, since it usually comes back with the next request.
-    pub(super) fn sign_quickly(&self, ring: &Keys, claims: &Claims) -> Result<String, Fault> {
-        let token = ring.sign_ticket(claims).map_err(Fault::internal)?;
-        if let Ok(verified) = believe(claims, KeyAlgorithm::Ed25519, self.clock.now(), self.config.token_leeway) {
-            ring.believed.put(&token, verified);
+    pub(super) fn sign_ed25519(&self, ring: &Keys, claims: &Claims) -> Result<String, ServiceError> {
+        let token = ring.sign_ticket(claims).map_err(ServiceError::internal)?;
+        if let Ok(verified) = validate_claims(claims, KeyAlgorithm::Ed25519, self.clock.now(), self.config.token_leeway) {
+            ring.cache.put(&token, verified);
         }
         Ok(token)
     }
 
     pub(super) fn access_claims(
         &self,
-        lives_secs: u64,
+        ttl_secs: u64,
         user: UserId,
         role: Role,
         organisation: Option<OrganisationId>,
     ) -> Claims {
         let mark = if role == Role::Guest { GUEST } else { "" };
-        let mut claims = self.claims(ACCESS, user, mark, self.now_secs().saturating_add(lives_secs));
+        let mut claims = self.claims(ACCESS, user, mark, self.now_secs().saturating_add(ttl_secs));
         claims.role = Some(role.as_str().to_owned());
         claims.org = organisation.map(|organisation| organisation.to_string());
         claims
@@ -303,29 +303,29 @@ impl Tokens {
     pub(super) async fn sign_access(
         self: &Arc<Self>,
         claims: impl serde::Serialize + Send + 'static,
-    ) -> Result<String, Fault> {
+    ) -> Result<String, ServiceError> {
         let ring = self.ring().await?;
-        self.heavy.run(move || ring.sign_access(&claims)).await?.map_err(Fault::internal)
+        self.pool.run(move || ring.sign_access(&claims)).await?.map_err(ServiceError::internal)
     }
 
     /// A token that proves whose ticket it is. It is valid until the show is over.
-    pub(crate) async fn ticket(
+    pub(crate) async fn issue_ticket(
         self: &Arc<Self>,
         caller: Caller,
         ticket: TicketId,
         position: u64,
         starts_at: Timestamp,
-    ) -> Result<String, Fault> {
-        let mut claims = self.claims(TICKET, caller.user, &mark(caller), self.show_is_over(starts_at));
+    ) -> Result<String, ServiceError> {
+        let mut claims = self.claims(TICKET, caller.user, &jti_prefix(caller), self.showtime_token_expiry(starts_at));
         claims.position = Some(position);
         self.sign_for_ticket(claims, ticket.showtime, ticket.number).await
     }
 
     /// A token that opens on another device what its owner has in one showtime, and when it expires.
-    pub(crate) async fn place(self: &Arc<Self>, grant: PlaceGrant) -> Result<(String, Timestamp), Fault> {
+    pub(crate) async fn issue_place(self: &Arc<Self>, grant: PlaceGrant) -> Result<(String, Timestamp), ServiceError> {
         let PlaceGrant { owner: caller, ticket, position, starts_at } = grant;
-        let exp = self.show_is_over(starts_at);
-        let mut claims = self.claims(PLACE, caller.user, &mark(caller), exp);
+        let exp = self.showtime_token_expiry(starts_at);
+        let mut claims = self.claims(PLACE, caller.user, &jti_prefix(caller), exp);
         claims.position = Some(position);
         let token = self.sign_for_ticket(claims, ticket.showtime, ticket.number).await?;
         Ok((token, Timestamp(exp.saturating_mul(1_000))))
@@ -333,7 +333,7 @@ impl Tokens {
 
     /// When tokens for a show expire: a day after its beginning, but not before the configured lifetime is over, and
     /// not after the longest lifetime that gateways accept.
-    fn show_is_over(&self, starts_at: Timestamp) -> u64 {
+    fn showtime_token_expiry(&self, starts_at: Timestamp) -> u64 {
         let now = self.now_secs();
         let wanted = (starts_at.0 / 1_000).saturating_add(AFTER_SHOW_SECS);
         let sooner = now.saturating_add(self.config.ticket_token_ttl.as_secs());
@@ -341,41 +341,41 @@ impl Tokens {
     }
 
     /// A token that proves that a ticket was admitted.
-    pub(crate) async fn admission(
+    pub(crate) async fn issue_admission(
         self: &Arc<Self>,
         caller: Caller,
         showtime: ShowtimeId,
         number: TicketNumber,
         expires_at: Timestamp,
-    ) -> Result<String, Fault> {
-        let claims = self.claims(ADMISSION, caller.user, &mark(caller), expires_at.0.div_ceil(1_000));
+    ) -> Result<String, ServiceError> {
+        let claims = self.claims(ADMISSION, caller.user, &jti_prefix(caller), expires_at.0.div_ceil(1_000));
         self.sign_for_ticket(claims, showtime, number).await
     }
 
     /// A code that opens a channel until then; `None` if no code can be made for this name.
-    pub(crate) async fn code(
+    pub(crate) async fn issue_channel_code(
         self: &Arc<Self>,
         showtime: ShowtimeId,
         channel: &str,
         until: Timestamp,
-    ) -> Result<Option<String>, Fault> {
-        Ok(self.ring().await?.code(showtime, channel, until))
+    ) -> Result<Option<String>, ServiceError> {
+        Ok(self.ring().await?.channel_code(showtime, channel, until))
     }
 
     /// The channel that a code opens now, and until when.
-    pub(crate) async fn channel_of(
+    pub(crate) async fn verify_channel_code(
         self: &Arc<Self>,
         showtime: ShowtimeId,
         code: &str,
-    ) -> Result<Option<(String, Timestamp)>, Fault> {
-        let Some((channel, mut until)) = self.ring().await?.channel_of(showtime, code) else { return Ok(None) };
+    ) -> Result<Option<(String, Timestamp)>, ServiceError> {
+        let Some((channel, mut until)) = self.ring().await?.verify_channel_code(showtime, code) else { return Ok(None) };
         if until <= self.clock.now()
-            && let Some(billing) = self.cluster.billing(showtime, Consistency::AppliedMin(0)).await?
-            && let Some(moved) = &billing.moved
+            && let Some(schedule) = self.cluster.showtime_schedule(showtime, Consistency::AppliedMin(0)).await?
+            && let Some(moved) = &schedule.moved
             && [moved.from, moved.before].iter().any(|start| start.0.abs_diff(until.0) < 60_000)
         {
             // It was to last until the show, to the minute.
-            until = billing.starts_at;
+            until = schedule.starts_at;
         }
         Ok((self.clock.now() < until).then_some((channel, until)))
     }
@@ -385,10 +385,10 @@ impl Tokens {
         mut claims: Claims,
         showtime: ShowtimeId,
         number: TicketNumber,
-    ) -> Result<String, Fault> {
+    ) -> Result<String, ServiceError> {
         claims.showtime = Some(showtime.to_string());
         claims.ticket = Some(number.0);
-        self.sign_quickly(&*self.ring().await?, &claims)
+        self.sign_ed25519(&*self.ring().await?, &claims)
     }
 
     fn claims(&self, audience: &str, user: UserId, mark: &str, exp: u64) -> Claims {
@@ -416,7 +416,7 @@ impl Tokens {
     /// The name of the issuer in new tokens.
     pub(crate) fn issuer(&self) -> String {
         let is_known = |address: &&String| {
-            self.known.read().as_ref().is_some_and(|known| known.ring.set.issuers.contains(address))
+            self.loaded.read().as_ref().is_some_and(|known| known.ring.set.issuers.contains(address))
         };
         self.address.read().as_ref().filter(is_known).unwrap_or(&self.config.issuer).clone()
     }

@@ -22,7 +22,7 @@ use vestibule_engine::{KeyAlgorithm, KeySet, OperatorKey, Timestamp, TokenKey};
 pub(crate) struct KeyError(String);
 
 /// Fresh keys, one of each algorithm. Takes a tenth of a second or more: not for an async worker.
-pub(crate) fn make_keys(now: Timestamp) -> Result<Vec<TokenKey>, KeyError> {
+pub(crate) fn generate_keys(now: Timestamp) -> Result<Vec<TokenKey>, KeyError> {
     let failed = |error: aws_lc_rs::error::Unspecified| KeyError(error.to_string());
     let rsa = RsaKeyPair::generate(KeySize::Rsa2048).map_err(failed)?;
     let rsa_der: Pkcs8V1Der<'static> = rsa.as_der().map_err(failed)?;
@@ -41,8 +41,8 @@ pub(crate) fn make_keys(now: Timestamp) -> Result<Vec<TokenKey>, KeyError> {
 }
 
 /// A fresh key for operators, in both halves. It takes as long.
-pub(crate) fn make_operator_key(now: Timestamp) -> Result<(TokenKey, OperatorKey), KeyError> {
-    let mut key = make_keys(now)?.swap_remove(0);
+pub(crate) fn generate_operator_key(now: Timestamp) -> Result<(TokenKey, OperatorKey), KeyError> {
+    let mut key = generate_keys(now)?.swap_remove(0);
     key.kid = key.kid.replace("rs-", "op-");
     let pair = RsaKeyPair::from_pkcs8(&key.der).map_err(|error| KeyError(error.to_string()))?;
     let RsaPublicKeyComponents { n: modulus, e: exponent } = RsaPublicKeyComponents::<Vec<u8>>::from(pair.public_key());
@@ -57,7 +57,7 @@ pub(super) fn sign_as_operator(key: &TokenKey, claims: &Claims) -> Result<String
 }
 
 /// Keys that have never turned.
-pub(super) fn set_of(keys: Vec<TokenKey>) -> KeySet {
+pub(super) fn initial_key_set(keys: Vec<TokenKey>) -> KeySet {
     let mut set = KeySet::default();
     set.keys = keys;
     set
@@ -68,7 +68,7 @@ fn rsa_jwk(modulus: &[u8], exponent: &[u8]) -> Value {
 }
 
 /// The key for codes, derived from a token key.
-fn key_of(key: &TokenKey) -> hmac::Key {
+fn derive_code_key(key: &TokenKey) -> hmac::Key {
     let own = hmac::sign(&hmac::Key::new(HMAC_SHA256, &key.der), CHANNEL.as_bytes());
     hmac::Key::new(HMAC_SHA256, own.as_ref())
 }
@@ -81,7 +81,7 @@ pub(crate) struct KeyRing {
     /// For codes that open a channel, the newest first.
     pub(super) codes: Vec<hmac::Key>,
     /// How many of those are not of former keys.
-    pub(super) codes_in_force: usize,
+    pub(super) current_code_keys: usize,
     /// What it was made from.
     pub(super) set: KeySet,
 }
@@ -153,10 +153,10 @@ impl KeyRing {
         codes.extend(former.clone().map(|former| &former.key).filter(|key| key.algorithm == KeyAlgorithm::Ed25519));
         let former = former.map(|former| (&former.key, Some(former.trusted_until)));
         for (key, trusted_until) in former.chain(set.keys.iter().map(|key| (key, None))) {
-            let unfit = |error: &dyn std::fmt::Display| KeyError(format!("key {} cannot be read: {error}", key.kid));
+            let invalid = |error: &dyn std::fmt::Display| KeyError(format!("key {} cannot be read: {error}", key.kid));
             let (decoding, jwk) = match key.algorithm {
                 KeyAlgorithm::Rs256 => {
-                    let pair = RsaKeyPair::from_pkcs8(&key.der).map_err(|error| unfit(&error))?;
+                    let pair = RsaKeyPair::from_pkcs8(&key.der).map_err(|error| invalid(&error))?;
                     let parts = RsaPublicKeyComponents::<Vec<u8>>::from(pair.public_key());
                     let jwk = rsa_jwk(&parts.n, &parts.e);
                     let signing = SigningKey::new(pair, key, "RS256");
@@ -166,7 +166,7 @@ impl KeyRing {
                     (DecodingKey::from_rsa_raw_components(&parts.n, &parts.e), jwk)
                 }
                 KeyAlgorithm::Ed25519 => {
-                    let pair = Ed25519KeyPair::from_pkcs8_maybe_unchecked(&key.der).map_err(|error| unfit(&error))?;
+                    let pair = Ed25519KeyPair::from_pkcs8_maybe_unchecked(&key.der).map_err(|error| invalid(&error))?;
                     let point = pair.public_key().as_ref().to_vec();
                     let jwk = json!({
                         "kty": "OKP",
@@ -198,8 +198,8 @@ impl KeyRing {
             public,
             rsa: rsa.ok_or_else(|| missing("RS256"))?,
             ed: ed.ok_or_else(|| missing("Ed25519"))?,
-            codes: codes.into_iter().map(key_of).collect(),
-            codes_in_force,
+            codes: codes.into_iter().map(derive_code_key).collect(),
+            current_code_keys: codes_in_force,
             set: set.clone(),
         })
     }

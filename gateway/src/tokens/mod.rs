@@ -30,6 +30,6 @@ mod place_codes;
 mod key_ring;
 mod verify;
 
-pub(crate) use caller::{Caller, Grant, Organiser, Staff, Via};
+pub(crate) use caller::{Caller, Grant, Organiser, Staff, AuthSource};
 pub(crate) use issuer::{PlaceGrant, Tokens};
 pub(crate) use verify::Verified;

@@ -13,17 +13,17 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use vestibule_engine::{ShowtimeId, TicketId, TicketNumber, Timestamp, UserId};
 
 /// The bytes of the HMAC.
-const SEAL_LEN: usize = 16;
+const MAC_LEN: usize = 16;
 const MINUTE: u64 = 60_000;
 
 /// Uses a key of its own, so that no code of another kind has a seal that fits.
-fn seal(key: &hmac::Key, facts: &[u8]) -> Vec<u8> {
+fn mac(key: &hmac::Key, payload: &[u8]) -> Vec<u8> {
     let own = hmac::Key::new(hmac::HMAC_SHA256, hmac::sign(key, b"vestibule:place-code").as_ref());
-    hmac::sign(&own, facts).as_ref().iter().take(SEAL_LEN).copied().collect()
+    hmac::sign(&own, payload).as_ref().iter().take(MAC_LEN).copied().collect()
 }
 
 /// Takes the next bytes.
-fn next<const LEN: usize>(bytes: &mut &[u8]) -> Option<[u8; LEN]> {
+fn take_bytes<const LEN: usize>(bytes: &mut &[u8]) -> Option<[u8; LEN]> {
     let (first, rest) = bytes.split_first_chunk()?;
     *bytes = rest;
     Some(*first)
@@ -46,23 +46,23 @@ impl KeyRing {
             &u32::try_from(until.0 / MINUTE).ok()?.to_be_bytes(),
         ]
         .concat();
-        bytes.extend(seal(self.codes.first()?, &bytes));
+        bytes.extend(mac(self.codes.first()?, &bytes));
         Some(BASE64_URL_SAFE_NO_PAD.encode(bytes))
     }
 
     /// What a code opens, and until when; `None` for a code that we have not made. The grant lacks the time of the show.
-    pub(crate) fn place_of(&self, code: &str) -> Option<(PlaceGrant, Timestamp)> {
+    pub(crate) fn verify_place_code(&self, code: &str) -> Option<(PlaceGrant, Timestamp)> {
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(code).ok()?;
-        let (mut facts, given) = bytes.split_last_chunk::<SEAL_LEN>()?;
-        let key = self.codes.iter().position(|key| verify_slices_are_equal(&seal(key, facts), given).is_ok())?;
+        let (mut payload, given) = bytes.split_last_chunk::<MAC_LEN>()?;
+        let key = self.codes.iter().position(|key| verify_slices_are_equal(&mac(key, payload), given).is_ok())?;
         // Whoever has an account signs in instead: a former key may be in other hands.
-        let user = Some(UserId(u128::from_be_bytes(next(&mut facts)?)))
-            .filter(|user| key < self.codes_in_force || user.home().is_none())?;
-        let is_guest = next(&mut facts)? != [0];
-        let showtime = ShowtimeId(u64::from_be_bytes(next(&mut facts)?));
-        let number = TicketNumber(u32::from_be_bytes(next(&mut facts)?).into());
-        let position = u64::from_be_bytes(next(&mut facts)?);
-        let until = Timestamp(u64::from(u32::from_be_bytes(next(&mut facts)?)) * MINUTE);
+        let user = Some(UserId(u128::from_be_bytes(take_bytes(&mut payload)?)))
+            .filter(|user| key < self.current_code_keys || user.home().is_none())?;
+        let is_guest = take_bytes(&mut payload)? != [0];
+        let showtime = ShowtimeId(u64::from_be_bytes(take_bytes(&mut payload)?));
+        let number = TicketNumber(u32::from_be_bytes(take_bytes(&mut payload)?).into());
+        let position = u64::from_be_bytes(take_bytes(&mut payload)?);
+        let until = Timestamp(u64::from(u32::from_be_bytes(take_bytes(&mut payload)?)) * MINUTE);
         let owner = Caller::plain(user, Grant::Place { showtime, position }, is_guest);
         let ticket = TicketId { showtime, number };
         Some((PlaceGrant { owner, ticket, position, starts_at: Timestamp::default() }, until))

@@ -11,19 +11,19 @@ use std::time::Duration;
 use vestibule_engine::Timestamp;
 
 /// Each part has its own lock, so that processors seldom wait for each other.
-const PARTS: usize = 16;
+const STRIPES: usize = 16;
 /// A quarter of a million tokens in all, in about 50 MB. The one that was not used for the longest time goes first.
-const PART_LEN_MAX: NonZeroUsize = NonZeroUsize::new(16_384).expect("it is not 0");
+const STRIPE_LEN_MAX: NonZeroUsize = NonZeroUsize::new(16_384).expect("it is not 0");
 
 /// The keys, and the tokens that they are known to have signed. When the keys change, all tokens are checked again.
 pub(crate) struct Keys {
     ring: KeyRing,
-    pub(super) believed: Believed,
+    pub(super) cache: VerifiedTokenCache,
 }
 
 impl From<KeyRing> for Keys {
     fn from(ring: KeyRing) -> Self {
-        Self { ring, believed: Believed::default() }
+        Self { ring, cache: VerifiedTokenCache::default() }
     }
 }
 
@@ -36,27 +36,27 @@ impl Deref for Keys {
 }
 
 /// By the SHA-256 of the whole token: no token is kept, and how long a look-up takes says nothing about one.
-pub(super) struct Believed([Mutex<LruCache<[u8; 32], Verified>>; PARTS]);
+pub(super) struct VerifiedTokenCache([Mutex<LruCache<[u8; 32], Verified>>; STRIPES]);
 
-impl Default for Believed {
+impl Default for VerifiedTokenCache {
     fn default() -> Self {
         Self(std::array::from_fn(|_| {
             // Made like this it takes memory only as it fills.
-            let mut part = LruCache::unbounded();
-            part.resize(PART_LEN_MAX);
-            Mutex::new(part)
+            let mut stripe = LruCache::unbounded();
+            stripe.resize(STRIPE_LEN_MAX);
+            Mutex::new(stripe)
         }))
     }
 }
 
-impl Believed {
+impl VerifiedTokenCache {
     /// What the token proves, if it is known and valid now.
     pub(super) fn get(&self, token: &str, now: Timestamp, leeway: Duration) -> Option<Verified> {
         let digest = Sha256::digest(token).into();
-        let mut part = self.part(&digest).lock();
-        let verified = *part.get(&digest)?;
+        let mut stripe = self.stripe(&digest).lock();
+        let verified = *stripe.get(&digest)?;
         if verified.check_time(now, leeway).is_err() {
-            part.pop(&digest);
+            stripe.pop(&digest);
             return None;
         }
         Some(verified)
@@ -64,11 +64,11 @@ impl Believed {
 
     pub(super) fn put(&self, token: &str, verified: Verified) {
         let digest = Sha256::digest(token).into();
-        self.part(&digest).lock().put(digest, verified);
+        self.stripe(&digest).lock().put(digest, verified);
     }
 
-    fn part(&self, digest: &[u8; 32]) -> &Mutex<LruCache<[u8; 32], Verified>> {
-        &self.0[usize::from(digest[0]) % PARTS]
+    fn stripe(&self, digest: &[u8; 32]) -> &Mutex<LruCache<[u8; 32], Verified>> {
+        &self.0[usize::from(digest[0]) % STRIPES]
     }
 }
 
@@ -89,24 +89,24 @@ mod tests {
             begins_at: 1_000,
             expires_at: 2_000,
             signed_in_at: None,
-            has_former_key: false,
+            has_rotated_key: false,
         }
     }
 
     #[test]
     fn a_token_is_believed_as_long_as_it_is_valid_and_no_other_is() {
-        let believed = Believed::default();
-        for (token, secs, is_believed) in [
+        let cache = VerifiedTokenCache::default();
+        for (token, secs, is_cached) in [
             ("a.b.c", 1_000, true),
             ("a.b.c", 2_004, true),
             ("a.b.c", 2_005, false),
             ("a.b.c", 939, false),
             ("a.b.d", 1_000, false),
         ] {
-            believed.put("a.b.c", valid_from_1000_to_2000());
+            cache.put("a.b.c", valid_from_1000_to_2000());
             assert_eq!(
-                believed.get(token, Timestamp(secs * 1_000), LEEWAY).is_some(),
-                is_believed,
+                cache.get(token, Timestamp(secs * 1_000), LEEWAY).is_some(),
+                is_cached,
                 "{token} at {secs}"
             );
         }
@@ -114,10 +114,10 @@ mod tests {
 
     #[test]
     fn the_oldest_make_room() {
-        let (believed, max) = (Believed::default(), PARTS * PART_LEN_MAX.get());
-        (0..max + max / 10).for_each(|number| believed.put(&number.to_string(), valid_from_1000_to_2000()));
-        assert_eq!(believed.0.iter().map(|part| part.lock().len()).sum::<usize>(), max);
-        let is_believed = |number: usize| believed.get(&number.to_string(), Timestamp(1_000_000), LEEWAY).is_some();
-        assert_eq!((is_believed(0), is_believed(max)), (false, true));
+        let (cache, max) = (VerifiedTokenCache::default(), STRIPES * STRIPE_LEN_MAX.get());
+        (0..max + max / 10).for_each(|number| cache.put(&number.to_string(), valid_from_1000_to_2000()));
+        assert_eq!(cache.0.iter().map(|stripe| stripe.lock().len()).sum::<usize>(), max);
+        let is_cached = |number: usize| cache.get(&number.to_string(), Timestamp(1_000_000), LEEWAY).is_some();
+        assert_eq!((is_cached(0), is_cached(max)), (false, true));
     }
 }

@@ -1,16 +1,16 @@
 //! The one place where tokens are checked.
 
-use super::caller::{Caller, Grant, Staff, Via};
+use super::caller::{Caller, Grant, Staff, AuthSource};
 use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, SIGNED_IN, STAFF, TICKET};
 use super::key_ring::{KeyRing, PublicKey};
-use crate::common::error::TokenFault;
+use crate::common::error::TokenError;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use serde::Deserialize;
 use std::ops::Range;
 use std::time::Duration;
 use vestibule_api::rights::{Scope, Scopes};
-use vestibule_engine::{KeyAlgorithm, RETIRED_FOR, Rank, Role, TicketNumber, Timestamp};
+use vestibule_engine::{KeyAlgorithm, RETIRED_FOR, MemberRole, Role, TicketNumber, Timestamp};
 
 /// Longer tokens are refused, in bytes.
 pub(super) const TOKEN_LEN_MAX: usize = 4_096;
@@ -41,11 +41,11 @@ pub(crate) struct Verified {
     /// When its owner signed in to work for a house or the cluster, if they did.
     pub(crate) signed_in_at: Option<u64>,
     /// Whether its key signs no more, so that a cookie should be renewed.
-    pub(crate) has_former_key: bool,
+    pub(crate) has_rotated_key: bool,
 }
 
 impl Verified {
-    pub(super) fn check_time(&self, now: Timestamp, leeway: Duration) -> Result<(), TokenFault> {
+    pub(super) fn check_time(&self, now: Timestamp, leeway: Duration) -> Result<(), TokenError> {
         check_time(self.begins_at..self.expires_at, now, leeway)
     }
 }
@@ -60,51 +60,51 @@ pub(crate) fn verify(
     issuer: &str,
     now: Timestamp,
     leeway: Duration,
-) -> Result<Verified, TokenFault> {
+) -> Result<Verified, TokenError> {
     if token.len() > TOKEN_LEN_MAX {
-        return Err(TokenFault::Malformed);
+        return Err(TokenError::Malformed);
     }
-    let (message, signature) = token.rsplit_once('.').ok_or(TokenFault::Malformed)?;
-    let (header, claims) = message.split_once('.').ok_or(TokenFault::Malformed)?;
+    let (message, signature) = token.rsplit_once('.').ok_or(TokenError::Malformed)?;
+    let (header, claims) = message.split_once('.').ok_or(TokenError::Malformed)?;
     if claims.contains('.') || signature.is_empty() {
-        return Err(TokenFault::Malformed);
+        return Err(TokenError::Malformed);
     }
 
-    let header: Header = part(header)?;
+    let header: Header = decode_segment(header)?;
     if header.typ.is_some_and(|typ| typ != "JWT") {
-        return Err(TokenFault::Malformed);
+        return Err(TokenError::Malformed);
     }
-    let key = ring.public(&header.kid).ok_or(TokenFault::UnknownKey)?;
+    let key = ring.public(&header.kid).ok_or(TokenError::UnknownKey)?;
     let (name, algorithm) = key.named_algorithm();
     if header.alg != name {
-        return Err(TokenFault::BadSignature);
+        return Err(TokenError::BadSignature);
     }
     match jsonwebtoken::crypto::verify(signature, message.as_bytes(), &key.key, algorithm) {
         Ok(true) => {}
-        Ok(false) | Err(_) => return Err(TokenFault::BadSignature),
+        Ok(false) | Err(_) => return Err(TokenError::BadSignature),
     }
 
-    let claims: Claims = part(claims)?;
+    let claims: Claims = decode_segment(claims)?;
     if claims.iss != issuer && !ring.set.issuers.contains(&claims.iss) {
-        return Err(TokenFault::UnknownIssuer);
+        return Err(TokenError::UnknownIssuer);
     }
-    within_trust(believe(&claims, key.algorithm, now, leeway)?, key, ring, now)
+    apply_key_trust(validate_claims(&claims, key.algorithm, now, leeway)?, key, ring, now)
 }
 
 /// Limits a token to what its key may vouch for. Whoever has had a gateway in their hands has all keys but those of operators.
-fn within_trust(
+fn apply_key_trust(
     mut verified: Verified,
     key: &PublicKey,
     ring: &KeyRing,
     now: Timestamp,
-) -> Result<Verified, TokenFault> {
+) -> Result<Verified, TokenError> {
     let caller = &mut verified.caller;
-    let needs_own_key = caller.admin().is_ok() && caller.via == Via::Token;
+    let needs_own_key = caller.admin().is_ok() && caller.via == AuthSource::Token;
     if needs_own_key != key.is_for_operators && !ring.set.operators.is_empty() {
-        return Err(TokenFault::BadSignature);
+        return Err(TokenError::BadSignature);
     }
     let Some(until) = key.trusted_until else { return Ok(verified) };
-    verified.has_former_key = true;
+    verified.has_rotated_key = true;
     // A guest has nothing but tokens to show that a place or an order is theirs. Others can sign in again.
     let is_access = matches!(caller.grant, Grant::Access { role, .. } if role != Role::Guest);
     let is_spared = !is_access && caller.user.home().is_none();
@@ -113,24 +113,24 @@ fn within_trust(
     }
     let ends_at = if is_spared { until + RETIRED_FOR } else { until };
     if ends_at <= now {
-        return Err(TokenFault::RetiredKey);
+        return Err(TokenError::RetiredKey);
     }
     Ok(Verified { expires_at: verified.expires_at.min(ends_at.0 / 1_000), ..verified })
 }
 
 /// Checks claims that were signed with a key of ours.
-pub(super) fn believe(
+pub(super) fn validate_claims(
     claims: &Claims,
     algorithm: KeyAlgorithm,
     now: Timestamp,
     leeway: Duration,
-) -> Result<Verified, TokenFault> {
+) -> Result<Verified, TokenError> {
     if claims.exp.saturating_sub(claims.iat) > LIFE_SECS_MAX || claims.jti.is_empty() {
-        return Err(TokenFault::Malformed);
+        return Err(TokenError::Malformed);
     }
     let begins_at = claims.nbf.max(claims.iat);
     check_time(begins_at..claims.exp, now, leeway)?;
-    let caller = grant(claims, algorithm)?;
+    let caller = caller_from_claims(claims, algorithm)?;
     let signed_in_at = claims.jti.strip_prefix(SIGNED_IN).and_then(|rest| rest.split('-').next()?.parse().ok());
     Ok(Verified {
         caller,
@@ -138,24 +138,24 @@ pub(super) fn believe(
         begins_at,
         expires_at: claims.exp,
         signed_in_at,
-        has_former_key: false,
+        has_rotated_key: false,
     })
 }
 
-fn check_time(life: Range<u64>, now: Timestamp, leeway: Duration) -> Result<(), TokenFault> {
+fn check_time(life: Range<u64>, now: Timestamp, leeway: Duration) -> Result<(), TokenError> {
     let (now, leeway) = (now.0 / 1_000, leeway.as_secs());
     if life.start > now.saturating_add(leeway.max(EARLY_SECS_MAX)) {
-        return Err(TokenFault::NotYet);
+        return Err(TokenError::NotYetValid);
     }
     if life.end.saturating_add(leeway) <= now {
-        return Err(TokenFault::Expired);
+        return Err(TokenError::Expired);
     }
     Ok(())
 }
 
 /// What the claims prove. They must be exactly those of their audience, and signed by its algorithm.
-fn grant(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller, TokenFault> {
-    let user = claims.sub.parse().map_err(|_| TokenFault::Malformed)?;
+fn caller_from_claims(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller, TokenError> {
+    let user = claims.sub.parse().map_err(|_| TokenError::Malformed)?;
     let ticket = || {
         let showtime = claims.showtime.as_ref()?.parse().ok()?;
         let plain = claims.role.is_none() && claims.org.is_none();
@@ -164,79 +164,79 @@ fn grant(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller, TokenFault>
     let is_of_buyer = matches!(claims.role.as_deref(), Some("guest" | "customer")) && claims.org.is_none();
     let grant = match (claims.aud.as_str(), algorithm) {
         (ACCESS, algorithm) if algorithm == KeyAlgorithm::Rs256 || is_of_buyer => {
-            let role = claims.role.as_deref().and_then(role_named).ok_or(TokenFault::Malformed)?;
+            let role = claims.role.as_deref().and_then(parse_role).ok_or(TokenError::Malformed)?;
             let organisation = claims.org.as_ref().map(|org| org.parse()).transpose();
-            let organisation = organisation.map_err(|_| TokenFault::Malformed)?;
+            let organisation = organisation.map_err(|_| TokenError::Malformed)?;
             if claims.showtime.is_some() || claims.ticket.is_some() || claims.position.is_some() {
-                return Err(TokenFault::Malformed);
+                return Err(TokenError::Malformed);
             }
             // The admin of a house is none of the cluster.
             let role = if role == Role::Admin && organisation.is_some() { Role::Organizer } else { role };
             Grant::Access { role, organisation }
         }
         (TICKET, KeyAlgorithm::Ed25519) => {
-            let (showtime, number) = ticket().ok_or(TokenFault::Malformed)?;
-            let position = claims.position.ok_or(TokenFault::Malformed)?;
+            let (showtime, number) = ticket().ok_or(TokenError::Malformed)?;
+            let position = claims.position.ok_or(TokenError::Malformed)?;
             Grant::Ticket { showtime, number, position }
         }
         (PLACE, KeyAlgorithm::Ed25519) => {
-            let (showtime, _) = ticket().ok_or(TokenFault::Malformed)?;
-            Grant::Place { showtime, position: claims.position.ok_or(TokenFault::Malformed)? }
+            let (showtime, _) = ticket().ok_or(TokenError::Malformed)?;
+            Grant::Place { showtime, position: claims.position.ok_or(TokenError::Malformed)? }
         }
         (ADMISSION, KeyAlgorithm::Ed25519) => {
-            let (showtime, number) = ticket().ok_or(TokenFault::Malformed)?;
+            let (showtime, number) = ticket().ok_or(TokenError::Malformed)?;
             Grant::Admission { showtime, number }
         }
-        _ => return Err(TokenFault::WrongAudience),
+        _ => return Err(TokenError::WrongAudience),
     };
     let is_guest = claims.jti.starts_with(GUEST) || matches!(grant, Grant::Access { role: Role::Guest, .. });
-    let via = via(claims, user, grant).ok_or(TokenFault::Malformed)?;
+    let via = auth_source(claims, user, grant).ok_or(TokenError::Malformed)?;
     let scopes = match (grant, via) {
-        (Grant::Access { role: Role::Organizer | Role::Admin, .. }, _) => Scopes::of(Rank::Admin),
-        (_, Via::Key(_)) => claims.scope.iter().flat_map(|names| names.split(' ')).filter_map(Scope::named).collect(),
+        (Grant::Access { role: Role::Organizer | Role::Admin, .. }, _) => Scopes::of(MemberRole::Admin),
+        (_, AuthSource::Key(_)) => claims.scope.iter().flat_map(|names| names.split(' ')).filter_map(Scope::named).collect(),
         _ => Scopes::default(),
     };
     let staff = match grant {
         // The directory says whether they are.
-        Grant::Access { role: Role::Staff, .. } if via != Via::Token => None,
+        Grant::Access { role: Role::Staff, .. } if via != AuthSource::Token => None,
         Grant::Access { role: Role::Admin, .. } => Some(Staff::OfAll),
         Grant::Access { role: Role::Organizer | Role::Staff, organisation } => organisation.map(Staff::Of),
         Grant::Access { .. } => None,
-        Grant::Ticket { .. } | Grant::Admission { .. } | Grant::Place { .. } => staff(&claims.jti),
+        Grant::Ticket { .. } | Grant::Admission { .. } | Grant::Place { .. } => parse_staff(&claims.jti),
     };
     Ok(Caller { user, grant, is_guest, staff, by_cookie: false, via, scopes })
 }
 
 /// What stands behind a token; `None` if its claims do not go together.
-fn via(claims: &Claims, user: vestibule_engine::UserId, grant: Grant) -> Option<Via> {
-    let Grant::Access { role, organisation } = grant else { return Some(Via::Token) };
+fn auth_source(claims: &Claims, user: vestibule_engine::UserId, grant: Grant) -> Option<AuthSource> {
+    let Grant::Access { role, organisation } = grant else { return Some(AuthSource::Token) };
     Some(match (role, organisation, &claims.sid, &claims.key, &claims.shop) {
         (Role::Customer, None, Some(id), None, None) | (Role::Staff, Some(_), Some(id), None, None) => {
-            Via::Session(user.home().map(|_| user)?, u64::from_str_radix(id, 16).ok()?)
+            AuthSource::Session(user.home().map(|_| user)?, u64::from_str_radix(id, 16).ok()?)
         }
         // Nothing but a session opens an account.
         _ if user.home().is_some() => return None,
-        (Role::Admin, None, Some(secret), None, None) => Via::Link(u128::from_str_radix(secret, 16).ok()?),
-        (Role::Staff, Some(_), None, Some(id), None) => Via::Key(u64::from_str_radix(id, 16).ok()?),
-        (Role::Customer, None, None, None, Some(house)) => Via::Shop(house.parse().ok()?),
-        (_, _, None, None, None) => Via::Token,
+        (Role::Admin, None, Some(secret), None, None) => AuthSource::Link(u128::from_str_radix(secret, 16).ok()?),
+        (Role::Staff, Some(_), None, Some(id), None) => AuthSource::Key(u64::from_str_radix(id, 16).ok()?),
+        (Role::Customer, None, None, None, Some(org)) => AuthSource::Shop(org.parse().ok()?),
+        (_, _, None, None, None) => AuthSource::Token,
         _ => return None,
     })
 }
 
-fn role_named(name: &str) -> Option<Role> {
+fn parse_role(name: &str) -> Option<Role> {
     [Role::Guest, Role::Customer, Role::Staff, Role::Organizer, Role::Admin]
         .into_iter()
         .find(|role| role.as_str() == name)
 }
 
 /// The house for which the owner of a token works, from its `jti`.
-fn staff(jti: &str) -> Option<Staff> {
+fn parse_staff(jti: &str) -> Option<Staff> {
     let (organisation, _) = jti.strip_prefix(STAFF)?.split_once('-')?;
     if organisation.is_empty() { Some(Staff::OfAll) } else { organisation.parse().ok().map(Staff::Of) }
 }
 
-fn part<T: serde::de::DeserializeOwned>(encoded: &str) -> Result<T, TokenFault> {
-    let bytes = BASE64_URL_SAFE_NO_PAD.decode(encoded).map_err(|_| TokenFault::Malformed)?;
-    serde_json::from_slice(&bytes).map_err(|_| TokenFault::Malformed)
+fn decode_segment<T: serde::de::DeserializeOwned>(encoded: &str) -> Result<T, TokenError> {
+    let bytes = BASE64_URL_SAFE_NO_PAD.decode(encoded).map_err(|_| TokenError::Malformed)?;
+    serde_json::from_slice(&bytes).map_err(|_| TokenError::Malformed)
 }

@@ -1,6 +1,6 @@
 //! What a show tells, and the short link to its tickets.
 
-use crate::amend::{A_WHILE, HOUSE, buyer, event_of, open_sale};
+use crate::amend::{CACHE_EXPIRY, ORGANISATION, buyer, event_of, open_sale};
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN, signed_in};
 use http::StatusCode;
@@ -9,8 +9,8 @@ use vestibule_picture::posters::{Motif, draw};
 
 #[tokio::test(start_paused = true)]
 async fn a_short_link_opens_the_tickets_anywhere_until_it_is_replaced() {
-    let world = World::new().found_at(ORIGIN);
-    let other = world.another_gateway().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
+    let other = world.another_gateway().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;
     let mut laptop = buyer(&world, &showtime, &["Stalls-A-1"]).await;
     let (order, link) = (laptop.path.clone(), laptop.page.link("/t/"));
@@ -21,22 +21,22 @@ async fn a_short_link_opens_the_tickets_anywhere_until_it_is_replaced() {
     phone.open(&format!("/t?code={spoken}")).await.expect(200, "paid");
     assert_eq!(phone.path, link);
     assert!(
-        phone.page.says("Ann Byrne") && !phone.page.says("Replace the link") && !phone.page.says("ann@example.org")
+        phone.page.contains("Ann Byrne") && !phone.page.contains("Replace the link") && !phone.page.contains("ann@example.org")
     );
-    assert!(!phone.open(&format!("{link}?gift=1")).await.says("Ann Byrne") && !phone.page.says("€"));
+    assert!(!phone.open(&format!("{link}?gift=1")).await.contains("Ann Byrne") && !phone.page.contains("€"));
     assert_eq!(phone.open("/tickets").await.link("/t/"), link);
     assert_eq!(phone.open(&order).await.status, 404, "it opens nothing but the tickets");
     assert_eq!(phone.send("POST", &format!("{order}/link"), "key=1".to_owned()).await.status, 404);
 
     laptop.submit(&format!("{order}/link"), &[]).await.expect(200, "paid");
     let new = laptop.page.link("/t/");
-    assert!(phone.open(&link).await.says("has been replaced") && phone.page.status == 410);
-    assert!(!phone.open("/tickets").await.says("Hamlet"));
+    assert!(phone.open(&link).await.contains("has been replaced") && phone.page.status == 410);
+    assert!(!phone.open("/tickets").await.contains("Hamlet"));
     phone.open(&new).await.expect(200, "paid");
 
     // The box office reads it out, and replaces it for those who have lost their browser.
-    let mut office = signed_in(&world, HOUSE).await;
-    assert!(office.open(&format!("/organiser{order}")).await.says(&new["/t/".len()..]));
+    let mut office = signed_in(&world, ORGANISATION).await;
+    assert!(office.open(&format!("/organiser{order}")).await.contains(&new["/t/".len()..]));
     office.submit(&format!("/organiser{order}/link"), &[("renew", "1")]).await;
     assert_eq!(phone.open(&new).await.status, 410);
     let call = world.get(&format!("{order}/short-link")).token(&world.organizer().await);
@@ -48,9 +48,9 @@ async fn a_short_link_opens_the_tickets_anywhere_until_it_is_replaced() {
 
 #[tokio::test(start_paused = true)]
 async fn an_address_that_guesses_links_is_stopped_and_others_are_not() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let link = buyer(&world, &open_sale(&world).await, &["Stalls-A-1"]).await.page.link("/t/");
-    let world = world.another_gateway().found_at(ORIGIN).limited(30_000, &[]);
+    let world = world.another_gateway().with_public_url(ORIGIN).with_rate_limit(30_000, &[]);
     let open = async |path: &str, from: &str| world.plain("GET", path).from(from).send().await.status.as_u16();
     for guess in 0..20 {
         assert_eq!(open(&format!("/t/0000-0001-0000-0000-{guess:04}"), "203.0.113.9").await, 404);
@@ -63,21 +63,21 @@ async fn an_address_that_guesses_links_is_stopped_and_others_are_not() {
 
 #[tokio::test(start_paused = true)]
 async fn my_tickets_says_what_is_left_after_a_return() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let mut ann = buyer(&world, &open_sale(&world).await, &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
     let refund = world.post(&format!("{}/refunds", ann.path)).token(&world.organizer().await).key("refund");
     refund.json(json!({"seats": ["Stalls-A-1"], "reason": "ill"})).send().await.expect(StatusCode::ACCEPTED);
-    assert!(ann.open("/tickets").await.says("2 tickets, €100") && ann.page.says("Refund: €50"), "{}", ann.page.html);
+    assert!(ann.open("/tickets").await.contains("2 tickets, €100") && ann.page.contains("Refund: €50"), "{}", ann.page.html);
 }
 
 #[tokio::test(start_paused = true)]
 async fn what_an_organiser_tells_reaches_buyers_as_text() {
-    let world = World::new().found_at(ORIGIN);
-    let other = world.another_gateway().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
+    let other = world.another_gateway().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;
     let (event, page) =
         (format!("/events/{}", event_of(&other, &showtime).await), format!("/organiser/showtimes/{showtime}/about"));
-    let (mut ann, mut bob) = (signed_in(&world, HOUSE).await, signed_in(&world, HOUSE).await);
+    let (mut ann, mut bob) = (signed_in(&world, ORGANISATION).await, signed_in(&world, ORGANISATION).await);
     ann.open(&page).await;
     bob.open(&page).await;
     let send = async |who: &mut Browser<'_>, form: &str, typed: &[(&str, &str)]| {
@@ -92,12 +92,12 @@ async fn what_an_organiser_tells_reaches_buyers_as_text() {
     let venue = [("name", "The Studio"), ("address", "1 Market Street"), ("timeZone", "Europe/Vienna")];
     assert_eq!(send(&mut ann, "venue", &venue).await, 200);
     assert_eq!(send(&mut ann, "seller", &[("phone", "020 7946 0000"), ("termsUrl", "javascript:alert(1)")]).await, 422);
-    assert!(ann.page.says("starting with https") && ann.page.says("value=\"020 7946 0000\""));
+    assert!(ann.page.contains("starting with https") && ann.page.contains("value=\"020 7946 0000\""));
     let seller =
         [("phone", "020 7946 0000"), ("termsUrl", "https://theatre.example/terms"), ("returns", "Until a day before.")];
     assert_eq!(send(&mut ann, "seller", &seller).await, 200);
 
-    world.pass(A_WHILE).await;
+    world.advance(CACHE_EXPIRY).await;
     let mut visitor = Browser::new(&other);
     let shown = visitor.open(&event).await;
     let wanted = [
@@ -113,11 +113,11 @@ async fn what_an_organiser_tells_reaches_buyers_as_text() {
         "Tickets by Theatre Royal",
         "og:description\" content=\"A &quot;prince&quot; &lt;hesitates&gt;.\"",
     ];
-    wanted.iter().for_each(|text| assert!(shown.says(text), "{text}: {}", shown.html));
-    assert!(visitor.open("/?lang=de").await.says("<option value=\"theatre\">Schauspiel</option>"));
-    assert!(visitor.open("/?q=studio").await.says("Hamlet, again"));
+    wanted.iter().for_each(|text| assert!(shown.contains(text), "{text}: {}", shown.html));
+    assert!(visitor.open("/?lang=de").await.contains("<option value=\"theatre\">Schauspiel</option>"));
+    assert!(visitor.open("/?q=studio").await.contains("Hamlet, again"));
     let tickets = buyer(&other, &showtime, &["Stalls-A-1"]).await;
-    assert!(tickets.page.says("18:45") && tickets.page.says("The Studio") && tickets.page.says("1 Market Street"));
+    assert!(tickets.page.contains("18:45") && tickets.page.contains("The Studio") && tickets.page.contains("1 Market Street"));
     let about = other.get(&format!("{event}/about")).send().await.expect(StatusCode::OK);
     assert_eq!([&about["ageMin"], &about["seller"]["returns"]], [&json!(12), &json!("Until a day before.")]);
 
@@ -136,8 +136,8 @@ async fn what_an_organiser_tells_reaches_buyers_as_text() {
 
 #[tokio::test(start_paused = true)]
 async fn a_picture_is_written_anew_and_served_by_every_gateway() {
-    let world = World::new().found_at(ORIGIN);
-    let other = world.another_gateway().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
+    let other = world.another_gateway().with_public_url(ORIGIN);
     let (event, token) =
         (format!("/events/{}", event_of(&world, &open_sale(&world).await).await), world.organizer().await);
     let upload = |file: Vec<u8>| {
@@ -154,7 +154,7 @@ async fn a_picture_is_written_anew_and_served_by_every_gateway() {
     let mut visitor = Browser::new(&other);
     let small = visitor.open("/").await.link("/pictures/");
     let large = visitor.open(&event).await.link("/pictures/");
-    assert!(small.ends_with("small.jpg") && large.ends_with("large.jpg") && visitor.page.says("og:image"));
+    assert!(small.ends_with("small.jpg") && large.ends_with("large.jpg") && visitor.page.contains("og:image"));
     for (path, len_max) in [(&small, 24 << 10), (&large, 128 << 10)] {
         let answer = other.plain("GET", path).send().await;
         assert_eq!((answer.header("content-type"), answer.header("x-content-type-options")), ("image/jpeg", "nosniff"));
@@ -163,13 +163,13 @@ async fn a_picture_is_written_anew_and_served_by_every_gateway() {
     }
     let removed = world.call("DELETE", &format!("{event}/picture")).token(&token).send().await;
     assert_eq!(removed.status, StatusCode::NO_CONTENT);
-    world.pass(A_WHILE).await;
+    world.advance(CACHE_EXPIRY).await;
     assert_eq!(other.plain("GET", &large).send().await.status, StatusCode::NOT_FOUND);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_show_that_is_sold_out_says_so_and_leads_on() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let (showtime, token) = (open_sale(&world).await, world.organizer().await);
     let rows = [("Stalls-A", 3), ("Stalls-B", 3), ("Circle-A", 4)];
     let seats: Vec<_> =
@@ -179,7 +179,7 @@ async fn a_show_that_is_sold_out_says_so_and_leads_on() {
     let area = world.call("PATCH", &format!("/showtimes/{showtime}/areas")).token(&token);
     area.json(json!({"area": "Standing", "capacity": 0})).send().await.expect(StatusCode::OK);
     let mut visitor = Browser::new(&world);
-    assert!(visitor.open("/").await.says("Sold out") && !visitor.page.says("from €"));
+    assert!(visitor.open("/").await.contains("Sold out") && !visitor.page.contains("from €"));
     let event = visitor.page.link("/events/");
-    assert!(visitor.open(&event).await.says("See what else is on"));
+    assert!(visitor.open(&event).await.contains("See what else is on"));
 }

@@ -1,8 +1,8 @@
 //! Crowds that are not people: limits by subject, failed sign-ins, who is served when there is too much, and other sites.
 
 use crate::support::browser::{Browser, ORIGIN, signed_in};
-use crate::support::shop::{HOUR, HOUSE, MINUTE, SECOND};
-use crate::support::{self, Answer, World};
+use crate::support::shop::{HOUR, ORGANISATION, MINUTE, SECOND};
+use crate::support::{self, TestResponse, World};
 use axum::body::Body;
 use http::{Request, StatusCode};
 use serde_json::json;
@@ -29,7 +29,7 @@ async fn a_buyer_has_one_limit_for_all_tokens_and_addresses() {
     assert_eq!(served(&world, &ann).await, 30, "the library has no limit");
 
     let world =
-        world.another_gateway_that(|gateway| gateway.with_subject_limit(25)).limited(1_000, &[]).found_at(ORIGIN);
+        world.another_gateway_configured(|gateway| gateway.with_subject_limit(25)).with_rate_limit(1_000, &[]).with_public_url(ORIGIN);
     let join = |from| world.post(&format!("/showtimes/{showtime}/queue/entries")).token(&ann).from(from).send();
     let first = join("203.0.113.1").await;
     assert_eq!(first.header("ratelimit"), r#""address";a=990, "subject";a=15"#);
@@ -47,15 +47,15 @@ async fn a_buyer_has_one_limit_for_all_tokens_and_addresses() {
     for (token, wanted) in others.iter().zip([25, 30, 30]) {
         assert_eq!(served(&world, token).await, wanted);
     }
-    world.pass(MINUTE).await;
+    world.advance(MINUTE).await;
     assert_eq!(served(&world, &ann).await, 25);
 }
 
 #[tokio::test(start_paused = true)]
 async fn each_house_and_each_api_key_has_a_limit() {
-    let world = World::new().another_gateway_that(|gateway| gateway.with_house_limit(20));
-    let mut office = signed_in(&world, HOUSE).await;
-    world.pass(MINUTE).await;
+    let world = World::new().another_gateway_configured(|gateway| gateway.with_organisation_limit(20));
+    let mut office = signed_in(&world, ORGANISATION).await;
+    world.advance(MINUTE).await;
     assert_eq!(served(&world, &world.organizer().await).await, 20);
     assert_eq!(office.open("/organiser").await.status, 429, "its pages count too");
     let other = world.gateway.organizer_token("Another").await.unwrap().token;
@@ -69,7 +69,7 @@ async fn each_house_and_each_api_key_has_a_limit() {
 
 #[tokio::test(start_paused = true)]
 async fn thirty_sign_ins_of_a_network_may_fail_in_an_hour() {
-    let world = World::new().limited(30_000, &[]);
+    let world = World::new().with_rate_limit(30_000, &[]);
     let wrong = json!({"email": "ann@example.org", "password": "not her password at all"});
     let login = |from: String, number: u32| {
         let mut body = wrong.clone();
@@ -85,7 +85,7 @@ async fn thirty_sign_ins_of_a_network_may_fail_in_an_hour() {
         assert_eq!(world.plain("POST", path).from("2001:db8::1").send().await.status, 429);
     }
     world.post("/auth/guest").from("2001:db8::1").send().await.expect(StatusCode::CREATED);
-    world.pass(HOUR / 30).await;
+    world.advance(HOUR / 30).await;
     assert_eq!((login("2001:db8::1".into(), 32).await, login("2001:db8::1".into(), 33).await), (401, 429));
 }
 
@@ -103,7 +103,7 @@ async fn fill(world: &World, path: &str, token: &str) -> usize {
 
 #[tokio::test(start_paused = true)]
 async fn those_who_are_admitted_are_served_when_there_is_too_much() {
-    let world = World::with(GatewayConfig { requests_max: 16, ..support::config() }).found_at(ORIGIN);
+    let world = World::with(GatewayConfig { requests_max: 16, ..support::config() }).with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
     let (path, (ann, _, admission)) = (format!("/showtimes/{showtime}"), world.admitted(&showtime).await);
     let [mut bob, mut eve] = [Browser::new(&world), Browser::new(&world)];
@@ -111,7 +111,7 @@ async fn those_who_are_admitted_are_served_when_there_is_too_much() {
         browser.open(&path).await;
         browser.submit(&format!("{path}/join"), &[]).await;
     }
-    world.pass(5 * SECOND).await;
+    world.advance(5 * SECOND).await;
     bob.open(&path).await.expect(200, "called");
 
     let stranger = world.guest().await;
@@ -141,14 +141,14 @@ async fn scripts_of_the_sites_that_were_named_may_ask() {
     let plain = World::new();
     let status = format!("/api/v1/showtimes/{}/queue", plain.showtime(json!({"opensAt": OPEN})).await);
     let world =
-        plain.another_gateway_that(|gateway| gateway.with_cors_origins(&["https://Shop.example:443/"]).unwrap());
+        plain.another_gateway_configured(|gateway| gateway.with_cors_origins(&["https://Shop.example:443/"]).unwrap());
     let ask = async |world: &World, method: &str, path: &str, origin: &str| {
         let call = world.plain(method, path).header("origin", origin).header("access-control-request-method", "POST");
         let answer = call.send().await;
         assert_eq!(answer.header("access-control-allow-credentials"), "");
         answer
     };
-    let allowed = |answer: &Answer| answer.header("access-control-allow-origin").to_owned();
+    let allowed = |answer: &TestResponse| answer.header("access-control-allow-origin").to_owned();
     // The second status is answered before the router.
     for path in [&*status, &status, "/api/v1/orders/order_1", "/api/v1/nothing", "/.well-known/jwks.json"] {
         let (ours, other) =
@@ -175,7 +175,7 @@ async fn scripts_of_the_sites_that_were_named_may_ask() {
 
 #[tokio::test(start_paused = true)]
 async fn every_answer_has_the_headers_that_protect_it() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
     for path in ["/", "/api/v1/events", "/api/v1/nothing", "/sw.js", "/tickets/", "/health/live"] {
         let answer = world.plain("GET", path).header("accept", "text/html, */*").send().await;

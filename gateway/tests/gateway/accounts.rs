@@ -1,7 +1,7 @@
 //! Accounts, and their sessions on two gateways.
 
 use crate::support::identity::{PASSWORD, Person};
-use crate::support::notifications::Post;
+use crate::support::notifications::RelayFixture;
 use crate::support::shop::{DAY, HOUR, MINUTE, SECOND};
 use http::StatusCode;
 use serde_json::{Value::Null, json};
@@ -12,9 +12,9 @@ const OTHER: &str = "a stranger chose this one";
 
 #[tokio::test(start_paused = true)]
 async fn two_gateways_agree_on_a_session_and_on_its_end() {
-    let post = Post::open().await;
-    let (one, other) = (&post.world, post.world.another_gateway());
-    post.person(ANN).await;
+    let fixture = RelayFixture::open().await;
+    let (one, other) = (&fixture.world, fixture.world.another_gateway());
+    fixture.person(ANN).await;
     let first = Person::of(&one.log_in("Ann@Example.org", PASSWORD).await.expect(StatusCode::OK));
     let refresh = async |key: &str, token: &str| {
         other.post("/auth/refresh").key(key).json(json!({"refreshToken": token})).send().await
@@ -26,10 +26,10 @@ async fn two_gateways_agree_on_a_session_and_on_its_end() {
 
     refresh("b", &first.refresh).await.expect_problem(401, "session_over");
     refresh("c", &second.refresh).await.expect_problem(401, "session_over");
-    one.pass(2 * SECOND).await;
+    one.advance(2 * SECOND).await;
     for gateway in [one, &other] {
         assert_eq!(
-            gateway.result(&second.token, &format!("GET /showtimes/{}/challenge", post.showtime)).await,
+            gateway.result(&second.token, &format!("GET /showtimes/{}/challenge", fixture.showtime)).await,
             "session_over"
         );
     }
@@ -41,9 +41,9 @@ async fn two_gateways_agree_on_a_session_and_on_its_end() {
 
 #[tokio::test(start_paused = true)]
 async fn an_access_token_lives_a_quarter_of_an_hour_and_a_session_thirty_days() {
-    let post = Post::open().await;
-    let (world, mut ann) = (&post.world, post.person(ANN).await);
-    world.pass(16 * MINUTE).await;
+    let fixture = RelayFixture::open().await;
+    let (world, mut ann) = (&fixture.world, fixture.person(ANN).await);
+    world.advance(16 * MINUTE).await;
     assert_eq!(world.result(&ann.token, "GET /account").await, "token_expired");
     world.jump(29 * DAY);
     ann = Person::of(&world.ok("", "POST /auth/refresh", json!({"refreshToken": ann.refresh})).await);
@@ -59,19 +59,19 @@ async fn an_access_token_lives_a_quarter_of_an_hour_and_a_session_thirty_days() 
 
 #[tokio::test(start_paused = true)]
 async fn registering_tells_nobody_who_has_an_account_and_takes_none_over() {
-    let post = Post::open().await;
-    let world = &post.world;
+    let fixture = RelayFixture::open().await;
+    let world = &fixture.world;
     let stranger = world.register("", ANN, OTHER).await;
-    let token = post.link(ANN, "/account/confirm").await;
+    let token = fixture.link(ANN, "/account/confirm").await;
     // The owner of the address opens the link. That must not confirm the stranger's account.
     for body in [json!({"token": token}), json!({"token": token, "password": PASSWORD})] {
         world.api("", "POST /auth/confirm", body).await.expect_problem(401, "wrong_credentials");
     }
-    let ann = post.person(ANN).await;
+    let ann = fixture.person(ANN).await;
     assert_eq!(world.ok(&stranger.token, "GET /account", Null).await["emailConfirmed"], false);
 
     let late = world.register("", "ann+2@example.org", OTHER).await;
-    let [mail] = post.mails().await;
+    let [mail] = fixture.expect_emails().await;
     assert!(mail.to == ANN && !mail.text.contains("/account/confirm/"), "{}", mail.text);
     assert_eq!(Person::of(&world.log_in(ANN, PASSWORD).await.json()).id, ann.id);
     assert_eq!(Person::of(&world.log_in(ANN, OTHER).await.json()).id, late.id);
@@ -90,10 +90,10 @@ async fn registering_tells_nobody_who_has_an_account_and_takes_none_over() {
 
 #[tokio::test(start_paused = true)]
 async fn guesses_slow_down_and_the_owner_comes_in_by_mail() {
-    let post = Post::open().await;
-    let world = &post.world;
+    let fixture = RelayFixture::open().await;
+    let world = &fixture.world;
     *world.cluster.log.lock() = Some(Vec::new());
-    let ann = post.person(ANN).await;
+    let ann = fixture.person(ANN).await;
     for email in [ANN, "nobody@example.org"] {
         for _ in 0..10 {
             world.log_in(email, OTHER).await.expect_problem(401, "wrong_credentials");
@@ -102,22 +102,22 @@ async fn guesses_slow_down_and_the_owner_comes_in_by_mail() {
         assert_eq!((refused.code().as_str(), refused.header("retry-after")), ("too_many_tries", "360"));
         assert_eq!(world.api("", "POST /auth/mail", json!({"email": email, "purpose": "signIn"})).await.status, 202);
     }
-    let token = post.link(ANN, "/account/link").await;
+    let token = fixture.link(ANN, "/account/link").await;
     assert_eq!(Person::of(&world.ok("", "POST /auth/link", json!({"token": token})).await).id, ann.id);
     world.api("", "POST /auth/link", json!({"token": token})).await.expect_problem(404, "no_such_sign_in");
     world.log_in(ANN, PASSWORD).await.expect(StatusCode::OK);
 
     let reset = async || world.api("", "POST /auth/mail", json!({"email": ANN, "purpose": "reset"})).await;
     assert_eq!(reset().await.status, 202);
-    let late = post.link(ANN, "/account/reset").await;
+    let late = fixture.link(ANN, "/account/reset").await;
     reset().await.expect_problem(429, "too_many_tries");
-    world.pass(HOUR).await;
+    world.advance(HOUR).await;
     world
         .api("", "POST /auth/reset", json!({"token": late, "password": OTHER}))
         .await
         .expect_problem(404, "no_such_sign_in");
     reset().await;
-    let token = post.link(ANN, "/account/reset").await;
+    let token = fixture.link(ANN, "/account/reset").await;
     world.ok("", "POST /auth/reset", json!({"token": token, "password": OTHER})).await;
     world.api("", "POST /auth/refresh", json!({"refreshToken": ann.refresh})).await.expect_problem(401, "session_over");
     assert_eq!([world.log_in(ANN, PASSWORD).await.status, world.log_in(ANN, OTHER).await.status], [401, 200]);
@@ -132,15 +132,15 @@ async fn guesses_slow_down_and_the_owner_comes_in_by_mail() {
 
 #[tokio::test(start_paused = true)]
 async fn a_code_works_once_and_no_mail_replaces_it() {
-    let post = Post::open().await;
-    let (world, ann) = (&post.world, post.person(ANN).await);
+    let fixture = RelayFixture::open().await;
+    let (world, ann) = (&fixture.world, fixture.person(ANN).await);
     let weak = Person::of(&world.log_in(ANN, PASSWORD).await.json());
     let recovery = world.add_authenticator(&ann).await;
-    post.mails::<1>().await;
+    fixture.expect_emails::<1>().await;
     assert_eq!(world.result(&weak.token, "DELETE /account/authenticator").await, "sign_in_again");
     world.log_in(ANN, PASSWORD).await.expect_problem(401, "second_factor_required");
     world.ok("", "POST /auth/mail", json!({"email": ANN, "purpose": "signIn"})).await;
-    let token = post.link(ANN, "/account/link").await;
+    let token = fixture.link(ANN, "/account/link").await;
     world.api("", "POST /auth/link", json!({"token": token})).await.expect_problem(401, "second_factor_required");
     for code in [json!(world.next_code().await), json!(recovery[3].as_str().unwrap().to_lowercase())] {
         let login = async || {
@@ -152,25 +152,25 @@ async fn a_code_works_once_and_no_mail_replaces_it() {
 
 #[tokio::test(start_paused = true)]
 async fn a_new_address_is_confirmed_and_the_old_one_is_told_and_freed() {
-    let post = Post::open().await;
-    let (world, ann) = (&post.world, post.person(ANN).await);
+    let fixture = RelayFixture::open().await;
+    let (world, ann) = (&fixture.world, fixture.person(ANN).await);
     // Some of them have their home in the other group.
     let mut old = ANN.to_owned();
     for new in (1..=4).map(|number| format!("ann{number}@example.org")) {
         world.ok(&ann.token, "POST /account/email", json!({"email": new})).await;
-        let token = post.link(&new, "/account/move").await;
+        let token = fixture.link(&new, "/account/move").await;
         assert_eq!(world.ok(&ann.token, "POST /account/email/confirm", json!({"token": token})).await["email"], new);
-        assert_eq!(post.mails::<1>().await[0].to, old);
+        assert_eq!(fixture.expect_emails::<1>().await[0].to, old);
         assert_eq!([world.log_in(&old, PASSWORD).await.status, world.log_in(&new, PASSWORD).await.status], [401, 200]);
         old = new;
     }
-    assert_ne!(post.person(ANN).await.id, ann.id);
+    assert_ne!(fixture.person(ANN).await.id, ann.id);
 }
 
 #[tokio::test(start_paused = true)]
 async fn whoever_registers_keeps_place_hold_order_and_limit() {
-    let post = Post::open().await;
-    let world = &post.world;
+    let fixture = RelayFixture::open().await;
+    let world = &fixture.world;
     let show = world
         .showtime(
             json!({"opensAt": "2026-11-20T09:00:00Z", "maxSeatsPerBuyer": 3, "maxSeatsPerHold": 3, "holdSeconds": 600}),
@@ -206,13 +206,13 @@ async fn whoever_registers_keeps_place_hold_order_and_limit() {
 
 #[tokio::test(start_paused = true)]
 async fn who_bought_as_a_guest_finds_the_order_once_the_address_is_confirmed() {
-    let post = Post::open().await;
-    let (world, order) = (&post.world, post.sold("A-1").await);
-    post.mails::<1>().await;
+    let fixture = RelayFixture::open().await;
+    let (world, order) = (&fixture.world, fixture.sold("A-1").await);
+    fixture.expect_emails::<1>().await;
     let ann = world.register("", "ANN@example.org", PASSWORD).await;
     assert_eq!(world.ok(&ann.token, "GET /account/orders", Null).await["items"], json!([]));
     world
-        .ok(&ann.token, "POST /auth/confirm", json!({"token": post.link("ANN@example.org", "/account/confirm").await}))
+        .ok(&ann.token, "POST /auth/confirm", json!({"token": fixture.link("ANN@example.org", "/account/confirm").await}))
         .await;
     let found = world.ok(&ann.token, "GET /account/export", Null).await["orders"][0].take();
     assert_eq!(found["order"]["orderId"], order.id);
@@ -228,24 +228,24 @@ async fn who_bought_as_a_guest_finds_the_order_once_the_address_is_confirmed() {
 
 #[tokio::test(start_paused = true)]
 async fn a_dead_home_of_an_account_stops_no_sale_in_another_group() {
-    let post = Post::open().await;
-    let (world, ann) = (&post.world, post.person(ANN).await);
+    let fixture = RelayFixture::open().await;
+    let (world, ann) = (&fixture.world, fixture.person(ANN).await);
     let home = ann.id.parse::<vestibule_engine::UserId>().unwrap().home().unwrap();
     let shows = [world.open_sale("fifo").await, world.open_sale("fifo").await];
     let show = shows
         .iter()
         .find(|id| id.parse::<vestibule_engine::ShowtimeId>().unwrap().group() == GroupId(3 - home.0))
         .unwrap();
-    world.cluster.silent_groups.lock().insert(home);
-    world.pass(3 * SECOND).await;
+    world.cluster.unreachable_groups.lock().insert(home);
+    world.advance(3 * SECOND).await;
     assert_eq!(world.result(&ann.token, &format!("POST /showtimes/{show}/queue/entries")).await, "201");
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_sign_in_that_is_repeated_late_revives_no_session() {
-    let post = Post::open().await;
-    let (world, body) = (&post.world, json!({"email": "ann@example.org", "password": PASSWORD}));
-    post.person("ann@example.org").await;
+    let fixture = RelayFixture::open().await;
+    let (world, body) = (&fixture.world, json!({"email": "ann@example.org", "password": PASSWORD}));
+    fixture.person("ann@example.org").await;
     let log_in = async || world.post("/auth/login").key("once").json(body.clone()).send().await;
     let [first, again] = [log_in().await, log_in().await].map(|answer| Person::of(&answer.json()));
     assert_eq!(first.refresh, again.refresh);

@@ -11,9 +11,9 @@ use std::time::Duration;
 use vestibule_engine::PaymentOutcome;
 use vestibule_gateway::{Charge, ChargeError, PaymentProvider, Refund, RefundError};
 
-pub(crate) const HOUSE: &str = "Theatre Royal";
+pub(crate) const ORGANISATION: &str = "Theatre Royal";
 /// Longer than any gateway keeps what can change.
-pub(crate) const A_WHILE: Duration = Duration::from_secs(20);
+pub(crate) const CACHE_EXPIRY: Duration = Duration::from_secs(20);
 
 pub(crate) async fn open_sale(world: &World) -> String {
     world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await
@@ -76,8 +76,8 @@ impl PaymentProvider for Bank {
 
 #[tokio::test(start_paused = true)]
 async fn one_button_pays_everybody_back_and_everybody_reads_why() {
-    let world = World::new().found_at(ORIGIN).another_gateway_through(Arc::new(Bank::default())).found_at(ORIGIN);
-    let other = world.another_gateway_without_payments().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN).another_gateway_with_provider(Arc::new(Bank::default())).with_public_url(ORIGIN);
+    let other = world.another_gateway_without_payments().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;
     let (event, page) = (event_of(&world, &showtime).await, format!("/organiser/showtimes/{showtime}/change"));
     let ann = buyer(&world, &showtime, &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
@@ -86,21 +86,21 @@ async fn one_button_pays_everybody_back_and_everybody_reads_why() {
     let (mut ann, tickets) = (ann.at(&other), ann.path.clone());
     ann.open(&tickets).await.expect(200, "paid");
 
-    let mut office = signed_in(&world, HOUSE).await;
-    assert!(office.open(&page).await.says("2 orders are refunded: €200 in total"), "{}", office.page.html);
+    let mut office = signed_in(&world, ORGANISATION).await;
+    assert!(office.open(&page).await.contains("2 orders are refunded: €200 in total"), "{}", office.page.html);
     assert_eq!(office.submit(&format!("{page}/cancel"), &[("reason", " ")]).await.status, 422);
     office.submit(&format!("{page}/cancel"), &[("reason", "A <storm> is coming")]).await;
-    assert!(office.page.says("Cancel the show on") && ann.open(&tickets).await.says("class=\"qr\""), "it only asks");
+    assert!(office.page.contains("Cancel the show on") && ann.open(&tickets).await.contains("class=\"qr\""), "it only asks");
     office.submit(&format!("{page}/cancel"), &[("reason", "A <storm> is coming"), ("sure", "1")]).await;
-    assert!(office.page.says("This date is cancelled"), "{}", office.page.html);
+    assert!(office.page.contains("This date is cancelled"), "{}", office.page.html);
     let gateway = world.gateway.clone();
     let _reconciler = tokio::spawn(async move { gateway.look_after_money().await });
     let progress = async |wanted: &str| {
         for _ in 0..200 {
-            if office.at(&world).open(&page).await.says(wanted) {
+            if office.at(&world).open(&page).await.contains(wanted) {
                 return;
             }
-            world.pass(Duration::from_millis(200)).await;
+            world.advance(Duration::from_millis(200)).await;
         }
         panic!("never {wanted}");
     };
@@ -109,14 +109,14 @@ async fn one_button_pays_everybody_back_and_everybody_reads_why() {
 
     for path in [tickets.as_str(), "/tickets", &format!("/events/{event}"), &format!("/showtimes/{showtime}")] {
         let page = ann.open(path).await;
-        assert!(page.says("Reason: A &lt;storm&gt; is coming") && page.says("ancelled"), "{path}: {}", page.html);
+        assert!(page.contains("Reason: A &lt;storm&gt; is coming") && page.contains("ancelled"), "{path}: {}", page.html);
     }
-    assert!(ann.open(&tickets).await.says("We refunded €150") && !ann.page.says("class=\"qr\""));
-    assert!(ann.open("/").await.says("Cancelled") && !ann.page.says("from €"));
-    assert!(office.open("/organiser").await.says("Cancelled"));
+    assert!(ann.open(&tickets).await.contains("We refunded €150") && !ann.page.contains("class=\"qr\""));
+    assert!(ann.open("/").await.contains("Cancelled") && !ann.page.contains("from €"));
+    assert!(office.open("/organiser").await.contains("Cancelled"));
     for part in ["", "/sale", "/seats", "/guests", "/report", "/figures"] {
         let page = office.open(&format!("/organiser/showtimes/{showtime}{part}")).await;
-        assert!(page.says("Cancelled") && !page.says("<form class=\"stack") && !page.says("/seats\""), "{part}");
+        assert!(page.contains("Cancelled") && !page.contains("<form class=\"stack") && !page.contains("/seats\""), "{part}");
     }
     let order = json!({"holdId": basket["holdId"], "email": "late@example.org"});
     world.post("/orders").token(&late).key("order").json(order).send().await.expect_problem(409, "showtime_canceled");
@@ -130,7 +130,7 @@ async fn one_button_pays_everybody_back_and_everybody_reads_why() {
 
 #[tokio::test(start_paused = true)]
 async fn holds_orders_refunds_and_books_keep_their_prices_on_every_gateway() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let other = world.another_gateway();
     let (showtime, token) = (open_sale(&world).await, world.organizer().await);
     let (ann, early) = hold(&other, &showtime, &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
@@ -153,28 +153,28 @@ async fn holds_orders_refunds_and_books_keep_their_prices_on_every_gateway() {
     let refunded = refund.json(json!({"seats": ["Stalls-A-1"], "reason": "ill"})).send().await;
     assert_eq!(refunded.expect(StatusCode::ACCEPTED)["refundDue"], eur(5_000));
 
-    let fresh = world.another_gateway().found_at(ORIGIN);
+    let fresh = world.another_gateway().with_public_url(ORIGIN);
     let sales = fresh.get(&format!("/showtimes/{showtime}/sales")).token(&token).send().await.expect(StatusCode::OK);
     assert!(sales.to_string().contains(&eur(18_000).to_string()), "{sales}");
-    let mut office = signed_in(&fresh, HOUSE).await;
+    let mut office = signed_in(&fresh, ORGANISATION).await;
     let books = office.open(&format!("/organiser/showtimes/{showtime}/report")).await;
-    assert!(books.says("€230") && books.says("€180") && !books.says("€320"), "{}", books.html);
+    assert!(books.contains("€230") && books.contains("€180") && !books.contains("€320"), "{}", books.html);
 
     let page = format!("/organiser/showtimes/{showtime}/change");
     office.open(&page).await;
-    assert!(office.submit(&format!("{page}/prices"), &[("price-1", "cheap")]).await.says("Enter a price"));
+    assert!(office.submit(&format!("{page}/prices"), &[("price-1", "cheap")]).await.contains("Enter a price"));
     office.submit(&format!("{page}/prices"), &[("price-0", "80.00"), ("price-1", "19,50")]).await;
-    world.pass(A_WHILE).await;
+    world.advance(CACHE_EXPIRY).await;
     let event = event_of(&world, &showtime).await;
-    assert!(Browser::new(&world).open("/").await.says("from €19.50"));
-    assert!(Browser::new(&world).open(&format!("/events/{event}")).await.says("€19.50 to €80"));
+    assert!(Browser::new(&world).open("/").await.contains("from €19.50"));
+    assert!(Browser::new(&world).open(&format!("/events/{event}")).await.contains("€19.50 to €80"));
     world.cluster.audit();
 }
 
 #[tokio::test(start_paused = true)]
 async fn who_keeps_the_ticket_for_the_new_date_keeps_it() {
-    let world = World::new().found_at(ORIGIN);
-    let other = world.another_gateway().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
+    let other = world.another_gateway().with_public_url(ORIGIN);
     let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "closesAt": "2026-12-24T17:30:00Z"});
     let (showtime, token) = (world.showtime(sale).await, world.organizer().await);
     let mut ann = buyer(&other, &showtime, &["Stalls-A-1"]).await;
@@ -192,22 +192,22 @@ async fn who_keeps_the_ticket_for_the_new_date_keeps_it() {
     bob.submit(&format!("{path}/hold"), &[("seats", "Stalls-B-1")]).await;
     let order = format!("/holds/{}/order", bob.open(&format!("{path}?pay=1")).await.hold());
 
-    let (mut office, page) = (signed_in(&world, HOUSE).await, format!("/organiser/showtimes/{showtime}/change"));
+    let (mut office, page) = (signed_in(&world, ORGANISATION).await, format!("/organiser/showtimes/{showtime}/change"));
     office.open(&page).await;
-    assert!(office.submit(&format!("{page}/move"), &[("starts", "2020-01-01T10:00")]).await.says("in the future"));
+    assert!(office.submit(&format!("{page}/move"), &[("starts", "2020-01-01T10:00")]).await.contains("in the future"));
     office.submit(&format!("{page}/move"), &[("starts", "2027-03-12T20:00"), ("why", "The singer is ill")]).await;
     // A slip of the hand is corrected. Buyers still read the date that they bought, and why.
     office.submit(&format!("{page}/move"), &[("starts", "2027-03-13T20:00")]).await;
     let typed = [("name", "Bob Hale"), ("email", "bob@example.org"), ("card", "tok_ok")];
-    assert!(bob.submit(&order, &typed).await.says("just been moved to Sat 13 March"), "{}", bob.page.html);
+    assert!(bob.submit(&order, &typed).await.contains("just been moved to Sat 13 March"), "{}", bob.page.html);
     bob.submit(&order, &typed).await.expect(200, "paid");
-    assert!(office.page.says("The show has moved"), "{}", office.page.html);
-    world.pass(A_WHILE).await;
+    assert!(office.page.contains("The show has moved"), "{}", office.page.html);
+    world.advance(CACHE_EXPIRY).await;
     let event = format!("/events/{}", event_of(&world, &showtime).await);
     for path in [tickets.as_str(), "/tickets", &event] {
         let page = ann.open(path).await;
         let says =
-            ["Sat 13 March 2027, 20:00", "Thu 24 December 2026", "The singer is ill"].map(|text| page.says(text));
+            ["Sat 13 March 2027, 20:00", "Thu 24 December 2026", "The singer is ill"].map(|text| page.contains(text));
         assert_eq!(says, [true; 3], "{path}: {}", page.html);
     }
     let found = other.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK);
@@ -217,7 +217,7 @@ async fn who_keeps_the_ticket_for_the_new_date_keeps_it() {
     // Links that would have ended a day after the old date.
     world.jump(Duration::from_secs(70 * 24 * 3_600));
     Browser::new(&other).open(&link).await.expect(200, "paid");
-    assert!(Browser::new(&other).open(&code).await.says("with your code"));
+    assert!(Browser::new(&other).open(&code).await.contains("with your code"));
     let mut phone = Browser::new(&other);
     phone.open(&old).await.expect(200, "place");
     phone.submit(&old, &[]).await.expect(200, "paid");
@@ -227,7 +227,7 @@ async fn who_keeps_the_ticket_for_the_new_date_keeps_it() {
 
 #[tokio::test(start_paused = true)]
 async fn buyers_of_a_sale_that_was_replaced_move_along_and_are_refunded() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let (old, token) = (open_sale(&world).await, world.organizer().await);
     let mut ann = buyer(&world, &old, &["Stalls-A-1"]).await;
     let tickets = ann.path.clone();
@@ -246,9 +246,9 @@ async fn buyers_of_a_sale_that_was_replaced_move_along_and_are_refunded() {
     call(&new, "move", json!({"startsAt": later})).send().await.expect_problem(409, "venue_taken");
     call(&other, "cancel", json!({"reason": "Nobody came"})).send().await.expect(StatusCode::ACCEPTED);
     call(&new, "move", json!({"startsAt": later})).send().await.expect(StatusCode::OK);
-    assert!(ann.open(&tickets).await.says("See you on Saturday 13 March"), "{}", ann.page.html);
+    assert!(ann.open(&tickets).await.contains("See you on Saturday 13 March"), "{}", ann.page.html);
 
     let back = call(&new, "cancel", json!({"reason": "A storm"})).send().await.expect(StatusCode::ACCEPTED);
     assert_eq!(back["outstanding"], eur(5_000));
-    assert!(ann.open(&tickets).await.says("Reason: A storm") && !ann.page.says("class=\"qr\""));
+    assert!(ann.open(&tickets).await.contains("Reason: A storm") && !ann.page.contains("class=\"qr\""));
 }

@@ -1,6 +1,6 @@
 //! API keys, and OAuth 2 and OpenID Connect for programs.
 
-use crate::support::notifications::Post;
+use crate::support::notifications::RelayFixture;
 use crate::support::shop::{DAY, SECOND, SITE, text};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -8,11 +8,11 @@ use serde_json::{Value::Null, json};
 
 #[tokio::test(start_paused = true)]
 async fn a_key_opens_what_it_names_until_it_ends() {
-    let post = Post::open().await;
-    let (world, other) = (&post.world, post.world.another_gateway());
+    let fixture = RelayFixture::open().await;
+    let (world, other) = (&fixture.world, fixture.world.another_gateway());
     let elsewhere = world.showtime(json!({})).await;
-    let (id, key) = post.api_key(json!({"scopes": ["reports"], "showtimeIds": [post.showtime]})).await;
-    let report = format!("GET /showtimes/{}/report", post.showtime);
+    let (id, key) = fixture.api_key(json!({"scopes": ["reports"], "showtimeIds": [fixture.showtime]})).await;
+    let report = format!("GET /showtimes/{}/report", fixture.showtime);
     assert_eq!(other.result(&key, &report).await, "200");
     for call in [
         &format!("GET /showtimes/{elsewhere}/report"),
@@ -32,9 +32,9 @@ async fn a_key_opens_what_it_names_until_it_ends() {
         world.api(&world.organizer().await, "POST /api-keys", body).await.expect_problem(422, "out_of_bounds");
     }
 
-    let (_, lasting) = post.api_key(json!({"scopes": ["reports"]})).await;
+    let (_, lasting) = fixture.api_key(json!({"scopes": ["reports"]})).await;
     world.ok(&world.organizer().await, &format!("DELETE /api-keys/{id}"), Null).await;
-    world.pass(2 * SECOND).await;
+    world.advance(2 * SECOND).await;
     assert_eq!([other.result(&key, &report).await, other.result(&lasting, &report).await], ["invalid_token", "200"]);
     world.jump(50 * DAY);
     assert_eq!(other.result(&lasting, &report).await, "invalid_token");
@@ -42,8 +42,8 @@ async fn a_key_opens_what_it_names_until_it_ends() {
 
 #[tokio::test(start_paused = true)]
 async fn a_program_finds_the_token_endpoint_and_gets_what_its_key_has() {
-    let post = Post::open().await;
-    let (world, (id, key)) = (&post.world, post.api_key(json!({"scopes": ["reports", "orders"]})).await);
+    let fixture = RelayFixture::open().await;
+    let (world, (id, key)) = (&fixture.world, fixture.api_key(json!({"scopes": ["reports", "orders"]})).await);
     let found = world.plain("GET", "/.well-known/openid-configuration").send().await.json();
     assert_eq!(found["issuer"], SITE);
     let ask = async |secret: &str, form: &'static str| {

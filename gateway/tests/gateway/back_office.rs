@@ -29,15 +29,15 @@ fn assert_in_order(html: &str, texts: &[&str]) {
 
 #[tokio::test(start_paused = true)]
 async fn a_sponsor_gets_seats_and_a_code_in_one_step_and_is_on_the_guest_list() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let mut office = signed_in(&world, "Theatre Royal").await;
     let path = format!("/organiser/showtimes/{showtime}/seats");
     office.open(&path).await;
     let page = office.submit(&path, &[("words", "Stalls B"), ("code", "1")]).await;
-    assert!(page.status == 422 && page.says("Enter who the seats are for") && page.says(">Stalls B<"), "{}", page.html);
+    assert!(page.status == 422 && page.contains("Enter who the seats are for") && page.contains(">Stalls B<"), "{}", page.html);
     let page = office.submit(&path, &[("words", "Stalls B"), ("reason", "Müller & Söhne"), ("code", "1")]).await;
-    assert!(page.says("The seats are now held") && page.says("Code for Müller &amp; Söhne"), "{}", page.html);
+    assert!(page.contains("The seats are now held") && page.contains("Code for Müller &amp; Söhne"), "{}", page.html);
     let link = page.link(&format!("/showtimes/{showtime}?code="));
     let (_, code) = form_urlencoded::parse(link.split_once('?').unwrap().1.as_bytes()).into_owned().next().unwrap();
 
@@ -56,7 +56,7 @@ async fn a_sponsor_gets_seats_and_a_code_in_one_step_and_is_on_the_guest_list() 
 
 #[tokio::test(start_paused = true)]
 async fn guests_are_listed_by_last_name_and_wheelchairs_are_marked() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let mut venue = venue();
     venue["plan"]["zones"][0]["rows"][0]["seats"][0]["x-vestibule"]["wheelchair"] = json!(true);
     let mut sale = on_sale();
@@ -69,7 +69,7 @@ async fn guests_are_listed_by_last_name_and_wheelchairs_are_marked() {
     let page = office.open(&format!("/organiser/showtimes/{showtime}/guests")).await;
     assert_in_order(&page.html, &["Zoë <b>Abel</b>", "1 wheelchair space", "<b>Öztürk</b>, Ayşe", "Ann <b>Young</b>"]);
     assert_eq!(page.html.matches("wheelchair space").count(), 1);
-    assert!(office.open("/organiser/orders?q=young+ann").await.says("Ann Young"));
+    assert!(office.open("/organiser/orders?q=young+ann").await.contains("Ann Young"));
 
     let token = world.organizer().await;
     let file = world.get(&format!("/showtimes/{showtime}/guests?format=csv")).token(&token);
@@ -80,7 +80,7 @@ async fn guests_are_listed_by_last_name_and_wheelchairs_are_marked() {
 
 #[tokio::test(start_paused = true)]
 async fn an_order_tells_why_it_was_refunded_and_a_colleague_that_it_was() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let order = buy(&world, &showtime, json!({"seats": ["Stalls-B-1", "Stalls-B-2"]}), "Ann Byrne").await;
     let path = format!("/organiser/orders/{order}");
@@ -94,9 +94,9 @@ async fn an_order_tells_why_it_was_refunded_and_a_colleague_that_it_was() {
     let [first, asked, late] = &mut colleagues[..] else { unreachable!() };
     first.submit(&refund, &ticked).await;
     asked.submit(&refund, &ticked).await;
-    assert!(first.submit(&refund, &[]).await.says("The refund is on its way"));
+    assert!(first.submit(&refund, &[]).await.contains("The refund is on its way"));
     for page in [asked.submit(&refund, &[]).await, late.submit(&refund, &[("part", "whole")]).await] {
-        assert!(page.says("Nothing was refunded twice") && !page.says("try again"), "{}", page.html);
+        assert!(page.contains("Nothing was refunded twice") && !page.contains("try again"), "{}", page.html);
     }
 
     first.submit(&format!("{path}/address"), &[("email", "ann@example.org"), ("name", "Ann Byrne")]).await;
@@ -104,12 +104,12 @@ async fn an_order_tells_why_it_was_refunded_and_a_colleague_that_it_was() {
     let page = first.open(&path).await;
     let history = ["Paid €100", "Refund of €50 issued", "Reason: Kind &lt;krank&gt;", "changed from guest@example.org"];
     assert_in_order(&page.html, &history);
-    assert!(!page.says("Name changed") && page.html.matches("issued").count() == 1);
+    assert!(!page.contains("Name changed") && page.html.matches("issued").count() == 1);
 }
 
 #[tokio::test(start_paused = true)]
 async fn ticks_stay_from_page_to_page() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let mut venue = venue();
     venue["areas"][0]["capacity"] = json!(100);
     let showtime = world.showtime_in(venue, on_sale()).await;
@@ -139,22 +139,22 @@ async fn ticks_stay_from_page_to_page() {
 
 #[tokio::test(start_paused = true)]
 async fn the_first_step_of_a_sale_takes_more_dates_and_loses_nothing() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let mut office = signed_in(&world, "Theatre Royal").await;
     office.open("/organiser/new").await;
-    assert!(office.submit("/organiser/new", &[("later", "1")]).await.says("Drafts 0"));
+    assert!(office.submit("/organiser/new", &[("later", "1")]).await.contains("Drafts 0"));
     office.open("/organiser/new").await;
     let page = office.submit("/organiser/new", &[("date", "2027-03-01T19:30"), ("add", "1")]).await;
     assert_eq!((page.status, page.html.matches("name=\"date\"").count()), (200, 7));
-    assert!(page.says("2027-03-01T19:30"));
+    assert!(page.contains("2027-03-01T19:30"));
     let page = office.submit("/organiser/new", &[("description", "Three acts"), ("later", "1")]).await;
     let draft = page.link("/organiser/drafts/");
-    assert!(office.open(&draft).await.says("Three acts"));
+    assert!(office.open(&draft).await.contains("Three acts"));
 }
 
 #[tokio::test(start_paused = true)]
 async fn limits_are_set_for_all_dates_of_a_show_at_once() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let (first, apart) = (world.showtime(on_sale()).await, world.showtime(on_sale()).await);
     let token = world.organizer().await;
     let see = async |id: &str| world.get(&format!("/showtimes/{id}")).token(&token).send().await.expect(StatusCode::OK);
@@ -171,9 +171,9 @@ async fn limits_are_set_for_all_dates_of_a_show_at_once() {
     let mut office = signed_in(&world, "Theatre Royal").await;
     let mut limits = async |all: &str| {
         let path = format!("/organiser/showtimes/{first}/sale");
-        assert!(office.open(&path).await.says("for the other upcoming date too"));
+        assert!(office.open(&path).await.contains("for the other upcoming date too"));
         let page = office.submit(&path, &[("seats", "28"), ("minutes", "20"), ("all", all)]).await;
-        assert!(page.says("Your changes are saved"), "{}", page.html);
+        assert!(page.contains("Your changes are saved"), "{}", page.html);
         let mut limits = Vec::new();
         for id in [&first, second, &apart] {
             limits.push(see(id).await["sale"]["maxSeatsPerBuyer"] == 28);
@@ -186,7 +186,7 @@ async fn limits_are_set_for_all_dates_of_a_show_at_once() {
 
 #[tokio::test(start_paused = true)]
 async fn the_command_for_a_link_has_the_address_of_this_site() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     for path in ["/organiser", "/sign-in"] {
         let html = Browser::new(&world).open(path).await.html.replace("&#x2f;", "/");
         assert!(html.contains(&format!("--public-url {ORIGIN}<")), "{html}");
@@ -195,9 +195,9 @@ async fn the_command_for_a_link_has_the_address_of_this_site() {
 
 #[tokio::test(start_paused = true)]
 async fn standing_places_are_on_the_live_page() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     buy(&world, &showtime, json!({"area": "Standing", "quantity": 2}), "Ann").await;
     let mut office = signed_in(&world, "Theatre Royal").await;
-    assert!(office.open(&format!("/organiser/showtimes/{showtime}")).await.says("2 sold or in baskets, 3 available"));
+    assert!(office.open(&format!("/organiser/showtimes/{showtime}")).await.contains("2 sold or in baskets, 3 available"));
 }

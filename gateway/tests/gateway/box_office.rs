@@ -15,8 +15,8 @@ fn on_sale() -> Value {
 }
 
 /// A browser signed in for a house.
-async fn signed_in<'a>(world: &'a World, house: &str) -> Browser<'a> {
-    let link = world.gateway.sign_in_link(house, Duration::from_secs(600)).await.unwrap();
+async fn signed_in<'a>(world: &'a World, organisation: &str) -> Browser<'a> {
+    let link = world.gateway.sign_in_link(organisation, Duration::from_secs(600)).await.unwrap();
     let path = link.strip_prefix(ORIGIN).unwrap().to_owned();
     let mut browser = Browser::new(world);
     browser.open(&path).await;
@@ -46,7 +46,7 @@ async fn find(world: &World, token: &str, query: &str) -> (Vec<String>, Value) {
 
 #[tokio::test(start_paused = true)]
 async fn an_order_is_found_by_what_people_say_on_the_phone() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let other = world.showtime(on_sale()).await;
     let ann = buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "Ann.Byrne@example.org").await;
@@ -97,12 +97,12 @@ async fn an_order_is_found_by_what_people_say_on_the_phone() {
 
 #[tokio::test(start_paused = true)]
 async fn pages_of_orders_have_each_of_them_once() {
-    let world = World::new().found_at(ORIGIN);
-    let mut house = support::venue();
-    house["areas"][0]["capacity"] = 2_000.into();
+    let world = World::new().with_public_url(ORIGIN);
+    let mut organisation = support::venue();
+    organisation["areas"][0]["capacity"] = 2_000.into();
     // Showtimes alternate between groups: these two are in different ones.
-    let first = world.showtime_in(house.clone(), on_sale()).await;
-    let second = world.showtime_in(house, on_sale()).await;
+    let first = world.showtime_in(organisation.clone(), on_sale()).await;
+    let second = world.showtime_in(organisation, on_sale()).await;
     for number in 0..60 {
         let showtime = if number % 3 == 0 { &first } else { &second };
         buy(&world, showtime, json!({"area": "Standing", "quantity": 1}), &format!("b{number:02}@example.org")).await;
@@ -127,39 +127,39 @@ async fn pages_of_orders_have_each_of_them_once() {
 
 #[tokio::test(start_paused = true)]
 async fn the_box_office_gives_a_seat_back_changes_the_address_and_makes_a_link() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "\"<b>ann\"@example.org").await;
     let mut office = signed_in(&world, "Theatre Royal").await;
     office.open("/organiser/orders?q=ann").await;
-    assert!(office.page.says("Stalls A 1, 2"), "{}", office.page.html);
-    assert!(!office.page.says("<b>ann"));
+    assert!(office.page.contains("Stalls A 1, 2"), "{}", office.page.html);
+    assert!(!office.page.contains("<b>ann"));
     let path = format!("/organiser/orders/{id}");
     assert_eq!(office.open(&path).await.status, 200);
 
     // Refunds one seat, and takes it back.
     let own = world.organizer().await;
     office.submit(&format!("{path}/refund"), &[]).await;
-    assert!(office.page.status == 422 && office.page.says("Nothing was chosen."), "{}", office.page.html);
+    assert!(office.page.status == 422 && office.page.contains("Nothing was chosen."), "{}", office.page.html);
     office.submit(&format!("{path}/refund"), &[("seat", "Stalls-A-1"), ("reason", "ill")]).await;
     // Money that was sent cannot be fetched back, so there is a confirmation first.
     for text in ["Confirm this refund", "€50", "Stalls A 1"] {
-        assert!(office.page.says(text), "{text}: {}", office.page.html);
+        assert!(office.page.contains(text), "{text}: {}", office.page.html);
     }
     let due = world.get(&format!("/orders/{id}")).token(&own).send().await.expect(StatusCode::OK);
     assert_eq!(due["refundDue"]["amount"], 0);
     office.submit(&format!("{path}/refund"), &[]).await;
     assert!(
-        office.page.says("The refund is on its way.") && office.page.says("Tickets cancelled: Stalls A 1"),
+        office.page.contains("The refund is on its way.") && office.page.contains("Tickets cancelled: Stalls A 1"),
         "{}",
         office.page.html
     );
     office.submit(&format!("{path}/refund"), &[("seat", "Stalls-A-2"), ("keep", "1")]).await;
     office.submit(&format!("{path}/refund"), &[]).await;
     assert!(
-        office.page.says("value=\"Stalls-A-2\"")
-            || office.page.says("row A, seat 2")
-            || office.page.says("seat\u{a0}2")
+        office.page.contains("value=\"Stalls-A-2\"")
+            || office.page.contains("row A, seat 2")
+            || office.page.contains("seat\u{a0}2")
     );
     let order = world.get(&format!("/orders/{id}")).token(&own).send().await.expect(StatusCode::OK);
     assert_eq!(order["seats"].as_array().unwrap().len(), 1, "the second seat is still theirs");
@@ -173,13 +173,13 @@ async fn the_box_office_gives_a_seat_back_changes_the_address_and_makes_a_link()
     office.open(&theirs).await;
     office.submit(&format!("{theirs}/refund"), &[("places", "2")]).await;
     office.submit(&format!("{theirs}/refund"), &[]).await;
-    assert!(office.page.says("Tickets cancelled: Standing × 2"), "{}", office.page.html);
+    assert!(office.page.contains("Tickets cancelled: Standing × 2"), "{}", office.page.html);
     office.open(&path).await;
 
     office.submit(&format!("{path}/address"), &[("email", "ann.example.org")]).await;
-    assert!(office.page.status == 422 && office.page.says("This address is missing an @."), "{}", office.page.html);
+    assert!(office.page.status == 422 && office.page.contains("This address is missing an @."), "{}", office.page.html);
     office.submit(&format!("{path}/address"), &[("email", " ann@example.org ")]).await;
-    assert!(office.page.says("The order has been updated."));
+    assert!(office.page.contains("The order has been updated."));
     assert_eq!(find(&world, &own, "q=ann@").await.0, ["ann@example.org"]);
 
     // The link opens the tickets on a new device, and nothing else.
@@ -189,7 +189,7 @@ async fn the_box_office_gives_a_seat_back_changes_the_address_and_makes_a_link()
     assert_eq!(phone.open(&format!("/orders/{id}")).await.status, 404);
     phone.open(link).await.expect(200, "paid");
     // The number that stands on the tickets finds the order.
-    assert!(phone.page.says("1-0001"));
+    assert!(phone.page.contains("1-0001"));
     assert_eq!(find(&world, &own, "q=1-0001").await.0, ["ann@example.org"]);
     assert!(find(&world, &own, "q=555-0001").await.0.is_empty());
     assert!(phone.open("/organiser/orders").await.status == 401);
@@ -197,7 +197,7 @@ async fn the_box_office_gives_a_seat_back_changes_the_address_and_makes_a_link()
 
 #[tokio::test(start_paused = true)]
 async fn several_orders_are_given_back_at_once_and_each_answers_for_itself() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let mut ids = Vec::new();
     for number in 1..=3 {
@@ -212,10 +212,10 @@ async fn several_orders_are_given_back_at_once_and_each_answers_for_itself() {
     let ticked: Vec<(&str, &str)> =
         ids.iter().map(|id| ("order", id.as_str())).chain([("reason", "no show")]).collect();
     office.submit("/organiser/orders/refunds", &[]).await;
-    assert!(office.page.status == 422 && office.page.says("Nothing was chosen."), "{}", office.page.html);
+    assert!(office.page.status == 422 && office.page.contains("Nothing was chosen."), "{}", office.page.html);
     office.submit("/organiser/orders/refunds", &ticked).await;
     for text in ["b1@example.org", "€100", "nothing to refund"] {
-        assert!(office.page.says(text), "{text}: {}", office.page.html);
+        assert!(office.page.contains(text), "{text}: {}", office.page.html);
     }
     let orders = world.get("/orders?state=completed").token(&own).send().await.expect(StatusCode::OK);
     assert_eq!(orders["items"].as_array().unwrap().len(), 2, "nothing is refunded before the confirmation");
@@ -247,10 +247,10 @@ async fn file(world: &World, token: &str, path: &str) -> Vec<u8> {
 
 #[tokio::test(start_paused = true)]
 async fn what_was_sold_is_told_by_category_day_and_channel() {
-    let world = World::new().found_at(ORIGIN);
-    let mut house = support::venue();
-    house["timeZone"] = "Australia/Sydney".into();
-    let showtime = world.showtime_in(house, on_sale()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let mut organisation = support::venue();
+    organisation["timeZone"] = "Australia/Sydney".into();
+    let showtime = world.showtime_in(organisation, on_sale()).await;
     let own = world.organizer().await;
     let block = json!({"seats": ["Stalls-B-1", "Stalls-B-2"], "reason": "=critics", "channel": "@press"});
     world.post(&format!("/showtimes/{showtime}/blocks")).token(&own).json(block).send().await.expect(StatusCode::OK);
@@ -258,7 +258,7 @@ async fn what_was_sold_is_told_by_category_day_and_channel() {
     let code = world.post(&format!("/showtimes/{showtime}/channels/@press/codes")).token(&own).send().await;
     let code = code.expect(StatusCode::CREATED)["code"].clone();
     // Six hours later it is the next day in Sydney, but not in London.
-    world.pass(Duration::from_secs(6 * 3_600)).await;
+    world.advance(Duration::from_secs(6 * 3_600)).await;
     buy(&world, &showtime, json!({"seats": ["Stalls-B-1"], "code": code}), "+49@example.org").await;
 
     let sales = world.get(&format!("/showtimes/{showtime}/sales")).token(&own).send().await.expect(StatusCode::OK);
@@ -291,17 +291,17 @@ async fn what_was_sold_is_told_by_category_day_and_channel() {
     let path = format!("/organiser/showtimes/{showtime}");
     assert_eq!(office.open(&format!("{path}/report")).await.status, 200);
     for text in ["Saturday 21 November", "@press", "€125"] {
-        assert!(office.page.says(text), "{text}: {}", office.page.html);
+        assert!(office.page.contains(text), "{text}: {}", office.page.html);
     }
     assert_eq!(office.open(&format!("{path}/guests")).await.status, 200);
-    assert!(office.page.says("Stalls A 1") && office.page.says("h0"), "{}", office.page.html);
+    assert!(office.page.contains("Stalls A 1") && office.page.contains("h0"), "{}", office.page.html);
     let bad = world.get(&format!("/showtimes/{showtime}/sales?format=pdf")).token(&own).send().await;
     bad.expect_problem(400, "malformed_request");
 }
 
 #[tokio::test(start_paused = true)]
 async fn files_say_what_the_page_says_in_the_language_of_the_house() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let own = world.organizer().await;
     let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "ann@example.org").await;
@@ -327,7 +327,7 @@ async fn files_say_what_the_page_says_in_the_language_of_the_house() {
 
 #[tokio::test(start_paused = true)]
 async fn an_order_has_the_name_of_whoever_buys() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let own = world.organizer().await;
     let order = async |seat: &str, name: &str| {
@@ -343,7 +343,7 @@ async fn an_order_has_the_name_of_whoever_buys() {
         if problem.status != StatusCode::CONFLICT {
             assert_eq!(problem.expect_problem(422, "out_of_bounds")["field"], "name", "{name:?}");
         }
-        world.pass(Duration::from_secs(400)).await;
+        world.advance(Duration::from_secs(400)).await;
     }
     let (placed, ann) = order("Stalls-A-2", " =Siobhán <b>Byrne ").await;
     let placed = placed.expect(StatusCode::CREATED);
@@ -373,14 +373,14 @@ async fn an_order_has_the_name_of_whoever_buys() {
         &format!("/organiser/showtimes/{showtime}/guests"),
     ] {
         office.open(path).await;
-        assert!(office.page.says("=Siobhán ") && office.page.says("&lt;b&gt;Byrne"), "{path}: {}", office.page.html);
+        assert!(office.page.contains("=Siobhán ") && office.page.contains("&lt;b&gt;Byrne"), "{path}: {}", office.page.html);
     }
 
     let path = format!("/organiser/orders/{id}");
     office.open(&path).await;
     office.submit(&format!("{path}/address"), &[("email", "a@example.org"), ("name", "Ann O\u{2019}Byrne")]).await;
     assert!(
-        office.page.says("The order has been updated.") && office.page.says("Ann O\u{2019}Byrne"),
+        office.page.contains("The order has been updated.") && office.page.contains("Ann O\u{2019}Byrne"),
         "{}",
         office.page.html
     );
@@ -394,7 +394,7 @@ async fn an_order_has_the_name_of_whoever_buys() {
 
 #[tokio::test(start_paused = true)]
 async fn the_address_of_a_form_leads_back_to_its_page() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1"]}), "ann@example.org").await;
     let mut office = signed_in(&world, "Theatre Royal").await;
@@ -417,45 +417,45 @@ async fn the_address_of_a_form_leads_back_to_its_page() {
 
 #[tokio::test(start_paused = true)]
 async fn seats_are_kept_back_in_words() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let mut office = signed_in(&world, "Theatre Royal").await;
     let path = format!("/organiser/showtimes/{showtime}/seats");
     assert_eq!(office.open(&path).await.status, 200);
     let state = || {
-        let states = world.seats_in_truth(&showtime)["states"].clone();
+        let states = world.actual_seats(&showtime)["states"].clone();
         let blocked = states.as_object().unwrap().iter().filter(|(_, state)| *state == "blocked");
         blocked.map(|(seat, _)| seat.clone()).collect::<Vec<_>>().join(" ")
     };
     let keep = [("words", "Stalls A\r\ncircle a 2-3"), ("reason", "<b>critics"), ("channel", "press"), ("do", "keep")];
     office.submit(&path, &keep).await;
-    assert!(office.page.says("The seats are now held."), "{}", office.page.html);
+    assert!(office.page.contains("The seats are now held."), "{}", office.page.html);
     assert!(
-        office.page.says("Stalls A 1–3 and Circle A 2, 3") && !office.page.says("<b>critics"),
+        office.page.contains("Stalls A 1–3 and Circle A 2, 3") && !office.page.contains("<b>critics"),
         "{}",
         office.page.html
     );
     assert_eq!(state(), "Circle-A-2 Circle-A-3 Stalls-A-1 Stalls-A-2 Stalls-A-3");
 
     office.submit(&path, &[("words", "Stalls Z"), ("reason", "typo"), ("do", "keep")]).await;
-    assert!(office.page.status == 422 && office.page.says("cannot find these seats: Stalls Z"), "{}", office.page.html);
-    assert!(office.page.says("value=\"typo\""), "what was typed stays");
+    assert!(office.page.status == 422 && office.page.contains("cannot find these seats: Stalls Z"), "{}", office.page.html);
+    assert!(office.page.contains("value=\"typo\""), "what was typed stays");
     office.submit(&path, &[("words", "Stalls A 1"), ("do", "release")]).await;
     assert_eq!(state(), "Circle-A-2 Circle-A-3 Stalls-A-2 Stalls-A-3");
 
     office.submit(&format!("{path}/code"), &[]).await;
     let link = office.page.link(&format!("{ORIGIN}/showtimes/"));
     let mut critic = Browser::new(&world);
-    assert!(critic.open(link.strip_prefix(ORIGIN).unwrap()).await.says("This code opens") || critic.page.status == 200);
+    assert!(critic.open(link.strip_prefix(ORIGIN).unwrap()).await.contains("This code opens") || critic.page.status == 200);
     office.open(&path).await;
     office.submit(&format!("{path}/release"), &[]).await;
-    assert!(office.page.says("No numbered seats are held."), "{}", office.page.html);
+    assert!(office.page.contains("No numbered seats are held."), "{}", office.page.html);
     assert_eq!(state(), "");
 }
 
 #[tokio::test(start_paused = true)]
 async fn seats_put_on_sale_by_a_slip_are_kept_back_again() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let mut office = signed_in(&world, "Theatre Royal").await;
     let path = format!("/organiser/showtimes/{showtime}/seats");
@@ -463,12 +463,12 @@ async fn seats_put_on_sale_by_a_slip_are_kept_back_again() {
     let keep = [("words", "Stalls A"), ("reason", "critics"), ("channel", "press"), ("do", "keep")];
     office.submit(&path, &keep).await;
     office.submit(&format!("{path}/release"), &[]).await;
-    assert!(office.page.says("The seats are back on sale."), "{}", office.page.html);
+    assert!(office.page.contains("The seats are back on sale."), "{}", office.page.html);
     buy(&world, &showtime, json!({"seats": ["Stalls-A-2"]}), "ann@example.org").await;
     // The first form is that of "Undo".
     office.submit(&path, &[("do", "keep")]).await;
     assert_eq!(office.page.status, 200);
-    assert!(office.page.says("Already sold or in a basket: Stalls A 2."), "{}", office.page.html);
+    assert!(office.page.contains("Already sold or in a basket: Stalls A 2."), "{}", office.page.html);
     let blocks = world.get(&format!("/showtimes/{showtime}/blocks")).token(&world.organizer().await).send().await;
     let kept = json!({"reason": "critics", "channel": "press", "seats": ["Stalls-A-1", "Stalls-A-3"]});
     assert_eq!(blocks.expect(StatusCode::OK)["items"], json!([kept]));
@@ -486,7 +486,7 @@ async fn seats_put_on_sale_by_a_slip_are_kept_back_again() {
 
 #[tokio::test(start_paused = true)]
 async fn guests_with_one_address_buy_no_more_than_one_person() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let mut sale = on_sale();
     (sale["maxSeatsPerBuyer"], sale["limitByAddress"]) = (json!(2), json!(true));
     let showtime = world.showtime(sale).await;
@@ -508,9 +508,9 @@ async fn guests_with_one_address_buy_no_more_than_one_person() {
     assert_eq!(shown().await["limitByAddress"], true);
     let mut office = signed_in(&world, "Theatre Royal").await;
     office.open(&path).await;
-    assert!(office.page.says("across all orders with the same email address"), "{}", office.page.html);
+    assert!(office.page.contains("across all orders with the same email address"), "{}", office.page.html);
     office.submit(&format!("{path}/addresses"), &[("count", "no")]).await;
-    assert!(office.page.status == 200 && office.page.says("can buy more with the same"), "{}", office.page.html);
+    assert!(office.page.status == 200 && office.page.contains("can buy more with the same"), "{}", office.page.html);
     assert_eq!(shown().await["limitByAddress"], Value::Null);
     order("Circle-A-1").await.expect(StatusCode::CREATED);
 }
@@ -518,14 +518,14 @@ async fn guests_with_one_address_buy_no_more_than_one_person() {
 /// Ten times the size of a theatre: nothing is left out, and each page shows where the next one begins.
 #[tokio::test(start_paused = true)]
 async fn a_large_house_is_told_whole() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     world.cluster.audits.store(false, std::sync::atomic::Ordering::SeqCst);
-    let mut house = support::venue();
-    house["areas"][0]["capacity"] = 12_000.into();
+    let mut organisation = support::venue();
+    organisation["areas"][0]["capacity"] = 12_000.into();
     let sale = json!({
         "method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "maxSeatsPerHold": 10, "maxSeatsPerBuyer": 10,
     });
-    let showtime = world.showtime_in(house, sale).await;
+    let showtime = world.showtime_in(organisation, sale).await;
     for number in 0..1_200 {
         buy(&world, &showtime, json!({"area": "Standing", "quantity": 10}), &format!("b{number}@example.org")).await;
     }
@@ -538,5 +538,5 @@ async fn a_large_house_is_told_whole() {
     office.open(&format!("/organiser/showtimes/{showtime}/guests")).await;
     assert_eq!(office.page.html.matches("@example.org").count(), 1_200);
     office.open("/organiser/orders").await;
-    assert!(office.page.says("name=\"order\"") && office.page.says("name=\"more\""), "{}", office.page.html);
+    assert!(office.page.contains("name=\"order\"") && office.page.contains("name=\"more\""), "{}", office.page.html);
 }

@@ -1,7 +1,7 @@
 //! The API for buyers, from joining the line to paying.
 
 use crate::support;
-use crate::support::{Fault, World};
+use crate::support::{InjectedFault, World};
 use aws_lc_rs::signature::{ED25519, UnparsedPublicKey};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -36,7 +36,7 @@ async fn from_the_door_to_the_till() {
     let ticket = again.json()["ticketId"].as_str().unwrap().to_owned();
     let ticket = format!("{entries}/{ticket}");
     lines.push(world.get(&ticket).token(&ann).send().await.line());
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     let claim = world.post(&format!("{ticket}/claim")).token(&ann).send().await;
     lines.push(claim.line());
     let admission = claim.json()["admissionToken"].as_str().unwrap().to_owned();
@@ -48,7 +48,7 @@ async fn from_the_door_to_the_till() {
     lines.push(hold.line());
     lines.push(world.post(&holds).token(&admission).key("hold").json(seats).send().await.line());
     let hold = hold.json()["holdId"].as_str().unwrap().to_owned();
-    world.pass(Duration::from_secs(10)).await;
+    world.advance(Duration::from_secs(10)).await;
     lines.push(world.post(&format!("/holds/{hold}/extend")).token(&ann).send().await.line());
     lines.push(world.get(&format!("/holds/{hold}")).token(&ann).send().await.line());
 
@@ -64,7 +64,7 @@ async fn from_the_door_to_the_till() {
     lines.push(world.post(&payments).token(&ann).key("p2").json(pay("tok_ok")).send().await.line());
     lines.push(world.get(&order).token(&ann).send().await.line());
     lines.push(world.get(&ticket).token(&ann).send().await.line());
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     lines.push(world.get(&format!("/showtimes/{showtime}/seats")).send().await.line());
     lines.push(world.get(&format!("/showtimes/{showtime}/queue")).send().await.line());
     expect![[r#"
@@ -175,7 +175,7 @@ async fn holds_are_all_or_nothing_and_expire() {
     let body = json!({"holdId": id, "email": "bob@example.org"});
     world.post("/orders").token(&bob).key("o").json(body).send().await.expect_problem(404, "no_such_hold");
 
-    world.pass(Duration::from_secs(301)).await;
+    world.advance(Duration::from_secs(301)).await;
     world.get(&path).token(&ann).send().await.expect_problem(410, "hold_gone");
     let body = json!({"holdId": id, "email": "ann@example.org"});
     world.post("/orders").token(&ann).key("o").json(body).send().await.expect_problem(410, "hold_gone");
@@ -356,7 +356,7 @@ async fn orders_belong_to_their_buyer_and_are_paid_once() {
     pay(&first, "d", "tok_ok").await.expect_problem(422, "idempotency_key_reused");
 
     // The response to a successful payment is lost; a retry does not charge again.
-    *world.cluster.fault.lock() = Some((1, Fault::LostAnswer));
+    *world.cluster.injected_fault.lock() = Some((1, InjectedFault::LostReply));
     pay(&first, "e", "tok_ok").await.expect_problem(503, "outcome_unknown");
     let paid = pay(&first, "e", "tok_ok").await;
     assert_eq!(paid.header("idempotency-replayed"), "true");
@@ -371,7 +371,7 @@ async fn orders_belong_to_their_buyer_and_are_paid_once() {
     let canceled = world.post(&format!("{second}/cancel")).token(&ann).send().await.expect(StatusCode::OK);
     assert_eq!(canceled["state"], "canceled");
     let third = order("h", "Stalls-A-3").await;
-    world.pass(Duration::from_secs(601)).await;
+    world.advance(Duration::from_secs(601)).await;
     assert_eq!(world.get(&third).token(&ann).send().await.expect(StatusCode::OK)["state"], "expired");
     pay(&third, "i", "tok_ok").await.expect_problem(409, "wrong_order_state");
 }
@@ -381,19 +381,19 @@ async fn orders_belong_to_their_buyer_and_are_paid_once() {
 struct Bank {
     charged: Mutex<BTreeMap<PaymentId, PaymentOutcome>>,
     /// It takes the money, and then does not answer.
-    is_silent: AtomicBool,
+    drops_responses: AtomicBool,
     /// Requests do not reach it.
-    is_cut_off: AtomicBool,
+    is_unreachable: AtomicBool,
 }
 
 impl PaymentProvider for Bank {
     fn charge<'a>(&'a self, charge: Charge<'a>) -> BoxFuture<'a, Result<PaymentOutcome, ChargeError>> {
         Box::pin(async move {
             tokio::time::sleep(Duration::from_secs(1)).await;
-            if !self.is_cut_off.load(Ordering::SeqCst) {
+            if !self.is_unreachable.load(Ordering::SeqCst) {
                 self.charged.lock().insert(charge.payment, PaymentOutcome::Succeeded);
             }
-            let is_heard = !self.is_silent.load(Ordering::SeqCst) && !self.is_cut_off.load(Ordering::SeqCst);
+            let is_heard = !self.drops_responses.load(Ordering::SeqCst) && !self.is_unreachable.load(Ordering::SeqCst);
             if is_heard { Ok(PaymentOutcome::Succeeded) } else { Err(ChargeError::NoAnswer) }
         })
     }
@@ -433,26 +433,26 @@ async fn two_payments_at_once_charge_once() {
     assert_eq!(bank.charged.lock().len(), 1);
 
     // The outcome of a charge without a response is found by the next payment.
-    bank.is_silent.store(true, Ordering::SeqCst);
+    bank.drops_responses.store(true, Ordering::SeqCst);
     let second = order("Stalls-A-2").await;
     pay(&second, "c").await.expect_problem(503, "outcome_unknown");
     assert_eq!(pay(&second, "d").await.expect_problem(409, "wrong_order_state")["state"], "completed");
     assert_eq!(bank.charged.lock().len(), 2);
 
     // A charge that never arrived blocks others until it cannot arrive any more.
-    bank.is_cut_off.store(true, Ordering::SeqCst);
+    bank.is_unreachable.store(true, Ordering::SeqCst);
     let third = order("Stalls-A-3").await;
     pay(&third, "e").await.expect_problem(503, "outcome_unknown");
-    bank.is_cut_off.store(false, Ordering::SeqCst);
-    bank.is_silent.store(false, Ordering::SeqCst);
+    bank.is_unreachable.store(false, Ordering::SeqCst);
+    bank.drops_responses.store(false, Ordering::SeqCst);
     pay(&third, "f").await.expect_problem(409, "payment_in_progress");
-    world.pass(Duration::from_secs(61)).await;
+    world.advance(Duration::from_secs(61)).await;
     assert_eq!(pay(&third, "f").await.expect(StatusCode::OK)["order"]["state"], "completed");
     assert_eq!(bank.charged.lock().len(), 3);
 
     // While the cluster is being upgraded, orders are paid as before.
     let fourth = order("Stalls-B-1").await;
-    *world.cluster.fault.lock() = Some((0, Fault::LowLevel));
+    *world.cluster.injected_fault.lock() = Some((0, InjectedFault::LowLevel));
     assert_eq!(pay(&fourth, "g").await.expect(StatusCode::OK)["order"]["state"], "completed");
     world.cluster.audit();
 }
@@ -468,14 +468,14 @@ async fn what_costs_nothing_is_ordered_without_a_card() {
     let hold = hold.json(json!({"seats": ["Stalls-A-1"]})).send().await.expect(StatusCode::CREATED);
     let body = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
     // The gateway fails between placing the order and completing it. A retry completes it.
-    *world.cluster.fault.lock() = Some((1, Fault::LostCommand));
+    *world.cluster.injected_fault.lock() = Some((1, InjectedFault::LostCommand));
     let ask = async || world.post("/orders").token(&ann).key("b").json(body.clone()).send().await;
     ask().await.expect_problem(503, "outcome_unknown");
     for _ in 0..2 {
         let order = ask().await.expect(StatusCode::CREATED);
         assert_eq!((&order["state"], &order["total"]), (&json!("completed"), &support::eur(0)));
     }
-    assert_eq!(world.seats_in_truth(&showtime)["counts"]["sold"], 1);
+    assert_eq!(world.actual_seats(&showtime)["counts"]["sold"], 1);
 }
 
 #[tokio::test(start_paused = true)]
@@ -497,7 +497,7 @@ async fn a_line_tells_who_is_really_ahead_and_goes_on_after_it_was_closed() {
         tickets.push((format!("{entries}/{}", ticket["ticketId"].as_str().unwrap()), guest));
     }
     turn("open").await;
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     let see = async |(path, guest): &(String, String)| world.get(path).token(guest).send().await.expect(StatusCode::OK);
     let mut places = Vec::new();
     for ticket in tickets {
@@ -689,7 +689,7 @@ async fn whoever_has_seen_more_elsewhere_is_not_shown_an_older_body() {
     };
     let since = hold("1", json!(["Stalls-A-1"])).await;
     hold("2", json!(["Stalls-A-2", "Stalls-A-3"])).await;
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     let seen = world.get(&format!("{path}?since={since}")).send().await.expect(StatusCode::OK);
     assert_eq!(seen["since"], Value::Null, "what changed since is not remembered");
     assert!(seen["sequence"].as_u64().unwrap() >= since, "{seen}");
@@ -715,7 +715,7 @@ async fn seats_are_served_from_memory() {
     };
     let first = hold("1", json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
     hold("2", json!({"area": "Standing", "quantity": 3})).await;
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     let asked = world.cluster.queries.load(std::sync::atomic::Ordering::SeqCst);
     let changed = world.get(&format!("{path}?since={since}")).send().await.expect(StatusCode::OK);
     assert_eq!(changed["since"], since);
@@ -744,12 +744,12 @@ async fn seats_are_served_from_memory() {
 
     // The feed is interrupted for too long, so the changes in between are unknown and all seats are returned.
     world.cluster.down.store(true, std::sync::atomic::Ordering::SeqCst);
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     assert_eq!(world.get(&path).send().await.expect(StatusCode::OK)["counts"]["held"], 2);
     world.cluster.too_old.store(true, std::sync::atomic::Ordering::SeqCst);
     world.cluster.down.store(false, std::sync::atomic::Ordering::SeqCst);
     world.call("DELETE", &format!("/holds/{first}")).token(&ann).send().await.expect(StatusCode::NO_CONTENT);
-    world.pass(Duration::from_secs(5)).await;
+    world.advance(Duration::from_secs(5)).await;
     let after = world.get(&format!("{path}?since={now}")).send().await.expect(StatusCode::OK);
     assert_eq!((after["states"].as_object().unwrap().len(), &after["since"]), (10, &Value::Null));
     assert_eq!(after["counts"]["available"], 10);
@@ -776,7 +776,7 @@ async fn the_public_status_is_one_question_for_everybody() {
         assert_eq!(same.body, first.body);
     }
     assert_eq!(world.cluster.queries.load(std::sync::atomic::Ordering::SeqCst), asked);
-    world.pass(Duration::from_secs(2)).await;
+    world.advance(Duration::from_secs(2)).await;
     let later = world.get(&path).send().await;
     assert_eq!(later.json()["joined"], 2);
     let elsewhere = world.another_gateway().get(&path).send().await;
@@ -813,11 +813,11 @@ async fn a_look_at_the_seats_finds_what_the_gateway_answered() {
     let body = json!({"seats": ["Stalls-A-1"]});
 
     // The feed lags behind the reply.
-    world.cluster.silence(1);
+    world.cluster.stall_watches(1);
     let hold = world.post(&holds).token(&ann).key("1").json(body).send().await.expect(StatusCode::CREATED);
     let speak = async {
         tokio::time::sleep(Duration::from_millis(50)).await;
-        world.cluster.silence(0);
+        world.cluster.stall_watches(0);
     };
     let (seen, ()) = tokio::join!(counts(), speak);
     assert_eq!((&seen["available"], &seen["held"]), (&json!(9), &json!(1)));
@@ -826,29 +826,29 @@ async fn a_look_at_the_seats_finds_what_the_gateway_answered() {
         ("more", json!({"add": {"seats": ["Stalls-A-2", "Stalls-A-3"]}}), 3),
         ("fewer", json!({"remove": {"seats": ["Stalls-A-2", "Stalls-A-3"]}}), 1),
     ] {
-        world.cluster.silence(1);
+        world.cluster.stall_watches(1);
         world.call("PATCH", &path).token(&ann).key(key).json(body).send().await.expect(StatusCode::OK);
         let speak = async {
             tokio::time::sleep(Duration::from_millis(50)).await;
-            world.cluster.silence(0);
+            world.cluster.stall_watches(0);
         };
         assert_eq!(tokio::join!(counts(), speak).0["held"], held);
     }
     let order = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
     let order = world.post("/orders").token(&ann).key("2").json(order).send().await.expect(StatusCode::CREATED);
-    world.cluster.silence(1);
+    world.cluster.stall_watches(1);
     let pay = json!({"method": {"type": "card", "token": "tok_ok"}});
     let payments = format!("/orders/{}/payments", order["orderId"].as_str().unwrap());
     world.post(&payments).token(&ann).key("3").json(pay).send().await.expect(StatusCode::OK);
     let speak = async {
         tokio::time::sleep(Duration::from_millis(50)).await;
-        world.cluster.silence(0);
+        world.cluster.stall_watches(0);
     };
     let (seen, ()) = tokio::join!(counts(), speak);
     assert_eq!((&seen["available"], &seen["sold"]), (&json!(9), &json!(1)));
 
     // The feed delivers nothing more: the request does not wait long, and the gateway switches to another replica.
-    world.cluster.silence(1);
+    world.cluster.stall_watches(1);
     let body = json!({"seats": ["Stalls-A-2"]});
     world.post(&holds).token(&ann).key("4").json(body).send().await.expect(StatusCode::CREATED);
     let before = tokio::time::Instant::now();
@@ -867,14 +867,14 @@ async fn a_look_at_the_seats_finds_what_the_gateway_answered() {
 async fn the_mirror_shows_what_there_is() {
     let (mut forgotten, mut changed) = (0, 0);
     for seed in 1..=8 {
-        let run = mirror_run(seed).await;
+        let run = run_cache_scenario(seed).await;
         (forgotten, changed) = (forgotten + run.0, changed + run.1);
     }
     assert!(forgotten > 10 && changed > 100, "{changed} changes were seen, {forgotten} requests came too late");
 }
 
 /// How often changes were asked for too late, and how many were seen in time.
-async fn mirror_run(seed: u64) -> (u32, usize) {
+async fn run_cache_scenario(seed: u64) -> (u32, usize) {
     let world = World::with(GatewayConfig { changes_max: 4, ..support::config() });
     let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "maxSeatsPerBuyer": 100});
     let showtime = world.showtime(sale).await;
@@ -942,13 +942,13 @@ async fn mirror_run(seed: u64) -> (u32, usize) {
                 let path = format!("/orders/{order}/refunds");
                 world.post(&path).token(&organizer).json(json!({"reason": "rain"})).send().await;
             }
-            8 => world.pass(Duration::from_secs(draw(200))).await,
+            8 => world.advance(Duration::from_secs(draw(200))).await,
             _ => {}
         }
         if draw(4) > 0 {
             continue;
         }
-        world.pass(Duration::from_millis(200)).await;
+        world.advance(Duration::from_millis(200)).await;
         let now = world.get(&format!("{path}?since={}", known["sequence"])).send().await.expect(StatusCode::OK);
         if now["since"].is_null() {
             forgotten += 1;
@@ -960,7 +960,7 @@ async fn mirror_run(seed: u64) -> (u32, usize) {
             known["states"][seat] = state.clone();
         }
         known["sequence"] = now["sequence"].clone();
-        let truth = world.seats_in_truth(&showtime);
+        let truth = world.actual_seats(&showtime);
         let all = world.get(&path).send().await.expect(StatusCode::OK);
         for shown in [&known, &all] {
             assert_eq!(shown["states"], truth["states"], "seed {seed}, step {step}");

@@ -62,7 +62,7 @@ async fn changes_are_found() {
     world.call("PATCH", &path).token(&token).json(patch).send().await.expect(StatusCode::OK);
     announce(&world, "Tosca").await;
     assert_eq!(titles(&world, "").await, ["Aïda", "Tosca"]);
-    world.pass(Duration::from_millis(300)).await;
+    world.advance(Duration::from_millis(300)).await;
     assert_eq!(titles(&other, "").await, ["Aïda", "Tosca"]);
     assert_eq!(titles(&other, "?q=aida").await, ["Aïda"]);
     world.call("DELETE", &path).token(&token).send().await;
@@ -83,7 +83,7 @@ async fn without_the_directory_the_old_copy_is_shown_with_its_age() {
     assert_eq!(fresh.headers.get("age"), None);
 
     world.cluster.down.store(true, Ordering::SeqCst);
-    world.pass(Duration::from_secs(60)).await;
+    world.advance(Duration::from_secs(60)).await;
     let old = world.get("/events?q=aida").send().await;
     assert_eq!(old.headers["age"], "60");
     assert_eq!(old.expect(StatusCode::OK)["items"][0]["title"], Value::from("Aida"));
@@ -98,16 +98,16 @@ async fn shows_are_found_by_the_day_and_name_of_their_venue_and_the_next_comes_f
     let world = World::new();
     let token = world.organizer().await;
     let post = async |path: &str, body| world.post(path).token(&token).json(body).send().await;
-    let mut house = support::venue();
-    (house["name"], house["timeZone"]) = ("Kölner Hall".into(), "America/New_York".into());
-    let house = post("/venues", house).await.expect(StatusCode::CREATED);
+    let mut test_venue = support::venue();
+    (test_venue["name"], test_venue["timeZone"]) = ("Kölner Hall".into(), "America/New_York".into());
+    let test_venue = post("/venues", test_venue).await.expect(StatusCode::CREATED);
     for (title, starts_at) in
         [("Over", "2026-11-20T12:00:00Z"), ("Gala", "2027-01-01T01:00:00Z"), ("Soon", "2026-12-01T01:00:00Z")]
     {
         let event = post("/events", json!({"title": title})).await.expect(StatusCode::CREATED);
         let prices = json!({"Stalls": support::eur(1), "Circle": support::eur(1)});
         let mut show =
-            json!({"eventId": event["eventId"], "venueId": house["venueId"], "startsAt": starts_at, "prices": prices});
+            json!({"eventId": event["eventId"], "venueId": test_venue["venueId"], "startsAt": starts_at, "prices": prices});
         post("/showtimes", show.clone()).await.expect(StatusCode::CREATED);
         show["sale"] = json!({"waitlist": true});
         post("/showtimes", show).await.expect_problem(422, "out_of_bounds");

@@ -2,7 +2,7 @@
 
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN, Page};
-use crate::queue_pages::live_through;
+use crate::queue_pages::advance_in_steps;
 use serde_json::json;
 
 const TYPED: [(&str, &str); 3] = [("name", "Ann Ó Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
@@ -16,7 +16,7 @@ struct Sale {
 
 impl Sale {
     async fn new() -> Self {
-        let world = World::new().found_at(ORIGIN);
+        let world = World::new().with_public_url(ORIGIN);
         let path = format!("/showtimes/{}", world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await);
         Self { world, aside: format!("{path}/checkout"), path }
     }
@@ -36,7 +36,7 @@ impl Sale {
 
     /// Presses a button of the checkout that does not order.
     async fn press<'a>(&self, browser: &'a mut Browser<'_>, go: &str) -> &'a Page {
-        assert!(browser.page.says(&format!("name=\"go\" value=\"{go}\"")), "{}", browser.page.html);
+        assert!(browser.page.contains(&format!("name=\"go\" value=\"{go}\"")), "{}", browser.page.html);
         let order = format!("/holds/{}/order", browser.page.hold());
         let body = browser.fill(&order, &[TYPED[0], TYPED[1], ("go", go)]);
         browser.send("POST", &self.aside, body).await
@@ -44,26 +44,26 @@ impl Sale {
 }
 
 #[track_caller]
-fn has_typed(page: &Page) {
-    assert!(page.says("value=\"Ann Ó Byrne\"") && page.says("value=\"ann@example.org\""), "{}", page.html);
+fn assert_input_preserved(page: &Page) {
+    assert!(page.contains("value=\"Ann Ó Byrne\"") && page.contains("value=\"ann@example.org\""), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]
 async fn when_time_runs_out_the_same_seats_are_offered_again() {
     let sale = Sale::new().await;
     let (mut ann, order) = sale.at_checkout().await;
-    live_through(&sale.world, 301).await;
+    advance_in_steps(&sale.world, 301).await;
     let page = ann.submit(&order, &TYPED).await.expect(410, "checkout");
     assert!(
-        page.says("because time ran out") && page.says("still available") && !page.says("data-order"),
+        page.contains("because time ran out") && page.contains("still available") && !page.contains("data-order"),
         "{}",
         page.html
     );
-    has_typed(page);
+    assert_input_preserved(page);
 
     let page = sale.press(&mut ann, "again").await.expect(200, "checkout");
-    assert!(page.says("Pay for 3 tickets") && page.says("Stalls-A-1") && page.says("Stalls-A-2"), "{}", page.html);
-    has_typed(page);
+    assert!(page.contains("Pay for 3 tickets") && page.contains("Stalls-A-1") && page.contains("Stalls-A-2"), "{}", page.html);
+    assert_input_preserved(page);
     let order = format!("/holds/{}/order", page.hold());
     ann.submit(&order, &TYPED).await.expect(200, "paid");
     assert!(!ann.cookies.contains_key("__Host-typed"));
@@ -73,17 +73,17 @@ async fn when_time_runs_out_the_same_seats_are_offered_again() {
 async fn seats_that_have_gone_are_not_offered_and_what_was_typed_waits_for_others() {
     let sale = Sale::new().await;
     let (mut ann, order) = sale.at_checkout().await;
-    live_through(&sale.world, 301).await;
+    advance_in_steps(&sale.world, 301).await;
     sale.at_checkout().await;
-    assert!(ann.submit(&order, &TYPED).await.says("no longer all available"), "{}", ann.page.html);
+    assert!(ann.submit(&order, &TYPED).await.contains("no longer all available"), "{}", ann.page.html);
     sale.press(&mut ann, "seats").await.expect(200, "seats");
     ann.submit(&format!("{}/hold", sale.path), &[("quantity", "1")]).await;
-    has_typed(ann.open(&format!("{}?pay=1", sale.path)).await);
+    assert_input_preserved(ann.open(&format!("{}?pay=1", sale.path)).await);
 
     // The time to choose ends too.
     let order = format!("/holds/{}/order", ann.page.hold());
-    live_through(&sale.world, 601).await;
-    assert!(ann.submit(&order, &TYPED).await.says("Your turn has ended, too"), "{}", ann.page.html);
+    advance_in_steps(&sale.world, 601).await;
+    assert!(ann.submit(&order, &TYPED).await.contains("Your turn has ended, too"), "{}", ann.page.html);
     sale.press(&mut ann, "seats").await.expect(200, "missed");
 }
 
@@ -91,13 +91,13 @@ async fn seats_that_have_gone_are_not_offered_and_what_was_typed_waits_for_other
 async fn more_time_and_back_to_the_seats_keep_what_was_typed() {
     let sale = Sale::new().await;
     let (mut ann, _) = sale.at_checkout().await;
-    live_through(&sale.world, 200).await;
+    advance_in_steps(&sale.world, 200).await;
     let page = sale.press(&mut ann, "more").await.expect(200, "checkout");
-    assert!(page.says("keeping your seats for longer") && !page.says("data-left=\"100\""), "{}", page.html);
-    has_typed(page);
+    assert!(page.contains("keeping your seats for longer") && !page.contains("data-left=\"100\""), "{}", page.html);
+    assert_input_preserved(page);
     ann.cookies.remove("__Host-typed");
     sale.press(&mut ann, "seats").await.expect(200, "seats");
-    has_typed(ann.open(&format!("{}?pay=1", sale.path)).await);
+    assert_input_preserved(ann.open(&format!("{}?pay=1", sale.path)).await);
 }
 
 #[tokio::test(start_paused = true)]
@@ -106,20 +106,20 @@ async fn neither_another_tab_nor_lost_cookies_are_blamed_on_the_time() {
     let (mut ann, order) = sale.at_checkout().await;
     let (first_tab, pay) = (ann.fill(&order, &TYPED), format!("{}?pay=1", sale.path));
     let mut forgetful = Browser::new(&sale.world);
-    assert!(forgetful.open(&pay).await.says("no longer recognise this browser"), "{}", forgetful.page.html);
+    assert!(forgetful.open(&pay).await.contains("no longer recognise this browser"), "{}", forgetful.page.html);
     let page = forgetful.send("POST", &order, first_tab.clone()).await;
-    assert!(page.says("no longer recognise this browser") && !page.says("time ran out"), "{}", page.html);
+    assert!(page.contains("no longer recognise this browser") && !page.contains("time ran out"), "{}", page.html);
 
     ann.open(&sale.path).await;
     ann.submit(&order.replace("/order", "/release"), &[]).await;
     let page = ann.send("POST", &order, first_tab.clone()).await;
-    assert!(page.says("removed them in another tab") && !page.says("time ran out"), "{}", page.html);
+    assert!(page.contains("removed them in another tab") && !page.contains("time ran out"), "{}", page.html);
     // With other seats in the basket, those are shown, and nothing is bought unseen.
     ann.open(&sale.path).await;
     ann.submit(&format!("{}/hold", sale.path), &[("quantity", "1")]).await;
     let page = ann.send("POST", &order, first_tab).await;
-    assert!(page.says("have changed in another tab") && page.says("Pay for 1 ticket"), "{}", page.html);
-    has_typed(page);
+    assert!(page.contains("have changed in another tab") && page.contains("Pay for 1 ticket"), "{}", page.html);
+    assert_input_preserved(page);
 }
 
 #[tokio::test(start_paused = true)]
@@ -129,12 +129,12 @@ async fn back_after_paying_shows_that_tickets_were_bought() {
     let with_errors = ann.fill(&order, &[("card", "tok_ok")]);
     // Browsers keep a page with errors, so it must claim nothing that paying makes untrue.
     let page = ann.submit(&order, &[("email", "ann"), ("card", "tok_ok")]).await.expect(422, "checkout");
-    assert!(page.says("Please check 2 fields") && !page.says("been charged"), "{}", page.html);
+    assert!(page.contains("Please check 2 fields") && !page.contains("been charged"), "{}", page.html);
     ann.submit(&order, &TYPED).await.expect(200, "paid");
     let tickets = ann.path.clone();
     for back in [format!("{}?pay=1", sale.path), sale.path.clone()] {
         let page = ann.open(&back).await;
-        assert!(page.says("You have 3 tickets for this show") && !page.says("role=\"alert\""), "{}", page.html);
+        assert!(page.contains("You have 3 tickets for this show") && !page.contains("role=\"alert\""), "{}", page.html);
         assert_eq!(page.link("/orders/"), tickets);
     }
     ann.send("POST", &order, with_errors).await.expect(200, "paid");
@@ -147,7 +147,7 @@ async fn a_mistyped_address_is_asked_about_once() {
     let typed = |email| [TYPED[0], ("email", email), TYPED[2]];
     for email in ["ann@gmail", "ann@gmail", "ann@gmail,com", "ann@gmial.com"] {
         let page = ann.submit(&order, &typed(email)).await.expect(422, "checkout");
-        assert!(page.says("Did you mean ann@gmail.com?"), "{email}: {}", page.html);
+        assert!(page.contains("Did you mean ann@gmail.com?"), "{email}: {}", page.html);
     }
     ann.submit(&order, &typed("ann@gmial.com")).await.expect(200, "paid");
 }

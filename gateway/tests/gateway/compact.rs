@@ -1,7 +1,7 @@
 //! The compact forms of map and seats have the same content as the full ones, in far fewer bytes.
 
 use crate::support;
-use crate::support::{Answer, World, eur};
+use crate::support::{TestResponse, World, eur};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use flate2::read::GzDecoder;
@@ -14,7 +14,7 @@ const MAP: &str = "application/vnd.vestibule.seatmap.compact+json";
 const SEATS: &str = "application/vnd.vestibule.seats.compact+json";
 
 /// The decoded body, and its length on the network.
-fn unpacked(answer: &Answer) -> (Value, usize) {
+fn decompress(answer: &TestResponse) -> (Value, usize) {
     assert_eq!(answer.status, StatusCode::OK);
     let mut text = Vec::new();
     match answer.header("content-encoding") {
@@ -122,7 +122,7 @@ async fn a_house_of_60_000_seats_is_there_after_few_bytes() {
     let (venue, showtime) = on_sale(&world, plan).await;
     let (map, seats) = (format!("/venues/{venue}/seatmap"), format!("/showtimes/{showtime}/seats"));
     let ask = async |path: &str, accept: &str| {
-        unpacked(&world.get(path).header("accept", accept).header("accept-encoding", "gzip, br").send().await)
+        decompress(&world.get(path).header("accept", accept).header("accept-encoding", "gzip, br").send().await)
     };
 
     let (compact_map, map_len) = ask(&map, MAP).await;
@@ -169,7 +169,7 @@ async fn odd_houses_keep_their_names_and_places() {
     let token = world.organizer().await;
     let venue = world.post("/venues").token(&token).json(venue).send().await.expect(StatusCode::CREATED);
     let path = format!("/venues/{}/seatmap", venue["venueId"].as_str().unwrap());
-    let (compact, _) = unpacked(&world.get(&path).header("accept", MAP).send().await);
+    let (compact, _) = decompress(&world.get(&path).header("accept", MAP).send().await);
     assert_eq!(compact["numbers"], json!({"0": "12A", "1": "007", "2": "9999999999"}));
     assert_eq!(compact["perUnit"], 8);
     assert_eq!(full(&compact).0, world.get(&path).send().await.expect(StatusCode::OK));
@@ -208,6 +208,6 @@ async fn every_representation_has_its_own_tag_and_nobody_gets_what_was_not_asked
         let asked = world.get(&path).header("accept-encoding", "gzip").send().await;
         assert_eq!(asked.header("content-encoding"), "gzip", "{path}");
         assert!(asked.header("vary").contains("Accept-Encoding"));
-        unpacked(&asked);
+        decompress(&asked);
     }
 }

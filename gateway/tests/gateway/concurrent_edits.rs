@@ -2,20 +2,20 @@
 
 use crate::support;
 use crate::support::browser::{ORIGIN, signed_in};
-use crate::support::{Fault, World, eur, venue};
+use crate::support::{InjectedFault, World, eur, venue};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
 
-const HOUSE: &str = "Theatre Royal";
+const ORGANISATION: &str = "Theatre Royal";
 
 /// Makes a venue and an event, and returns the body of a showtime that sells at once.
 pub(crate) async fn planned(world: &World, token: &str) -> Value {
-    let house = world.post("/venues").token(token).json(venue()).send().await.expect(StatusCode::CREATED);
+    let test_venue = world.post("/venues").token(token).json(venue()).send().await.expect(StatusCode::CREATED);
     let event = world.post("/events").token(token).json(json!({"title": "Hamlet"})).send().await;
     json!({
         "eventId": event.expect(StatusCode::CREATED)["eventId"],
-        "venueId": house["venueId"],
+        "venueId": test_venue["venueId"],
         "startsAt": "2026-12-24T19:30:00Z",
         "prices": {"Stalls": eur(5_000), "Circle": eur(2_500)},
         "sale": {"opensAt": "2026-11-20T09:00:00Z", "method": "passthrough"},
@@ -29,7 +29,7 @@ pub(crate) fn with(body: &Value, more: Value) -> Value {
     body
 }
 
-async fn create(world: &World, token: &str, body: &Value) -> support::Answer {
+async fn create(world: &World, token: &str, body: &Value) -> support::TestResponse {
     world.post("/showtimes").token(token).json(body.clone()).send().await
 }
 
@@ -38,7 +38,7 @@ pub(crate) async fn created(world: &World, token: &str, body: &Value) -> String 
 }
 
 /// A guest who holds seats or places.
-pub(crate) async fn hold(world: &World, showtime: &str, wanted: Value) -> (String, support::Answer) {
+pub(crate) async fn hold(world: &World, showtime: &str, wanted: Value) -> (String, support::TestResponse) {
     let guest = world.guest().await;
     let holds = format!("/showtimes/{showtime}/holds");
     let answer = world.post(&holds).token(&guest).key("hold").json(wanted).send().await;
@@ -58,7 +58,7 @@ async fn buy(world: &World, showtime: &str, wanted: Value) -> String {
 
 #[tokio::test(start_paused = true)]
 async fn an_evening_is_on_sale_once() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let first = created(&world, &token, &body).await;
@@ -92,7 +92,7 @@ async fn an_evening_is_on_sale_once() {
 /// What the first sale has sold stays valid, and is sold to nobody else.
 #[tokio::test(start_paused = true)]
 async fn a_sale_that_replaces_another_leaves_its_buyers_their_seats() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let old = created(&world, &token, &body).await;
@@ -104,7 +104,7 @@ async fn a_sale_that_replaces_another_leaves_its_buyers_their_seats() {
 
     let right = with(&body, json!({"prices": {"Stalls": eur(9_000), "Circle": eur(2_500)}, "replaces": [old]}));
     let new = created(&world, &token, &right).await;
-    let seats = world.seats_in_truth(&new);
+    let seats = world.actual_seats(&new);
     for (seat, state) in [("Stalls-A-1", "blocked"), ("Stalls-B-3", "blocked"), ("Circle-A-1", "blocked")] {
         assert_eq!(seats["states"][seat], state, "{seat}");
     }
@@ -113,10 +113,10 @@ async fn a_sale_that_replaces_another_leaves_its_buyers_their_seats() {
     hold(&world, &new, json!({"seats": ["Stalls-A-1"]})).await.1.expect_problem(409, "seats_unavailable");
     hold(&world, &new, json!({"seats": ["Stalls-A-2"]})).await.1.expect(StatusCode::CREATED);
 
-    world.pass(Duration::from_secs(10)).await;
+    world.advance(Duration::from_secs(10)).await;
     let mut visitor = support::browser::Browser::new(&world);
     let page = visitor.open(&format!("/showtimes/{old}")).await;
-    assert!(page.says("Go to the new sale") && page.says(&new), "{}", page.html);
+    assert!(page.contains("Go to the new sale") && page.contains(&new), "{}", page.html);
 
     // The old sale stays ended, and a sold seat goes back on sale only after its refund.
     let open = world.post(&format!("/showtimes/{old}/queue/open")).token(&token).send().await;
@@ -132,11 +132,11 @@ async fn a_sale_that_replaces_another_leaves_its_buyers_their_seats() {
     hold(&world, &new, json!({"seats": ["Stalls-A-1"]})).await.1.expect(StatusCode::CREATED);
 
     // Buyers find the new one alone; the house finds both lists of guests.
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     let event = ann.open(&format!("/events/{}", body["eventId"].as_str().unwrap())).await.html.clone();
     assert!(event.contains(&new) && !event.contains(&old), "{event}");
-    assert!(ann.open(&format!("/organiser/showtimes/{new}/guests")).await.says(&format!("{old}/guests")));
-    assert!(ann.open(&format!("/organiser/showtimes/{new}/seats")).await.says("Sold in the earlier sale"));
+    assert!(ann.open(&format!("/organiser/showtimes/{new}/guests")).await.contains(&format!("{old}/guests")));
+    assert!(ann.open(&format!("/organiser/showtimes/{new}/seats")).await.contains("Sold in the earlier sale"));
     let console = ann.open(&format!("/organiser/showtimes/{old}")).await.html.clone();
     assert!(console.contains("This sale has been replaced") && !console.contains("value=\"open\""), "{console}");
     world.cluster.audit();
@@ -147,7 +147,7 @@ async fn a_sale_that_replaces_another_leaves_its_buyers_their_seats() {
 async fn a_replacement_is_finished_wherever_a_gateway_stopped() {
     let mut stopped = 0;
     for good in 0.. {
-        let world = World::new().found_at(ORIGIN);
+        let world = World::new().with_public_url(ORIGIN);
         let token = world.organizer().await;
         let body = planned(&world, &token).await;
         let old = created(&world, &token, &body).await;
@@ -156,14 +156,14 @@ async fn a_replacement_is_finished_wherever_a_gateway_stopped() {
         let draft = created(&world, &token, &with(&body, json!({"draft": true}))).await;
         let publish = format!("/showtimes/{draft}/publish");
         let replaces = json!({"replaces": [old]});
-        *world.cluster.fault.lock() = Some((good, Fault::LostAnswer));
+        *world.cluster.injected_fault.lock() = Some((good, InjectedFault::LostReply));
         let answer = world.post(&publish).token(&token).key("one").json(replaces.clone()).send().await;
         if answer.status == StatusCode::OK {
             break;
         }
         stopped += 1;
         world.post(&publish).token(&token).key("one").json(replaces).send().await.expect(StatusCode::OK);
-        let seats = world.seats_in_truth(&draft);
+        let seats = world.actual_seats(&draft);
         assert_eq!(seats["states"]["Stalls-A-1"], "blocked", "after {good}");
         assert_eq!(seats["areas"]["Standing"]["available"], 0, "after {good}");
     }
@@ -172,37 +172,37 @@ async fn a_replacement_is_finished_wherever_a_gateway_stopped() {
 
 #[tokio::test(start_paused = true)]
 async fn the_review_asks_which_show_takes_place() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let old = created(&world, &token, &body).await;
     let later = json!({"draft": true, "sale": {"opensAt": "2026-12-01T10:00:00Z", "method": "fifo"}});
     let draft = created(&world, &token, &with(&body, later)).await;
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     let publish = format!("/organiser/drafts/{draft}/publish");
     ann.open(&format!("/organiser/drafts/{draft}/review")).await.expect(200, "planner");
-    assert!(ann.page.says("This venue already has a show at that time. Replace it?"), "{}", ann.page.html);
+    assert!(ann.page.contains("This venue already has a show at that time. Replace it?"), "{}", ann.page.html);
     ann.submit(&publish, &[]).await.expect(409, "planner");
     let field = format!("other-{old}");
-    assert!(ann.page.says(&format!("name=\"{field}\" value=\"replace\"")), "{}", ann.page.html);
+    assert!(ann.page.contains(&format!("name=\"{field}\" value=\"replace\"")), "{}", ann.page.html);
     ann.submit(&publish, &[(&field, "replace")]).await.expect(200, "console");
-    assert!(ann.page.says("the sale opens automatically"), "{}", ann.page.html);
+    assert!(ann.page.contains("the sale opens automatically"), "{}", ann.page.html);
     let status = world.get(&format!("/showtimes/{old}/queue")).send().await.expect(StatusCode::OK);
     assert_eq!(status["state"], "closed");
-    world.pass(Duration::from_secs(10)).await;
+    world.advance(Duration::from_secs(10)).await;
     let page = ann.open(&format!("/showtimes/{old}")).await;
-    assert!(page.says(&format!("data-showtime=\"{draft}\"")), "nobody has anything in the old sale: {}", page.html);
+    assert!(page.contains(&format!("data-showtime=\"{draft}\"")), "nobody has anything in the old sale: {}", page.html);
 }
 
 /// The planned opening passes while the review is open.
 #[tokio::test(start_paused = true)]
 async fn a_sale_does_not_open_at_once_unasked() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let sale = json!({"draft": true, "sale": {"opensAt": "2026-11-20T09:30:00Z", "method": "draw"}});
     let draft = created(&world, &token, &with(&body, sale)).await;
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     let publish = format!("/organiser/drafts/{draft}/publish");
     ann.open(&format!("/organiser/drafts/{draft}/review")).await.expect(200, "planner");
     world.jump(Duration::from_secs(40 * 60));
@@ -210,13 +210,13 @@ async fn a_sale_does_not_open_at_once_unasked() {
     assert_eq!(by_json.send().await.expect_problem(409, "opening_passed")["field"], "sale.opensAt");
     ann.submit(&publish, &[]).await.expect(409, "planner");
     assert!(
-        ann.page.says("The opening time has passed") && ann.page.says("Publish and open the sale now"),
+        ann.page.contains("The opening time has passed") && ann.page.contains("Publish and open the sale now"),
         "{}",
         ann.page.html
     );
-    assert!(ann.page.says("there is no draw"), "{}", ann.page.html);
+    assert!(ann.page.contains("there is no draw"), "{}", ann.page.html);
     ann.submit(&publish, &[]).await.expect(200, "console");
-    assert!(ann.page.says("the sale is open"), "{}", ann.page.html);
+    assert!(ann.page.contains("the sale is open"), "{}", ann.page.html);
 
     // Who saves an opening that has passed wants to sell at once.
     let now = with(&body, json!({"draft": true, "startsAt": "2026-12-26T19:30:00Z"}));
@@ -226,7 +226,7 @@ async fn a_sale_does_not_open_at_once_unasked() {
 
 #[tokio::test(start_paused = true)]
 async fn a_draw_that_a_program_opens_early_says_from_when_it_was_moved() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let sale = json!({"sale": {"opensAt": "2026-11-21T09:00:00Z", "method": "draw"}});
     let id = created(&world, &token, &with(&planned(&world, &token).await, sale)).await;
@@ -241,10 +241,10 @@ async fn a_draw_that_a_program_opens_early_says_from_when_it_was_moved() {
 /// Ann postpones the opening. Bob's page is older, and he changes something else.
 #[tokio::test(start_paused = true)]
 async fn an_old_page_does_not_bring_old_settings_back() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let sale = json!({"method": "fifo", "opensAt": "2026-11-21T09:00:00Z"});
     let showtime = world.showtime(sale).await;
-    let (mut ann, mut bob) = (signed_in(&world, HOUSE).await, signed_in(&world, HOUSE).await);
+    let (mut ann, mut bob) = (signed_in(&world, ORGANISATION).await, signed_in(&world, ORGANISATION).await);
     let console = format!("/organiser/showtimes/{showtime}");
     let path = format!("{console}/sale");
     let sale = async || world.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK);
@@ -256,11 +256,11 @@ async fn an_old_page_does_not_bring_old_settings_back() {
     ann.submit(&path, &form("2026-11-22T09:00", "6")).await.expect(200, "other");
     bob.submit(&path, &form("2026-11-21T09:00", "4")).await.expect(412, "other");
     assert!(
-        bob.page.says("Someone else has changed this") && bob.page.says("<bdi>2026-11-22 09:00</bdi>"),
+        bob.page.contains("Someone else has changed this") && bob.page.contains("<bdi>2026-11-22 09:00</bdi>"),
         "{}",
         bob.page.html
     );
-    assert!(bob.page.says("value=\"2026-11-22T09:00\"") && bob.page.says("value=\"4\""), "{}", bob.page.html);
+    assert!(bob.page.contains("value=\"2026-11-22T09:00\"") && bob.page.contains("value=\"4\""), "{}", bob.page.html);
     assert_eq!(sale().await["sale"]["maxSeatsPerBuyer"], 6, "nothing is saved until Bob has seen it");
     bob.submit(&path, &form("2026-11-22T09:00", "4")).await.expect(200, "other");
     let now = sale().await["sale"].clone();
@@ -275,7 +275,7 @@ async fn an_old_page_does_not_bring_old_settings_back() {
     ann.submit(&message, &[("text", "Doors at seven")]).await.expect(200, "console");
     bob.submit(&pace, &[("rate", "600"), ("inside", "90")]).await.expect(412, "console");
     assert!(
-        bob.page.says("name=\"rate\" value=\"40\"") && bob.page.says("name=\"inside\" value=\"90\""),
+        bob.page.contains("name=\"rate\" value=\"40\"") && bob.page.contains("name=\"inside\" value=\"90\""),
         "{}",
         bob.page.html
     );
@@ -283,7 +283,7 @@ async fn an_old_page_does_not_bring_old_settings_back() {
     bob.open(&console).await;
     ann.submit(&message, &[("text", "Doors at eight")]).await.expect(200, "console");
     bob.submit(&message, &[("text", "Welcome")]).await.expect(412, "console");
-    assert!(bob.page.says("Doors at eight") && bob.page.says(">Welcome<"), "{}", bob.page.html);
+    assert!(bob.page.contains("Doors at eight") && bob.page.contains(">Welcome<"), "{}", bob.page.html);
     assert_eq!(status().await["message"], "Doors at eight");
     bob.submit(&message, &[("text", "Welcome")]).await.expect(200, "console");
     ann.open(&console).await;
@@ -294,17 +294,17 @@ async fn an_old_page_does_not_bring_old_settings_back() {
 
 #[tokio::test(start_paused = true)]
 async fn addresses_and_seats_kept_back_are_not_saved_over() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let order = buy(&world, &showtime, json!({"seats": ["Circle-A-1"]})).await;
-    let (mut ann, mut bob) = (signed_in(&world, HOUSE).await, signed_in(&world, HOUSE).await);
+    let (mut ann, mut bob) = (signed_in(&world, ORGANISATION).await, signed_in(&world, ORGANISATION).await);
     let path = format!("/organiser/orders/{order}");
     let address = format!("{path}/address");
     ann.open(&path).await;
     bob.open(&path).await;
     ann.submit(&address, &[("email", "right@example.org"), ("name", "")]).await.expect(200, "other");
     bob.submit(&address, &[("email", "ann@example.org"), ("name", "Ann Byrne")]).await.expect(412, "other");
-    assert!(bob.page.says("value=\"right@example.org\"") && bob.page.says("value=\"Ann Byrne\""), "{}", bob.page.html);
+    assert!(bob.page.contains("value=\"right@example.org\"") && bob.page.contains("value=\"Ann Byrne\""), "{}", bob.page.html);
     bob.submit(&address, &[("email", "right@example.org"), ("name", "Ann Byrne")]).await.expect(200, "other");
 
     let path = format!("/organiser/showtimes/{showtime}/seats");
@@ -313,23 +313,23 @@ async fn addresses_and_seats_kept_back_are_not_saved_over() {
     let keep = |reason: &'static str| [("words", "Stalls A 1-2"), ("reason", reason), ("channel", ""), ("do", "keep")];
     let twice = ann.fill(&path, &keep("press"));
     for _ in 0..2 {
-        assert_eq!(ann.ask("POST", &path, twice.clone()).await.status, 303, "a double click");
+        assert_eq!(ann.send_once("POST", &path, twice.clone()).await.status, 303, "a double click");
     }
     bob.submit(&path, &keep("cameras")).await.expect(412, "other");
-    assert!(bob.page.says("<bdi>press</bdi>") && bob.page.says("value=\"cameras\""), "{}", bob.page.html);
+    assert!(bob.page.contains("<bdi>press</bdi>") && bob.page.contains("value=\"cameras\""), "{}", bob.page.html);
     bob.submit(&path, &keep("cameras")).await.expect(409, "other");
     bob.submit(&path, &[("overlap", "move")]).await.expect(200, "other");
     // Ann's page still shows them as kept for the press.
     let release = [("words", "Stalls A 1"), ("reason", ""), ("channel", ""), ("do", "release")];
     ann.submit(&path, &release).await.expect(412, "other");
-    assert_eq!(world.seats_in_truth(&showtime)["states"]["Stalls-A-1"], "blocked");
+    assert_eq!(world.actual_seats(&showtime)["states"]["Stalls-A-1"], "blocked");
     ann.submit(&path, &release).await.expect(200, "other");
-    assert_eq!(world.seats_in_truth(&showtime)["states"]["Stalls-A-1"], "available");
+    assert_eq!(world.actual_seats(&showtime)["states"]["Stalls-A-1"], "available");
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_block_over_another_is_asked_about_and_a_copy_keeps_both() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = created(&world, &token, &planned(&world, &token).await).await;
     let block = async |reason: &str| {
@@ -344,7 +344,7 @@ async fn a_block_over_another_is_asked_about_and_a_copy_keeps_both() {
         blocks.map(|it| (it["reason"].as_str().unwrap().to_owned(), it["seats"].clone())).collect::<Value>()
     };
 
-    let (mut office, path) = (signed_in(&world, HOUSE).await, format!("/organiser/showtimes/{id}/seats"));
+    let (mut office, path) = (signed_in(&world, ORGANISATION).await, format!("/organiser/showtimes/{id}/seats"));
     office.open(&path).await;
     office.submit(&path, &[("words", "Stalls A 1-2"), ("reason", "Press"), ("do", "keep")]).await;
     assert!(office.page.html.contains("name=\"overlap\""), "{}", office.page.html);
@@ -366,7 +366,7 @@ async fn a_block_over_another_is_asked_about_and_a_copy_keeps_both() {
 
 #[tokio::test(start_paused = true)]
 async fn an_area_shrinks_to_what_is_sold_and_stays_so_after_a_restart() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = created(&world, &token, &planned(&world, &token).await).await;
     let places = |quantity: u32| json!({"area": "Standing", "quantity": quantity});
@@ -380,7 +380,7 @@ async fn an_area_shrinks_to_what_is_sold_and_stays_so_after_a_restart() {
     assert_eq!(hold(&world, &id, places(1)).await.1.status, 409);
 
     // One colleague keeps places back on a page from before the other made room.
-    let (mut office, path) = (signed_in(&world, HOUSE).await, format!("/organiser/showtimes/{id}/seats"));
+    let (mut office, path) = (signed_in(&world, ORGANISATION).await, format!("/organiser/showtimes/{id}/seats"));
     office.open(&path).await;
     size(9).send().await.expect(StatusCode::OK);
     assert_eq!(office.submit(&format!("{path}/area"), &[("capacity", "2"), ("kept", "3")]).await.status, 200);
@@ -401,7 +401,7 @@ async fn an_area_shrinks_to_what_is_sold_and_stays_so_after_a_restart() {
 
 #[tokio::test(start_paused = true)]
 async fn money_that_goes_back_stands_under_its_own_day() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = created(&world, &token, &planned(&world, &token).await).await;
     let order = buy(&world, &id, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
@@ -418,7 +418,7 @@ async fn money_that_goes_back_stands_under_its_own_day() {
             .send()
             .await
             .expect(StatusCode::ACCEPTED);
-        world.pass(Duration::from_secs(10)).await;
+        world.advance(Duration::from_secs(10)).await;
     }
     let sales = format!("/showtimes/{id}/sales");
     let days = json!([
@@ -430,7 +430,7 @@ async fn money_that_goes_back_stands_under_its_own_day() {
     let file = String::from_utf8_lossy(&file.body).replace('"', "");
     let net: Vec<&str> = file.lines().skip(1).filter_map(|line| line.split(';').nth(7)).collect();
     assert_eq!(net, ["100,00", "-50,00", "-3,50"], "{file}");
-    let mut office = signed_in(&world, HOUSE).await;
+    let mut office = signed_in(&world, ORGANISATION).await;
     let page = office.open(&format!("/organiser/showtimes/{id}/report")).await;
     let stalls = page.html.lines().find(|line| line.contains("<bdi>Stalls</bdi>")).unwrap();
     assert!(stalls.contains("53.50") && stalls.contains("46.50"), "{stalls}");
@@ -438,21 +438,21 @@ async fn money_that_goes_back_stands_under_its_own_day() {
 
 #[tokio::test(start_paused = true)]
 async fn a_second_plan_of_one_hall_does_not_sell_the_evening_again_unasked() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let old = created(&world, &token, &planned(&world, &token).await).await;
     let later = json!({"draft": true, "sale": {"opensAt": "2026-12-01T10:00:00Z", "method": "fifo"}});
     let draft = created(&world, &token, &with(&planned(&world, &token).await, later)).await;
-    let (mut ann, publish) = (signed_in(&world, HOUSE).await, format!("/organiser/drafts/{draft}/publish"));
+    let (mut ann, publish) = (signed_in(&world, ORGANISATION).await, format!("/organiser/drafts/{draft}/publish"));
     ann.open(&format!("/organiser/drafts/{draft}/review")).await;
-    assert!(ann.page.says("a different seating plan") && !ann.page.says("value=\"replace\""), "{}", ann.page.html);
+    assert!(ann.page.contains("a different seating plan") && !ann.page.contains("value=\"replace\""), "{}", ann.page.html);
     ann.submit(&publish, &[]).await.expect(409, "planner");
     ann.submit(&publish, &[(&format!("other-{old}"), "beside")]).await.expect(200, "console");
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_copy_of_a_replacement_has_all_places() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let old = created(&world, &token, &body).await;

@@ -7,7 +7,7 @@ use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
 
-const HOUSE: &str = "Theatre Royal";
+const ORGANISATION: &str = "Theatre Royal";
 
 async fn status(world: &World, showtime: &str) -> Value {
     let token = world.organizer().await;
@@ -17,7 +17,7 @@ async fn status(world: &World, showtime: &str) -> Value {
 
 /// The figure with this name on the page.
 #[track_caller]
-fn figure(browser: &Browser<'_>, name: &str) -> String {
+fn statistic(browser: &Browser<'_>, name: &str) -> String {
     let html = &browser.page.html;
     let from = html.find(&format!("<dt>{name}</dt><dd>")).unwrap_or_else(|| panic!("no {name}: {html}"));
     html[from..].split("<dd>").nth(1).unwrap().split('<').next().unwrap().to_owned()
@@ -25,52 +25,52 @@ fn figure(browser: &Browser<'_>, name: &str) -> String {
 
 #[tokio::test(start_paused = true)]
 async fn who_was_let_in_when_is_counted_and_not_reckoned() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"method": "fifo", "admission": {"ratePerMinute": 600}})).await;
     let path = format!("/organiser/showtimes/{showtime}");
     let report = async || {
         let call = world.get(&format!("/showtimes/{showtime}/report")).token(&world.organizer().await);
         call.send().await.expect(StatusCode::OK)["letIn"].clone()
     };
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     ann.open(&path).await.expect(200, "console");
-    assert!(!ann.page.says("Admitted per minute</h2>"), "nobody can be let in yet");
+    assert!(!ann.page.contains("Admitted per minute</h2>"), "nobody can be let in yet");
     ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(200, "console");
-    assert_eq!(figure(&ann, "Admitted"), "0");
+    assert_eq!(statistic(&ann, "Admitted"), "0");
     // Three are admitted at once because nobody waits. That must not be shown as a rate of 600 a minute.
     for buyer in 0..3 {
         let token = world.guest().await;
         let key = format!("join {buyer}");
         let call = world.post(&format!("/showtimes/{showtime}/queue/entries")).token(&token).key(&key);
         call.send().await.expect(StatusCode::CREATED);
-        world.pass(Duration::from_millis(200)).await;
+        world.advance(Duration::from_millis(200)).await;
     }
     // Organisers see at once what has happened, also through another gateway.
-    let other = world.another_gateway().found_at(ORIGIN);
+    let other = world.another_gateway().with_public_url(ORIGIN);
     let mut bob = ann.at(&other);
     bob.open(&path).await.expect(200, "console");
-    assert_eq!(figure(&bob, "Admitted"), "3");
-    assert!(bob.page.says("Admitted per minute</h2>") && bob.page.says("600: your limit"), "{}", bob.page.html);
+    assert_eq!(statistic(&bob, "Admitted"), "3");
+    assert!(bob.page.contains("Admitted per minute</h2>") && bob.page.contains("600: your limit"), "{}", bob.page.html);
     assert_eq!(report().await["lastMinute"], 3);
     assert_eq!((&report().await["counts"], &report().await["stepSeconds"]), (&json!([3]), &json!(60)));
     ann.open(&path).await;
     ann.submit(&format!("{path}/line"), &[("order", "pause")]).await.expect(200, "console");
-    world.pass(Duration::from_secs(120)).await;
+    world.advance(Duration::from_secs(120)).await;
     ann.open(&path).await.expect(200, "console");
     ann.submit(&format!("{path}/line"), &[("order", "resume")]).await.expect(200, "console");
-    assert_eq!(figure(&ann, "Admitted"), "0");
+    assert_eq!(statistic(&ann, "Admitted"), "0");
     assert_eq!(report().await["counts"], json!([3]));
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_sale_that_was_opened_by_hand_waits_for_its_time_again() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let sale = json!({"method": "fifo", "opensAt": "2026-11-21T09:00:00Z"});
     let showtime = world.showtime(sale).await;
     let (path, of_buyers) = (format!("/organiser/showtimes/{showtime}"), format!("/showtimes/{showtime}"));
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     ann.open(&path).await.expect(200, "console");
-    assert!(ann.page.says("You can undo this"), "{}", ann.page.html);
+    assert!(ann.page.contains("You can undo this"), "{}", ann.page.html);
     ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(200, "console");
     let (_, _, inside) = world.admitted(&showtime).await;
     let hold = |key: &'static str| {
@@ -81,14 +81,14 @@ async fn a_sale_that_was_opened_by_hand_waits_for_its_time_again() {
     let undo = ann.page.html.rsplit("class=\"toast\"").next().unwrap();
     assert!(undo.contains("unpaid seats are released") && undo.contains("name=\"order\" value=\"wait\""), "{undo}");
     ann.submit(&format!("{path}/line"), &[("order", "wait"), ("undo", "1")]).await.expect(200, "console");
-    assert!(!ann.page.says("class=\"toast\"") && ann.page.says("Open the sale now"), "{}", ann.page.html);
+    assert!(!ann.page.contains("class=\"toast\"") && ann.page.contains("Open the sale now"), "{}", ann.page.html);
     let now = status(&world, &showtime).await;
     assert_eq!((&now["state"], &now["joined"], &now["active"]), (&json!("scheduled"), &json!(1), &json!(0)));
     // Buyers see when it opens, and nobody buys before.
     let mut buyer = Browser::new(&world);
     buyer.open(&of_buyers).await.expect(200, "not_yet");
     hold("late").send().await.expect_problem(409, "wrong_queue_state");
-    assert_eq!(world.seats_in_truth(&showtime)["states"]["Stalls-A-1"], "available");
+    assert_eq!(world.actual_seats(&showtime)["states"]["Stalls-A-1"], "available");
 
     // The same by JSON. A draw cannot be undone, once it is made.
     let call = async |showtime: &str, order: &str, key: &str| {
@@ -99,20 +99,20 @@ async fn a_sale_that_was_opened_by_hand_waits_for_its_time_again() {
     assert_eq!(call(&showtime, "wait", "2").await.expect(StatusCode::OK)["state"], "scheduled");
     let announced = world.showtime(json!({"method": "draw", "opensAt": "2026-11-21T09:00:00Z"})).await;
     ann.open(&format!("/organiser/showtimes/{announced}")).await.expect(200, "console");
-    assert!(ann.page.says("would leave out people") && !ann.page.says("Open the sale now"), "{}", ann.page.html);
+    assert!(ann.page.contains("would leave out people") && !ann.page.contains("Open the sale now"), "{}", ann.page.html);
     assert_eq!(call(&announced, "open", "early").await.expect(StatusCode::OK)["state"], "open", "it is moved");
     let drawn = world.showtime(json!({"method": "draw"})).await;
     let path = format!("/organiser/showtimes/{drawn}");
     ann.open(&path).await.expect(200, "console");
-    assert!(ann.page.says("A draw cannot be undone"), "{}", ann.page.html);
+    assert!(ann.page.contains("A draw cannot be undone"), "{}", ann.page.html);
     ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(200, "console");
-    assert!(!ann.page.says("class=\"toast\""), "{}", ann.page.html);
+    assert!(!ann.page.contains("class=\"toast\""), "{}", ann.page.html);
     call(&drawn, "wait", "3").await.expect_problem(409, "wrong_queue_state");
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_sale_is_changed_on_a_page_as_by_json() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let sale = json!({
         "method": "fifo", "prequeueAt": "2026-11-21T08:30:00Z", "opensAt": "2026-11-21T09:00:00Z",
     });
@@ -120,7 +120,7 @@ async fn a_sale_is_changed_on_a_page_as_by_json() {
     let path = format!("/organiser/showtimes/{showtime}/sale");
     let sale =
         async || world.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK)["sale"].clone();
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     ann.open(&format!("/organiser/showtimes/{showtime}")).await.expect(200, "console");
     assert_eq!(ann.page.link(&path), path);
     let before = sale().await;
@@ -180,11 +180,11 @@ async fn a_sale_is_changed_on_a_page_as_by_json() {
 
 #[tokio::test(start_paused = true)]
 async fn a_house_has_one_name_on_all_its_pages() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let mut venue = support::venue();
     venue["name"] = json!("Small Hall");
     let showtime = world.showtime_in(venue, json!({"method": "fifo"})).await;
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     let mut names = Vec::new();
     for path in ["", "/orders", "/new"].map(|path| format!("/organiser{path}")) {
         names.push((name(&ann.open(&path).await.html), path));
@@ -193,7 +193,7 @@ async fn a_house_has_one_name_on_all_its_pages() {
         let path = format!("/organiser/showtimes/{showtime}{part}");
         names.push((name(&ann.open(&path).await.html), path));
     }
-    assert!(names.iter().all(|(name, _)| *name == HOUSE), "{names:?}");
+    assert!(names.iter().all(|(name, _)| *name == ORGANISATION), "{names:?}");
 }
 
 /// The first name in the header of a page.

@@ -3,7 +3,7 @@
 use crate::concurrent_edits::{created, hold, planned, with};
 use crate::support::browser::ORIGIN;
 use crate::support::browser::{Browser, signed_in};
-use crate::support::{Answer, Fault, World, eur};
+use crate::support::{TestResponse, InjectedFault, World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -18,7 +18,7 @@ async fn read(world: &World, token: &str, path: &str) -> Value {
     world.get(path).token(token).send().await.expect(StatusCode::OK)
 }
 
-async fn choose(world: &World, token: &str, id: &str, own: bool, key: &str) -> Answer {
+async fn choose(world: &World, token: &str, id: &str, own: bool, key: &str) -> TestResponse {
     world.post(&format!("/showtimes/{id}/group")).token(token).key(key).json(json!({"own": own})).send().await
 }
 
@@ -38,7 +38,7 @@ async fn crowded_beside(world: &World, token: &str, body: &Value) {
 
 #[tokio::test(start_paused = true)]
 async fn a_sale_for_many_gets_a_group_that_others_stay_out_of() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let group = async |id: &str| read(&world, &token, &format!("/showtimes/{id}/group")).await;
@@ -63,7 +63,7 @@ async fn a_sale_for_many_gets_a_group_that_others_stay_out_of() {
 
 #[tokio::test(start_paused = true)]
 async fn a_hot_draft_is_published_in_the_emptiest_group_and_found_under_its_old_id() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let draft = created(&world, &token, &with(&on(&body, 23), json!({"draft": true}))).await;
@@ -81,7 +81,7 @@ async fn a_hot_draft_is_published_in_the_emptiest_group_and_found_under_its_old_
 
 #[tokio::test(start_paused = true)]
 async fn a_sale_that_nobody_has_come_to_moves_with_all_its_settings() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let by_hand =
@@ -97,12 +97,12 @@ async fn a_sale_that_nobody_has_come_to_moves_with_all_its_settings() {
     let before = read(&world, &token, &format!("/showtimes/{old}")).await;
 
     // The new group gives no answer: the old sale is closed, and a repetition goes on from there.
-    world.cluster.silent_groups.lock().insert(GroupId(2));
+    world.cluster.unreachable_groups.lock().insert(GroupId(2));
     assert!(choose(&world, &token, &old, true, "move").await.status.is_server_error());
-    world.cluster.silent_groups.lock().clear();
+    world.cluster.unreachable_groups.lock().clear();
     // The gateway refuses at once until it has heard of the group again.
     choose(&world, &token, &old, true, "move").await;
-    world.pass(Duration::from_secs(5)).await;
+    world.advance(Duration::from_secs(5)).await;
     let moved = choose(&world, &token, &old, true, "move").await.expect(StatusCode::OK);
     assert_eq!([&moved["group"], &moved["own"], &moved["others"]], [&json!(2), &json!(true), &json!(0)]);
     assert_eq!(choose(&world, &token, &old, true, "move").await.expect(StatusCode::OK), moved);
@@ -115,29 +115,29 @@ async fn a_sale_that_nobody_has_come_to_moves_with_all_its_settings() {
     {
         assert_eq!(after.pointer(member).unwrap(), before.pointer(member).unwrap(), "{member}");
     }
-    assert_eq!(world.seats_in_truth(new)["states"]["Circle-A-1"], "blocked");
+    assert_eq!(world.actual_seats(new)["states"]["Circle-A-1"], "blocked");
     let mut buyer = Browser::new(&world);
-    assert!(buyer.open(&format!("/showtimes/{old}")).await.says(new), "the old page leads to the new one");
+    assert!(buyer.open(&format!("/showtimes/{old}")).await.contains(new), "the old page leads to the new one");
     hold(&world, new, json!({"seats": ["Stalls-A-1"]})).await.1.expect(StatusCode::CREATED);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_live_sale_does_not_move_and_goes_on() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let live = crowded(&world, &token, &planned(&world, &token).await).await;
     let mut ann = signed_in(&world, "Theatre Royal").await;
     let terms = format!("/organiser/showtimes/{live}/sale");
-    assert!(ann.open(&terms).await.says("Its page gets a new address"));
+    assert!(ann.open(&terms).await.contains("Its page gets a new address"));
     hold(&world, &live, json!({"seats": ["Stalls-A-1"]})).await.1.expect(StatusCode::CREATED);
-    assert!(ann.submit(&format!("{terms}/rush"), &[("rush", "yes")]).await.says("buyers have come already"));
+    assert!(ann.submit(&format!("{terms}/rush"), &[("rush", "yes")]).await.contains("buyers have come already"));
     choose(&world, &token, &live, true, "move").await.expect_problem(409, "cannot_move");
     hold(&world, &live, json!({"seats": ["Stalls-A-2"]})).await.1.expect(StatusCode::CREATED);
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_organiser_prepares_a_sale_for_a_rush_on_its_page() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let old = crowded(&world, &token, &planned(&world, &token).await).await;
     let mut ann = signed_in(&world, "Theatre Royal").await;
@@ -145,7 +145,7 @@ async fn an_organiser_prepares_a_sale_for_a_rush_on_its_page() {
     ann.open(&terms).await;
     let page = ann.submit(&format!("{terms}/rush"), &[("rush", "yes")]).await;
     assert!(
-        page.says("This sale is prepared for a rush.") && page.says("We no longer expect a rush") && !page.says(&old)
+        page.contains("This sale is prepared for a rush.") && page.contains("We no longer expect a rush") && !page.contains(&old)
     );
 }
 
@@ -156,12 +156,12 @@ async fn a_sale_whose_move_is_refused_goes_on_as_before() {
         (json!({"opensAt": "2026-12-10T09:00:00Z"}), "scheduled"),
         (json!({"opensAt": null}), "scheduled"),
     ] {
-        let world = World::new().found_at(ORIGIN);
+        let world = World::new().with_public_url(ORIGIN);
         let token = world.organizer().await;
         let id = crowded(&world, &token, &with(&planned(&world, &token).await, json!({"sale": sale}))).await;
         let before = read(&world, &token, &format!("/showtimes/{id}")).await;
         // The first command closes the sale, and the second would make the new one.
-        *world.cluster.fault.lock() = Some((1, Fault::ShortOfMemory));
+        *world.cluster.injected_fault.lock() = Some((1, InjectedFault::ShortOfMemory));
         choose(&world, &token, &id, true, "move").await.expect_problem(503, "short_of_memory");
         let after = read(&world, &token, &format!("/showtimes/{id}")).await;
         assert_eq!((&after, &after["state"]), (&before, &json!(state)));
@@ -172,7 +172,7 @@ async fn a_sale_whose_move_is_refused_goes_on_as_before() {
 
 #[tokio::test(start_paused = true)]
 async fn a_show_that_is_called_off_gives_its_group_back() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let hot = created(&world, &token, &with(&planned(&world, &token).await, json!({"ownGroup": true}))).await;
     assert_eq!(read(&world, &token, &format!("/showtimes/{hot}/group")).await["own"], true);

@@ -36,7 +36,7 @@ async fn buy(world: &World, showtime: &str, token: &str, wish: Value) -> String 
 /// Lets time pass in small steps, so that the timers of the gateway run in between.
 async fn wait(world: &World, seconds: u32) {
     for _ in 0..seconds {
-        world.pass(Duration::from_secs(1)).await;
+        world.advance(Duration::from_secs(1)).await;
     }
 }
 
@@ -51,21 +51,21 @@ async fn leave(world: &World, token: &str, ticket: &str) {
     assert!(world.call("DELETE", ticket).token(token).send().await.status.is_success());
 }
 
-async fn figures(world: &World, showtime: &str) -> Value {
+async fn get_stats(world: &World, showtime: &str) -> Value {
     let token = world.organizer().await;
     world.get(&format!("/showtimes/{showtime}/figures")).token(&token).send().await.expect(StatusCode::OK)
 }
 
 /// Each step as `name reached still gave-up`.
-fn steps(figures: &Value) -> Vec<String> {
+fn steps(stats: &Value) -> Vec<String> {
     let step =
         |it: &Value| format!("{} {} {} {}", it["step"].as_str().unwrap(), it["reached"], it["still"], it["gaveUp"]);
-    figures["steps"].as_array().unwrap().iter().map(step).collect()
+    stats["steps"].as_array().unwrap().iter().map(step).collect()
 }
 
 #[tokio::test(start_paused = true)]
 async fn every_place_in_the_queue_is_counted_once_where_it_ended() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(with_queue()).await;
     let seat = |seat: &str| json!({"seats": [seat]});
     let (access, _, admission) = world.admitted(&showtime).await;
@@ -83,7 +83,7 @@ async fn every_place_in_the_queue_is_counted_once_where_it_ended() {
     let (guest, ticket) = join(&world, &showtime).await;
     leave(&world, &guest, &ticket).await;
     assert_eq!(
-        steps(&figures(&world, &showtime).await),
+        steps(&get_stats(&world, &showtime).await),
         ["queued 5 1 1", "called 3 0 0", "entered 3 0 0", "chose 3 1 0", "ordered 2 1 0", "paid 1 0 0"]
     );
 
@@ -92,32 +92,32 @@ async fn every_place_in_the_queue_is_counted_once_where_it_ended() {
     let (access, ticket, _) = world.admitted(&showtime).await;
     leave(&world, &access, &format!("/showtimes/{showtime}/queue/entries/{ticket}")).await;
     join(&world, &showtime).await;
-    world.pass(Duration::from_secs(2)).await;
-    let counted = figures(&world, &showtime).await;
+    world.advance(Duration::from_secs(2)).await;
+    let counted = get_stats(&world, &showtime).await;
     assert_eq!(
         steps(&counted),
         ["queued 7 0 1", "called 6 1 1", "entered 4 0 1", "chose 3 0 1", "ordered 2 0 1", "paid 1 0 0"]
     );
 
     world.cluster.restore(world.cluster.back_up(), 2);
-    assert_eq!(figures(&world.another_gateway(), &showtime).await, counted, "the stored rows have it all");
+    assert_eq!(get_stats(&world.another_gateway(), &showtime).await, counted, "the stored rows have it all");
 
     let mut office = signed_in(&world, "Theatre Royal").await;
     let page = office.open(&format!("/organiser/showtimes/{showtime}/figures")).await;
-    assert!(page.says("Abandoned their basket") && page.says("14% of the queue"), "{}", page.html);
+    assert!(page.contains("Abandoned their basket") && page.contains("14% of the queue"), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]
 async fn who_missed_a_call_and_came_back_has_not_given_up() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(with_queue()).await;
     let (guest, _) = join(&world, &showtime).await;
     wait(&world, 60).await;
-    assert_eq!(steps(&figures(&world, &showtime).await)[..2], ["queued 1 0 0", "called 1 0 1"]);
+    assert_eq!(steps(&get_stats(&world, &showtime).await)[..2], ["queued 1 0 0", "called 1 0 1"]);
     let again = world.post(&format!("/showtimes/{showtime}/queue/entries")).token(&guest).send().await;
     assert!(again.status.is_success());
-    world.pass(Duration::from_secs(2)).await;
-    assert_eq!(steps(&figures(&world, &showtime).await)[..2], ["queued 1 0 0", "called 1 1 0"]);
+    world.advance(Duration::from_secs(2)).await;
+    assert_eq!(steps(&get_stats(&world, &showtime).await)[..2], ["queued 1 0 0", "called 1 1 0"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -128,23 +128,23 @@ async fn choices_that_were_not_recorded_are_not_made_up() {
     let held = hold(&world, &showtime, &admission, json!({"seats": ["Stalls-B-1"]})).await;
     pay(&world, &access, &order(&world, &access, &held).await).await;
     world.cluster.raise_to(LEVEL_MAX);
-    let steps = steps(&figures(&world, &showtime).await);
+    let steps = steps(&get_stats(&world, &showtime).await);
     assert_eq!(steps, ["queued 1 0 0", "called 1 0 0", "entered 1 0 0", "ordered 1 0 0", "paid 1 0 0"]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn shows_are_compared_by_how_fast_they_sold() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let sale = json!({"method": "passthrough"});
     let (fast, slow) = (world.showtime(sale.clone()).await, world.showtime(sale).await);
     let token = world.organizer().await;
     assert!(world.post(&format!("/showtimes/{fast}/queue/open")).token(&token).send().await.status.is_success());
     // Of 15 places: 4 after a minute, to one buyer in two orders; 9 after half an hour; one more that is refunded.
-    world.pass(Duration::from_secs(60)).await;
+    world.advance(Duration::from_secs(60)).await;
     let ann = world.guest().await;
     buy(&world, &fast, &ann, json!({"seats": ["Stalls-B-1", "Stalls-B-2", "Stalls-B-3"]})).await;
     buy(&world, &fast, &ann, json!({"seats": ["Circle-A-1"]})).await;
-    world.pass(Duration::from_secs(29 * 60)).await;
+    world.advance(Duration::from_secs(29 * 60)).await;
     buy(&world, &fast, &world.guest().await, json!({"area": "Standing", "quantity": 5})).await;
     let refunded = buy(&world, &fast, &world.guest().await, json!({"seats": ["Circle-A-4"]})).await;
     let token = world.organizer().await;
@@ -168,12 +168,12 @@ async fn shows_are_compared_by_how_fast_they_sold() {
 
     let mut office = signed_in(&world, "Theatre Royal").await;
     let page = office.open("/organiser/figures").await;
-    assert!(page.says("30 minutes") && page.html.matches(" checked>").count() == 2, "{}", page.html);
-    assert!(!office.open(&format!("/organiser/figures?show={slow}")).await.says("30 minutes"));
+    assert!(page.contains("30 minutes") && page.html.matches(" checked>").count() == 2, "{}", page.html);
+    assert!(!office.open(&format!("/organiser/figures?show={slow}")).await.contains("30 minutes"));
 
     // Nobody else gets them.
     let mut stranger = signed_in(&world, "Other House").await;
-    assert!(!stranger.open(&format!("/organiser/figures?show={fast}")).await.says("Hamlet"));
+    assert!(!stranger.open(&format!("/organiser/figures?show={fast}")).await.contains("Hamlet"));
     assert_eq!(stranger.open(&format!("/organiser/showtimes/{fast}/figures")).await.status, 403);
     assert_eq!(stranger.open(&both).await.status, 403);
     let many = format!("/api/v1/figures?showtimeIds={}", [&*fast; 21].join(","));

@@ -1,11 +1,11 @@
 //! Drafts: nobody but their house sees them, and publishing puts all dates on sale at once.
 
 use crate::support::browser::{Browser, ORIGIN, signed_in};
-use crate::support::{Fault, World, eur, venue};
+use crate::support::{InjectedFault, World, eur, venue};
 use http::StatusCode;
 use serde_json::{Value, json};
 
-const HOUSE: &str = "Theatre Royal";
+const ORGANISATION: &str = "Theatre Royal";
 
 /// Makes a draft, and returns its id.
 async fn draft(world: &World, token: &str, body: Value) -> String {
@@ -16,13 +16,13 @@ async fn draft(world: &World, token: &str, body: Value) -> String {
 
 /// Makes a venue and an event, and returns the body of a complete draft.
 async fn planned(world: &World, token: &str) -> Value {
-    let house = world.post("/venues").token(token).json(venue()).send().await.expect(StatusCode::CREATED);
+    let test_venue = world.post("/venues").token(token).json(venue()).send().await.expect(StatusCode::CREATED);
     let event = world.post("/events").token(token).json(json!({"title": "Hamlet"})).send().await;
     let event = event.expect(StatusCode::CREATED);
     json!({
         "draft": true,
         "eventId": event["eventId"],
-        "venueId": house["venueId"],
+        "venueId": test_venue["venueId"],
         "startsAt": ["2026-12-24T19:30:00Z", "2026-12-26T15:00:00Z"],
         "prices": {"Stalls": eur(5_000), "Circle": eur(2_500)},
         "sale": {"opensAt": "2026-12-01T10:00:00Z", "closesAt": "2026-12-24T17:30:00Z", "method": "passthrough"},
@@ -31,7 +31,7 @@ async fn planned(world: &World, token: &str) -> Value {
 
 #[tokio::test(start_paused = true)]
 async fn a_draft_is_there_for_its_own_house_alone() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let other = world.gateway.organizer_token("Opera").await.unwrap().token;
     let guest = world.guest().await;
@@ -54,7 +54,7 @@ async fn a_draft_is_there_for_its_own_house_alone() {
     let mut buyer = Browser::new(&world);
     buyer.open(&event).await;
     assert_eq!(buyer.page.status, 404);
-    assert!(!buyer.open("/").await.says("Hamlet"));
+    assert!(!buyer.open("/").await.contains("Hamlet"));
     for method in ["PATCH", "DELETE"] {
         world.call(method, &path).token(&other).json(json!({})).send().await.expect_problem(404, "no_such_showtime");
     }
@@ -66,12 +66,12 @@ async fn a_draft_is_there_for_its_own_house_alone() {
     assert_eq!([&seen["draft"], &seen["missing"], &seen["seats"]], [&json!(true), &json!([]), &json!(10)]);
     world.get(&event).token(&token).send().await.expect(StatusCode::OK);
     assert_eq!(world.get("/api/v1/drafts").token(&token).send().await.expect(StatusCode::OK)["items"], json!([seen]));
-    assert!(signed_in(&world, HOUSE).await.open("/organiser?drafts=1").await.says("Hamlet"));
+    assert!(signed_in(&world, ORGANISATION).await.open("/organiser?drafts=1").await.contains("Hamlet"));
 }
 
 #[tokio::test(start_paused = true)]
 async fn what_is_missing_is_named_with_its_field() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = draft(&world, &token, json!({"draft": true})).await;
     let (path, publish) = (format!("/showtimes/{id}"), format!("/showtimes/{id}/publish"));
@@ -83,10 +83,10 @@ async fn what_is_missing_is_named_with_its_field() {
     assert_eq!(fields().await, ["event.title", "startsAt", "venueId"]);
     world.post(&publish).token(&token).send().await.expect_problem(422, "draft_incomplete");
 
-    let house = world.post("/venues").token(&token).json(venue()).send().await.expect(StatusCode::CREATED);
+    let test_venue = world.post("/venues").token(&token).json(venue()).send().await.expect(StatusCode::CREATED);
     let change = async |path: &str, body: Value| world.call("PATCH", path).token(&token).json(body).send().await;
     let rest = json!({
-        "event": {"title": "Hamlet"}, "startsAt": "2026-12-24T19:30:00Z", "venueId": house["venueId"],
+        "event": {"title": "Hamlet"}, "startsAt": "2026-12-24T19:30:00Z", "venueId": test_venue["venueId"],
         "prices": {"Stalls": eur(5_000)},
     });
     change(&path, rest).await.expect(StatusCode::OK);
@@ -108,7 +108,7 @@ async fn what_is_missing_is_named_with_its_field() {
 
 #[tokio::test(start_paused = true)]
 async fn several_dates_go_on_sale_together_and_once() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let event = format!("/events/{}", body["eventId"].as_str().unwrap());
@@ -117,11 +117,11 @@ async fn several_dates_go_on_sale_together_and_once() {
     // After each interruption the next request continues: before publishing, before the first showtime is created,
     // before it is active.
     for good in [0, 1, 1] {
-        *world.cluster.fault.lock() = Some((good, Fault::NoLeader));
+        *world.cluster.injected_fault.lock() = Some((good, InjectedFault::NoLeader));
         let answer = world.post(&publish).token(&token).key(&format!("try {good}")).send().await;
         assert_eq!(answer.status, StatusCode::SERVICE_UNAVAILABLE, "after {good}");
     }
-    *world.cluster.fault.lock() = None;
+    *world.cluster.injected_fault.lock() = None;
     for key in ["one", "one", "two"] {
         world.post(&publish).token(&token).key(key).send().await.expect(StatusCode::OK);
     }
@@ -149,7 +149,7 @@ async fn several_dates_go_on_sale_together_and_once() {
 
 #[tokio::test(start_paused = true)]
 async fn a_draft_can_be_given_up() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = draft(&world, &token, json!({"draft": true})).await;
     let path = format!("/showtimes/{id}");
@@ -161,11 +161,11 @@ async fn a_draft_can_be_given_up() {
 /// The end of the sale is relative to the first date, whichever was typed first.
 #[tokio::test(start_paused = true)]
 async fn an_earlier_evening_ends_its_sale_earlier() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let id = draft(&world, &token, body).await;
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     let show = format!("/organiser/drafts/{id}/show");
     ann.open(&show).await.expect(200, "planner");
     ann.submit(&show, &[("date", "2026-12-24T19:30"), ("date", "2026-12-22T19:30")]).await.expect(200, "planner");
@@ -177,7 +177,7 @@ async fn an_earlier_evening_ends_its_sale_earlier() {
 /// If a draw opens later, it waits for a later round, also if the opening is changed on a page.
 #[tokio::test(start_paused = true)]
 async fn a_round_of_drand_follows_the_opening_on_the_pages() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let mut body = planned(&world, &token).await;
     body["sale"] = json!({"method": "draw", "opensAt": "2026-12-01T10:00:00Z", "beacon": {"source": "drand"}});
@@ -187,7 +187,7 @@ async fn a_round_of_drand_follows_the_opening_on_the_pages() {
         seen["sale"]["beacon"]["round"].as_u64().unwrap()
     };
     let before = round().await;
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     let schedule = format!("/organiser/drafts/{id}/schedule");
     ann.open(&schedule).await.expect(200, "planner");
     ann.submit(&schedule, &[("method", "draw"), ("opens", "2026-12-02T10:00")]).await.expect(200, "planner");
@@ -197,12 +197,12 @@ async fn a_round_of_drand_follows_the_opening_on_the_pages() {
 /// "Sell 1,204 seats on Friday at ten, six a person", without scripts.
 #[tokio::test(start_paused = true)]
 async fn a_house_in_rows_goes_on_sale_step_by_step() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     world.organizer().await;
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     ann.open("/organiser/new").await.expect(200, "planner");
     ann.submit("/organiser/new", &[("title", ""), ("date", "soon")]).await.expect(422, "planner");
-    assert!(ann.page.says("title-error") && ann.page.says("date-error"), "{}", ann.page.html);
+    assert!(ann.page.contains("title-error") && ann.page.contains("date-error"), "{}", ann.page.html);
     let show = [
         ("title", "Macbeth <b>live</b>"),
         ("city", "Cork"),
@@ -213,12 +213,12 @@ async fn a_house_in_rows_goes_on_sale_step_by_step() {
     let (draft, _) = ann.path.rsplit_once('/').unwrap();
     let (draft, id) = (draft.to_owned(), draft.rsplit('/').next().unwrap().to_owned());
 
-    let house = format!("{draft}/house");
-    ann.submit(&house, &[("house", "made"), ("seats", "0"), ("name", "Hall")]).await.expect(422, "planner");
-    assert!(ann.page.says("seats-error"));
+    let test_venue = format!("{draft}/house");
+    ann.submit(&test_venue, &[("house", "made"), ("seats", "0"), ("name", "Hall")]).await.expect(422, "planner");
+    assert!(ann.page.contains("seats-error"));
     let hall = [("seats", "1,204"), ("name", "Great hall"), ("zone", "Europe/Dublin")];
-    ann.submit(&house, &hall).await.expect(200, "planner");
-    assert!(ann.page.says("1,204 seats") && ann.page.says("<path class=\"c1\""), "{}", ann.page.html);
+    ann.submit(&test_venue, &hall).await.expect(200, "planner");
+    assert!(ann.page.contains("1,204 seats") && ann.page.contains("<path class=\"c1\""), "{}", ann.page.html);
 
     let prices = format!("{draft}/prices");
     ann.open(&prices).await.expect(200, "planner");
@@ -226,14 +226,14 @@ async fn a_house_in_rows_goes_on_sale_step_by_step() {
     // A missing price can be saved, and the review lists it.
     ann.submit(&prices, &[("currency", "EUR"), ("price-0", "")]).await.expect(200, "planner");
     ann.open(&format!("{draft}/review")).await.expect(200, "planner");
-    assert!(ann.page.says("One thing is missing") && !ann.page.says("/publish"));
+    assert!(ann.page.contains("One thing is missing") && !ann.page.contains("/publish"));
     ann.open(&prices).await;
     ann.submit(&prices, &[("currency", "EUR"), ("price-0", "72.50")]).await.expect(200, "planner");
 
     let schedule = format!("{draft}/schedule");
     let late = [("method", "draw"), ("opens", "2026-12-27T10:00")];
     ann.submit(&schedule, &late).await.expect(422, "planner");
-    assert!(ann.page.says("opens-error") && ann.page.says("Europe&#x2f;Dublin</"));
+    assert!(ann.page.contains("opens-error") && ann.page.contains("Europe&#x2f;Dublin</"));
     let friday = [("method", "draw"), ("joins", ""), ("opens", "2026-11-27T10:00")];
     ann.submit(&schedule, &friday).await.expect(200, "planner");
     let limits = format!("{draft}/limits");
@@ -246,13 +246,13 @@ async fn a_house_in_rows_goes_on_sale_step_by_step() {
         "€72.50",
         "€87,290",
     ] {
-        assert!(ann.page.says(sentence), "{sentence}: {}", ann.page.html);
+        assert!(ann.page.contains(sentence), "{sentence}: {}", ann.page.html);
     }
-    assert!(!Browser::new(&world).open("/").await.says("Macbeth"));
+    assert!(!Browser::new(&world).open("/").await.contains("Macbeth"));
     let publish = format!("{draft}/publish");
     let twice = ann.fill(&publish, &[]);
     ann.submit(&publish, &[]).await.expect(200, "console");
-    assert_eq!(ann.ask("POST", &publish, twice).await.status, 303, "a double click");
+    assert_eq!(ann.send_once("POST", &publish, twice).await.status, 303, "a double click");
     ann.open(&draft).await.expect(200, "console");
 
     let showtime = world.get(&format!("/showtimes/{id}")).send().await.expect(StatusCode::OK);
@@ -260,26 +260,26 @@ async fn a_house_in_rows_goes_on_sale_step_by_step() {
     assert_eq!(showtime["startsAt"], "2026-12-24T19:30:00Z");
     let event = world.get(&format!("/events/{}", showtime["eventId"].as_str().unwrap())).send().await;
     assert_eq!(event.expect(StatusCode::OK)["showtimes"].as_array().unwrap().len(), 2);
-    assert!(Browser::new(&world).open("/").await.says("Macbeth &lt;b&gt;live&lt;&#x2f;b&gt;"));
+    assert!(Browser::new(&world).open("/").await.contains("Macbeth &lt;b&gt;live&lt;&#x2f;b&gt;"));
 
     // Copies it for another date, and then deletes the copy.
     ann.open("/organiser").await.expect(200, "evenings");
     ann.submit(&format!("/organiser/showtimes/{id}/copy"), &[]).await.expect(200, "planner");
-    assert!(ann.page.says("adding dates to"));
+    assert!(ann.page.contains("adding dates to"));
     let (copy, _) = ann.path.rsplit_once('/').unwrap();
     let copy = copy.to_owned();
-    assert!(ann.open("/organiser?drafts=1").await.says(&copy));
+    assert!(ann.open("/organiser?drafts=1").await.contains(&copy));
     ann.open(&format!("{copy}/review")).await.expect(200, "planner");
     let discard = format!("{copy}/discard");
     let twice = ann.fill(&discard, &[]);
-    assert!(ann.submit(&discard, &[]).await.says("There are no drafts."));
-    assert_eq!(ann.ask("POST", &discard, twice).await.status, 303, "a double click");
+    assert!(ann.submit(&discard, &[]).await.contains("There are no drafts."));
+    assert_eq!(ann.send_once("POST", &discard, twice).await.status, 303, "a double click");
 }
 
 /// A file with an error is drawn with the error marked, and no venue is made.
 #[tokio::test(start_paused = true)]
 async fn a_file_is_read_and_its_problems_are_shown() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = draft(&world, &token, json!({"draft": true})).await;
     let path = format!("/organiser/drafts/{id}/house");
@@ -315,11 +315,11 @@ async fn a_file_is_read_and_its_problems_are_shown() {
 
 /// A venue with a wheelchair space, and a draft for two dates.
 async fn accessible_draft(world: &World, token: &str) -> (String, Value) {
-    let mut house = venue();
-    house["plan"]["zones"][0]["rows"][0]["seats"][0]["x-vestibule"] = json!({"wheelchair": true});
-    let house = world.post("/venues").token(token).json(house).send().await.expect(StatusCode::CREATED);
+    let mut test_venue = venue();
+    test_venue["plan"]["zones"][0]["rows"][0]["seats"][0]["x-vestibule"] = json!({"wheelchair": true});
+    let test_venue = world.post("/venues").token(token).json(test_venue).send().await.expect(StatusCode::CREATED);
     let mut body = planned(world, token).await;
-    body["venueId"] = house["venueId"].clone();
+    body["venueId"] = test_venue["venueId"].clone();
     body["sale"]["accessibleOpensHours"] = json!(48);
     let event = body["eventId"].clone();
     (draft(world, token, body).await, event)
@@ -330,11 +330,11 @@ async fn accessible_draft(world: &World, token: &str) -> (String, Value) {
 async fn all_that_was_planned_is_there_wherever_a_gateway_stopped() {
     let mut stopped = 0;
     for good in 0.. {
-        let world = World::new().found_at(ORIGIN);
+        let world = World::new().with_public_url(ORIGIN);
         let token = world.organizer().await;
         let (id, event) = accessible_draft(&world, &token).await;
         let publish = format!("/showtimes/{id}/publish");
-        *world.cluster.fault.lock() = Some((good, Fault::LostAnswer));
+        *world.cluster.injected_fault.lock() = Some((good, InjectedFault::LostReply));
         let answer = world.post(&publish).token(&token).key("one").send().await;
         if answer.status == StatusCode::OK {
             break;
@@ -356,7 +356,7 @@ async fn all_that_was_planned_is_there_wherever_a_gateway_stopped() {
 
 #[tokio::test(start_paused = true)]
 async fn whoever_saves_second_is_told_what_the_first_changed() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
     let id = draft(&world, &token, body).await;
@@ -376,20 +376,20 @@ async fn whoever_saves_second_is_told_what_the_first_changed() {
     publish.expect_problem(412, "version_mismatch");
 
     // The same on the pages: Ann and Bob both open the limits, and Bob saves first.
-    let (mut ann, mut bob) = (signed_in(&world, HOUSE).await, signed_in(&world, HOUSE).await);
+    let (mut ann, mut bob) = (signed_in(&world, ORGANISATION).await, signed_in(&world, ORGANISATION).await);
     let limits = format!("/organiser/drafts/{id}/limits");
     ann.open(&limits).await.expect(200, "planner");
     bob.open(&limits).await.expect(200, "planner");
     bob.submit(&limits, &[("seats", "2"), ("minutes", "5")]).await.expect(200, "planner");
     let mine = [("seats", "4"), ("minutes", "9")];
     ann.submit(&limits, &mine).await.expect(412, "planner");
-    assert!(ann.page.says("Someone else has saved this draft") && ann.page.says("<bdi>2</bdi>"), "{}", ann.page.html);
+    assert!(ann.page.contains("Someone else has saved this draft") && ann.page.contains("<bdi>2</bdi>"), "{}", ann.page.html);
     // Fields that only Bob has changed have his values, and those that only Ann has changed have hers.
-    assert!(ann.page.says("name=\"seats\" type=\"number\" min=\"1\" max=\"100\" value=\"2\""), "{}", ann.page.html);
-    assert!(ann.page.says("name=\"minutes\" type=\"number\" min=\"1\" max=\"120\" value=\"9\""), "{}", ann.page.html);
+    assert!(ann.page.contains("name=\"seats\" type=\"number\" min=\"1\" max=\"100\" value=\"2\""), "{}", ann.page.html);
+    assert!(ann.page.contains("name=\"minutes\" type=\"number\" min=\"1\" max=\"120\" value=\"9\""), "{}", ann.page.html);
     let twice = ann.fill(&limits, &[("seats", "2"), ("minutes", "9")]);
     for _ in 0..2 {
-        assert_eq!(ann.ask("POST", &limits, twice.clone()).await.status, 303, "a double click");
+        assert_eq!(ann.send_once("POST", &limits, twice.clone()).await.status, 303, "a double click");
     }
     let seen = world.get(&path).token(&token).send().await.expect(StatusCode::OK);
     assert_eq!([&seen["sale"]["maxSeatsPerBuyer"], &seen["sale"]["holdSeconds"]], [&json!(2), &json!(540)]);
@@ -399,59 +399,59 @@ async fn whoever_saves_second_is_told_what_the_first_changed() {
     bob.open(&review).await.expect(200, "planner");
     world.call("PATCH", &path).token(&token).json(json!({"startsAt": "2026-12-25T19:30:00Z"})).send().await;
     bob.submit(&format!("/organiser/drafts/{id}/publish"), &[]).await.expect(412, "planner");
-    assert!(bob.page.says("Fri 25 December 2026"), "{}", bob.page.html);
+    assert!(bob.page.contains("Fri 25 December 2026"), "{}", bob.page.html);
     bob.submit(&format!("/organiser/drafts/{id}/publish"), &[]).await.expect(200, "console");
 }
 
 #[tokio::test(start_paused = true)]
 async fn prices_are_in_the_money_of_the_house() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let mut ids = Vec::new();
     for _ in 0..2 {
         ids.push(planned(&world, &token).await["venueId"].as_str().unwrap().to_owned());
     }
     let id = draft(&world, &token, json!({"draft": true, "venueId": ids[0]})).await;
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     let page = ann.open(&format!("/organiser/drafts/{id}/house")).await.expect(200, "planner");
     assert!(
-        page.says("no. 1 with this name") && page.says("no. 2 with this name") && page.says("15 seats"),
+        page.contains("no. 1 with this name") && page.contains("no. 2 with this name") && page.contains("15 seats"),
         "{}",
         page.html
     );
     let prices = format!("/organiser/drafts/{id}/prices");
     let page = ann.open(&prices).await.expect(200, "planner");
-    assert!(page.says("data-currency=\"GBP\" data-unit=\"100\" selected"), "{}", page.html);
+    assert!(page.contains("data-currency=\"GBP\" data-unit=\"100\" selected"), "{}", page.html);
     ann.submit(&prices, &[("currency", "GBP"), ("price-0", "€35")]).await.expect(422, "planner");
-    assert!(ann.page.says("not the currency selected"), "{}", ann.page.html);
+    assert!(ann.page.contains("not the currency selected"), "{}", ann.page.html);
     ann.submit(&prices, &[("currency", "GBP"), ("price-0", "£35")]).await.expect(200, "planner");
-    assert!(ann.path.ends_with("/prices") && ann.page.says("Circle has no price yet"), "{}", ann.page.html);
+    assert!(ann.path.ends_with("/prices") && ann.page.contains("Circle has no price yet"), "{}", ann.page.html);
     ann.open(&format!("/organiser/drafts/{id}/review")).await.expect(200, "planner");
-    assert!(ann.page.says("£35") && ann.page.says("no price yet"), "{}", ann.page.html);
+    assert!(ann.page.contains("£35") && ann.page.contains("no price yet"), "{}", ann.page.html);
 }
 
 #[tokio::test(start_paused = true)]
 async fn whoever_adds_something_learns_that_memory_is_short() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
-    let short = || *world.cluster.fault.lock() = Some((0, Fault::ShortOfMemory));
+    let short = || *world.cluster.injected_fault.lock() = Some((0, InjectedFault::ShortOfMemory));
     short();
     let refused = world.post("/venues").token(&token).json(venue()).send().await;
     assert_eq!(refused.header("retry-after"), "60", "repeating it sooner does not help");
     refused.expect_problem(503, "short_of_memory");
 
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     ann.open("/organiser/new").await.expect(200, "planner");
     let show = [("title", "Macbeth"), ("city", "Cork"), ("date", "2026-12-24T19:30")];
     short();
     ann.submit("/organiser/new", &show).await.expect(503, "planner");
-    assert!(ann.page.says("The servers are short of memory"), "{}", ann.page.html);
+    assert!(ann.page.contains("The servers are short of memory"), "{}", ann.page.html);
     ann.submit("/organiser/new", &show).await.expect(200, "planner");
 }
 
 #[tokio::test(start_paused = true)]
 async fn long_lists_come_in_pages() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     for _ in 0..3 {
         world.post("/venues").token(&token).json(venue()).send().await.expect(StatusCode::CREATED);
@@ -480,18 +480,18 @@ async fn long_lists_come_in_pages() {
 /// The clocks go back from two to one in the night of 31 October 2027.
 #[tokio::test(start_paused = true)]
 async fn a_time_that_comes_twice_is_asked_for() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
-    let mut house = venue();
-    house["timeZone"] = json!("Europe/London");
-    let house = world.post("/venues").token(&token).json(house).send().await.expect(StatusCode::CREATED);
-    let id = draft(&world, &token, json!({"draft": true, "venueId": house["venueId"]})).await;
+    let mut test_venue = venue();
+    test_venue["timeZone"] = json!("Europe/London");
+    let test_venue = world.post("/venues").token(&token).json(test_venue).send().await.expect(StatusCode::CREATED);
+    let id = draft(&world, &token, json!({"draft": true, "venueId": test_venue["venueId"]})).await;
     let path = format!("/organiser/drafts/{id}/show");
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     ann.open(&path).await.expect(200, "planner");
     let night = [("title", "Club night"), ("date", "2027-10-31T01:30")];
     ann.submit(&path, &night).await.expect(422, "planner");
-    assert!(ann.page.says("This time occurs twice") && ann.page.says("name=\"date-which\""), "{}", ann.page.html);
+    assert!(ann.page.contains("This time occurs twice") && ann.page.contains("name=\"date-which\""), "{}", ann.page.html);
     ann.submit(&path, &[night[0], night[1], ("date-which", "second")]).await.expect(200, "planner");
     let starts = async || {
         let seen = world.get(&format!("/showtimes/{id}")).token(&token).send().await.expect(StatusCode::OK);
@@ -505,7 +505,7 @@ async fn a_time_that_comes_twice_is_asked_for() {
 
 #[tokio::test(start_paused = true)]
 async fn a_list_is_asked_about_and_a_corrected_one_brings_its_prices() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = draft(&world, &token, json!({"draft": true})).await;
     let send = async |fields: &[(&str, &str)]| {
@@ -533,7 +533,7 @@ async fn a_list_is_asked_about_and_a_corrected_one_brings_its_prices() {
 
 #[tokio::test(start_paused = true)]
 async fn members_of_a_plan_that_speak_of_seats_are_read_or_asked_about() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let mut plan = venue()["plan"].clone();
     for (seat, member) in ["wheelchair", "blocked", "pew"].into_iter().enumerate() {

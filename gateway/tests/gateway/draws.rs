@@ -26,15 +26,15 @@ const SIGNATURE: &str =
 const ELEVEN: u64 = 1_694_775_600_000;
 
 /// The draw, and the receipt of a ticket.
-async fn files(world: &World, line: &str, buyer: &(String, String)) -> (Value, Value) {
-    let draw = world.get(&format!("{line}/draw")).send().await.expect(StatusCode::OK);
-    let receipt = world.get(&format!("{line}/entries/{}/receipt", buyer.1)).token(&buyer.0).send().await;
+async fn files(world: &World, queue_path: &str, buyer: &(String, String)) -> (Value, Value) {
+    let draw = world.get(&format!("{queue_path}/draw")).send().await.expect(StatusCode::OK);
+    let receipt = world.get(&format!("{queue_path}/entries/{}/receipt", buyer.1)).token(&buyer.0).send().await;
     (draw, if receipt.status == StatusCode::NOT_FOUND { Value::Null } else { receipt.expect(StatusCode::OK) })
 }
 
-async fn join(world: &World, line: &str) -> (String, String) {
+async fn join(world: &World, queue_path: &str) -> (String, String) {
     let token = world.guest().await;
-    let ticket = world.post(&format!("{line}/entries")).token(&token).send().await.expect(StatusCode::CREATED);
+    let ticket = world.post(&format!("{queue_path}/entries")).token(&token).send().await.expect(StatusCode::CREATED);
     (token, ticket["ticketId"].as_str().unwrap().to_owned())
 }
 
@@ -47,25 +47,25 @@ async fn who_takes_part_is_public_before_the_randomness_exists() {
             "beacon": {"source": "https://beacon.example/rounds", "round": 71},
         }))
         .await;
-    let line = format!("/showtimes/{showtime}/queue");
-    let (ann, bob) = (join(&world, &line).await, join(&world, &line).await);
-    let (before, none) = files(&world, &line, &ann).await;
+    let queue_path = format!("/showtimes/{showtime}/queue");
+    let (ann, bob) = (join(&world, &queue_path).await, join(&world, &queue_path).await);
+    let (before, none) = files(&world, &queue_path, &ann).await;
     let plan = json!({"source": "https://beacon.example/rounds", "round": 71});
     assert_eq!((&before["beaconPlan"], &before["opensAt"]), (&plan, &json!("2026-11-20T09:01:00Z")));
     assert_eq!((before.get("entrants"), before.get("merkleRoot"), none), (None, None, Value::Null));
 
-    world.pass(Duration::from_secs(61)).await;
-    let eve = join(&world, &line).await;
-    let (fixed, receipt) = files(&world, &line, &ann).await;
+    world.advance(Duration::from_secs(61)).await;
+    let eve = join(&world, &queue_path).await;
+    let (fixed, receipt) = files(&world, &queue_path, &ann).await;
     assert_eq!((&fixed["entrants"], &fixed["commitment"]), (&json!(2), &before["commitment"]));
     assert_eq!((fixed.get("secret"), fixed.get("beacon"), fixed.get("seed")), (None, None, None));
     assert_eq!((&receipt["merkleRoot"], &receipt["place"]), (&fixed["merkleRoot"], &Value::Null));
-    assert_eq!(files(&world, &line, &eve).await, (fixed.clone(), Value::Null), "she came too late");
+    assert_eq!(files(&world, &queue_path, &eve).await, (fixed.clone(), Value::Null), "she came too late");
 
     let organiser = world.organizer().await;
     let body = json!({"round": 71, "randomness": "00ffa5"});
-    world.post(&format!("{line}/beacon")).token(&organiser).json(body).send().await.expect(StatusCode::OK);
-    let (drawn, after) = files(&world, &line, &ann).await;
+    world.post(&format!("{queue_path}/beacon")).token(&organiser).json(body).send().await.expect(StatusCode::OK);
+    let (drawn, after) = files(&world, &queue_path, &ann).await;
     for (name, value) in fixed.as_object().unwrap() {
         assert_eq!(&drawn[name], value, "{name} has changed");
     }
@@ -73,7 +73,7 @@ async fn who_takes_part_is_public_before_the_randomness_exists() {
     for (name, value) in receipt.as_object().unwrap().iter().filter(|(name, _)| *name != "place") {
         assert_eq!(&after[name], value, "{name} has changed");
     }
-    let (_, other) = files(&world, &line, &bob).await;
+    let (_, other) = files(&world, &queue_path, &bob).await;
     assert_eq!(after["place"].as_u64().unwrap() + other["place"].as_u64().unwrap(), 3);
     world.cluster.audit();
 }
@@ -89,7 +89,7 @@ async fn joined<'a>(world: &'a World, showtime: &str) -> Browser<'a> {
 
 #[tokio::test(start_paused = true)]
 async fn who_comes_too_late_for_the_draw_is_told_so() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let sale = json!({
         "method": "draw", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-20T09:01:00Z",
         "beacon": {"source": "https://beacon.example/rounds", "round": 71},
@@ -97,13 +97,13 @@ async fn who_comes_too_late_for_the_draw_is_told_so() {
     let (showtime, nobody_there) = (world.showtime(sale.clone()).await, world.showtime(sale).await);
     let is_late = |browser: &Browser<'_>| {
         let (late, drawn) = ("you’re behind everyone who is in it", "everyone here gets a random place");
-        assert_ne!(browser.page.says(late), browser.page.says(drawn), "{}", browser.page.html);
-        browser.page.says(late)
+        assert_ne!(browser.page.contains(late), browser.page.contains(drawn), "{}", browser.page.html);
+        browser.page.contains(late)
     };
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     let mut ann = joined(&world, &showtime).await;
     assert!(!is_late(&ann));
-    world.pass(Duration::from_secs(61)).await;
+    world.advance(Duration::from_secs(61)).await;
     assert!(is_late(&joined(&world, &showtime).await));
     assert!(is_late(&joined(&world, &nobody_there).await));
     ann.open(&format!("/showtimes/{showtime}")).await.expect(200, "before");
@@ -145,10 +145,10 @@ async fn answer(
 async fn the_round_that_a_line_waits_for_is_fetched_and_verified() {
     let world = World::at(ELEVEN - 60_000, config());
     let showtime = world.showtime(sale(json!({"source": "drand:quicknet", "round": ROUND}))).await;
-    let line = format!("/showtimes/{showtime}/queue");
+    let queue_path = format!("/showtimes/{showtime}/queue");
     let mut buyers = Vec::new();
     for _ in 0..5 {
-        buyers.push(join(&world, &line).await);
+        buyers.push(join(&world, &queue_path).await);
     }
 
     let relay = Arc::new(Relay::default());
@@ -165,7 +165,7 @@ async fn the_round_that_a_line_waits_for_is_fetched_and_verified() {
 
     world.jump(Duration::from_secs(63));
     let drawn = async {
-        while world.get(&format!("{line}/draw")).send().await.json().get("secret").is_none() {
+        while world.get(&format!("{queue_path}/draw")).send().await.json().get("secret").is_none() {
             tokio::time::sleep(Duration::from_millis(20)).await;
         }
     };
@@ -176,7 +176,7 @@ async fn the_round_that_a_line_waits_for_is_fetched_and_verified() {
     assert_eq!(asked, kinds[..6].iter().map(|kind| format!("{kind}/{QUICKNET}/public/{ROUND}")).collect::<Vec<_>>());
 
     // The files with which `vestibule draw verify` is tested.
-    let (draw, receipt) = files(&world, &line, &buyers[3]).await;
+    let (draw, receipt) = files(&world, &queue_path, &buyers[3]).await;
     assert_eq!((&draw["beacon"], &draw["entrants"]), (&json!(SIGNATURE), &json!(5)));
     let pretty = |value: &Value| format!("{}\n", serde_json::to_string_pretty(value).unwrap());
     expect_file!["../../../src/draw/tests/draw.json"].assert_eq(&pretty(&draw));
@@ -188,13 +188,13 @@ async fn the_round_that_a_line_waits_for_is_fetched_and_verified() {
 async fn a_round_that_somebody_gives_is_verified_too() {
     let world = World::at(ELEVEN - 60_000, config());
     let showtime = world.showtime(sale(json!({"source": format!("drand:{QUICKNET}"), "round": ROUND}))).await;
-    let line = format!("/showtimes/{showtime}/queue");
-    join(&world, &line).await;
-    world.pass(Duration::from_secs(63)).await;
+    let queue_path = format!("/showtimes/{showtime}/queue");
+    join(&world, &queue_path).await;
+    world.advance(Duration::from_secs(63)).await;
     let organiser = world.organizer().await;
     let give = async |randomness: &str| {
         let body = json!({"round": ROUND, "randomness": randomness});
-        world.post(&format!("{line}/beacon")).token(&organiser).json(body).send().await
+        world.post(&format!("{queue_path}/beacon")).token(&organiser).json(body).send().await
     };
     let randomness = "fc1873a13f3545aeade8401532ef5519920652eee6b0d2b19ca12643b87b3587";
     for wrong in [randomness, "00", &SIGNATURE.replace("cd97b", "cd97c")] {

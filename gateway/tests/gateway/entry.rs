@@ -1,48 +1,48 @@
 //! Who may take part in a sale.
 
 use crate::support::identity::PASSWORD;
-use crate::support::notifications::Post;
+use crate::support::notifications::RelayFixture;
 use crate::support::shop::{HOUR, text};
 use serde_json::{Value, Value::Null, json};
 
 /// A sale with this entry, and the call that joins it.
-async fn sale(post: &Post, method: &str, entry: Value) -> (String, String) {
-    let (world, show) = (&post.world, post.world.open_sale(method).await);
+async fn sale(fixture: &RelayFixture, method: &str, entry: Value) -> (String, String) {
+    let (world, show) = (&fixture.world, fixture.world.open_sale(method).await);
     world.ok(&world.organizer().await, &format!("PATCH /showtimes/{show}/entry"), entry).await;
     (format!("/showtimes/{show}"), format!("POST /showtimes/{show}/queue/entries"))
 }
 
 #[tokio::test(start_paused = true)]
 async fn one_mailbox_gets_one_place() {
-    let post = Post::open().await;
-    let (world, (_, join)) = (&post.world, sale(&post, "fifo", json!({"admits": "confirmed"})).await);
+    let fixture = RelayFixture::open().await;
+    let (world, (_, join)) = (&fixture.world, sale(&fixture, "fifo", json!({"admits": "confirmed"})).await);
     let ann = world.register("", "ann@example.org", PASSWORD).await;
     assert_eq!(
         [world.result(&world.guest().await, &join).await, world.result(&ann.token, &join).await],
         ["not_eligible"; 2]
     );
-    let token = post.link("ann@example.org", "/account/confirm").await;
+    let token = fixture.link("ann@example.org", "/account/confirm").await;
     world.another_gateway().ok(&ann.token, "POST /auth/confirm", json!({"token": token})).await;
     assert_eq!([world.result(&ann.token, &join).await, world.result(&ann.token, &join).await], ["201", "200"]);
 
     world.ok(&ann.token, "DELETE /account", Null).await;
-    assert_eq!(world.result(&post.person("ann+again@example.org").await.token, &join).await, "already_used");
+    assert_eq!(world.result(&fixture.person("ann+again@example.org").await.token, &join).await, "already_used");
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_sale_without_a_line_asks_at_the_hold() {
-    let post = Post::open().await;
-    let (world, (show, _)) = (&post.world, sale(&post, "passthrough", json!({"admits": "confirmed"})).await);
+    let fixture = RelayFixture::open().await;
+    let (world, (show, _)) = (&fixture.world, sale(&fixture, "passthrough", json!({"admits": "confirmed"})).await);
     let hold =
         async |token: &str| world.api(token, &format!("POST {show}/holds"), json!({"seats": ["Stalls-A-1"]})).await;
     hold(&world.guest().await).await.expect_problem(403, "not_eligible");
-    assert_eq!(hold(&post.person("ann@example.org").await.token).await.status, 201);
+    assert_eq!(hold(&fixture.person("ann@example.org").await.token).await.status, 201);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_code_lets_one_person_in() {
-    let post = Post::open().await;
-    let (world, (show, join)) = (&post.world, sale(&post, "fifo", json!({"admits": "invited"})).await);
+    let fixture = RelayFixture::open().await;
+    let (world, (show, join)) = (&fixture.world, sale(&fixture, "fifo", json!({"admits": "invited"})).await);
     let (staff, codes) = (world.organizer().await, format!("{show}/invitation-codes"));
     let made = world.ok(&staff, &format!("POST {codes}"), json!({"count": 2, "codes": ["Friends-2026"]})).await;
     let pass =
@@ -59,10 +59,10 @@ async fn a_code_lets_one_person_in() {
 
 #[tokio::test(start_paused = true)]
 async fn a_shop_vouches_for_its_own_buyers_only() {
-    let post = Post::open().await;
-    let (world, (_, join)) = (&post.world, sale(&post, "fifo", json!({"admits": "shop"})).await);
+    let fixture = RelayFixture::open().await;
+    let (world, (_, join)) = (&fixture.world, sale(&fixture, "fifo", json!({"admits": "shop"})).await);
     let vouch = async |key: &str| text(&world.ok(key, "POST /buyers", json!({"subject": "4711"})).await["accessToken"]);
-    let (_, key) = post.api_key(json!({"scopes": ["buyers"]})).await;
+    let (_, key) = fixture.api_key(json!({"scopes": ["buyers"]})).await;
     assert_eq!(
         [world.result(&vouch(&key).await, &join).await, world.result(&vouch(&key).await, &join).await],
         ["201", "200"]
@@ -83,8 +83,8 @@ async fn a_shop_vouches_for_its_own_buyers_only() {
 
 #[tokio::test(start_paused = true)]
 async fn work_counts_for_who_was_asked_for_it_and_for_a_while() {
-    let post = Post::open().await;
-    let (world, (show, join)) = (&post.world, sale(&post, "fifo", json!({"proofOfWork": true})).await);
+    let fixture = RelayFixture::open().await;
+    let (world, (show, join)) = (&fixture.world, sale(&fixture, "fifo", json!({"proofOfWork": true})).await);
     let (ann, bob) = (world.guest().await, world.guest().await);
     let solved = vestibule_auth::proof_of_work::solve(&world.ok(&ann, &format!("GET {show}/challenge"), Null).await).unwrap();
     let pass =

@@ -1,7 +1,7 @@
 //! Keys that turn, and the key of operators.
 
 use crate::support::browser::Browser;
-use crate::support::notifications::Post;
+use crate::support::notifications::RelayFixture;
 use crate::support::shop::{DAY, MINUTE, SECOND, SITE, text};
 use crate::support::{START, keys};
 use base64::Engine;
@@ -32,36 +32,36 @@ fn forged(mut claims: Value) -> String {
 
 #[tokio::test(start_paused = true)]
 async fn the_keys_of_gateways_make_no_operator() {
-    let post = Post::open().await;
-    let (world, list) = (&post.world, "GET /admin/organisations");
+    let fixture = RelayFixture::open().await;
+    let (world, list) = (&fixture.world, "GET /admin/organisations");
     assert_eq!(world.result(&forged(json!({"role": "admin"})), list).await, "200", "until operators have a key");
     assert_eq!(world.result(&world.gateway.admin_token().await.unwrap(), list).await, "200");
     assert_eq!(world.result(&forged(json!({"role": "admin"})), list).await, "invalid_token");
     assert_eq!(world.result(&forged(json!({"role": "admin", "sid": "1"})), list).await, "session_over");
-    let of_house = forged(json!({"role": "admin", "org": post.house().await}));
+    let of_organisation = forged(json!({"role": "admin", "org": fixture.organisation_id().await}));
     assert_eq!(
-        [world.result(&of_house, list).await, world.result(&of_house, "GET /venues").await],
+        [world.result(&of_organisation, list).await, world.result(&of_organisation, "GET /venues").await],
         ["wrong_role", "200"]
     );
 
     let (link, mut browser) = (world.gateway.admin_sign_in_link(MINUTE).await.unwrap(), Browser::new(world));
     let path = link.strip_prefix(SITE).unwrap();
     browser.open(path).await;
-    assert_eq!(browser.ask("POST", path, browser.fill(path, &[])).await.status, 303);
-    assert_eq!(browser.ask("GET", "/api/v1/admin/organisations", String::new()).await.status, 200);
+    assert_eq!(browser.send_once("POST", path, browser.fill(path, &[])).await.status, 303);
+    assert_eq!(browser.send_once("GET", "/api/v1/admin/organisations", String::new()).await.status, 200);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_lost_key_spares_places_codes_and_tickets_and_nothing_else() {
-    let post = Post::open().await;
-    let (world, other) = (&post.world, post.world.another_gateway());
-    let (show, ann) = (world.open_sale("fifo").await, post.person("ann@example.org").await);
+    let fixture = RelayFixture::open().await;
+    let (world, other) = (&fixture.world, fixture.world.another_gateway());
+    let (show, ann) = (world.open_sale("fifo").await, fixture.person("ann@example.org").await);
     let (staff, operator, order) =
-        (world.organizer().await, world.gateway.admin_token().await.unwrap(), post.sold("A-1").await);
+        (world.organizer().await, world.gateway.admin_token().await.unwrap(), fixture.sold("A-1").await);
     let blocks = json!({"seats": ["Stalls-A-2"], "reason": "press", "channel": "press"});
-    world.ok(&staff, &format!("POST /showtimes/{}/blocks", post.showtime), blocks).await;
+    world.ok(&staff, &format!("POST /showtimes/{}/blocks", fixture.showtime), blocks).await;
     let code =
-        world.ok(&staff, &format!("POST /showtimes/{}/channels/press/codes", post.showtime), json!({})).await["code"]
+        world.ok(&staff, &format!("POST /showtimes/{}/channels/press/codes", fixture.showtime), json!({})).await["code"]
             .take();
     let joined = other.ok(&order.token, &format!("POST /showtimes/{show}/queue/entries"), Null).await;
     let (place, passes) = (
@@ -89,13 +89,13 @@ async fn a_lost_key_spares_places_codes_and_tickets_and_nothing_else() {
     assert_eq!(results().await, "200 200 200 200 200");
 
     world.gateway.rotate_keys(OldKeys::Retire).await.unwrap();
-    world.pass(5 * SECOND).await;
+    world.advance(5 * SECOND).await;
     assert_eq!(results().await, "invalid_token invalid_token invalid_token 200 200");
     assert_eq!(other.ok(&order.token, &passes, Null).await, printed);
     other
         .ok(
             &world.guest().await,
-            &format!("POST /showtimes/{}/holds", post.showtime),
+            &format!("POST /showtimes/{}/holds", fixture.showtime),
             json!({"seats": ["Stalls-A-2"], "code": code}),
         )
         .await;
@@ -111,8 +111,8 @@ async fn a_lost_key_spares_places_codes_and_tickets_and_nothing_else() {
 
 #[tokio::test(start_paused = true)]
 async fn keys_turn_when_they_are_old_and_a_cookie_follows() {
-    let post = Post::open().await;
-    let world = &post.world;
+    let fixture = RelayFixture::open().await;
+    let world = &fixture.world;
     world.gateway.rotate_keys(OldKeys::Overlap).await.unwrap();
     let (path, mut browser) = (format!("/showtimes/{}", world.open_sale("fifo").await), Browser::new(world));
     browser.open(&path).await;

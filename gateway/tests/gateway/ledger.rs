@@ -1,7 +1,7 @@
 //! The books of a house, and the payout lists of its provider.
 
 use crate::support::eur;
-use crate::support::shop::{DAY, HOUSE, SERVICES, Shop, lines};
+use crate::support::shop::{DAY, ORGANISATION, SERVICES, Shop, lines};
 use calamine::DataType;
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -11,7 +11,7 @@ use vestibule_fakes::{Fake, Service};
 /// back, one is disputed, and the transfer is paid back in cash.
 async fn two_days(service: Service) -> ([Shop; 2], Fake) {
     let (shop, fake) = Shop::at(service).await;
-    let other = Shop::open(shop.world.another_gateway_at(&fake), HOUSE).await;
+    let other = Shop::open(shop.world.another_gateway_with_account(&fake), ORGANISATION).await;
     shop.offer_transfers(7).await;
     let (refunded, by_transfer) = (shop.order("A-1").await, shop.order("A-2").await);
     shop.buy(&fake, &refunded).await;
@@ -20,11 +20,11 @@ async fn two_days(service: Service) -> ([Shop; 2], Fake) {
     shop.choose_transfer(&by_transfer).await;
     shop.book(&by_transfer, "transfers", json!({"amount": eur(5_000), "note": "=1+1"})).await.expect(StatusCode::OK);
 
-    shop.world.pass(DAY).await;
+    shop.world.advance(DAY).await;
     shop.refund(&refunded, json!({"amount": eur(1_000)})).await;
     shop.until(&refunded, "refunded", eur(1_000)).await;
     fake.dispute(&disputed);
-    shop.hear(&fake).await;
+    shop.deliver_webhooks(&fake).await;
     shop.refund(&by_transfer, json!({})).await;
     shop.book(&by_transfer, "own-refunds", json!({"amount": eur(5_000), "way": "cash"})).await.expect(StatusCode::OK);
     ([shop, other], fake)
@@ -68,7 +68,7 @@ async fn the_ledger_is_read_by_days_and_ways_and_only_by_its_house() {
         assert!(shop.staff("GET", &format!("/ledger?{query}"), Value::Null).await.status.is_client_error(), "{query}");
     }
 
-    let opera = Shop::open(shop.world.another_gateway_at(&fake), "Opera").await;
+    let opera = Shop::open(shop.world.another_gateway_with_account(&fake), "Opera").await;
     assert_eq!(opera.read("/ledger").await["items"], json!([]));
     let compared = opera.staff("POST", "/payouts", fake.payout_csv().into()).await.expect(StatusCode::OK);
     assert_eq!(lines(&compared["items"], &["/result", "/ours"]), ["unknown null"; 5]);

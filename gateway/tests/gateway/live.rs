@@ -21,7 +21,7 @@ use vestibule_gateway::{GatewayConfig, serve};
 
 const COMPACT: &str = "application/vnd.vestibule.seats.compact+json";
 /// A limit for waits that would otherwise never end.
-const FOR_EVER: Duration = Duration::from_secs(60);
+const TEST_TIMEOUT: Duration = Duration::from_secs(60);
 
 struct Served {
     world: World,
@@ -90,7 +90,7 @@ impl<Io: AsyncRead + AsyncWrite + Unpin> Watcher<Io> {
 
     async fn next(&mut self) -> Message {
         loop {
-            match timeout(FOR_EVER, self.socket.next()).await.expect("a message comes").unwrap().unwrap() {
+            match timeout(TEST_TIMEOUT, self.socket.next()).await.expect("a message comes").unwrap().unwrap() {
                 Message::Ping(_) => {}
                 message => return message,
             }
@@ -107,7 +107,7 @@ impl<Io: AsyncRead + AsyncWrite + Unpin> Watcher<Io> {
     }
 
     /// The next message, applied to the known state as the API describes it.
-    async fn learn(&mut self) -> Value {
+    async fn apply_next(&mut self) -> Value {
         let message = self.read().await;
         if let Some(states) = message["states"].as_str() {
             assert_eq!(message["since"], Value::Null);
@@ -129,9 +129,9 @@ impl<Io: AsyncRead + AsyncWrite + Unpin> Watcher<Io> {
         message
     }
 
-    async fn learn_until(&mut self, done: impl Fn(&Self) -> bool) {
+    async fn apply_until(&mut self, done: impl Fn(&Self) -> bool) {
         while !done(self) {
-            self.learn().await;
+            self.apply_next().await;
         }
     }
 
@@ -160,7 +160,7 @@ impl Listener {
                 return self.text.drain(..end).collect();
             }
             let mut bytes = [0; 4_096];
-            let len = timeout(FOR_EVER, self.stream.read(&mut bytes)).await.expect("a message comes").unwrap();
+            let len = timeout(TEST_TIMEOUT, self.stream.read(&mut bytes)).await.expect("a message comes").unwrap();
             assert!(len > 0, "the stream ended after {:?}", self.text);
             self.text.push_str(std::str::from_utf8(&bytes[..len]).unwrap());
         }
@@ -183,22 +183,22 @@ async fn everything_and_then_what_changes_is_what_polling_gives() {
     let ann = served.world.guest().await;
     served.hold(&ann, "0", json!(["Circle-A-4"])).await;
     let mut early = served.watch("").await;
-    let first = early.learn().await;
+    let first = early.apply_next().await;
     assert_eq!((first["history"].as_str(), &first["since"]), (Some("0000000000009f2c"), &Value::Null));
 
     let first = served.hold(&ann, "1", json!(["Stalls-A-1", "Stalls-A-2"])).await;
-    early.learn_until(|early| early.counts["held"] == 3).await;
+    early.apply_until(|early| early.counts["held"] == 3).await;
     let mut late = served.watch("").await;
-    late.learn().await;
+    late.apply_next().await;
     served.world.call("DELETE", &format!("/holds/{first}")).token(&ann).send().await.expect(StatusCode::NO_CONTENT);
     served.hold(&ann, "2", json!(["Stalls-B-3"])).await;
     let holds = format!("/showtimes/{}/holds", served.showtime);
     let standing = json!({"area": "Standing", "quantity": 2});
     served.world.post(&holds).token(&ann).key("3").json(standing).send().await.expect(StatusCode::CREATED);
 
-    let truth = served.world.seats_in_truth(&served.showtime);
+    let truth = served.world.actual_seats(&served.showtime);
     for watcher in [&mut early, &mut late] {
-        watcher.learn_until(|it| it.counts == truth["counts"] && it.areas == truth["areas"]).await;
+        watcher.apply_until(|it| it.counts == truth["counts"] && it.areas == truth["areas"]).await;
         let names = ["available", "held", "sold", "blocked"];
         // Seats are numbered as in the plan: the stalls first.
         let labels = ["Stalls-A-1", "Stalls-A-2", "Stalls-A-3", "Stalls-B-1", "Stalls-B-2", "Stalls-B-3"];
@@ -214,7 +214,7 @@ async fn who_comes_again_hears_what_was_missed_and_nobody_is_left_with_a_frozen_
     let served = served(support::config()).await;
     let ann = served.world.guest().await;
     let mut first = served.watch("").await;
-    let seen = first.learn().await;
+    let seen = first.apply_next().await;
     let id = format!("{}-{}", seen["history"].as_str().unwrap(), seen["sequence"]);
     drop(first);
     let backup = served.world.cluster.back_up();
@@ -230,7 +230,7 @@ async fn who_comes_again_hears_what_was_missed_and_nobody_is_left_with_a_frozen_
     // Another history, or a sequence later than the group's last event.
     let ahead = format!("0000000000009f2c-{}", seen["sequence"].as_u64().unwrap() + 1_000);
     for since in ["000000000000beef-3".to_owned(), ahead, "999999".to_owned(), "0000000000000000-3".to_owned()] {
-        let everything = served.watch(&since).await.learn().await;
+        let everything = served.watch(&since).await.apply_next().await;
         assert_eq!(everything["since"], Value::Null, "{since}");
         assert!(everything["states"].is_string() && everything.get("changes").is_none(), "{everything}");
         assert_eq!(served.seats(&format!("?since={since}")).await, everything);
@@ -239,10 +239,10 @@ async fn who_comes_again_hears_what_was_missed_and_nobody_is_left_with_a_frozen_
     // The cluster is restored from a backup without the hold. Connected clients get the restored state, and so do those
     // who reconnect.
     let mut watcher = served.watch("").await;
-    watcher.learn().await;
+    watcher.apply_next().await;
     let id = format!("0000000000009f2c-{}", served.seats("").await["sequence"]);
     served.world.cluster.restore(backup, 0xbeef);
-    watcher.learn_until(|it| it.counts["held"] == 0).await;
+    watcher.apply_until(|it| it.counts["held"] == 0).await;
     assert_eq!(watcher.states, [0; 10]);
     let everything = served.seats(&format!("?since={id}")).await;
     assert_eq!((&everything["since"], &everything["history"]), (&Value::Null, &json!("000000000000beef")));
@@ -253,13 +253,13 @@ async fn a_gateway_that_stops_says_come_again() {
     let config = GatewayConfig { request_timeout: Duration::from_millis(200), ..support::config() };
     let served = served(config).await;
     let (mut watcher, mut listener) = (served.watch("").await, served.listen("").await);
-    watcher.learn().await;
+    watcher.apply_next().await;
     listener.event().await;
     // The time limit for requests does not apply to streams.
     tokio::time::sleep(Duration::from_millis(400)).await;
     let ann = served.world.guest().await;
     served.hold(&ann, "1", json!(["Stalls-A-1"])).await;
-    watcher.learn_until(|it| it.counts["held"] == 1).await;
+    watcher.apply_until(|it| it.counts["held"] == 1).await;
     assert_eq!(listener.event().await.1["availability"][0]["available"], 5);
     let metrics = served.metrics().await;
     for line in [r#"streams{stream="queue"} 1"#, r#"streams{stream="seats"} 1"#, "requests_in_flight 1"] {
@@ -273,7 +273,7 @@ async fn a_gateway_that_stops_says_come_again() {
     listener.until("retry: ").await;
     // The regular end of a chunked body, and not a broken connection.
     listener.until("\r\n0\r\n\r\n").await;
-    timeout(FOR_EVER, served.done).await.expect("the gateway does not wait for streams").unwrap();
+    timeout(TEST_TIMEOUT, served.done).await.expect("the gateway does not wait for streams").unwrap();
     let metrics = served.world.get("/metrics").send().await;
     let metrics = String::from_utf8_lossy(&metrics.body).into_owned();
     for line in [r#"streams{stream="seats"} 0"#, r#"streams_ended_total{stream="seats",reason="stopped"} 1"#] {
@@ -298,7 +298,7 @@ async fn streams_are_bounded_and_leave_room_for_requests() {
     let mut request = TcpStream::connect(served.address).await.unwrap();
     request.write_all(b"GET /health/live HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n").await.unwrap();
     let mut answer = String::new();
-    timeout(FOR_EVER, request.read_to_string(&mut answer)).await.expect("there is room").unwrap();
+    timeout(TEST_TIMEOUT, request.read_to_string(&mut answer)).await.expect("there is room").unwrap();
     assert!(answer.starts_with("HTTP/1.1 200"), "{answer}");
 
     // After one has left, another can connect.
@@ -306,7 +306,7 @@ async fn streams_are_bounded_and_leave_room_for_requests() {
     while served.metrics().await.contains(r#"streams{stream="seats"} 3"#) {
         tokio::task::yield_now().await;
     }
-    served.watch("").await.learn().await;
+    served.watch("").await.apply_next().await;
 }
 
 #[tokio::test]
@@ -318,13 +318,13 @@ async fn the_seats_are_told_to_who_asks_well() {
     served.world.get("/showtimes/nonsense/live").send().await.expect_problem(404, "no_such_showtime");
     served.world.get("/showtimes/nonsense/queue/live").send().await.expect_problem(404, "no_such_showtime");
     let mut talker = served.watch("").await;
-    talker.learn().await;
+    talker.apply_next().await;
     talker.socket.send(Message::text("hello")).await.unwrap();
     assert_eq!(talker.end().await.0, u16::from(CloseCode::Policy));
     let mut shouter = served.watch("").await;
-    shouter.learn().await;
+    shouter.apply_next().await;
     let _ = shouter.socket.send(Message::binary(vec![0; 1 << 20])).await;
-    let ended = timeout(FOR_EVER, async { while let Some(Ok(_)) = shouter.socket.next().await {} }).await;
+    let ended = timeout(TEST_TIMEOUT, async { while let Some(Ok(_)) = shouter.socket.next().await {} }).await;
     assert!(ended.is_ok(), "the gateway accepted a megabyte");
 }
 
@@ -383,8 +383,8 @@ async fn who_does_not_keep_up_is_cut_off_and_told_why() {
         Watcher::new(near, &format!("/api/v1/showtimes/{showtime}/live")).await.unwrap()
     };
     let (mut slow, deaf, mut quick) = (connect().await, connect().await, connect().await);
-    slow.learn().await;
-    quick.learn().await;
+    slow.apply_next().await;
+    quick.apply_next().await;
 
     // A hundred changes within ten seconds, which only one of the clients reads.
     let ann = world.guest().await;
@@ -392,15 +392,15 @@ async fn who_does_not_keep_up_is_cut_off_and_told_why() {
     for n in 0..50 {
         let (key, body) = (n.to_string(), json!({"seats": ["Stalls-A-1"]}));
         let hold = world.post(&holds).token(&ann).key(&key).json(body).send().await.expect(StatusCode::CREATED);
-        quick.learn_until(|it| it.states[0] == 1).await;
+        quick.apply_until(|it| it.states[0] == 1).await;
         let hold = hold["holdId"].as_str().unwrap().to_owned();
         world.call("DELETE", &format!("/holds/{hold}")).token(&ann).send().await.expect(StatusCode::NO_CONTENT);
-        quick.learn_until(|it| it.states[0] == 0).await;
+        quick.apply_until(|it| it.states[0] == 0).await;
     }
     assert_eq!(slow.end().await, (4408, "too slow: come again with ?since=".to_owned()));
     // Silent streams get heartbeats. A client that reads nothing is disconnected.
     for _ in 0..4 {
-        assert_eq!(quick.learn().await["changes"], json!({}));
+        assert_eq!(quick.apply_next().await["changes"], json!({}));
     }
     let metrics = String::from_utf8(world.get("/metrics").send().await.body.to_vec()).unwrap();
     for line in [r#"streams{stream="seats"} 1"#, r#"streams_ended_total{stream="seats",reason="slow"} 1"#] {

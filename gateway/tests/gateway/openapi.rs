@@ -1,7 +1,7 @@
 //! The description of the calls, as programs and people read it.
 
 use crate::support::World;
-use crate::support::openapi_validation::{DOCUMENT, fits};
+use crate::support::openapi_validation::{DOCUMENT, validate};
 use http::StatusCode;
 use serde_json::Value;
 
@@ -31,7 +31,7 @@ fn examples_fit_their_schemas() {
     for (name, call) in calls() {
         for content in call["requestBody"]["content"].as_object().into_iter().flat_map(|content| content.values()) {
             if let Some(example) = content.get("example") {
-                fits(&content["schema"], example, false).unwrap_or_else(|fault| panic!("{name}: {fault}"));
+                validate(&content["schema"], example, false).unwrap_or_else(|fault| panic!("{name}: {fault}"));
             }
         }
     }

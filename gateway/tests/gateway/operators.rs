@@ -10,7 +10,7 @@ use vestibule_engine::{GroupId, LeaseSink, ShardCommand};
 use vestibule_gateway::{Who, rights};
 
 fn world(nodes: u64, may_change: bool) -> World {
-    World::new().found_at(ORIGIN).with_nodes(nodes, may_change)
+    World::new().with_public_url(ORIGIN).with_nodes(nodes, may_change)
 }
 
 /// A browser of an operator, who has signed in and is on the page of the cluster.
@@ -24,7 +24,7 @@ async fn signed_in(world: &World) -> Browser<'_> {
     browser
 }
 
-async fn see(world: &World) -> Value {
+async fn get_cluster(world: &World) -> Value {
     let token = world.another_gateway().gateway.admin_token().await.unwrap();
     world.get("/admin/cluster").token(&token).send().await.expect(StatusCode::OK)
 }
@@ -38,10 +38,10 @@ async fn only_those_who_run_the_cluster_touch_it() {
         let command = ShardCommand::LeaseSink(LeaseSink { sink: sink.to_owned(), owner: 1, seconds: 0 });
         world.calls().tell_shard(GroupId(1), command).await.unwrap().outcome().unwrap();
     }
-    let house = world.gateway.organizer_token("Theatre Royal").await.unwrap().organisation.to_string();
+    let organisation = world.gateway.organizer_token("Theatre Royal").await.unwrap().organisation.to_string();
     let mut seen = 0;
     for right in rights().into_iter().filter(|right| right.who == Who::Admin) {
-        let path = right.path.replace("{id}", "2").replace("{sink}", "sms").replace("{organisation}", &house);
+        let path = right.path.replace("{id}", "2").replace("{sink}", "sms").replace("{organisation}", &organisation);
         let name = format!("{} {}", right.method, right.path);
         let ask = async |token: Option<&str>| {
             let call = world.plain(right.method, &path);
@@ -88,36 +88,36 @@ async fn only_those_who_run_the_cluster_touch_it() {
     let mut opera = Browser::new(&world);
     opera.open(&path).await;
     opera.submit(&path, &[]).await.expect(200, "evenings");
-    assert!(opera.open("/cluster").await.expect(403, "no_sign_in").says("ctl sign-in --admin"));
+    assert!(opera.open("/cluster").await.expect(403, "no_sign_in").contains("ctl sign-in --admin"));
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_silent_node_is_named_first_and_holds_up_nobody() {
     let world = world(3, true);
     let mut admin = signed_in(&world).await;
-    assert!(admin.page.says("All systems are healthy") && admin.page.says("Any one node can fail without loss."));
-    let body = see(&world).await;
+    assert!(admin.page.contains("All systems are healthy") && admin.page.contains("Any one node can fail without loss."));
+    let body = get_cluster(&world).await;
     assert_eq!((&body["troubles"], &body["groups"][1]["leader"]), (&json!([]), &json!(2)), "{body}");
     assert_eq!(
         (&body["groups"][1]["lag"], &body["nodes"][0]["diskFreeBytes"]),
         (&json!(40), &json!(138_000_000_000_u64))
     );
 
-    world.cluster.silent_nodes.lock().insert(2);
+    world.cluster.unreachable_nodes.lock().insert(2);
     let says = "Node 2 cannot be reached; every group still has a majority";
     for look in 0.. {
         let begun = Instant::now();
         admin.open("/cluster").await.expect(200, "cluster");
         assert!(begun.elapsed() < Duration::from_millis(400), "{:?}", begun.elapsed());
-        if admin.page.says(says) {
+        if admin.page.contains(says) {
             break;
         }
         assert!(look < 3, "{}", admin.page.html);
         tokio::time::sleep(Duration::from_secs(2)).await;
     }
-    assert!(admin.page.says("If one more node fails, some groups may stop."));
+    assert!(admin.page.contains("If one more node fails, some groups may stop."));
     // Another node leads its groups now.
-    let body = see(&world).await;
+    let body = get_cluster(&world).await;
     assert_eq!(body["groups"][1]["leader"], 3, "{body}");
     assert!(body["troubles"][0].as_str().unwrap().starts_with("node 2 at 10.0.0.2:7101 does not answer"), "{body}");
     assert_eq!(body["nodes"][1], json!({"id": 2, "address": "10.0.0.2:7101", "state": "active"}));
@@ -127,7 +127,7 @@ async fn a_silent_node_is_named_first_and_holds_up_nobody() {
 async fn without_a_majority_nobody_leads() {
     let world = world(3, true);
     let mut admin = signed_in(&world).await;
-    world.cluster.silent_nodes.lock().extend([2, 3]);
+    world.cluster.unreachable_nodes.lock().extend([2, 3]);
     // The gateway has cached the token keys. The directory does not answer either.
     let token = world.gateway.admin_token().await.unwrap();
     world.get("/admin/cluster").token(&token).send().await.expect(StatusCode::OK);
@@ -138,11 +138,11 @@ async fn without_a_majority_nobody_leads() {
     assert!(body["groups"].as_array().unwrap().iter().all(|group| group["leader"].is_null()), "{body}");
     admin.open("/cluster").await.expect(200, "cluster");
     assert!(
-        admin.page.says("Nodes 2 and 3 cannot be reached; 3 groups have no majority and have stopped"),
+        admin.page.contains("Nodes 2 and 3 cannot be reached; 3 groups have no majority and have stopped"),
         "{}",
         admin.page.html
     );
-    assert!(!admin.page.says(">leads<"));
+    assert!(!admin.page.contains(">leads<"));
 }
 
 #[tokio::test(start_paused = true)]
@@ -150,27 +150,27 @@ async fn a_node_is_drained_and_taken_back() {
     let world = world(4, true);
     let mut admin = signed_in(&world).await;
     admin.submit("/cluster", &[("drain", "4")]).await.expect(200, "cluster");
-    assert!(admin.page.says("Node 4 is handing over its groups.") && admin.page.says("Drained"), "{}", admin.page.html);
-    assert_eq!(see(&world).await["nodes"][3]["state"], "draining");
+    assert!(admin.page.contains("Node 4 is handing over its groups.") && admin.page.contains("Drained"), "{}", admin.page.html);
+    assert_eq!(get_cluster(&world).await["nodes"][3]["state"], "draining");
     admin.submit("/cluster", &[("activate", "4"), ("undo", "1")]).await.expect(200, "cluster");
-    assert!(!admin.page.says("class=\"toast\""));
-    assert_eq!(see(&world).await["nodes"][3]["state"], "active");
+    assert!(!admin.page.contains("class=\"toast\""));
+    assert_eq!(get_cluster(&world).await["nodes"][3]["state"], "active");
 
     // Removing a node needs confirmation, since it cannot be undone.
     admin.open("/cluster?remove=4").await.expect(200, "cluster");
-    assert!(admin.page.says("Remove node 4 permanently?"));
-    assert_eq!(see(&world).await["nodes"][3]["state"], "active");
+    assert!(admin.page.contains("Remove node 4 permanently?"));
+    assert_eq!(get_cluster(&world).await["nodes"][3]["state"], "active");
     admin.submit("/cluster", &[("remove", "4")]).await.expect(200, "cluster");
-    assert_eq!(see(&world).await["nodes"][3]["state"], "leaving");
+    assert_eq!(get_cluster(&world).await["nodes"][3]["state"], "leaving");
 
     // Three nodes are left, and each group has three replicas.
     admin.submit("/cluster", &[("drain", "3")]).await.expect(409, "cluster");
-    assert!(admin.page.says("Without node 3, only 2 active nodes are left"), "{}", admin.page.html);
-    assert_eq!(see(&world).await["nodes"][2]["state"], "active");
+    assert!(admin.page.contains("Without node 3, only 2 active nodes are left"), "{}", admin.page.html);
+    assert_eq!(get_cluster(&world).await["nodes"][2]["state"], "active");
     admin.submit("/cluster", &[("drain", "3"), ("force", "true")]).await.expect(200, "cluster");
-    assert_eq!(see(&world).await["nodes"][2]["state"], "draining");
+    assert_eq!(get_cluster(&world).await["nodes"][2]["state"], "draining");
     admin.submit("/cluster", &[("drain", "77")]).await.expect(404, "cluster");
-    assert!(admin.page.says("there is no node 77"), "{}", admin.page.html);
+    assert!(admin.page.contains("there is no node 77"), "{}", admin.page.html);
 }
 
 #[tokio::test(start_paused = true)]
@@ -203,14 +203,14 @@ async fn what_cannot_be_done_is_refused_with_its_reason() {
 async fn a_gateway_that_may_only_look_names_the_command() {
     let world = world(4, false);
     let mut admin = signed_in(&world).await;
-    assert!(admin.page.says("vestibule ctl drain 3") && !admin.page.says("name=\"drain\""), "{}", admin.page.html);
-    assert_eq!(see(&world).await["mayChange"], false);
+    assert!(admin.page.contains("vestibule ctl drain 3") && !admin.page.contains("name=\"drain\""), "{}", admin.page.html);
+    assert_eq!(get_cluster(&world).await["mayChange"], false);
     assert_eq!(world.gateway.admin_token().await.unwrap_err().code, "only_operators");
     let token = world.another_gateway().gateway.admin_token().await.unwrap();
     let refused = world.post("/admin/nodes/4/drain").token(&token).send().await;
     assert_eq!((refused.status, refused.code().as_str()), (StatusCode::FORBIDDEN, "only_operators"));
     assert_eq!(refused.json()["command"], "vestibule ctl drain 4");
     admin.submit("/cluster", &[("drain", "4")]).await.expect(403, "cluster");
-    assert!(admin.page.says("vestibule ctl drain 4"));
-    assert_eq!(see(&world).await["nodes"][3]["state"], "active");
+    assert!(admin.page.contains("vestibule ctl drain 4"));
+    assert_eq!(get_cluster(&world).await["nodes"][3]["state"], "active");
 }

@@ -3,7 +3,7 @@
 use crate::support;
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN, signed_in};
-use crate::support::notifications::{Post, Receiver};
+use crate::support::notifications::{RelayFixture, Receiver};
 use crate::support::shop::text;
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -11,33 +11,33 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 use vestibule_gateway::{Right, Who, rights};
 
-const HOUSE: &str = "Theatre Royal";
+const ORGANISATION: &str = "Theatre Royal";
 
 #[tokio::test(start_paused = true)]
 async fn a_link_signs_in_once() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     world.showtime(json!({"method": "passthrough"})).await;
     let mut browser = Browser::new(&world);
     browser.open("/organiser").await.expect(401, "no_sign_in");
-    let link = world.gateway.sign_in_link(HOUSE, Duration::from_secs(60)).await.unwrap();
+    let link = world.gateway.sign_in_link(ORGANISATION, Duration::from_secs(60)).await.unwrap();
     let path = link.strip_prefix(ORIGIN).unwrap().to_owned();
     // Programs open links too, to show a preview.
     Browser::new(&world).open(&path).await.expect(200, "sign_in");
     browser.open(&path).await.expect(200, "sign_in");
     let twice = browser.fill(&path, &[]);
     for _ in 0..2 {
-        assert_eq!(browser.ask("POST", &path, twice.clone()).await.status, 303, "a double click");
+        assert_eq!(browser.send_once("POST", &path, twice.clone()).await.status, 303, "a double click");
     }
     browser.open("/organiser").await.expect(200, "evenings");
-    assert!(browser.page.says("Hamlet"), "{}", browser.page.html);
+    assert!(browser.page.contains("Hamlet"), "{}", browser.page.html);
 
     let mut late = Browser::new(&world);
     late.open(&path).await.expect(200, "sign_in");
     late.submit(&path, &[]).await.expect(410, "no_sign_in");
-    let other = world.gateway.sign_in_link(HOUSE, Duration::from_secs(60)).await.unwrap();
+    let other = world.gateway.sign_in_link(ORGANISATION, Duration::from_secs(60)).await.unwrap();
     let other = other.strip_prefix(ORIGIN).unwrap();
     late.open(other).await;
-    world.pass(Duration::from_secs(61)).await;
+    world.advance(Duration::from_secs(61)).await;
     late.submit(other, &[]).await.expect(410, "no_sign_in");
 
     browser.submit("/organiser/sign-out", &[]).await.expect(200, "home");
@@ -46,62 +46,62 @@ async fn a_link_signs_in_once() {
 
 #[tokio::test(start_paused = true)]
 async fn whoever_works_stays_signed_in_for_a_day() {
-    let world = World::new().found_at(ORIGIN);
-    let (mut busy, mut idle) = (signed_in(&world, HOUSE).await, signed_in(&world, HOUSE).await);
+    let world = World::new().with_public_url(ORIGIN);
+    let (mut busy, mut idle) = (signed_in(&world, ORGANISATION).await, signed_in(&world, ORGANISATION).await);
     for _ in 0..47 {
-        world.pass(Duration::from_secs(30 * 60)).await;
+        world.advance(Duration::from_secs(30 * 60)).await;
         busy.open("/organiser").await.expect(200, "evenings");
     }
     idle.open("/organiser").await.expect(401, "no_sign_in");
-    world.pass(Duration::from_secs(31 * 60)).await;
+    world.advance(Duration::from_secs(31 * 60)).await;
     busy.open("/organiser").await.expect(401, "no_sign_in");
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_line_that_waits_for_its_randomness_says_why_it_does_not_open() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world
         .showtime(json!({
             "method": "draw", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-20T09:01:00Z",
             "beacon": {"source": "https://beacon.example/rounds", "round": 71},
         }))
         .await;
-    world.pass(Duration::from_secs(61)).await;
-    let mut ann = signed_in(&world, HOUSE).await;
+    world.advance(Duration::from_secs(61)).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     let path = format!("/organiser/showtimes/{showtime}");
     ann.open(&path).await.expect(200, "console");
     ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(409, "console");
-    assert!(ann.page.says("The queue is waiting for the public random number"), "{}", ann.page.html);
+    assert!(ann.page.contains("The queue is waiting for the public random number"), "{}", ann.page.html);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_line_that_is_opened_before_its_time_is_open_to_buyers() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let sale = json!({"method": "fifo", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-21T09:00:00Z"});
     let showtime = world.showtime(sale).await;
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     let mut buyer = Browser::new(&world);
     let path = format!("/showtimes/{showtime}");
     buyer.open(&path).await.expect(200, "outside");
-    assert!(buyer.page.says("Tickets go on sale"), "{}", buyer.page.html);
-    let mut ann = signed_in(&world, HOUSE).await;
+    assert!(buyer.page.contains("Tickets go on sale"), "{}", buyer.page.html);
+    let mut ann = signed_in(&world, ORGANISATION).await;
     let console = format!("/organiser{path}");
     ann.open(&console).await.expect(200, "console");
     ann.submit(&format!("{console}/line"), &[("order", "open")]).await.expect(200, "console");
     buyer.open(&path).await.expect(200, "outside");
-    assert!(!buyer.page.says("Tickets go on sale"), "{}", buyer.page.html);
+    assert!(!buyer.page.contains("Tickets go on sale"), "{}", buyer.page.html);
 }
 
 #[tokio::test(start_paused = true)]
 async fn what_is_done_to_a_line_can_be_undone() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"method": "fifo"})).await;
     let status = async || world.get(&format!("/showtimes/{showtime}/queue")).send().await.expect(StatusCode::OK);
-    let mut ann = signed_in(&world, HOUSE).await;
+    let mut ann = signed_in(&world, ORGANISATION).await;
     let path = format!("/organiser/showtimes/{showtime}");
     ann.open(&path).await.expect(200, "console");
     ann.submit(&format!("{path}/line"), &[("order", "open")]).await.expect(200, "console");
-    assert!(ann.page.says("name=\"order\" value=\"wait\""), "{}", ann.page.html);
+    assert!(ann.page.contains("name=\"order\" value=\"wait\""), "{}", ann.page.html);
     for (given, state, back, before) in [
         ("pause", "paused", "resume", "open"),
         ("close", "closed", "open", "open"),
@@ -113,11 +113,11 @@ async fn what_is_done_to_a_line_can_be_undone() {
         assert!(undo.contains(&format!("name=\"order\" value=\"{back}\"")), "{undo}");
         ann.submit(&format!("{path}/line"), &[("order", back), ("undo", "1")]).await.expect(200, "console");
         assert_eq!(status().await["state"], before);
-        assert!(!ann.page.says("class=\"toast\""));
+        assert!(!ann.page.contains("class=\"toast\""));
     }
     ann.submit(&format!("{path}/pace"), &[("rate", "40"), ("inside", "60")]).await.expect(200, "console");
     assert_eq!(status().await["ratePerMinute"], 40);
-    assert!(ann.page.says("name=\"rate\" value=\"600\"") && ann.page.says("name=\"inside\" value=\"500\""));
+    assert!(ann.page.contains("name=\"rate\" value=\"600\"") && ann.page.contains("name=\"inside\" value=\"500\""));
     ann.submit(&format!("{path}/pace"), &[("rate", "none"), ("inside", "60")]).await.expect(422, "console");
     assert_eq!(status().await["ratePerMinute"], 40);
     let text = "Doors at seven\r\n<b>\"Bring\" your card</b>";
@@ -176,14 +176,14 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
 
 #[tokio::test(start_paused = true)]
 async fn two_houses_never_see_each_other() {
-    let (post, hook) = (Post::open().await, Receiver::start().await.url("/shop"));
-    let (world, showtime) = (&post.world, &post.showtime);
-    let (kept, spare) = (post.endpoint(&hook, &["waitlist.*"]).await, post.endpoint(&hook, &["waitlist.*"]).await);
-    let delivery = post.staff("POST", &format!("{}/test", kept.path), Value::Null).await.expect(StatusCode::OK);
-    let member = post.member("bob@theatre.example", "door").await.id;
+    let (fixture, hook) = (RelayFixture::open().await, Receiver::start().await.url("/shop"));
+    let (world, showtime) = (&fixture.world, &fixture.showtime);
+    let (kept, spare) = (fixture.endpoint(&hook, &["waitlist.*"]).await, fixture.endpoint(&hook, &["waitlist.*"]).await);
+    let delivery = fixture.staff("POST", &format!("{}/test", kept.path), Value::Null).await.expect(StatusCode::OK);
+    let member = fixture.member("bob@theatre.example", "door").await.id;
     let invitation =
-        post.staff("POST", "/invitations", json!({"email": "eve@theatre.example", "role": "door"})).await.json();
-    let (key, _) = post.api_key(json!({"scopes": ["door"]})).await;
+        fixture.staff("POST", "/invitations", json!({"email": "eve@theatre.example", "role": "door"})).await.json();
+    let (key, _) = fixture.api_key(json!({"scopes": ["door"]})).await;
     let guest = world.guest().await;
     let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&guest).key("hold");
     let hold = hold.json(json!({"seats": ["Stalls-A-2"]})).send().await.expect(StatusCode::CREATED);
@@ -247,6 +247,6 @@ async fn two_houses_never_see_each_other() {
     assert!(seen.len() >= 20, "{seen:?}");
 
     let mut opera = signed_in(world, "Opera").await;
-    assert!(!opera.open("/organiser").await.expect(200, "evenings").says("Hamlet"));
+    assert!(!opera.open("/organiser").await.expect(200, "evenings").contains("Hamlet"));
     assert_eq!(opera.open(&format!("/organiser/showtimes/{showtime}")).await.status, 403);
 }

@@ -1,7 +1,7 @@
 //! The API for organisers, and its errors.
 
 use crate::support;
-use crate::support::{Fault, World, eur, venue};
+use crate::support::{InjectedFault, World, eur, venue};
 use expect_test::expect;
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -134,14 +134,14 @@ async fn a_show_is_sold_until_it_begins() {
         let path = format!("/showtimes/{}/holds", sales[0].0);
         world.post(&path).token(guest).key(seat).json(json!({"seats": [seat]})).send().await
     };
-    world.pass(Duration::from_secs(3_599)).await;
+    world.advance(Duration::from_secs(3_599)).await;
     for (showtime, _) in &sales {
         let status = world.get(&format!("/showtimes/{showtime}/queue")).send().await.expect(StatusCode::OK);
         assert_eq!(status["state"], "open");
     }
     let guest = world.guest().await;
     let in_time = hold(&guest, "Stalls-A-1").await.expect(StatusCode::CREATED);
-    world.pass(Duration::from_secs(2)).await;
+    world.advance(Duration::from_secs(2)).await;
     for (showtime, ends) in &sales {
         let status = world.get(&format!("/showtimes/{showtime}/queue")).send().await.expect(StatusCode::OK);
         assert_eq!(status["state"], if *ends { "closed" } else { "open" });
@@ -158,7 +158,7 @@ async fn a_sale_that_is_opened_again_ends_when_the_show_begins() {
     let token = world.organizer().await;
     let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "closesAt": "2026-11-20T09:30:00Z"});
     let path = format!("/showtimes/{}", world.showtime(sale).await);
-    world.pass(Duration::from_secs(1_801)).await;
+    world.advance(Duration::from_secs(1_801)).await;
     let status = world.get(&format!("{path}/queue")).send().await.expect(StatusCode::OK);
     assert_eq!(status["state"], "closed");
     let opened = world.post(&format!("{path}/queue/open")).token(&token).send().await.expect(StatusCode::OK);
@@ -188,14 +188,14 @@ async fn a_showtime_is_finished_whoever_retries() {
     });
     let mut made = Vec::new();
     for good in 0..3 {
-        for fault in [Fault::LostAnswer, Fault::LostCommand, Fault::NoLeader] {
+        for fault in [InjectedFault::LostReply, InjectedFault::LostCommand, InjectedFault::NoLeader] {
             // A venue has one show at a time.
             let mut body = body.clone();
             body["startsAt"] = json!(format!("2026-12-{}T19:30:00Z", 24 - made.len()));
             let key = format!("{good} {fault:?}");
-            *world.cluster.fault.lock() = Some((good, fault));
+            *world.cluster.injected_fault.lock() = Some((good, fault));
             let answer = world.post("/showtimes").token(&token).key(&key).json(body.clone()).send().await;
-            let code = if fault == Fault::NoLeader { "no_leader" } else { "outcome_unknown" };
+            let code = if fault == InjectedFault::NoLeader { "no_leader" } else { "outcome_unknown" };
             answer.expect_problem(503, code);
             let other = world.another_gateway();
             let answer = other.post("/showtimes").token(&token).key(&key).json(body.clone()).send().await;
@@ -284,8 +284,8 @@ async fn a_venue_has_the_time_zone_that_it_is_given() {
 
     // The venue is made, but its time zone cannot be set: that needs the second level.
     let send = || world.post("/venues").token(&token).key("venue").json(in_zone("europe/vienna")).send();
-    for (fault, code) in [(Fault::NoLeader, "no_leader"), (Fault::LowLevel, "upgrading")] {
-        *world.cluster.fault.lock() = Some((1, fault));
+    for (fault, code) in [(InjectedFault::NoLeader, "no_leader"), (InjectedFault::LowLevel, "upgrading")] {
+        *world.cluster.injected_fault.lock() = Some((1, fault));
         send().await.expect_problem(503, code);
         assert_eq!(time_zone(&world, 1).await, Some(None));
     }
@@ -301,8 +301,8 @@ async fn a_venue_has_the_time_zone_that_it_is_given() {
 /// The time zone of a venue, if it has one; `None` if there is no such venue.
 async fn time_zone(world: &World, venue: u64) -> Option<Option<String>> {
     let query = DirectoryQuery::VenueDetails(VenueId(venue));
-    let (cluster, patience): (&dyn Cluster, _) = (&*world.cluster, Duration::from_secs(1));
-    let answer = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, patience);
+    let (cluster, timeout): (&dyn Cluster, _) = (&*world.cluster, Duration::from_secs(1));
+    let answer = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, timeout);
     match answer.await.unwrap().0 {
         DirectoryAnswer::VenueDetails(details) => details.map(|details| details.time_zone),
         other => panic!("{other:?}"),
@@ -348,7 +348,7 @@ async fn a_draw_takes_the_randomness_that_was_planned_and_no_other() {
     let good = json!({"round": 71, "randomness": "00fFa5"});
     record(&organiser, good.clone()).await.expect_problem(409, "wrong_queue_state");
 
-    world.pass(Duration::from_secs(61)).await;
+    world.advance(Duration::from_secs(61)).await;
     assert_eq!(world.get(&path).send().await.json()["state"], "prequeue", "it waits for the randomness");
     for bad in [json!("0"), json!("0g"), json!(" 00"), json!("+100"), json!("é"), json!(7), json!(null)] {
         let body = json!({"round": 71, "randomness": bad});
@@ -405,7 +405,7 @@ async fn organisers_keep_to_their_own() {
     assert_eq!(seats["states"]["Stalls-A-1"], "blocked");
     let back = json!({"seats": ["Stalls-A-1"]});
     world.call("DELETE", &blocks).token(&token).json(back).send().await.expect(StatusCode::OK);
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     let seats = world.get(&format!("/showtimes/{showtime}/seats")).send().await.expect(StatusCode::OK);
     assert_eq!(seats["states"]["Stalls-A-1"], "available");
 }
@@ -437,13 +437,13 @@ async fn what_makes_no_sense_is_refused_where_it_comes_in() {
     let path = format!("/events/{}", event["eventId"].as_str().unwrap());
     let patch = world.call("PATCH", &path).token(&token).json(json!({"title": " "})).send().await;
     patch.expect_problem(422, "out_of_bounds");
-    let mut house = venue();
-    house["name"] = "\u{1b}[31mRoyal".into();
-    refused("/venues", house, "name").await;
+    let mut test_venue = venue();
+    test_venue["name"] = "\u{1b}[31mRoyal".into();
+    refused("/venues", test_venue, "name").await;
 
-    let house = send("/venues", venue().to_string()).await.expect(StatusCode::CREATED);
+    let test_venue = send("/venues", venue().to_string()).await.expect(StatusCode::CREATED);
     let showtime = |prices: &str| {
-        let (event, venue) = (&event["eventId"], &house["venueId"]);
+        let (event, venue) = (&event["eventId"], &test_venue["venueId"]);
         format!(
             r#"{{"eventId": {event}, "venueId": {venue}, "startsAt": "2026-12-24T19:30:00Z", "prices": {{{prices}}}}}"#
         )
@@ -516,7 +516,7 @@ async fn blocks_are_released_without_a_body_on_delete() {
     let guest = world.guest().await;
     world.post(&release).token(&guest).json(one.clone()).send().await.expect_problem(403, "wrong_role");
     assert_eq!(world.post(&release).token(&token).json(one.clone()).send().await.expect(StatusCode::OK), one);
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     let seats = world.get(&format!("/showtimes/{showtime}/seats")).send().await.expect(StatusCode::OK);
     assert_eq!(seats["states"]["Stalls-A-1"], "available");
     assert_eq!(seats["states"]["Stalls-A-2"], "blocked");
@@ -602,11 +602,11 @@ async fn every_refusal_is_a_problem() {
         answer.expect_problem(404, "not_found");
     }
 
-    *world.cluster.fault.lock() = Some((0, Fault::Overloaded));
+    *world.cluster.injected_fault.lock() = Some((0, InjectedFault::Overloaded));
     world.post(&entries).token(&ann).send().await.expect_problem(503, "overloaded");
-    *world.cluster.fault.lock() = Some((0, Fault::ShortOfMemory));
+    *world.cluster.injected_fault.lock() = Some((0, InjectedFault::ShortOfMemory));
     world.post(&entries).token(&ann).send().await.expect_problem(409, "queue_full");
-    *world.cluster.fault.lock() = Some((0, Fault::TooLarge));
+    *world.cluster.injected_fault.lock() = Some((0, InjectedFault::TooLarge));
     let refused = world.post(&entries).token(&ann).send().await.expect_problem(413, "command_too_large");
     assert!(refused["detail"].as_str().is_some_and(|detail| detail.contains("takes 7 bytes at most")), "{refused}");
     world.cluster.down.store(true, Ordering::SeqCst);

@@ -1,7 +1,7 @@
 //! Parts of the cluster that a gateway cannot reach, and crowds that wait for them: everything else is sold on.
 
 use crate::support::browser::ORIGIN;
-use crate::support::{Answer, START, World, config};
+use crate::support::{TestResponse, START, World, config};
 use futures::future::join_all;
 use http::StatusCode;
 use serde_json::json;
@@ -31,7 +31,7 @@ fn group_of(showtime: &str) -> GroupId {
 }
 
 /// Somebody takes a seat, and how long that takes.
-async fn hold(world: &World, showtime: &str, seat: &str) -> (Answer, Duration) {
+async fn hold(world: &World, showtime: &str, seat: &str) -> (TestResponse, Duration) {
     let begun = Instant::now();
     let guest = world.guest().await;
     let path = format!("/showtimes/{showtime}/holds");
@@ -39,7 +39,7 @@ async fn hold(world: &World, showtime: &str, seat: &str) -> (Answer, Duration) {
     (held, begun.elapsed())
 }
 
-async fn figure(world: &World, name: &str) -> i64 {
+async fn metric_value(world: &World, name: &str) -> i64 {
     let figures = world.get("/metrics").send().await;
     let text = String::from_utf8(figures.body.to_vec()).expect("text");
     let found = text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok());
@@ -52,8 +52,8 @@ async fn a_dead_group_stops_only_its_own_shows() {
     let line = format!("/showtimes/{dead}/queue");
     let before = world.get(&line).send().await;
     assert_eq!((before.status, before.header("age")), (StatusCode::OK, ""));
-    world.cluster.silent_groups.lock().insert(group_of(&dead));
-    world.pass(Duration::from_secs(10)).await;
+    world.cluster.unreachable_groups.lock().insert(group_of(&dead));
+    world.advance(Duration::from_secs(10)).await;
 
     // Far more people than the gateway has places wait for the dead show. Meanwhile the other one sells.
     let begun = Instant::now();
@@ -62,8 +62,8 @@ async fn a_dead_group_stops_only_its_own_shows() {
     held.expect(StatusCode::CREATED);
     assert_eq!(took, Duration::ZERO, "nobody waits for another show");
     // One failure answers all who wait, with the last status and its age. The others are told why they are not served.
-    let patience = config().read_patience;
-    assert!(begun.elapsed() < patience * 2, "it took {:?}", begun.elapsed());
+    let timeout = config().read_patience;
+    assert!(begun.elapsed() < timeout * 2, "it took {:?}", begun.elapsed());
     let (served, shed): (Vec<_>, Vec<_>) = crowd.into_iter().partition(|answer| answer.status == StatusCode::OK);
     assert_eq!(served.len(), 300, "a show gets three places in four");
     assert!(served.iter().all(|answer| answer.body == before.body && answer.header("age") == "12"));
@@ -71,31 +71,31 @@ async fn a_dead_group_stops_only_its_own_shows() {
         let problem = answer.expect_problem(503, "overloaded");
         assert!(problem["detail"].as_str().is_some_and(|detail| detail.contains("this show")), "{problem}");
     }
-    assert_eq!(figure(&world, "vestibule_gateway_requests_shed_from_share_total").await, 700);
-    assert_eq!(figure(&world, "vestibule_gateway_groups_silent").await, 1);
+    assert_eq!(metric_value(&world, "vestibule_gateway_requests_shed_from_share_total").await, 700);
+    assert_eq!(metric_value(&world, "vestibule_gateway_groups_silent").await, 1);
 
     // From now on nobody waits, and one query at a time looks whether the group is back.
-    world.cluster.asked_in_vain.store(0, Ordering::SeqCst);
+    world.cluster.unanswered_requests.store(0, Ordering::SeqCst);
     let begun = Instant::now();
     for _ in 0..10 {
         let answers = join_all((0..300).map(|_| world.get(&line).send())).await;
         assert!(answers.iter().all(|answer| answer.status == StatusCode::OK));
-        world.pass(Duration::from_secs(1)).await;
+        world.advance(Duration::from_secs(1)).await;
     }
     assert!(begun.elapsed() < Duration::from_secs(11));
-    let asked = world.cluster.asked_in_vain.load(Ordering::SeqCst);
+    let asked = world.cluster.unanswered_requests.load(Ordering::SeqCst);
     assert!((1..=10).contains(&asked), "{asked} queries");
     let refused = world.get(&format!("/showtimes/{dead}/seats")).send().await;
     refused.expect_problem(503, "unavailable");
 
     // Once the group is back, its show goes on.
-    world.cluster.silent_groups.lock().clear();
+    world.cluster.unreachable_groups.lock().clear();
     for _ in 0..4 {
-        world.pass(Duration::from_secs(1)).await;
+        world.advance(Duration::from_secs(1)).await;
     }
     assert_eq!(world.get(&line).send().await.header("age"), "");
     hold(&world, &dead, "Stalls-A-1").await.0.expect(StatusCode::CREATED);
-    assert_eq!(figure(&world, "vestibule_gateway_groups_silent").await, 0);
+    assert_eq!(metric_value(&world, "vestibule_gateway_groups_silent").await, 0);
 }
 
 #[tokio::test(start_paused = true)]
@@ -103,10 +103,10 @@ async fn people_see_how_old_a_status_is() {
     let (world, dead, _) = two_shows(400, "fifo").await;
     let page = format!("/showtimes/{dead}");
     let look = || world.plain("GET", &page).header("accept", "text/html").send();
-    let says = |answer: &Answer, text: &str| String::from_utf8_lossy(&answer.body).contains(text);
+    let says = |answer: &TestResponse, text: &str| String::from_utf8_lossy(&answer.body).contains(text);
     assert!(!says(&look().await, "Last updated"));
-    world.cluster.silent_groups.lock().insert(group_of(&dead));
-    world.pass(Duration::from_secs(60)).await;
+    world.cluster.unreachable_groups.lock().insert(group_of(&dead));
+    world.advance(Duration::from_secs(60)).await;
     let answer = look().await;
     assert_eq!(answer.status, StatusCode::OK);
     assert!(says(&answer, "Last updated at 8:59"), "{}", String::from_utf8_lossy(&answer.body));
@@ -147,33 +147,33 @@ async fn a_gateway_says_which_nodes_it_does_not_reach_and_that_its_clock_is_off(
     lost.unreached = Some((Unreached::Silent, Duration::from_secs(7)));
     *world.cluster.reach.lock() = vec![node(1), lost, node(3)];
     assert_eq!(ready().await, json!({"status": "ready", "unreachedNodes": [2]}));
-    assert_eq!(figure(&world, "vestibule_gateway_node_unreached{node=\"2\"}").await, 1);
-    assert_eq!(figure(&world, "vestibule_gateway_node_unreached{node=\"3\"}").await, 0);
-    assert_eq!(figure(&world, "vestibule_gateway_clock_ahead_milliseconds").await, -8_000);
+    assert_eq!(metric_value(&world, "vestibule_gateway_node_unreached{node=\"2\"}").await, 1);
+    assert_eq!(metric_value(&world, "vestibule_gateway_node_unreached{node=\"3\"}").await, 0);
+    assert_eq!(metric_value(&world, "vestibule_gateway_clock_ahead_milliseconds").await, -8_000);
 
     // Of two clocks, the wild one does not count.
     for wild in [START - 3_600_000, START + 3_600_000] {
         let mut other = node(2);
         other.clock = Some(Timestamp(wild));
         *world.cluster.reach.lock() = vec![node(1), other];
-        assert_eq!(figure(&world, "vestibule_gateway_clock_ahead_milliseconds").await, -8_000);
+        assert_eq!(metric_value(&world, "vestibule_gateway_clock_ahead_milliseconds").await, -8_000);
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_gateway_that_has_shown_a_line_lets_people_join_it_while_the_directory_is_silent() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let page = format!(
         "/showtimes/{}",
         world.showtime(serde_json::json!({"method": "fifo", "opensAt": "2026-11-20T09:00:00Z"})).await
     );
-    let other = world.another_gateway().found_at(crate::support::browser::ORIGIN);
+    let other = world.another_gateway().with_public_url(crate::support::browser::ORIGIN);
     let mut buyer = crate::support::browser::Browser::new(&other);
     // It has the token keys, as every gateway that serves.
     other.guest().await;
     buyer.open(&page).await;
-    world.cluster.silent_groups.lock().insert(vestibule_engine::GroupId::DIRECTORY);
-    world.pass(std::time::Duration::from_secs(20)).await;
+    world.cluster.unreachable_groups.lock().insert(vestibule_engine::GroupId::DIRECTORY);
+    world.advance(std::time::Duration::from_secs(20)).await;
     let joined = buyer.submit(&format!("{page}/join"), &[]).await;
-    assert_eq!(joined.status, 200, "{}", joined.stand());
+    assert_eq!(joined.status, 200, "{}", joined.kind());
 }

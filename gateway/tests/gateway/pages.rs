@@ -2,7 +2,7 @@
 
 use crate::support;
 use crate::support::browser::{Browser, ORIGIN, Page};
-use crate::support::{Fault, World};
+use crate::support::{InjectedFault, World};
 use futures::future::BoxFuture;
 use http::StatusCode;
 use parking_lot::Mutex;
@@ -15,17 +15,17 @@ use vestibule_engine::{PaymentId, PaymentOutcome};
 use vestibule_gateway::{Charge, ChargeError, Gateway, PaymentProvider};
 
 /// An open line that admits one buyer at a time.
-fn slow_line() -> Value {
+fn slow_queue() -> Value {
     json!({"opensAt": "2026-11-20T09:00:00Z", "admission": {"maxActive": 1, "ratePerMinute": 60}})
 }
 
 /// A sale without a line.
-fn no_line() -> Value {
+fn no_queue() -> Value {
     json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})
 }
 
 /// A browser whose visitor was called and admitted.
-async fn inside<'a>(world: &'a World, showtime: &str) -> Browser<'a> {
+async fn admitted_browser<'a>(world: &'a World, showtime: &str) -> Browser<'a> {
     let path = format!("/showtimes/{showtime}");
     let mut browser = Browser::new(world);
     browser.open(&path).await.expect(200, "outside");
@@ -36,7 +36,7 @@ async fn inside<'a>(world: &'a World, showtime: &str) -> Browser<'a> {
 
 /// The same with two held seats, on the checkout page.
 async fn at_checkout<'a>(world: &'a World, showtime: &str) -> (Browser<'a>, String) {
-    let mut browser = inside(world, showtime).await;
+    let mut browser = admitted_browser(world, showtime).await;
     let path = format!("/showtimes/{showtime}");
     browser.submit(&format!("{path}/hold"), &[("quantity", "2")]).await.expect(200, "seats");
     browser.open(&format!("{path}?pay=1")).await.expect(200, "checkout");
@@ -46,13 +46,13 @@ async fn at_checkout<'a>(world: &'a World, showtime: &str) -> (Browser<'a>, Stri
 
 #[tokio::test(start_paused = true)]
 async fn the_whole_way_by_forms() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
-    assert!(ann.open("/").await.expect(200, "home").says("Hamlet"));
+    assert!(ann.open("/").await.expect(200, "home").contains("Hamlet"));
     let event = ann.page.link("/events/event_");
-    assert!(ann.open(&event).await.expect(200, "event").says(&path));
+    assert!(ann.open(&event).await.expect(200, "event").contains(&path));
     ann.open(&path).await.expect(200, "outside");
     // Opening pages does not make anybody a guest.
     assert!(ann.cookies.is_empty());
@@ -65,7 +65,7 @@ async fn the_whole_way_by_forms() {
     ann.submit(&format!("{path}/claim"), &[]).await.expect(200, "seats");
     ann.submit(&format!("{path}/hold"), &[("quantity", "2"), ("section", "Stalls")]).await.expect(200, "seats");
     assert!(
-        ann.page.says("data-seat=\"Stalls-A-2\"") && ann.page.says("data-seat=\"Stalls-A-3\""),
+        ann.page.contains("data-seat=\"Stalls-A-2\"") && ann.page.contains("data-seat=\"Stalls-A-3\""),
         "{}",
         ann.page.html
     );
@@ -79,16 +79,16 @@ async fn the_whole_way_by_forms() {
     assert!(ann.open("/tickets").await.expect(200, "other").link("/orders/") == order);
 
     // Her turn is over, and his has come.
-    world.pass(Duration::from_secs(2)).await;
+    world.advance(Duration::from_secs(2)).await;
     bob.open(&path).await.expect(200, "called");
-    assert!(!bob.open("/tickets").await.expect(200, "other").says("/orders/"));
+    assert!(!bob.open("/tickets").await.expect(200, "other").contains("/orders/"));
     assert_eq!(bob.open(&order).await.status, 404);
 }
 
 #[tokio::test(start_paused = true)]
 async fn only_our_own_pages_send_forms() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(no_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(no_queue()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
     ann.open(&path).await.expect(200, "seats");
@@ -131,8 +131,8 @@ async fn only_our_own_pages_send_forms() {
 
 #[tokio::test(start_paused = true)]
 async fn nobody_touches_what_others_hold() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(no_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(no_queue()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
     ann.open(&path).await;
@@ -141,14 +141,14 @@ async fn nobody_touches_what_others_hold() {
     let mut bob = Browser::new(&world);
     bob.open(&path).await;
     bob.submit(&format!("{path}/hold"), &[("quantity", "1")]).await.expect(200, "seats");
-    let before = world.seats_in_truth(&showtime);
+    let before = world.actual_seats(&showtime);
     for what in ["extend", "release", "order"] {
         let body = "key=k&name=Ann&email=bob%40example.org&card=tok_ok".to_owned();
         let answer = bob.send("POST", &format!("/holds/{hold}/{what}"), body).await;
         assert_eq!(answer.status, 404, "{what}: {}", answer.html);
-        assert!(!answer.says("ann@"));
+        assert!(!answer.contains("ann@"));
     }
-    assert_eq!(world.seats_in_truth(&showtime), before);
+    assert_eq!(world.actual_seats(&showtime), before);
     // A visitor without anything finds nothing either.
     let mut eve = Browser::new(&world);
     assert_eq!(eve.send("POST", &format!("/holds/{hold}/release"), "key=k".to_owned()).await.status, 404);
@@ -156,8 +156,8 @@ async fn nobody_touches_what_others_hold() {
 
 #[tokio::test(start_paused = true)]
 async fn a_double_click_is_one_request() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let path = format!("/showtimes/{showtime}");
     let queue = async || world.get(&format!("{path}/queue")).send().await.expect(StatusCode::OK);
 
@@ -165,32 +165,32 @@ async fn a_double_click_is_one_request() {
     let mut ann = Browser::new(&world);
     ann.open(&path).await;
     let body = ann.fill(&format!("{path}/join"), &[]);
-    let first = ann.ask("POST", &format!("{path}/join"), body.clone()).await;
+    let first = ann.send_once("POST", &format!("{path}/join"), body.clone()).await;
     let cookies = std::mem::take(&mut ann.cookies);
-    let second = ann.ask("POST", &format!("{path}/join"), body).await;
+    let second = ann.send_once("POST", &format!("{path}/join"), body).await;
     assert_eq!((first.status, second.status), (303, 303));
     assert_eq!(cookies.len(), ann.cookies.len());
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     assert_eq!(queue().await["joined"], 1);
 
     ann.open(&path).await.expect(200, "called");
     ann.submit(&format!("{path}/claim"), &[]).await.expect(200, "seats");
     let hold = ann.fill(&format!("{path}/hold"), &[("quantity", "2")]);
     for _ in 0..2 {
-        assert_eq!(ann.ask("POST", &format!("{path}/hold"), hold.clone()).await.status, 303);
+        assert_eq!(ann.send_once("POST", &format!("{path}/hold"), hold.clone()).await.status, 303);
     }
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     let held = |seats: Value| seats["counts"]["held"].as_u64();
-    assert_eq!(held(world.seats_in_truth(&showtime)), Some(2));
+    assert_eq!(held(world.actual_seats(&showtime)), Some(2));
     // Another choice on a page from the browser's history is another request.
-    assert_eq!(ann.ask("POST", &format!("{path}/hold"), format!("{hold}&section=Stalls")).await.status, 303);
-    assert_eq!(held(world.seats_in_truth(&showtime)), Some(4));
+    assert_eq!(ann.send_once("POST", &format!("{path}/hold"), format!("{hold}&section=Stalls")).await.status, 303);
+    assert_eq!(held(world.actual_seats(&showtime)), Some(4));
 
     ann.open(&format!("{path}?pay=1")).await.expect(200, "checkout");
     let order = format!("/holds/{}/order", ann.page.hold());
     let pay = ann.fill(&order, &[("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")]);
-    let first = ann.ask("POST", &order, pay.clone()).await;
-    let second = ann.ask("POST", &order, pay).await;
+    let first = ann.send_once("POST", &order, pay.clone()).await;
+    let second = ann.send_once("POST", &order, pay).await;
     assert_eq!((first.status, second.status), (303, 303));
     assert_eq!(first.headers["location"], second.headers["location"]);
     let order = first.headers["location"].to_str().unwrap().to_owned();
@@ -201,8 +201,8 @@ async fn a_double_click_is_one_request() {
 
 #[tokio::test(start_paused = true)]
 async fn a_second_tab_shows_what_the_first_one_bought() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     let order = format!("/holds/{hold}/order");
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
@@ -216,8 +216,8 @@ async fn a_second_tab_shows_what_the_first_one_bought() {
 
 #[tokio::test(start_paused = true)]
 async fn what_is_wrong_stands_beside_what_was_typed() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(no_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(no_queue()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
     ann.open(&path).await;
@@ -230,30 +230,30 @@ async fn what_is_wrong_stands_beside_what_was_typed() {
         (&[("area", "Attic"), ("quantity", "1")], 422),
     ] {
         let answer = ann.submit(&format!("{path}/hold"), typed).await;
-        assert_eq!((answer.status, answer.stand()), (status, "seats"), "{typed:?}: {}", answer.html);
+        assert_eq!((answer.status, answer.kind()), (status, "seats"), "{typed:?}: {}", answer.html);
     }
     ann.submit(&format!("{path}/hold"), &[("seats", "Stalls-A-1"), ("seats", "Stalls-A-2")]).await.expect(200, "seats");
     let mut bob = Browser::new(&world);
     bob.open(&path).await;
     let answer = bob.submit(&format!("{path}/hold"), &[("seats", "Stalls-A-2"), ("seats", "Stalls-A-3")]).await;
-    assert!(answer.expect(409, "seats").says("Stalls-A-2"));
+    assert!(answer.expect(409, "seats").contains("Stalls-A-2"));
 
     ann.open(&format!("{path}?pay=1")).await.expect(200, "checkout");
     let order = format!("/holds/{}/order", ann.page.hold());
     for (email, card) in [("", "tok_ok"), ("ann at example", "tok_ok"), ("a\"><b>@x", ""), ("ann@example.org", "")] {
         let answer = ann.submit(&order, &[("name", "Ann Byrne"), ("email", email), ("card", card)]).await;
         answer.expect(422, "checkout");
-        assert!(!answer.says("<b>@x"), "{}", answer.html);
-        assert!(email.contains('"') || answer.says(email), "{}", answer.html);
+        assert!(!answer.contains("<b>@x"), "{}", answer.html);
+        assert!(email.contains('"') || answer.contains(email), "{}", answer.html);
     }
     // All empty fields are reported at once.
     ann.submit(&order, &[("card", "tok_ok")]).await.expect(422, "checkout");
-    assert!(ann.page.says("Enter your name") && ann.page.says("Enter your email"), "{}", ann.page.html);
+    assert!(ann.page.contains("Enter your name") && ann.page.contains("Enter your email"), "{}", ann.page.html);
     let long = "ü".repeat(201);
     ann.submit(&order, &[("name", &long), ("email", "a@example.org"), ("card", "tok_ok")])
         .await
         .expect(422, "checkout");
-    assert!(ann.page.says("The name is too long"), "{}", ann.page.html);
+    assert!(ann.page.contains("The name is too long"), "{}", ann.page.html);
     // The order is placed, but the card does not exist.
     ann.submit(&order, &[("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_false")])
         .await
@@ -264,18 +264,18 @@ async fn what_is_wrong_stands_beside_what_was_typed() {
 
 #[tokio::test(start_paused = true)]
 async fn a_declined_card_costs_neither_money_nor_seats() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_declined")];
     ann.submit(&format!("/holds/{hold}/order"), &typed).await.expect(200, "to_pay");
-    assert!(ann.page.says("role=\"alert\""), "{}", ann.page.html);
-    assert_eq!(world.seats_in_truth(&showtime)["counts"]["held"], 2);
+    assert!(ann.page.contains("role=\"alert\""), "{}", ann.page.html);
+    assert_eq!(world.actual_seats(&showtime)["counts"]["held"], 2);
     // Whichever page she opens, she gets to the unpaid order.
     ann.open(&format!("/showtimes/{showtime}")).await.expect(200, "to_pay");
     let order = ann.path.clone();
     ann.submit(&format!("{order}/pay"), &[("card", "tok_ok")]).await.expect(200, "paid");
-    assert_eq!(world.seats_in_truth(&showtime)["counts"]["sold"], 2);
+    assert_eq!(world.actual_seats(&showtime)["counts"]["sold"], 2);
     // A paid order cannot be paid again.
     let answer = ann.send("POST", &format!("{order}/pay"), "key=other&card=tok_ok".to_owned()).await;
     answer.expect(409, "paid");
@@ -283,8 +283,8 @@ async fn a_declined_card_costs_neither_money_nor_seats() {
 
 #[tokio::test(start_paused = true)]
 async fn problems_are_pages_for_people_and_json_for_programs() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let html = "text/html,application/xhtml+xml;q=0.9,*/*;q=0.8";
     for (method, path, status) in [
         ("GET", "/nothing", 404),
@@ -315,15 +315,15 @@ async fn problems_are_pages_for_people_and_json_for_programs() {
     }
 
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
-    world.pass(Duration::from_secs(400)).await;
+    world.advance(Duration::from_secs(400)).await;
     let typed = "key=k&name=Ann&email=ann%40example.org&card=tok_ok".to_owned();
     assert_eq!(ann.send("POST", &format!("/holds/{hold}/order"), typed).await.status, 410);
 }
 
 #[tokio::test(start_paused = true)]
 async fn text_of_organisers_stays_text() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let organiser = world.organizer().await;
     let text = "</title><script>alert(1)</script>\" onload=\"x";
     let info = world.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK);
@@ -332,25 +332,25 @@ async fn text_of_organisers_stays_text() {
     world.call("PATCH", &format!("/events/{event}")).token(&organiser).json(patch).send().await.expect(StatusCode::OK);
     let message = world.post(&format!("/showtimes/{showtime}/queue/message")).token(&organiser);
     message.json(json!({"text": text})).send().await.expect(StatusCode::OK);
-    world.pass(Duration::from_secs(20)).await;
+    world.advance(Duration::from_secs(20)).await;
 
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
     for page in ["/".to_owned(), format!("/events/{event}"), path.clone(), format!("/?q={}", "%3Cscript%3Ealert(1)")] {
         let page = ann.open(&page).await;
         assert_eq!(page.status, 200);
-        assert!(!page.says("<script>alert") && !page.says("\" onload"), "{}", page.html);
+        assert!(!page.contains("<script>alert") && !page.contains("\" onload"), "{}", page.html);
     }
     ann.open(&path).await;
-    assert!(ann.submit(&format!("{path}/join"), &[]).await.expect(200, "called").says("alert(1)"));
+    assert!(ann.submit(&format!("{path}/join"), &[]).await.expect(200, "called").contains("alert(1)"));
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_place_comes_to_another_device() {
-    let world = World::new().found_at(ORIGIN);
-    let (here, there) = (world.showtime(slow_line()).await, world.showtime(no_line()).await);
+    let world = World::new().with_public_url(ORIGIN);
+    let (here, there) = (world.showtime(slow_queue()).await, world.showtime(no_queue()).await);
     let path = format!("/showtimes/{here}");
-    inside(&world, &here).await;
+    admitted_browser(&world, &here).await;
     let mut phone = Browser::new(&world);
     phone.open(&path).await;
     phone.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
@@ -361,22 +361,22 @@ async fn a_place_comes_to_another_device() {
     let link = link.strip_prefix(ORIGIN).unwrap();
 
     // Opening the link changes nothing; the button does.
-    let mut desk = Browser::new(&world);
-    desk.open(link).await.expect(200, "place");
-    assert!(desk.cookies.is_empty());
-    desk.open(&path).await.expect(200, "outside");
-    desk.open(link).await;
-    desk.submit(link, &[]).await.expect(200, "waiting");
+    let mut desktop = Browser::new(&world);
+    desktop.open(link).await.expect(200, "place");
+    assert!(desktop.cookies.is_empty());
+    desktop.open(&path).await.expect(200, "outside");
+    desktop.open(link).await;
+    desktop.submit(link, &[]).await.expect(200, "waiting");
     let picture = world.plain("GET", &format!("{link}/code.svg")).send().await;
     assert_eq!((picture.status.as_u16(), picture.header("content-type")), (200, "image/svg+xml"));
 
     // It opens this place, and nothing else of its owner.
-    assert!(!desk.open("/tickets").await.expect(200, "other").says(&there));
-    desk.open(&format!("/showtimes/{there}")).await.expect(200, "seats");
-    assert!(!desk.page.says("/holds/"), "{}", desk.page.html);
+    assert!(!desktop.open("/tickets").await.expect(200, "other").contains(&there));
+    desktop.open(&format!("/showtimes/{there}")).await.expect(200, "seats");
+    assert!(!desktop.page.contains("/holds/"), "{}", desktop.page.html);
 
     // The link from the JSON API, and who may ask for one.
-    let line = world.showtime(slow_line()).await;
+    let line = world.showtime(slow_queue()).await;
     let (access, ticket, admission) = world.admitted(&line).await;
     let call = format!("/showtimes/{line}/queue/entries/{ticket}/link");
     let link = world.post(&call).token(&access).send().await.expect(StatusCode::OK);
@@ -388,7 +388,7 @@ async fn a_place_comes_to_another_device() {
 
 #[tokio::test(start_paused = true)]
 async fn a_wait_outlives_its_cookie() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world
         .showtime(json!({"prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2027-12-01T09:00:00Z", "closesAt": null}))
         .await;
@@ -398,23 +398,23 @@ async fn a_wait_outlives_its_cookie() {
     ann.submit(&format!("{path}/join"), &[]).await.expect(200, "before");
     let cookie = ann.cookies["__Host-session"].clone();
     let day = Duration::from_secs(24 * 60 * 60);
-    world.pass(day * 199).await;
+    world.advance(day * 199).await;
     ann.open(&path).await.expect(200, "before");
     assert_eq!(ann.cookies["__Host-session"], cookie);
     // After half of its lifetime there is a new cookie for the same guest.
-    world.pass(day * 2).await;
+    world.advance(day * 2).await;
     ann.open(&path).await.expect(200, "before");
     assert_ne!(ann.cookies["__Host-session"], cookie);
-    world.pass(day * 200).await;
+    world.advance(day * 200).await;
     assert_eq!(world.get(&format!("{path}/queue")).send().await.json()["joined"], 1);
-    assert!(ann.open(&path).await.stand() != "outside", "{}", ann.page.html);
+    assert!(ann.open(&path).await.kind() != "outside", "{}", ann.page.html);
 }
 
 #[tokio::test(start_paused = true)]
 async fn waiting_costs_the_cluster_nothing() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
-    inside(&world, &showtime).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
+    admitted_browser(&world, &showtime).await;
     let path = format!("/showtimes/{showtime}");
     let mut browsers = Vec::new();
     for _ in 0..10 {
@@ -436,10 +436,10 @@ async fn waiting_costs_the_cluster_nothing() {
 
 #[tokio::test(start_paused = true)]
 async fn what_one_gateway_did_the_next_one_shows() {
-    let world = World::new().found_at(ORIGIN);
-    let other = world.another_gateway().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
-    inside(&world, &showtime).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let other = world.another_gateway().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
+    admitted_browser(&world, &showtime).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
     ann.open(&path).await.expect(200, "outside");
@@ -453,29 +453,29 @@ async fn what_one_gateway_did_the_next_one_shows() {
 
 #[tokio::test(start_paused = true)]
 async fn pages_wait_for_a_new_leader_and_then_say_so() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let path = format!("/showtimes/{showtime}");
-    inside(&world, &showtime).await;
+    admitted_browser(&world, &showtime).await;
     let mut ann = Browser::new(&world);
     ann.open(&path).await;
-    for fault in [Fault::NoLeader, Fault::LostAnswer, Fault::LostCommand] {
-        *world.cluster.fault.lock() = Some((0, fault));
+    for fault in [InjectedFault::NoLeader, InjectedFault::LostReply, InjectedFault::LostCommand] {
+        *world.cluster.injected_fault.lock() = Some((0, fault));
         ann.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
-        *world.cluster.fault.lock() = Some((0, fault));
+        *world.cluster.injected_fault.lock() = Some((0, fault));
         ann.submit(&format!("{path}/leave"), &[]).await.expect(200, "outside");
     }
     ann.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
 
     // If the cluster does not answer, the page shows the last known place, and when it will reload.
     world.cluster.down.store(true, Ordering::SeqCst);
-    world.pass(Duration::from_secs(30)).await;
+    world.advance(Duration::from_secs(30)).await;
     let page = ann.open(&path).await.expect(503, "lost").clone();
     assert!(page.headers.contains_key("retry-after"));
     world.cluster.down.store(false, Ordering::SeqCst);
     ann.open(&path).await.expect(200, "waiting");
     // There is a page even if nothing was ever cached.
-    let cold = world.another_gateway().found_at(ORIGIN);
+    let cold = world.another_gateway().with_public_url(ORIGIN);
     world.cluster.down.store(true, Ordering::SeqCst);
     let answer = cold.plain("GET", &path).header("accept", "text/html").send().await;
     assert_eq!((answer.status.as_u16(), answer.header("content-type")), (503, "text/html; charset=utf-8"));
@@ -499,12 +499,12 @@ impl PaymentProvider for Slow {
 
 #[tokio::test(start_paused = true)]
 async fn nobody_pays_twice_because_the_bank_is_silent() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let bank = Arc::new(Slow { silent: AtomicU32::new(u32::MAX), charged: Mutex::default() });
     let (cluster, clock, ids) = (world.cluster.clone(), world.clock.clone(), world.ids.clone());
     let gateway = Gateway::with_payments(support::config(), cluster, clock, ids, bank.clone());
-    let world = World { router: gateway.router(), gateway, ..world }.found_at(ORIGIN);
+    let world = World { router: gateway.router(), gateway, ..world }.with_public_url(ORIGIN);
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_bank")];
     let page = ann.submit(&format!("/holds/{hold}/order"), &typed).await;
@@ -513,7 +513,7 @@ async fn nobody_pays_twice_because_the_bank_is_silent() {
     // No page lets her pay again.
     for path in [order.clone(), format!("/showtimes/{showtime}")] {
         let page = ann.open(&path).await.expect(200, "other");
-        assert!(!page.says("/pay\""), "{}", page.html);
+        assert!(!page.contains("/pay\""), "{}", page.html);
     }
     ann.send("POST", &format!("{order}/pay"), "key=other&card=tok_bank".to_owned()).await.expect(200, "other");
     assert_eq!(bank.charged.lock().len(), 1);
@@ -522,26 +522,26 @@ async fn nobody_pays_twice_because_the_bank_is_silent() {
     other.cookies = ann.cookies.clone();
     other.cookies.retain(|name, _| !name.contains("unsure"));
     let page = other.send("POST", &format!("{order}/pay"), "key=more&card=tok_bank".to_owned()).await;
-    assert!(page.expect(409, "to_pay").says("is already under way"), "{}", page.html);
+    assert!(page.expect(409, "to_pay").contains("is already under way"), "{}", page.html);
     assert_eq!(bank.charged.lock().len(), 1);
 
     // When the provider answers again, the order completes by itself.
     bank.silent.store(0, Ordering::SeqCst);
     for _ in 0..2 {
-        world.pass(Duration::from_secs(60)).await;
+        world.advance(Duration::from_secs(60)).await;
     }
     ann.open(&order).await.expect(200, "paid");
-    assert_eq!(world.seats_in_truth(&showtime)["counts"]["sold"], 2);
+    assert_eq!(world.actual_seats(&showtime)["counts"]["sold"], 2);
     assert_eq!(bank.charged.lock().len(), 1);
 }
 
 #[tokio::test(start_paused = true)]
 async fn nobody_is_asked_for_a_card_for_nothing() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let prices = json!({"Stalls": support::eur(0), "Circle": support::eur(0)});
-    let showtime = world.priced_showtime(support::venue(), slow_line(), prices).await;
+    let showtime = world.priced_showtime(support::venue(), slow_queue(), prices).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
-    assert!(ann.page.says("Get my tickets") && !ann.page.says("type=\"radio\""), "{}", ann.page.html);
+    assert!(ann.page.contains("Get my tickets") && !ann.page.contains("type=\"radio\""), "{}", ann.page.html);
     ann.submit(&format!("/holds/{hold}/order"), &[("name", "Ann Byrne"), ("email", "ann@example.org")])
         .await
         .expect(200, "paid");
@@ -549,20 +549,20 @@ async fn nobody_is_asked_for_a_card_for_nothing() {
 
 #[tokio::test(start_paused = true)]
 async fn pages_speak_the_language_that_was_chosen() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let mut ann = Browser::new(&world);
-    assert!(ann.open("/").await.says("lang=\"en\""));
-    assert!(ann.open("/?lang=de").await.says("lang=\"de\""));
-    assert!(ann.open("/").await.says("lang=\"de\""));
-    assert!(ann.open("/nothing").await.says("lang=\"de\""));
+    assert!(ann.open("/").await.contains("lang=\"en\""));
+    assert!(ann.open("/?lang=de").await.contains("lang=\"de\""));
+    assert!(ann.open("/").await.contains("lang=\"de\""));
+    assert!(ann.open("/nothing").await.contains("lang=\"de\""));
     let answer = world.plain("GET", "/").header("accept-language", "de-AT, en;q=0.5").send().await;
     assert!(String::from_utf8_lossy(&answer.body).contains("lang=\"de\""));
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_address_of_a_form_leads_to_its_page() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let path = format!("/showtimes/{showtime}");
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     for form in ["join", "claim", "leave", "hold"] {
@@ -571,7 +571,7 @@ async fn the_address_of_a_form_leads_to_its_page() {
     for form in ["extend", "release", "order"] {
         ann.open(&format!("/holds/{hold}/{form}")).await.expect(200, "seats");
     }
-    assert!(ann.page.says(&hold), "reading released nothing");
+    assert!(ann.page.contains(&hold), "reading released nothing");
     ann.open(&format!("{path}?pay=1")).await.expect(200, "checkout");
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_declined")];
     ann.submit(&format!("/holds/{hold}/order"), &typed).await.expect(200, "to_pay");
@@ -583,8 +583,8 @@ async fn the_address_of_a_form_leads_to_its_page() {
 
 #[tokio::test(start_paused = true)]
 async fn what_is_no_form_of_ours_is_refused() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(no_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(no_queue()).await;
     let path = format!("/showtimes/{showtime}/hold");
     let many = format!("key=k{}", "&seats=A".repeat(2_000));
     let long = format!("key=k&seats={}", "A".repeat(300_000));
@@ -598,17 +598,17 @@ async fn what_is_no_form_of_ours_is_refused() {
         let answer = call.header("content-type", kind).body(body.to_owned()).send().await;
         assert_eq!((answer.status.as_u16(), answer.header("content-type")), (status, "text/html; charset=utf-8"));
     }
-    assert_eq!(world.seats_in_truth(&showtime)["counts"]["held"], 0);
+    assert_eq!(world.actual_seats(&showtime)["counts"]["held"], 0);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_hold_that_ended_is_told_at_the_checkout() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let (mut ann, _) = at_checkout(&world, &showtime).await;
-    world.pass(Duration::from_secs(301)).await;
+    world.advance(Duration::from_secs(301)).await;
     let pay = format!("/showtimes/{showtime}?pay=1");
-    assert!(ann.open(&pay).await.expect(200, "seats").says("role=\"alert\""));
+    assert!(ann.open(&pay).await.expect(200, "seats").contains("role=\"alert\""));
     // A visitor who has paid does not get this message.
     ann.submit(&format!("/showtimes/{showtime}/hold"), &[("quantity", "1")]).await.expect(200, "seats");
     ann.open(&pay).await.expect(200, "checkout");
@@ -616,24 +616,24 @@ async fn a_hold_that_ended_is_told_at_the_checkout() {
     ann.submit(&order, &[("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")])
         .await
         .expect(200, "paid");
-    assert!(!ann.open(&pay).await.says("role=\"alert\""));
+    assert!(!ann.open(&pay).await.contains("role=\"alert\""));
 }
 
 #[tokio::test(start_paused = true)]
 async fn pages_stand_still_for_who_wants_it() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
-    inside(&world, &showtime).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
+    admitted_browser(&world, &showtime).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
     ann.open(&path).await;
-    assert!(ann.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting").says("http-equiv=\"refresh\""));
-    assert!(!ann.open(&format!("{path}?still=1")).await.expect(200, "waiting").says("http-equiv=\"refresh\""));
+    assert!(ann.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting").contains("http-equiv=\"refresh\""));
+    assert!(!ann.open(&format!("{path}?still=1")).await.expect(200, "waiting").contains("http-equiv=\"refresh\""));
 }
 
 #[tokio::test(start_paused = true)]
 async fn files_are_kept_for_ever_under_their_hash() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let home = Browser::new(&world).open("/").await.clone();
     let style = home.link("/assets/");
     let hash = style.split('/').nth(2).unwrap();
@@ -655,8 +655,8 @@ async fn files_are_kept_for_ever_under_their_hash() {
 
 #[tokio::test(start_paused = true)]
 async fn only_the_long_page_without_secrets_is_compressed() {
-    let world = World::new().found_at(ORIGIN);
-    let (seats, line) = (world.showtime(no_line()).await, world.showtime(slow_line()).await);
+    let world = World::new().with_public_url(ORIGIN);
+    let (seats, line) = (world.showtime(no_queue()).await, world.showtime(slow_queue()).await);
     for (showtime, encoding) in [(seats, "gzip"), (line, "")] {
         let call = world.plain("GET", &format!("/showtimes/{showtime}")).header("accept-encoding", "gzip, br");
         let answer = call.send().await;
@@ -666,10 +666,10 @@ async fn only_the_long_page_without_secrets_is_compressed() {
 
 #[tokio::test(start_paused = true)]
 async fn a_hold_is_changed_without_losing_the_rest() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let path = format!("/showtimes/{showtime}");
-    let mut ann = inside(&world, &showtime).await;
+    let mut ann = admitted_browser(&world, &showtime).await;
     ann.submit(&format!("{path}/hold"), &[("seats", "Stalls-A-1"), ("seats", "Stalls-A-2")]).await.expect(200, "seats");
     let change = format!("/holds/{}/change", ann.page.hold());
     let held = |page: &Page| {
@@ -684,7 +684,7 @@ async fn a_hold_is_changed_without_losing_the_rest() {
     ] {
         let twice = ann.fill(&change, typed);
         for _ in 0..2 {
-            assert_eq!(ann.ask("POST", &change, twice.clone()).await.status, 303, "{typed:?}");
+            assert_eq!(ann.send_once("POST", &change, twice.clone()).await.status, 303, "{typed:?}");
         }
         assert_eq!(held(ann.open(&path).await), now);
     }
@@ -697,7 +697,7 @@ async fn a_hold_is_changed_without_losing_the_rest() {
     ] {
         let page = ann.submit(&change, typed).await;
         assert_eq!((page.status, held(page).as_str()), (status, "Stalls-A-2 Stalls-A-3"), "{typed:?}");
-        assert!(page.says("role=\"alert\""));
+        assert!(page.contains("role=\"alert\""));
         ann.open(&path).await;
     }
     ann.submit(&change, &[("quantity", "1"), ("section", "Circle")]).await.expect(200, "seats");
@@ -707,52 +707,52 @@ async fn a_hold_is_changed_without_losing_the_rest() {
     let typed: Vec<(&str, &str)> = last.split(' ').map(|seat| ("remove", seat)).collect();
     let twice = ann.fill(&change, &typed);
     for _ in 0..2 {
-        assert_eq!(ann.ask("POST", &change, twice.clone()).await.status, 303);
+        assert_eq!(ann.send_once("POST", &change, twice.clone()).await.status, 303);
     }
-    assert!(ann.open(&path).await.expect(200, "seats").says("role=\"status\""));
-    assert_eq!(world.seats_in_truth(&showtime)["counts"]["held"], 0);
+    assert!(ann.open(&path).await.expect(200, "seats").contains("role=\"status\""));
+    assert_eq!(world.actual_seats(&showtime)["counts"]["held"], 0);
 }
 
 #[tokio::test(start_paused = true)]
 async fn standing_places_are_given_back_one_by_one() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let path = format!("/showtimes/{showtime}");
-    let mut ann = inside(&world, &showtime).await;
+    let mut ann = admitted_browser(&world, &showtime).await;
     ann.submit(&format!("{path}/hold"), &[("area", "Standing"), ("quantity", "3")]).await.expect(200, "seats");
     let change = format!("/holds/{}/change", ann.page.hold());
     for left in [2, 1] {
         ann.submit(&change, &[("remove-place", "Standing")]).await.expect(200, "seats");
-        assert!(ann.page.says(&format!("data-quantity=\"{left}\"")), "{}", ann.page.html);
+        assert!(ann.page.contains(&format!("data-quantity=\"{left}\"")), "{}", ann.page.html);
     }
     let page = ann.submit(&change, &[("remove-place", "Attic")]).await;
     assert_eq!(page.status, 422);
     ann.open(&path).await;
     ann.submit(&change, &[("remove-place", "Standing")]).await.expect(200, "seats");
-    assert!(ann.page.says("role=\"status\"") && !ann.page.says("data-quantity"), "{}", ann.page.html);
+    assert!(ann.page.contains("role=\"status\"") && !ann.page.contains("data-quantity"), "{}", ann.page.html);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_slash_at_the_end_leads_to_the_page() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(no_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(no_queue()).await;
     let mut ann = Browser::new(&world);
     for (typed, to) in [
         ("/tickets/".to_owned(), "/tickets".to_owned()),
         (format!("/showtimes/{showtime}/?row=1"), format!("/showtimes/{showtime}?row=1")),
     ] {
-        let page = ann.ask("GET", &typed, String::new()).await;
+        let page = ann.send_once("GET", &typed, String::new()).await;
         assert_eq!((page.status, page.headers["location"].to_str().unwrap()), (308, &*to));
     }
     for typed in ["/nowhere", "//elsewhere.example/", "/tickets//", "/api/v1/events/"] {
-        assert_eq!(ann.ask("GET", typed, String::new()).await.status, 404, "{typed}");
+        assert_eq!(ann.send_once("GET", typed, String::new()).await.status, 404, "{typed}");
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_paid_order_shows_a_code_for_each_seat() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
     ann.submit(&format!("/holds/{hold}/order"), &typed).await.expect(200, "paid");
@@ -761,7 +761,7 @@ async fn a_paid_order_shows_a_code_for_each_seat() {
 
 #[tokio::test(start_paused = true)]
 async fn times_are_those_of_the_venue() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let mut venue = support::venue();
     venue["timeZone"] = "Asia/Tokyo".into();
     let showtime = world.showtime_in(venue, json!({"opensAt": "2026-11-20T15:30:00Z"})).await;
@@ -769,29 +769,29 @@ async fn times_are_those_of_the_venue() {
     let mut ann = Browser::new(&world);
     // 18:30 in London is 3:30 the next morning in Tokyo.
     for page in ["/", &path] {
-        assert!(ann.open(page).await.says("Fri 25 December 2026, 3:30"), "{}", ann.page.html);
+        assert!(ann.open(page).await.contains("Fri 25 December 2026, 3:30"), "{}", ann.page.html);
     }
-    assert!(!ann.page.says("UTC"), "{}", ann.page.html);
+    assert!(!ann.page.contains("UTC"), "{}", ann.page.html);
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_order_whose_money_goes_back_is_still_shown() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
     ann.submit(&format!("/holds/{hold}/order"), &typed).await.expect(200, "paid");
     let order = ann.path.clone();
     let refund = world.post(&format!("{order}/refunds")).token(&world.organizer().await).key("refund");
     refund.json(json!({"reason": "the show is cancelled"})).send().await.expect(StatusCode::ACCEPTED);
-    assert!(ann.open("/tickets").await.says("Refund: €50"), "{}", ann.page.html);
-    assert!(ann.open(&order).await.expect(200, "other").says("€50"), "{}", ann.page.html);
+    assert!(ann.open("/tickets").await.contains("Refund: €50"), "{}", ann.page.html);
+    assert!(ann.open(&order).await.expect(200, "other").contains("€50"), "{}", ann.page.html);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_seat_that_was_given_back_is_still_among_what_was_paid() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime(slow_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime(slow_queue()).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
     ann.submit(&format!("/holds/{hold}/order"), &typed).await.expect(200, "paid");
@@ -810,12 +810,12 @@ async fn a_seat_that_was_given_back_is_still_among_what_was_paid() {
 
 #[tokio::test(start_paused = true)]
 async fn what_is_on_next_comes_first() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let organizer = world.organizer().await;
     // An event without a date, made before the other.
     let event = json!({"title": "Some Day", "description": "", "category": "", "city": "", "performers": []});
     world.post("/events").token(&organizer).json(event).send().await.expect(StatusCode::CREATED);
-    world.showtime(no_line()).await;
+    world.showtime(no_queue()).await;
     let mut ann = Browser::new(&world);
     let home = &ann.open("/").await.expect(200, "home").html;
     assert!(home.find("Hamlet").unwrap() < home.find("Some Day").unwrap(), "{home}");
@@ -823,7 +823,7 @@ async fn what_is_on_next_comes_first() {
 
 #[tokio::test(start_paused = true)]
 async fn two_tabs_without_script_fill_one_basket_and_pay_for_what_they_show() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let id = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z", "method": "passthrough"})).await;
     let (mut ann, path) = (Browser::new(&world), format!("/showtimes/{id}"));
     let hold = format!("{path}/hold");
@@ -839,7 +839,7 @@ async fn two_tabs_without_script_fill_one_basket_and_pay_for_what_they_show() {
     ann.send("POST", &hold, second_tab).await;
     let page = ann.send("POST", &order, first_tab).await;
     assert!(
-        page.status == 412 && page.says("Your seats have changed in another tab") && page.says("€100"),
+        page.status == 412 && page.contains("Your seats have changed in another tab") && page.contains("€100"),
         "{}",
         page.html
     );
@@ -848,7 +848,7 @@ async fn two_tabs_without_script_fill_one_basket_and_pay_for_what_they_show() {
 
 #[tokio::test(start_paused = true)]
 async fn a_link_from_another_site_is_opened_once_more_for_the_cookie_of_an_organiser() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let open =
         |path| world.plain("GET", path).header("accept", "text/html").header("sec-fetch-site", "cross-site").send();
     assert_eq!(open("/organiser").await.header("refresh"), "0; url=/organiser?again=1");
@@ -857,15 +857,15 @@ async fn a_link_from_another_site_is_opened_once_more_for_the_cookie_of_an_organ
 
 #[tokio::test(start_paused = true)]
 async fn buyers_are_told_when_only_wheelchair_spaces_are_left() {
-    let world = World::new().found_at(ORIGIN);
-    let mut house = support::venue();
-    house["areas"] = json!([]);
-    for zone in house["plan"]["zones"].as_array_mut().unwrap() {
+    let world = World::new().with_public_url(ORIGIN);
+    let mut test_venue = support::venue();
+    test_venue["areas"] = json!([]);
+    for zone in test_venue["plan"]["zones"].as_array_mut().unwrap() {
         let seats =
             zone["rows"].as_array_mut().unwrap().iter_mut().flat_map(|row| row["seats"].as_array_mut().unwrap());
         seats.for_each(|seat| seat["x-vestibule"] = json!({"wheelchair": true}));
     }
-    let id = world.showtime_in(house, json!({"opensAt": "2026-11-20T09:00:00Z", "method": "fifo"})).await;
+    let id = world.showtime_in(test_venue, json!({"opensAt": "2026-11-20T09:00:00Z", "method": "fifo"})).await;
     let page = Browser::new(&world).open(&format!("/showtimes/{id}")).await.html.clone();
     assert!(page.contains("Only wheelchair spaces"), "{page}");
 }

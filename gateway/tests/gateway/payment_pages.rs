@@ -1,7 +1,7 @@
 //! Money in a browser without scripts: what buyers read in each bad moment, and what staff book.
 
 use crate::support::browser::{Browser, Page, signed_in};
-use crate::support::shop::{HOUSE, MINUTE, Order, SECOND, SERVICES, SITE, Shop, TIME_TO_PAY, text};
+use crate::support::shop::{ORGANISATION, MINUTE, Order, SECOND, SERVICES, SITE, Shop, TIME_TO_PAY, text};
 use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::json;
@@ -13,7 +13,7 @@ async fn ordered<'a>(shop: &'a Shop, seat: &str, way: &str) -> (Browser<'a>, Str
     browser.open(&path).await;
     browser.submit(&format!("{path}/hold"), &[("seats", &format!("Stalls-{seat}"))]).await.expect(200, "seats");
     let hold = browser.open(&format!("{path}?pay=1")).await.expect(200, "checkout").hold();
-    assert!(browser.page.says(&format!("name=\"card\" value=\"{way}\"")), "{}", browser.page.html);
+    assert!(browser.page.contains(&format!("name=\"card\" value=\"{way}\"")), "{}", browser.page.html);
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", way)];
     browser.submit(&format!("/holds/{hold}/order"), &typed).await;
     let order = browser.path.trim_start_matches("/orders/").split('?').next().unwrap().to_owned();
@@ -21,7 +21,7 @@ async fn ordered<'a>(shop: &'a Shop, seat: &str, way: &str) -> (Browser<'a>, Str
 }
 
 /// Follows the link of the provider's page back to ours.
-async fn come_back<'a>(browser: &'a mut Browser<'_>, fake: &Fake) -> &'a Page {
+async fn return_from_provider<'a>(browser: &'a mut Browser<'_>, fake: &Fake) -> &'a Page {
     browser.open(fake.return_url_of(&fake.last_payment()).strip_prefix(SITE).unwrap()).await
 }
 
@@ -43,8 +43,8 @@ async fn upload(shop: &Shop, what: &str, file: &str) -> Page {
 }
 
 #[track_caller]
-fn reads(page: &Page, words: &str) {
-    assert!(page.says(words), "no {words:?} in {}", page.html);
+fn assert_text(page: &Page, words: &str) {
+    assert!(page.contains(words), "no {words:?} in {}", page.html);
 }
 
 #[tokio::test(start_paused = true)]
@@ -55,21 +55,21 @@ async fn a_buyer_is_sent_away_and_is_back_before_the_notice() {
         let (mut ann, order) = ordered(&shop, "A-1", "page").await;
         let reference = fake.last_payment();
         assert_eq!(ann.page.link("0;url="), format!("0;url={}", fake.url_of(&reference)));
-        reads(come_back(&mut ann, &fake).await.expect(200, "to_pay"), "haven’t finished paying");
-        reads(ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await, "On to the payment");
+        assert_text(return_from_provider(&mut ann, &fake).await.expect(200, "to_pay"), "haven’t finished paying");
+        assert_text(ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await, "On to the payment");
         assert_eq!(fake.payments().len(), 1);
 
         assert!(fake.pay(&reference));
         fake.trouble(Trouble::Down, u32::MAX);
-        let page = come_back(&mut ann, &fake).await;
-        assert!(page.says("We’re checking your payment") && !page.says("data-order"), "{}", page.html);
+        let page = return_from_provider(&mut ann, &fake).await;
+        assert!(page.contains("We’re checking your payment") && !page.contains("data-order"), "{}", page.html);
         fake.recover();
         reload(&mut ann).await.expect(200, "paid");
 
         let mut other = Browser::new(&shop.world);
-        let page = come_back(&mut other, &fake).await;
+        let page = return_from_provider(&mut other, &fake).await;
         assert!(
-            page.says("Your payment has arrived") && !page.says("Ann Byrne") && !page.says("<svg"),
+            page.contains("Your payment has arrived") && !page.contains("Ann Byrne") && !page.contains("<svg"),
             "{}",
             page.html
         );
@@ -83,11 +83,11 @@ async fn a_provider_that_is_down_or_slow_costs_no_seats() {
         let (shop, fake) = Shop::at(Service::Stripe).await;
         fake.trouble(trouble, u32::MAX);
         let (mut ann, order) = ordered(&shop, "A-1", "page").await;
-        reads(ann.page.expect(200, "to_pay"), "can’t reach our payment provider");
+        assert_text(ann.page.expect(200, "to_pay"), "can’t reach our payment provider");
         // The script that pays loads the page twice.
-        reads(reload(&mut ann).await, "can’t reach our payment provider");
+        assert_text(reload(&mut ann).await, "can’t reach our payment provider");
         fake.recover();
-        reads(ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await, "On to the payment");
+        assert_text(ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await, "On to the payment");
     }
 }
 
@@ -97,22 +97,22 @@ async fn a_bank_that_answers_too_late_is_explained() {
     let (mut ann, _) = ordered(&shop, "A-1", "page").await;
     let reference = fake.last_payment();
     assert!(fake.pay_later(&reference));
-    reads(come_back(&mut ann, &fake).await, "waiting for your bank");
+    assert_text(return_from_provider(&mut ann, &fake).await, "waiting for your bank");
     shop.run(TIME_TO_PAY + 5 * SECOND, SECOND).await;
     let page = reload(&mut ann).await;
-    assert!(page.says("please don’t pay again") && !page.says("Nothing was charged"), "{}", page.html);
+    assert!(page.contains("please don’t pay again") && !page.contains("Nothing was charged"), "{}", page.html);
 
     let _other = shop.order("A-1").await;
     fake.next_refunds(RefundFate::Hangs);
     fake.settle(&reference, true);
-    shop.hear(&fake).await;
+    shop.deliver_webhooks(&fake).await;
     shop.run(10 * SECOND, SECOND).await;
-    reads(reload(&mut ann).await, "did not reach us while its seats were available");
-    reads(&ann.page, "It is still on its way");
-    reads(signed_in(&shop.world, HOUSE).await.open("/organiser/money").await, "Refund pending at the provider");
+    assert_text(reload(&mut ann).await, "did not reach us while its seats were available");
+    assert_text(&ann.page, "It is still on its way");
+    assert_text(signed_in(&shop.world, ORGANISATION).await.open("/organiser/money").await, "Refund pending at the provider");
     fake.end_refunds(true);
-    shop.hear(&fake).await;
-    reads(reload(&mut ann).await, "We refunded €50");
+    shop.deliver_webhooks(&fake).await;
+    assert_text(reload(&mut ann).await, "We refunded €50");
 }
 
 #[tokio::test(start_paused = true)]
@@ -120,29 +120,29 @@ async fn another_amount_and_a_cancelled_order_are_explained() {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let (mut ann, order) = ordered(&shop, "A-1", "page").await;
     assert!(fake.pay_other(&fake.last_payment(), 4_000, "EUR"));
-    reads(come_back(&mut ann, &fake).await.expect(200, "to_pay"), "another amount or currency");
+    assert_text(return_from_provider(&mut ann, &fake).await.expect(200, "to_pay"), "another amount or currency");
     ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await;
     assert!(fake.pay_later(&fake.last_payment()));
-    come_back(&mut ann, &fake).await;
+    return_from_provider(&mut ann, &fake).await;
     ann.submit(&format!("/orders/{order}/cancel"), &[]).await;
     fake.settle(&fake.last_payment(), true);
-    shop.hear(&fake).await;
+    shop.deliver_webhooks(&fake).await;
     shop.run(MINUTE, SECOND).await;
-    reads(reload(&mut ann).await, "has no tickets: it was cancelled");
+    assert_text(reload(&mut ann).await, "has no tickets: it was cancelled");
     assert_eq!(fake.kept(), 0);
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_sandbox_has_a_page() {
-    let shop = Shop::open(World::new().another_gateway_with_sandbox(), HOUSE).await;
+    let shop = Shop::open(World::new().another_gateway_with_sandbox(), ORGANISATION).await;
     let (mut ann, order) = ordered(&shop, "A-1", "page").await;
     let sandbox = ann.page.link("/sandbox/");
     ann.open(&sandbox).await;
     assert_eq!(ann.submit(&sandbox, &[("action", "steal")]).await.status, 400);
     ann.open(&sandbox).await;
-    reads(ann.submit(&sandbox, &[("action", "bank"), ("notices", "never")]).await, "Your bank asks");
-    reads(ann.submit(&sandbox, &[("action", "decline")]).await.expect(200, "to_pay"), "declined the card");
-    reads(Browser::new(&shop.world).open(&sandbox).await, "This payment is closed");
+    assert_text(ann.submit(&sandbox, &[("action", "bank"), ("notices", "never")]).await, "Your bank asks");
+    assert_text(ann.submit(&sandbox, &[("action", "decline")]).await.expect(200, "to_pay"), "declined the card");
+    assert_text(Browser::new(&shop.world).open(&sandbox).await, "This payment is closed");
     let sandbox = ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await.link("/sandbox/");
     ann.open(&sandbox).await;
     ann.submit(&sandbox, &[("action", "pay")]).await.expect(200, "paid");
@@ -152,8 +152,8 @@ async fn the_sandbox_has_a_page() {
 async fn with_transfers() -> (Shop, Fake) {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let (mut staff, sale) =
-        (signed_in(&shop.world, HOUSE).await, format!("/organiser/showtimes/{}/sale", shop.showtime));
-    reads(staff.open(&sale).await, "Enter your bank account first");
+        (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/showtimes/{}/sale", shop.showtime));
+    assert_text(staff.open(&sale).await, "Enter your bank account first");
     staff.open("/organiser/money").await;
     for (iban, status) in [("DE89 3704 0044 0532 0130 01", 422), ("de89 3704 0044 0532 0130 00", 200)] {
         let body = staff.fill("/organiser/money/bank#bank", &[("accountHolder", "Theatre Royal Ltd"), ("iban", iban)]);
@@ -172,37 +172,37 @@ async fn with_transfers() -> (Shop, Fake) {
 async fn staff_confirm_a_transfer_once_and_pay_it_back_themselves() {
     let (shop, _) = with_transfers().await;
     let (mut ann, order) = ordered(&shop, "A-1", "transfer").await;
-    reads(&ann.page, "Please transfer €50");
-    reads(&ann.page, "DE89 3704 0044 0532 0130 00");
+    assert_text(&ann.page, "Please transfer €50");
+    assert_text(&ann.page, "DE89 3704 0044 0532 0130 00");
     // She can buy more while that order waits.
     ann.at(&shop.world).open(&format!("/showtimes/{}", shop.showtime)).await.expect(200, "seats");
 
-    let (mut staff, path) = (signed_in(&shop.world, HOUSE).await, format!("/organiser/orders/{order}"));
+    let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/orders/{order}"));
     let confirm = format!("{path}/transfer");
     let mut colleague = staff.at(&shop.world);
     staff.open(&path).await;
     colleague.open(&path).await;
     assert_eq!(staff.submit(&confirm, &[("arrived", "0")]).await.status, 422);
     assert_eq!(staff.submit(&confirm, &[("arrived", "20"), ("arrivedOn", "2030-01-01")]).await.status, 422);
-    reads(staff.submit(&confirm, &[("arrived", "20,00")]).await, "Part payment: €20");
+    assert_text(staff.submit(&confirm, &[("arrived", "20,00")]).await, "Part payment: €20");
     assert_eq!(colleague.submit(&confirm, &[("arrived", "20")]).await.status, 409);
-    reads(reload(&mut ann).await, "Please transfer €30");
-    reads(staff.submit(&confirm, &[("arrived", "35")]).await, "Yours to pay back: €5");
-    reads(reload(&mut ann).await.expect(200, "paid"), "sends this refund by hand");
+    assert_text(reload(&mut ann).await, "Please transfer €30");
+    assert_text(staff.submit(&confirm, &[("arrived", "35")]).await, "Yours to pay back: €5");
+    assert_text(reload(&mut ann).await.expect(200, "paid"), "sends this refund by hand");
 
     let book = format!("{path}/own-refund");
-    reads(staff.submit(&book, &[("returned", "6"), ("way", "cash")]).await, "more than the order owes");
+    assert_text(staff.submit(&book, &[("returned", "6"), ("way", "cash")]).await, "more than the order owes");
     staff.submit(&book, &[("returned", "5"), ("way", "cash"), ("receipt", "Receipt 114")]).await;
-    reads(reload(&mut ann).await, "We refunded €5");
+    assert_text(reload(&mut ann).await, "We refunded €5");
     let books = staff.open("/organiser/money?way=cash").await;
-    assert!(books.says("Receipt 114") && !books.says("€35") && !books.says("id=\"owing\""), "{}", books.html);
+    assert!(books.contains("Receipt 114") && !books.contains("€35") && !books.contains("id=\"owing\""), "{}", books.html);
     assert_eq!(staff.open("/organiser/money?from=2030-01-01").await.status, 422);
-    assert!(!signed_in(&shop.world, "Opera").await.open("/organiser/money").await.says("Receipt 114"));
+    assert!(!signed_in(&shop.world, "Opera").await.open("/organiser/money").await.contains("Receipt 114"));
 
     let (mut bob, order) = ordered(&shop, "A-2", "transfer").await;
     staff.open(&format!("/organiser/orders/{order}")).await;
     staff.submit(&format!("/organiser/orders/{order}/cancel"), &[]).await;
-    reads(reload(&mut bob).await, "This order is cancelled");
+    assert_text(reload(&mut bob).await, "This order is cancelled");
 }
 
 #[tokio::test(start_paused = true)]
@@ -210,17 +210,17 @@ async fn a_line_without_a_reference_is_booked_by_its_order_number() {
     let (shop, _) = with_transfers().await;
     let (mut ann, order) = ordered(&shop, "A-1", "transfer").await;
     let file = "Date;Name;Reference;Amount\n20.11.2026;Ann <b>Byrne;for Hamlet;50,00\n";
-    let mut staff = signed_in(&shop.world, HOUSE).await;
+    let mut staff = signed_in(&shop.world, ORGANISATION).await;
     staff.page = upload(&shop, "statement", file).await;
-    reads(&staff.page, "Ann &lt;b&gt;Byrne");
+    assert_text(&staff.page, "Ann &lt;b&gt;Byrne");
     assert_eq!(staff.submit("/organiser/money/lines", &[("order-0", "1-9999")]).await.status, 422);
-    reads(staff.submit("/organiser/money/lines", &[("order-0", &order)]).await, "Nothing is booked yet");
-    reads(reload(&mut ann).await, "Please transfer €50");
-    reads(staff.submit("/organiser/money/lines", &[("order-0", &order)]).await, "on good\">Paid<");
+    assert_text(staff.submit("/organiser/money/lines", &[("order-0", &order)]).await, "Nothing is booked yet");
+    assert_text(reload(&mut ann).await, "Please transfer €50");
+    assert_text(staff.submit("/organiser/money/lines", &[("order-0", &order)]).await, "on good\">Paid<");
     reload(&mut ann).await.expect(200, "paid");
-    reads(&upload(&shop, "statement", file).await, "Booked earlier");
+    assert_text(&upload(&shop, "statement", file).await, "Booked earlier");
     let refused = upload(&shop, "statement", "Date;Name;Reference\n20.11.2026;Ann;none\n").await;
-    assert!(refused.status == 422 && refused.says("Nothing was booked"), "{}", refused.html);
+    assert!(refused.status == 422 && refused.contains("Nothing was booked"), "{}", refused.html);
 }
 
 #[tokio::test(start_paused = true)]
@@ -245,10 +245,10 @@ async fn money_that_may_be_booked_already_is_left_to_staff() {
     assert_eq!(load(&by_file, &[("18", "25,00")]).await, ["doubtful"], "by its value date");
     let all = [("19", "25,00"), ("20", "25,00"), ("20", "7,00"), ("20", "8,00")];
     assert_eq!(load(&by_file, &all).await[0], "bookedBefore");
-    let (mut staff, path) = (signed_in(&shop.world, HOUSE).await, format!("/organiser/orders/{}", by_file.id));
-    reads(staff.open(&path).await, "Yours to pay back: €15");
-    reads(staff.submit(&format!("{path}/own-refund"), &[("returned", "15")]).await, "The refund is booked");
-    assert_eq!(shop.see(&by_file).await["refundDue"], eur(0));
+    let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/orders/{}", by_file.id));
+    assert_text(staff.open(&path).await, "Yours to pay back: €15");
+    assert_text(staff.submit(&format!("{path}/own-refund"), &[("returned", "15")]).await, "The refund is booked");
+    assert_eq!(shop.get_order(&by_file).await["refundDue"], eur(0));
 }
 
 #[tokio::test(start_paused = true)]
@@ -260,7 +260,7 @@ async fn staff_are_told_of_a_refund_that_the_provider_does_not_take() {
     shop.refund(&order, json!({})).await;
     for (wait, words) in [(MINUTE, "Refund being sent"), (10 * MINUTE, "Refund not accepted yet")] {
         shop.run(wait, 5 * SECOND).await;
-        reads(signed_in(&shop.world, HOUSE).await.open("/organiser/money").await, words);
+        assert_text(signed_in(&shop.world, ORGANISATION).await.open("/organiser/money").await, words);
     }
 }
 
@@ -268,20 +268,20 @@ async fn staff_are_told_of_a_refund_that_the_provider_does_not_take() {
 async fn a_payout_list_shows_what_the_ledger_lacks() {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let reference = shop.buy(&fake, &shop.order("A-1").await).await;
-    reads(&upload(&shop, "payout", &fake.payout_csv()).await, "The list agrees with the ledger");
+    assert_text(&upload(&shop, "payout", &fake.payout_csv()).await, "The list agrees with the ledger");
     fake.refund_outside(&reference, 1_000);
     let page = upload(&shop, "payout", &fake.payout_csv()).await;
-    assert!(page.says("1 line needs a look") && page.says("Not in the ledger"), "{}", page.html);
+    assert!(page.contains("1 line needs a look") && page.contains("Not in the ledger"), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_organiser_is_told_when_the_queue_is_faster_than_the_provider() {
     let (shop, _) = Shop::at(Service::Stripe).await;
     let showtime = shop.world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
-    let (mut staff, path) = (signed_in(&shop.world, HOUSE).await, format!("/organiser/showtimes/{showtime}"));
+    let (mut staff, path) = (signed_in(&shop.world, ORGANISATION).await, format!("/organiser/showtimes/{showtime}"));
     staff.open(&path).await;
     for (rate, is_told) in [("5000", true), ("100", false)] {
         let page = staff.submit(&format!("{path}/pace"), &[("rate", rate), ("inside", "50")]).await;
-        assert_eq!(page.expect(200, "console").says("faster than they can pay"), is_told);
+        assert_eq!(page.expect(200, "console").contains("faster than they can pay"), is_told);
     }
 }

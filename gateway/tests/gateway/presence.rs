@@ -10,16 +10,16 @@ use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt, DuplexStream, duplex};
 
 /// An open line with room for one buyer.
-fn narrow() -> Value {
+fn single_buyer_sale() -> Value {
     json!({"opensAt": "2026-11-20T09:00:00Z", "admission": {"maxActive": 1, "ratePerMinute": 6_000}})
 }
 
-struct Line<'a> {
+struct TestQueue<'a> {
     world: &'a World,
     entries: String,
 }
 
-impl Line<'_> {
+impl TestQueue<'_> {
     /// Somebody who joins: the token and the ticket.
     async fn join(&self) -> (String, String) {
         let token = self.world.guest().await;
@@ -35,7 +35,7 @@ impl Line<'_> {
     /// Lets time pass in short steps, so that the gateway reports in between.
     async fn pass(&self, secs: u64) {
         for _ in 0..secs / 2 {
-            self.world.pass(Duration::from_secs(2)).await;
+            self.world.advance(Duration::from_secs(2)).await;
         }
     }
 }
@@ -47,7 +47,7 @@ fn commands(world: &World) -> u64 {
 /// A world on the newest level whose gateway reports, with a line for one.
 async fn world() -> (World, String) {
     let world = World::new();
-    let showtime = world.showtime(narrow()).await;
+    let showtime = world.showtime(single_buyer_sale()).await;
     let gateway = world.gateway.clone();
     tokio::spawn(async move { gateway.report_presence().await });
     (world, showtime)
@@ -56,15 +56,15 @@ async fn world() -> (World, String) {
 #[tokio::test(start_paused = true)]
 async fn whoever_is_gone_leaves_the_room_to_the_next_and_shops_on_later() {
     let (world, showtime) = world().await;
-    let line = Line { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
-    let ann = line.join().await;
-    let claim = format!("{}/{}/claim", line.entries, ann.1);
+    let queue = TestQueue { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
+    let ann = queue.join().await;
+    let claim = format!("{}/{}/claim", queue.entries, ann.1);
     let admission = world.post(&claim).token(&ann.0).send().await.expect(StatusCode::OK)["admissionToken"].clone();
-    let bob = line.join().await;
-    line.pass(30).await;
-    assert_eq!(line.state(&bob).await, "waiting", "she was there half a minute ago");
-    line.pass(60).await;
-    assert_eq!(line.state(&bob).await, "called", "nobody has heard of her for a minute");
+    let bob = queue.join().await;
+    queue.pass(30).await;
+    assert_eq!(queue.state(&bob).await, "waiting", "she was there half a minute ago");
+    queue.pass(60).await;
+    assert_eq!(queue.state(&bob).await, "called", "nobody has heard of her for a minute");
 
     let holds = format!("/showtimes/{showtime}/holds");
     let hold = world.post(&holds).token(admission.as_str().unwrap()).key("1").json(json!({"seats": ["Stalls-A-1"]}));
@@ -74,27 +74,27 @@ async fn whoever_is_gone_leaves_the_room_to_the_next_and_shops_on_later() {
 #[tokio::test(start_paused = true)]
 async fn whoever_asks_or_watches_is_there() {
     let (world, showtime) = world().await;
-    let line = Line { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
-    let ann = line.join().await;
-    world.post(&format!("{}/{}/claim", line.entries, ann.1)).token(&ann.0).send().await.expect(StatusCode::OK);
-    let bob = line.join().await;
+    let queue = TestQueue { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
+    let ann = queue.join().await;
+    world.post(&format!("{}/{}/claim", queue.entries, ann.1)).token(&ann.0).send().await.expect(StatusCode::OK);
+    let bob = queue.join().await;
 
     // Looks at the seats.
     for _ in 0..5 {
-        line.pass(30).await;
+        queue.pass(30).await;
         world.get(&format!("/showtimes/{showtime}/seats")).token(&ann.0).send().await.expect(StatusCode::OK);
     }
-    assert_eq!(line.state(&bob).await, "waiting");
+    assert_eq!(queue.state(&bob).await, "waiting");
 
     // Watches the line, and says nothing else.
     for how in ["header", "parameter"] {
         let stream = watch(&world, &showtime, &ann.0, how).await;
-        line.pass(150).await;
-        assert_eq!(line.state(&bob).await, "waiting", "{how}");
+        queue.pass(150).await;
+        assert_eq!(queue.state(&bob).await, "waiting", "{how}");
         drop(stream);
     }
-    line.pass(90).await;
-    assert_eq!(line.state(&bob).await, "called");
+    queue.pass(90).await;
+    assert_eq!(queue.state(&bob).await, "called");
 }
 
 /// Opens the stream of a line on a connection of its own, and shows who watches.
@@ -130,61 +130,61 @@ async fn streams_open_with_an_invalid_token() {
 #[tokio::test(start_paused = true)]
 async fn nothing_is_reported_where_nobody_is_inside() {
     let (world, showtime) = world().await;
-    let line = Line { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
-    let ann = line.join().await;
-    line.pass(30).await;
+    let queue = TestQueue { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
+    let ann = queue.join().await;
+    queue.pass(30).await;
     let before = commands(&world);
-    line.pass(60).await;
+    queue.pass(60).await;
     assert!(commands(&world) > before, "she is called, so the gateway says that it listens");
     world
-        .call("DELETE", &format!("{}/{}", line.entries, ann.1))
+        .call("DELETE", &format!("{}/{}", queue.entries, ann.1))
         .token(&ann.0)
         .send()
         .await
         .expect(StatusCode::NO_CONTENT);
     world.get(&format!("/showtimes/{showtime}/queue")).send().await.expect(StatusCode::OK);
-    line.pass(30).await;
+    queue.pass(30).await;
     let before = commands(&world);
-    line.pass(120).await;
+    queue.pass(120).await;
     assert_eq!(commands(&world), before);
 }
 
 #[tokio::test(start_paused = true)]
 async fn whoever_missed_the_call_joins_again_and_is_next() {
     let (world, showtime) = world().await;
-    let world = world.found_at(ORIGIN);
-    let line = Line { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
+    let world = world.with_public_url(ORIGIN);
+    let queue = TestQueue { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
     ann.open(&path).await.expect(200, "outside");
     ann.submit(&format!("{path}/join"), &[]).await.expect(200, "called");
-    line.pass(124).await;
-    assert!(ann.open(&path).await.expect(200, "missed").says("We’ve kept your place"));
+    queue.pass(124).await;
+    assert!(ann.open(&path).await.expect(200, "missed").contains("We’ve kept your place"));
 
     // Somebody else is inside now, and somebody waits.
-    let bob = line.join().await;
-    assert_eq!(line.state(&bob).await, "called");
-    let cid = line.join().await;
+    let bob = queue.join().await;
+    assert_eq!(queue.state(&bob).await, "called");
+    let cid = queue.join().await;
     ann.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
-    assert!(ann.page.says("You’re next"), "{}", ann.page.html);
+    assert!(ann.page.contains("You’re next"), "{}", ann.page.html);
     world
-        .call("DELETE", &format!("{}/{}", line.entries, bob.1))
+        .call("DELETE", &format!("{}/{}", queue.entries, bob.1))
         .token(&bob.0)
         .send()
         .await
         .expect(StatusCode::NO_CONTENT);
-    line.pass(2).await;
+    queue.pass(2).await;
     ann.open(&path).await.expect(200, "called");
-    assert_eq!(line.state(&cid).await, "waiting");
+    assert_eq!(queue.state(&cid).await, "waiting");
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_line_without_free_seats_stands_still_and_says_so() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let mut venue = support::venue();
     venue["areas"] = json!([]);
-    let showtime = world.showtime_in(venue, narrow()).await;
-    let line = Line { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
+    let showtime = world.showtime_in(venue, single_buyer_sale()).await;
+    let queue = TestQueue { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
     let path = format!("/showtimes/{showtime}");
     let status = async || world.get(&format!("{path}/queue")).send().await.expect(StatusCode::OK);
     let organiser = world.organizer().await;
@@ -193,38 +193,38 @@ async fn a_line_without_free_seats_stands_still_and_says_so() {
     let taken = json!({"seats": rest, "reason": "press"});
     world.post(&format!("{path}/blocks")).token(&organiser).json(taken).send().await.expect(StatusCode::OK);
 
-    let ann = line.join().await;
-    let claim = world.post(&format!("{}/{}/claim", line.entries, ann.1)).token(&ann.0).send().await;
+    let ann = queue.join().await;
+    let claim = world.post(&format!("{}/{}/claim", queue.entries, ann.1)).token(&ann.0).send().await;
     let admission = claim.expect(StatusCode::OK)["admissionToken"].as_str().unwrap().to_owned();
     let mut bob = Browser::new(&world);
     bob.open(&path).await.expect(200, "outside");
     bob.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
     assert_eq!(status().await["waitsForSeats"], false);
     let full = r#"<p class="notice" data-full>The queue is standing still"#;
-    assert!(!bob.page.says(full));
+    assert!(!bob.page.contains(full));
 
     let hold = world.post(&format!("{path}/holds")).token(&admission).key("1").json(json!({"seats": ["Stalls-A-1"]}));
     let hold = hold.send().await.expect(StatusCode::CREATED);
-    line.pass(2).await;
+    queue.pass(2).await;
     assert_eq!(status().await["waitsForSeats"], true);
-    assert!(bob.open(&path).await.expect(200, "waiting").says(full));
+    assert!(bob.open(&path).await.expect(200, "waiting").contains(full));
 
     let order = json!({"holdId": hold["holdId"], "email": "ann@example.org"});
     let order = world.post("/orders").token(&ann.0).key("2").json(order).send().await.expect(StatusCode::CREATED);
     let pay = format!("/orders/{}/payments", order["orderId"].as_str().unwrap());
     let card = json!({"method": {"type": "card", "token": "tok_ok"}});
     world.post(&pay).token(&ann.0).key("3").json(card).send().await.expect(StatusCode::OK);
-    line.pass(4).await;
-    assert!(bob.open(&path).await.expect(200, "returns").says("Sold out"), "he keeps his place");
-    assert!(bob.page.says("You’re next"));
+    queue.pass(4).await;
+    assert!(bob.open(&path).await.expect(200, "returns").contains("Sold out"), "he keeps his place");
+    assert!(bob.page.contains("You’re next"));
     let mut cid = Browser::new(&world);
     cid.open(&path).await.expect(200, "returns");
     cid.submit(&format!("{path}/join"), &[]).await.expect(200, "returns");
-    assert!(cid.page.says("1 ahead of you"));
+    assert!(cid.page.contains("1 ahead of you"));
 
     let release = json!({"seats": ["Circle-A-1"]});
     world.post(&format!("{path}/blocks/release")).token(&organiser).json(release).send().await.expect(StatusCode::OK);
-    line.pass(4).await;
+    queue.pass(4).await;
     bob.open(&path).await.expect(200, "called");
     cid.open(&path).await.expect(200, "waiting");
 }

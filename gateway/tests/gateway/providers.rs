@@ -1,7 +1,7 @@
 //! Payments on the pages of Stripe and Mollie, and their bad moments.
 
-use crate::support::shop::{HOUSE, MINUTE, SECOND, SERVICES, SITE, Shop, TIME_TO_PAY, lines, text};
-use crate::support::{Fault, START, World, config, eur};
+use crate::support::shop::{ORGANISATION, MINUTE, SECOND, SERVICES, SITE, Shop, TIME_TO_PAY, lines, text};
+use crate::support::{InjectedFault, START, World, config, eur};
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::{HeaderMap, Method, StatusCode};
@@ -24,11 +24,11 @@ async fn a_buyer_pays_on_the_page_of_the_provider() {
         assert_eq!(page.return_url, format!("{SITE}/paid/{}/{}", order.id, text(&away["paymentId"])));
         assert!(page.title.starts_with("Hamlet") && page.price == "50.00 EUR", "{page:?}");
         assert!(page.notice_url.is_none_or(|url| url == format!("{SITE}/api/v1/webhooks/payments/main")));
-        assert_eq!((&*shop.story(&order).await, &*shop.seat("A-1")), ("payment open 5000", "held"));
+        assert_eq!((&*shop.transaction_summary(&order).await, &*shop.seat("A-1")), ("payment open 5000", "held"));
 
         assert!(fake.pay(&reference));
-        shop.hear(&fake).await;
-        assert_eq!((&*shop.story(&order).await, &*shop.seat("A-1")), ("payment done 5000", "sold"));
+        shop.deliver_webhooks(&fake).await;
+        assert_eq!((&*shop.transaction_summary(&order).await, &*shop.seat("A-1")), ("payment done 5000", "sold"));
         assert_eq!(shop.pay(&order, "pay").await.expect(StatusCode::OK)["status"], "succeeded");
         shop.pay(&order, "again").await.expect_problem(409, "wrong_order_state");
         assert_eq!(fake.payments().len(), 1);
@@ -49,15 +49,15 @@ async fn a_declined_buyer_tries_again() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let order = shop.order("A-1").await;
-        assert!(fake.decline(&shop.leave(&order).await));
+        assert!(fake.decline(&shop.start_hosted_payment(&order).await));
         shop.pay(&order, "again").await.expect(StatusCode::ACCEPTED);
         assert!(fake.pay(&fake.last_payment()));
-        shop.hear(&fake).await;
+        shop.deliver_webhooks(&fake).await;
         let wanted = match service {
             Service::Stripe => "payment done 5000",
             Service::Mollie => "payment failed 5000, payment done 5000",
         };
-        assert_eq!((&*shop.story(&order).await, fake.kept()), (wanted, 5_000));
+        assert_eq!((&*shop.transaction_summary(&order).await, fake.kept()), (wanted, 5_000));
     }
 }
 
@@ -65,15 +65,15 @@ async fn a_declined_buyer_tries_again() {
 async fn two_tabs_lead_to_one_payment() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
-        let (order, other) = (shop.order("A-1").await, shop.through(shop.world.another_gateway_at(&fake)));
-        let reference = shop.leave(&order).await;
+        let (order, other) = (shop.order("A-1").await, shop.through(shop.world.another_gateway_with_account(&fake)));
+        let reference = shop.start_hosted_payment(&order).await;
         for key in ["pay", "another tab"] {
             let away = other.pay(&order, key).await.expect(StatusCode::ACCEPTED);
             assert_eq!(text(&away["redirectUrl"]), fake.url_of(&reference));
         }
         assert!(fake.pay(&reference));
         other.pay(&order, "a third tab").await.expect_problem(409, "wrong_order_state");
-        assert_eq!((&*shop.story(&order).await, fake.payments().len()), ("payment done 5000", 1));
+        assert_eq!((&*shop.transaction_summary(&order).await, fake.payments().len()), ("payment done 5000", 1));
     }
 }
 
@@ -89,8 +89,8 @@ async fn a_double_click_does_not_end_the_payment_that_the_buyer_was_sent_to() {
             fake.trouble(Trouble::Down, 4);
             shop.pay(&order, "pay").await
         };
-        let (reference, _) = tokio::join!(shop.leave(&order), second);
-        assert_eq!(shop.story(&order).await, "payment open 5000");
+        let (reference, _) = tokio::join!(shop.start_hosted_payment(&order), second);
+        assert_eq!(shop.transaction_summary(&order).await, "payment open 5000");
         assert!(fake.pay(&reference));
         shop.until(&order, "state", "completed").await;
     }
@@ -102,7 +102,7 @@ async fn a_transfer_is_chosen_only_once_the_page_cannot_be_paid() {
         let (shop, fake) = Shop::at(service).await;
         shop.offer_transfers(7).await;
         let order = shop.order("A-1").await;
-        let reference = shop.leave(&order).await;
+        let reference = shop.start_hosted_payment(&order).await;
         if service == Service::Mollie {
             // Mollie does not end a payment by card on request.
             shop.pay_by(&order, "transfer", json!({"type": "transfer"}))
@@ -122,10 +122,10 @@ async fn who_pays_in_two_ways_gets_one_payment_back() {
         shop.offer_transfers(7).await;
         let order = shop.order("A-1").await;
         shop.choose_transfer(&order).await;
-        let reference = shop.leave(&order).await;
+        let reference = shop.start_hosted_payment(&order).await;
         assert!(fake.pay(&reference));
         shop.book(&order, "transfers", json!({"amount": eur(5_000)})).await.expect(StatusCode::OK);
-        shop.hear(&fake).await;
+        shop.deliver_webhooks(&fake).await;
         let view = shop.until(&order, "refunded", eur(5_000)).await;
         assert_eq!((&view["state"], &view["captured"], fake.kept()), (&json!("completed"), &eur(10_000), 0));
     }
@@ -136,17 +136,17 @@ async fn money_after_the_deadline_buys_free_seats_or_goes_back() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let (lucky, late) = (shop.order("A-1").await, shop.order("B-1").await);
-        let references = [shop.leave(&lucky).await, shop.leave(&late).await];
+        let references = [shop.start_hosted_payment(&lucky).await, shop.start_hosted_payment(&late).await];
         assert!(references.iter().all(|reference| fake.pay_later(reference)));
         assert_eq!(shop.pay(&lucky, "pay").await.expect(StatusCode::ACCEPTED)["status"], "pending");
         shop.pay(&lucky, "another tab").await.expect_problem(409, "payment_in_progress");
         shop.until(&late, "state", "expired").await;
-        assert_eq!((&*shop.story(&late).await, &*shop.seat("A-1")), ("payment pending 5000", "available"));
+        assert_eq!((&*shop.transaction_summary(&late).await, &*shop.seat("A-1")), ("payment pending 5000", "available"));
         shop.order("B-1").await;
 
         references.iter().for_each(|reference| fake.settle(reference, true));
-        shop.hear(&fake).await;
-        assert_eq!((&shop.see(&lucky).await["state"], &*shop.seat("A-1")), (&json!("completed"), "sold"));
+        shop.deliver_webhooks(&fake).await;
+        assert_eq!((&shop.get_order(&lucky).await["state"], &*shop.seat("A-1")), (&json!("completed"), "sold"));
         shop.until(&late, "state", "refunded").await;
         assert_eq!((fake.taken(), fake.kept(), &*shop.seat("B-1")), (10_000, 5_000, "held"));
     }
@@ -156,11 +156,11 @@ async fn money_after_the_deadline_buys_free_seats_or_goes_back() {
 async fn stripes_session_is_ended_shortly_before_the_deadline() {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let order = shop.order("A-1").await;
-    let reference = shop.leave(&order).await;
+    let reference = shop.start_hosted_payment(&order).await;
     shop.run(TIME_TO_PAY - 20 * SECOND, SECOND).await;
     assert!(fake.is_open(&reference));
-    shop.until_story(&order, "payment ended 5000").await;
-    assert_eq!((&shop.see(&order).await["state"], fake.pay(&reference)), (&json!("pendingPayment"), false));
+    shop.until_transactions(&order, "payment ended 5000").await;
+    assert_eq!((&shop.get_order(&order).await["state"], fake.pay(&reference)), (&json!("pendingPayment"), false));
     assert_eq!(shop.pay(&order, "pay").await.expect(StatusCode::OK)["status"], "failed");
     shop.until(&order, "state", "expired").await;
     assert!(shop.seat("A-1") == "available" && fake.calls() <= 4, "{} calls", fake.calls());
@@ -170,13 +170,13 @@ async fn stripes_session_is_ended_shortly_before_the_deadline() {
 async fn mollies_page_outlives_the_order_and_is_watched_until_it_ends() {
     let (shop, fake) = Shop::at(Service::Mollie).await;
     let (late, gone) = (shop.order("A-1").await, shop.order("B-1").await);
-    let reference = shop.leave(&late).await;
-    shop.leave(&gone).await;
+    let reference = shop.start_hosted_payment(&late).await;
+    shop.start_hosted_payment(&gone).await;
     shop.until(&late, "state", "expired").await;
     assert!(fake.pay(&reference));
     shop.until(&late, "state", "completed").await;
     shop.run(20 * MINUTE, 10 * SECOND).await;
-    assert_eq!((&*shop.story(&gone).await, &*shop.seat("B-1")), ("payment ended 5000", "available"));
+    assert_eq!((&*shop.transaction_summary(&gone).await, &*shop.seat("B-1")), ("payment ended 5000", "available"));
     assert!(fake.calls() < 60, "{} calls", fake.calls());
 }
 
@@ -185,19 +185,19 @@ async fn who_cancels_while_paying_gets_the_money_back() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let order = shop.order("A-1").await;
-        assert!(fake.pay(&shop.leave(&order).await));
+        assert!(fake.pay(&shop.start_hosted_payment(&order).await));
         shop.cancel(&order).await;
         shop.until(&order, "state", "refunded").await;
         assert_eq!((fake.taken(), fake.kept(), &*shop.seat("A-1")), (5_000, 0, "available"));
 
         // The other way round, Stripe's page takes no more money, and Mollie's does.
         let order = shop.order("B-1").await;
-        let reference = shop.leave(&order).await;
+        let reference = shop.start_hosted_payment(&order).await;
         shop.cancel(&order).await;
         shop.run(SECOND, SECOND).await;
         let has_paid = fake.pay(&reference);
         assert_eq!(has_paid, service == Service::Mollie);
-        shop.hear(&fake).await;
+        shop.deliver_webhooks(&fake).await;
         shop.until(&order, "state", if has_paid { "refunded" } else { "canceled" }).await;
         assert_eq!((fake.kept(), &*shop.seat("B-1")), (0, "available"));
     }
@@ -208,7 +208,7 @@ async fn after_the_sale_has_closed_only_money_in_time_buys_seats() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let (prompt, late) = (shop.order("A-1").await, shop.order("B-1").await);
-        let reference = shop.leave(&late).await;
+        let reference = shop.start_hosted_payment(&late).await;
         assert!(fake.pay_later(&reference));
         let close = format!("/showtimes/{}/queue/close", shop.showtime);
         assert!(shop.staff("POST", &close, Value::Null).await.status.is_success());
@@ -225,11 +225,11 @@ async fn a_buyer_is_back_before_the_notice() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let order = shop.order("A-1").await;
-        assert!(fake.pay(&shop.leave(&order).await));
+        assert!(fake.pay(&shop.start_hosted_payment(&order).await));
         let paid = shop.pay(&order, "pay").await.expect(StatusCode::OK);
         assert_eq!((&paid["status"], &paid["order"]["state"]), (&json!("succeeded"), &json!("completed")));
-        shop.hear(&fake).await;
-        assert_eq!(shop.story(&order).await, "payment done 5000");
+        shop.deliver_webhooks(&fake).await;
+        assert_eq!(shop.transaction_summary(&order).await, "payment done 5000");
     }
 }
 
@@ -238,13 +238,13 @@ async fn a_payment_is_found_without_its_buyer_and_without_a_notice() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let (early, late) = (shop.order("A-1").await, shop.order("B-1").await);
-        assert!(fake.pay(&shop.leave(&early).await));
-        let reference = shop.leave(&late).await;
+        assert!(fake.pay(&shop.start_hosted_payment(&early).await));
+        let reference = shop.start_hosted_payment(&late).await;
         shop.run(TIME_TO_PAY - 20 * SECOND, SECOND).await;
-        assert_eq!(shop.see(&early).await["state"], "completed");
+        assert_eq!(shop.get_order(&early).await["state"], "completed");
         assert!(fake.pay(&reference));
         shop.run(19 * SECOND, SECOND).await;
-        assert_eq!(shop.see(&late).await["state"], "completed", "before its seat comes free");
+        assert_eq!(shop.get_order(&late).await["state"], "completed", "before its seat comes free");
     }
 }
 
@@ -258,23 +258,23 @@ async fn a_gateway_dies_before_it_has_sent_the_buyer_away() {
             fake.trouble(Trouble::Slow(SECOND), 1);
             let dies = async {
                 tokio::time::sleep(SECOND / 2).await;
-                *shop.world.cluster.fault.lock() = Some((0, Fault::TooLarge));
+                *shop.world.cluster.injected_fault.lock() = Some((0, InjectedFault::TooLarge));
             };
             let (answer, ()) = tokio::join!(shop.pay(order, "pay"), dies);
             assert!(!answer.status.is_success());
         }
         shop.stop_reconciling();
-        let (other, made) = (shop.through(shop.world.another_gateway_at(&fake)), fake.payments());
+        let (other, made) = (shop.through(shop.world.another_gateway_with_account(&fake)), fake.payments());
         assert_eq!(made.len(), 2);
 
         other.run(2 * SECOND, SECOND).await;
         assert_eq!(other.buy(&fake, &same).await, made[0], "the same key leads to the same page");
         other.pay(&fresh, "again").await.expect_problem(409, "payment_in_progress");
-        other.until_story(&fresh, "payment ended 5000").await;
+        other.until_transactions(&fresh, "payment ended 5000").await;
         other.pay(&fresh, "again").await.expect(StatusCode::ACCEPTED);
         assert!(fake.pay(&fake.last_payment()));
-        other.hear(&fake).await;
-        assert_eq!((&other.see(&fresh).await["state"], fake.taken()), (&json!("completed"), 10_000));
+        other.deliver_webhooks(&fake).await;
+        assert_eq!((&other.get_order(&fresh).await["state"], fake.taken()), (&json!("completed"), 10_000));
     }
 }
 
@@ -283,20 +283,20 @@ async fn a_provider_is_down_for_ten_minutes() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let (paid, unpaid) = (shop.order("A-1").await, shop.order("B-1").await);
-        assert!(fake.pay(&shop.leave(&paid).await));
+        assert!(fake.pay(&shop.start_hosted_payment(&paid).await));
         fake.trouble(Trouble::Down, u32::MAX);
         shop.pay(&unpaid, "pay").await.expect_problem(503, "provider_unavailable");
         shop.deliver("main", &fake.take_notices()[0]).await.expect_problem(503, "provider_unavailable");
         shop.run(10 * MINUTE, 4 * SECOND).await;
         assert_eq!(
-            (&shop.see(&paid).await["state"], &*shop.story(&paid).await),
+            (&shop.get_order(&paid).await["state"], &*shop.transaction_summary(&paid).await),
             (&json!("expired"), "payment open 5000")
         );
         assert!(fake.calls() < 100 && shop.count(&["provider_errors", "silent"]).await > 0, "{} calls", fake.calls());
 
         fake.recover();
         shop.until(&paid, "state", "completed").await;
-        assert_eq!((&shop.see(&unpaid).await["state"], fake.kept()), (&json!("expired"), 5_000));
+        assert_eq!((&shop.get_order(&unpaid).await["state"], fake.kept()), (&json!("expired"), 5_000));
     }
 }
 
@@ -338,7 +338,7 @@ async fn a_slow_provider_has_all_the_time_that_a_request_waits() {
         for seat in ["A-1", "B-1"] {
             let order = shop.order(seat).await;
             fake.trouble(Trouble::Slow(14 * SECOND), 1);
-            tokio::join!(shop.leave(&order), shop.run(16 * SECOND, SECOND));
+            tokio::join!(shop.start_hosted_payment(&order), shop.run(16 * SECOND, SECOND));
         }
     }
 }
@@ -349,10 +349,10 @@ async fn another_amount_or_currency_buys_nothing_and_goes_back() {
         let (shop, fake) = Shop::at(service).await;
         for (seat, amount, currency) in [("A-1", 4_999, "EUR"), ("A-2", 5_001, "EUR"), ("A-3", 5_000, "USD")] {
             let order = shop.order(seat).await;
-            assert!(fake.pay_other(&shop.leave(&order).await, amount, currency));
-            shop.hear(&fake).await;
-            shop.until_story(&order, &format!("payment done {amount}, refund done {amount}")).await;
-            assert_eq!((&shop.see(&order).await["state"], fake.kept()), (&json!("pendingPayment"), 0));
+            assert!(fake.pay_other(&shop.start_hosted_payment(&order).await, amount, currency));
+            shop.deliver_webhooks(&fake).await;
+            shop.until_transactions(&order, &format!("payment done {amount}, refund done {amount}")).await;
+            assert_eq!((&shop.get_order(&order).await["state"], fake.kept()), (&json!("pendingPayment"), 0));
             shop.pay(&order, "again").await.expect(StatusCode::ACCEPTED);
         }
     }
@@ -362,7 +362,7 @@ async fn another_amount_or_currency_buys_nothing_and_goes_back() {
 async fn a_notice_of_stripe_that_is_forged_old_or_for_another_account_is_refused() {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let order = shop.order("A-1").await;
-    assert!(fake.pay(&shop.leave(&order).await));
+    assert!(fake.pay(&shop.start_hosted_payment(&order).await));
     let (real, calls) = (fake.take_notices().remove(0), fake.calls());
     let stranger = shop.world.fake(Service::Stripe, "https://pay.example");
     let wrong = [
@@ -376,7 +376,7 @@ async fn a_notice_of_stripe_that_is_forged_old_or_for_another_account_is_refused
         shop.deliver("main", notice).await.expect_problem(400, "invalid_notice");
     }
     shop.deliver("other", &real).await.expect_problem(404, "not_found");
-    assert_eq!((&*shop.story(&order).await, fake.calls()), ("payment open 5000", calls));
+    assert_eq!((&*shop.transaction_summary(&order).await, fake.calls()), ("payment open 5000", calls));
 }
 
 #[tokio::test(start_paused = true)]
@@ -384,7 +384,7 @@ async fn a_notice_is_not_believed_and_may_be_repeated() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let order = shop.order("A-1").await;
-        let reference = shop.leave(&order).await;
+        let reference = shop.start_hosted_payment(&order).await;
         let claim = |id: &str| match service {
             Service::Mollie => Sent { headers: Vec::new(), body: format!("id={id}&status=paid").into_bytes() },
             Service::Stripe => {
@@ -396,7 +396,7 @@ async fn a_notice_is_not_believed_and_may_be_repeated() {
         for id in [&reference, "tr_of_another_shop"] {
             shop.deliver("main", &claim(id)).await.expect(StatusCode::NO_CONTENT);
         }
-        assert_eq!(shop.story(&order).await, "payment open 5000");
+        assert_eq!(shop.transaction_summary(&order).await, "payment open 5000");
 
         assert!(fake.pay(&reference));
         let (notice, calls) = (fake.take_notices().remove(0), fake.calls());
@@ -404,7 +404,7 @@ async fn a_notice_is_not_believed_and_may_be_repeated() {
             answer.expect(StatusCode::NO_CONTENT);
         }
         assert_eq!(
-            (&*shop.story(&order).await, &shop.see(&order).await["captured"]),
+            (&*shop.transaction_summary(&order).await, &shop.get_order(&order).await["captured"]),
             ("payment done 5000", &eur(5_000))
         );
         assert!(fake.calls() <= calls + 3, "{} calls", fake.calls() - calls);
@@ -422,9 +422,9 @@ async fn stripe_is_not_asked_for_less_than_it_takes() {
 }
 
 /// Carries each call to the fake that has its address.
-struct Both(Fake, Fake);
+struct RoutingTransport(Fake, Fake);
 
-impl Transport for Both {
+impl Transport for RoutingTransport {
     fn send(
         &self,
         method: Method,
@@ -444,19 +444,19 @@ async fn each_house_has_its_account_and_no_secret_reaches_the_cluster() {
     let mollie = world.fake(Service::Mollie, "https://mollie.example");
     let id = world.gateway.organizer_token("Opera").await.unwrap().organisation;
     let file = format!("{}{}organisations = [\"{id}\"]\n", stripe.settings("main"), mollie.settings("opera"));
-    let transport: Arc<dyn Transport> = Arc::new(Both(stripe.clone(), mollie.clone()));
+    let transport: Arc<dyn Transport> = Arc::new(RoutingTransport(stripe.clone(), mollie.clone()));
     let accounts = settings::read(&file, &transport).unwrap();
-    let gateway = || world.another_gateway_that(|gateway| gateway.with_accounts(accounts.clone()).unwrap());
-    let (theatre, opera) = (Shop::open(gateway(), HOUSE).await, Shop::open(gateway(), "Opera").await);
+    let gateway = || world.another_gateway_configured(|gateway| gateway.with_accounts(accounts.clone()).unwrap());
+    let (theatre, opera) = (Shop::open(gateway(), ORGANISATION).await, Shop::open(gateway(), "Opera").await);
 
     let (play, aria) = (theatre.order("A-1").await, opera.order("A-1").await);
     let session = theatre.buy(&stripe, &play).await;
-    let reference = opera.leave(&aria).await;
+    let reference = opera.start_hosted_payment(&aria).await;
     assert!(mollie.pay(&reference));
     // An account speaks only for its own payments.
     let event = json!({"type": "checkout.session.completed", "data": {"object": {"id": reference}}});
     opera.deliver("main", &stripe.signed(event.to_string().as_bytes(), START)).await.expect(StatusCode::NO_CONTENT);
-    assert_eq!(opera.story(&aria).await, "payment open 5000");
+    assert_eq!(opera.transaction_summary(&aria).await, "payment open 5000");
     opera.deliver("opera", &mollie.take_notices()[0]).await.expect(StatusCode::NO_CONTENT);
     opera.refund(&aria, json!({})).await;
     opera.until(&aria, "state", "refunded").await;
@@ -474,7 +474,7 @@ async fn a_provider_with_a_page_takes_no_test_card() {
         let (order, commands) = (shop.order("A-1").await, shop.world.cluster.commands.load(Ordering::SeqCst));
         let answer = shop.pay_by(&order, "token", json!({"type": "card", "token": "tok_ok"})).await;
         assert_eq!((&*answer.code(), shop.world.cluster.commands.load(Ordering::SeqCst)), ("unknown_card", commands));
-        let reference = shop.leave(&order).await;
+        let reference = shop.start_hosted_payment(&order).await;
         let sandbox = shop.world.post(&format!("/sandbox/payments/{reference}")).json(json!({"action": "pay"}));
         sandbox.send().await.expect_problem(404, "not_found");
         assert_eq!(fake.taken(), 0);
@@ -490,6 +490,6 @@ async fn a_time_limit_that_leaves_a_provider_no_time_is_refused_at_start() {
     };
     assert_eq!((start(2 * SECOND).as_deref(), start(3 * SECOND)), (Some("invalid_request_timeout"), None));
     for request_timeout in [3 * SECOND, 20 * SECOND, 10 * MINUTE] {
-        assert!(GatewayConfig { request_timeout, ..config() }.provider_patience() < request_timeout);
+        assert!(GatewayConfig { request_timeout, ..config() }.provider_timeout() < request_timeout);
     }
 }

@@ -21,9 +21,9 @@ async fn joined<'a>(world: &'a World, path: &str) -> Browser<'a> {
 }
 
 /// Lets time pass in short steps, so that the timers of the gateway run in between.
-pub(crate) async fn live_through(world: &World, secs: u64) {
+pub(crate) async fn advance_in_steps(world: &World, secs: u64) {
     for _ in 0..secs.div_ceil(4) {
-        world.pass(Duration::from_secs(4)).await;
+        world.advance(Duration::from_secs(4)).await;
     }
 }
 
@@ -37,21 +37,21 @@ async fn buy(browser: &mut Browser<'_>, path: &str) {
 
 #[tokio::test(start_paused = true)]
 async fn where_nobody_waits_one_press_leads_to_the_seats() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let path = sale(&world, 1).await;
     let mut ann = Browser::new(&world);
-    assert!(ann.open(&path).await.says("name=\"enter\" value=\"1\">Choose seats"), "{}", ann.page.html);
+    assert!(ann.open(&path).await.contains("name=\"enter\" value=\"1\">Choose seats"), "{}", ann.page.html);
     ann.submit(&format!("{path}/join"), &[("enter", "1")]).await.expect(200, "seats");
     // There is no room for the next one, and the button does not promise any.
-    world.pass(Duration::from_secs(5)).await;
+    world.advance(Duration::from_secs(5)).await;
     let mut bob = Browser::new(&world);
-    assert!(bob.open(&path).await.says(">Join the queue<"), "{}", bob.page.html);
+    assert!(bob.open(&path).await.contains(">Join the queue<"), "{}", bob.page.html);
     bob.submit(&format!("{path}/join"), &[("enter", "1")]).await.expect(200, "waiting");
 }
 
 #[tokio::test(start_paused = true)]
 async fn every_page_says_where_i_stand_and_when_it_is_my_turn() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let (path, other) = (sale(&world, 1).await, sale(&world, 1).await);
     let mut ann = joined(&world, &path).await;
     let (mut bob, mut cem) = (joined(&world, &path).await, joined(&world, &path).await);
@@ -62,46 +62,46 @@ async fn every_page_says_where_i_stand_and_when_it_is_my_turn() {
         assert!(html.contains("Your place: <b class=\"num\">3</b>") && html.contains("data-before>1<"), "{html}");
     }
     // The page of the queue says it itself.
-    assert!(!cem.open(&path).await.says("data-turn="));
+    assert!(!cem.open(&path).await.contains("data-turn="));
 
     buy(&mut ann, &path).await;
-    assert!(!ann.page.says("data-turn=") && !ann.cookies.contains_key("__Host-queues"));
-    world.pass(Duration::from_secs(20)).await;
+    assert!(!ann.page.contains("data-turn=") && !ann.cookies.contains_key("__Host-queues"));
+    world.advance(Duration::from_secs(20)).await;
     for page in pages {
         let html = &bob.open(page).await.html;
         assert!(html.contains("It’s your turn: <strong class=\"num\" data-left=\"1"), "{html}");
     }
     bob.open("/").await;
     bob.submit(&format!("{path}/claim"), &[]).await.expect(200, "seats");
-    assert!(bob.open("/").await.says("10:00</strong> left to choose seats"), "{}", bob.page.html);
+    assert!(bob.open("/").await.contains("10:00</strong> left to choose seats"), "{}", bob.page.html);
 
     // That a turn has ended is said once.
-    live_through(&world, 601).await;
-    assert!(bob.open("/").await.says("Your turn has ended"), "{}", bob.page.html);
-    assert!(!bob.open("/").await.says("data-turn="));
+    advance_in_steps(&world, 601).await;
+    assert!(bob.open("/").await.contains("Your turn has ended"), "{}", bob.page.html);
+    assert!(!bob.open("/").await.contains("data-turn="));
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_banner_costs_the_cluster_nothing_and_no_page_waits_for_it() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let path = sale(&world, 1).await;
     joined(&world, &path).await;
     let mut bob = joined(&world, &path).await;
     bob.open("/turns").await;
     let before = world.cluster.queries.load(Ordering::SeqCst);
     for _ in 0..50 {
-        assert!(bob.open("/turns").await.says("data-turn=\"waiting\""));
+        assert!(bob.open("/turns").await.contains("data-turn=\"waiting\""));
     }
     assert_eq!(world.cluster.queries.load(Ordering::SeqCst), before);
 
     world.cluster.down.store(true, Ordering::SeqCst);
-    world.pass(Duration::from_secs(90)).await;
+    world.advance(Duration::from_secs(90)).await;
     let began = tokio::time::Instant::now();
-    assert!(bob.open("/turns").await.says("data-turn=\"unknown\""), "{}", bob.page.html);
+    assert!(bob.open("/turns").await.contains("data-turn=\"unknown\""), "{}", bob.page.html);
     assert!(began.elapsed() < Duration::from_secs(1));
     world.cluster.down.store(false, Ordering::SeqCst);
-    world.pass(Duration::from_secs(30)).await;
-    assert!(bob.open("/turns").await.says("data-turn=\"waiting\""), "{}", bob.page.html);
+    world.advance(Duration::from_secs(30)).await;
+    assert!(bob.open("/turns").await.contains("data-turn=\"waiting\""), "{}", bob.page.html);
 }
 
 /// The two ends of the wait that the page names, in minutes.
@@ -114,59 +114,59 @@ fn minutes(browser: &Browser<'_>) -> (u64, u64) {
 
 #[tokio::test(start_paused = true)]
 async fn the_wait_counts_the_room_from_the_start_and_then_follows_what_happens() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let path = sale(&world, 2).await;
     let mut crowd = Vec::new();
     for _ in 0..22 {
         crowd.push(joined(&world, &path).await);
-        world.pass(Duration::from_millis(200)).await;
+        world.advance(Duration::from_millis(200)).await;
     }
     let mut last = crowd.pop().unwrap();
     // Two came in at once, but the other twenty have to wait for them.
-    world.pass(Duration::from_secs(5)).await;
+    world.advance(Duration::from_secs(5)).await;
     last.open(&path).await;
     assert_eq!(minutes(&last), (32, 50));
 
     // They are quick: one leaves every half a minute, so the last twelve take about six minutes.
     for browser in crowd.iter_mut().take(8) {
-        world.pass(Duration::from_secs(30)).await;
-        if browser.open(&path).await.stand() == "called" {
+        world.advance(Duration::from_secs(30)).await;
+        if browser.open(&path).await.kind() == "called" {
             browser.submit(&format!("{path}/claim"), &[]).await;
         }
         buy(browser, &path).await;
     }
     for browser in crowd.iter_mut().skip(8).take(2) {
-        world.pass(Duration::from_secs(2)).await;
+        world.advance(Duration::from_secs(2)).await;
         browser.open(&path).await.expect(200, "called");
         browser.submit(&format!("{path}/claim"), &[]).await;
     }
     last.open(&path).await;
-    assert!(last.page.says("only 2 people can choose seats at a time"), "{}", last.page.html);
+    assert!(last.page.contains("only 2 people can choose seats at a time"), "{}", last.page.html);
     let (from, to) = minutes(&last);
     assert!(from <= 6 && (6..=8).contains(&to), "{from} to {to}");
 
     // Then nobody does.
-    world.pass(Duration::from_secs(180)).await;
-    assert!(last.open(&path).await.says("The queue <strong>isn’t moving</strong>"), "{}", last.page.html);
+    world.advance(Duration::from_secs(180)).await;
+    assert!(last.open(&path).await.contains("The queue <strong>isn’t moving</strong>"), "{}", last.page.html);
     assert!(minutes(&last).0 > to);
 }
 
 #[tokio::test(start_paused = true)]
 async fn whoever_was_inside_is_not_told_that_they_missed_their_turn() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let path = sale(&world, 1).await;
     let (mut ann, mut bob) = (joined(&world, &path).await, joined(&world, &path).await);
-    live_through(&world, 730).await;
-    assert!(bob.open(&path).await.expect(200, "missed").says("You didn’t start in time"), "{}", bob.page.html);
+    advance_in_steps(&world, 730).await;
+    assert!(bob.open(&path).await.expect(200, "missed").contains("You didn’t start in time"), "{}", bob.page.html);
     let page = ann.open(&path).await.expect(200, "missed");
-    assert!(page.says("<h1>Your time to choose ran out") && page.says("Nobody is waiting"), "{}", page.html);
-    assert!(!page.says("the next person"));
+    assert!(page.contains("<h1>Your time to choose ran out") && page.contains("Nobody is waiting"), "{}", page.html);
+    assert!(!page.contains("the next person"));
     ann.submit(&format!("{path}/join"), &[("enter", "1")]).await.expect(200, "seats");
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_link_to_a_place_is_short_and_ends_after_the_show() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let path = sale(&world, 1).await;
     joined(&world, &path).await;
     let link = joined(&world, &path).await.page.link(&format!("{ORIGIN}/place/"));
@@ -183,26 +183,26 @@ async fn the_link_to_a_place_is_short_and_ends_after_the_show() {
     }
     phone.open(link).await.expect(200, "place");
     phone.submit(link, &[]).await.expect(200, "waiting");
-    assert!(phone.open("/").await.says("data-turn=\"waiting\""), "{}", phone.page.html);
+    assert!(phone.open("/").await.contains("data-turn=\"waiting\""), "{}", phone.page.html);
     world.jump(Duration::from_secs(40 * 24 * 60 * 60));
     assert_eq!(Browser::new(&world).open(link).await.status, 410);
 }
 
 #[tokio::test(start_paused = true)]
 async fn before_a_draw_the_time_has_its_zone_and_no_number_looks_like_a_place() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let mut venue = crate::support::venue();
     (venue["timeZone"], venue["city"]) = (json!("Europe/Vienna"), json!("Vienna"));
     let draw = json!({"method": "draw", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-21T09:00:00Z"});
     let path = format!("/showtimes/{}", world.showtime_in(venue, draw).await);
     let mut ann = joined(&world, &path).await;
     let time = "<time datetime=\"2026-11-21T10:00+01:00\" data-local=\"({time} your time)\">Vienna time</time>";
-    assert!(ann.page.expect(200, "before").says(time), "{}", ann.page.html);
-    assert!(ann.page.says("<h1>Tickets go on sale on Saturday 21 November at 10:00</h1>"));
+    assert!(ann.page.expect(200, "before").contains(time), "{}", ann.page.html);
+    assert!(ann.page.contains("<h1>Tickets go on sale on Saturday 21 November at 10:00</h1>"));
     // Without a public random number, the page does not claim that nobody can cheat.
-    assert!(ann.page.says("you do have to trust whoever runs the sale"));
+    assert!(ann.page.contains("you do have to trust whoever runs the sale"));
     for page in [path.clone(), format!("{path}/draw")] {
         let page = ann.open(&page).await;
-        assert!(page.says("Your draw ticket (not your place)") && !page.says("class=\"figure\""), "{}", page.html);
+        assert!(page.contains("Your draw ticket (not your place)") && !page.contains("class=\"figure\""), "{}", page.html);
     }
 }

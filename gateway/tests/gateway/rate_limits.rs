@@ -20,7 +20,7 @@ async fn metrics(world: &World) -> String {
 
 #[tokio::test(start_paused = true)]
 async fn an_address_that_asks_too_much_is_refused_and_the_others_are_not() {
-    let world = World::new().limited(60, &[]);
+    let world = World::new().with_rate_limit(60, &[]);
     let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
     let status = format!("/showtimes/{showtime}/queue");
     let seen = world.get(&status).from(SCHOOL).send().await;
@@ -64,7 +64,7 @@ async fn an_address_that_asks_too_much_is_refused_and_the_others_are_not() {
 
 #[tokio::test(start_paused = true)]
 async fn behind_a_proxy_that_was_named_each_has_a_limit_and_behind_others_all_have_one() {
-    let world = World::new().limited(20, &["10.0.0.0/8", "::1"]);
+    let world = World::new().with_rate_limit(20, &["10.0.0.0/8", "::1"]);
     let ask = async |peer: &str, header: &str, name: &str| {
         world.post("/auth/guest").header(header, name).from(peer).send().await.status.as_u16()
     };
@@ -98,7 +98,7 @@ async fn there_is_no_limit_until_proxies_are_named() {
 
 #[tokio::test]
 async fn the_address_is_that_of_the_connection() {
-    let world = World::new().limited(20, &[]);
+    let world = World::new().with_rate_limit(20, &[]);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     let serving = tokio::spawn(serve(listener, world.gateway.clone(), std::future::pending()));
@@ -135,7 +135,7 @@ async fn a_crowd_that_a_gateway_turns_away_comes_back_bit_by_bit() {
 async fn cookies_of_a_crowd_are_not_all_renewed_at_once() {
     let pooled = GatewayConfig { heavy_work: HeavyWork::Pool(1), ..support::config() };
     // Below level 3, cookies are signed with RSA in the pool. Ed25519 signatures are cheap, and never wait.
-    let world = World::at_level(2).another_gateway_with(pooled).found_at(ORIGIN);
+    let world = World::at_level(2).another_gateway_with(pooled).with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
     let mut ann = Browser::new(&world);
     ann.open(&format!("/showtimes/{showtime}")).await;

@@ -19,7 +19,7 @@ struct Bank {
     charged: Mutex<BTreeMap<PaymentId, i64>>,
     returned: Mutex<BTreeMap<PaymentId, i64>>,
     /// The number of requests for refunds.
-    asked: AtomicU64,
+    refund_requests: AtomicU64,
     seconds: AtomicU64,
     is_silent: AtomicBool,
     /// The next refund fails.
@@ -28,7 +28,7 @@ struct Bank {
 }
 
 impl Bank {
-    fn kept(&self) -> i64 {
+    fn balance(&self) -> i64 {
         self.charged.lock().values().sum::<i64>() - self.returned.lock().values().sum::<i64>()
     }
 }
@@ -53,7 +53,7 @@ impl PaymentProvider for Bank {
 
     fn refund<'a>(&'a self, refund: Refund<'a>) -> BoxFuture<'a, Result<PaymentOutcome, RefundError>> {
         Box::pin(async move {
-            self.asked.fetch_add(1, Ordering::SeqCst);
+            self.refund_requests.fetch_add(1, Ordering::SeqCst);
             if self.declines.swap(false, Ordering::SeqCst) {
                 return Ok(PaymentOutcome::Failed);
             }
@@ -75,29 +75,29 @@ impl PaymentProvider for Bank {
 }
 
 /// A venue on sale through a gateway with this bank, which settles payments.
-struct Till {
+struct PaymentFixture {
     world: World,
     showtime: String,
     ann: String,
     organizer: String,
 }
 
-impl Till {
+impl PaymentFixture {
     async fn new(bank: &Arc<Bank>) -> Self {
         Self::of(World::new(), bank).await
     }
 
     async fn of(world: World, bank: &Arc<Bank>) -> Self {
-        let world = world.another_gateway_through(bank.clone());
+        let world = world.another_gateway_with_provider(bank.clone());
         let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "paymentSeconds": 60});
         let showtime = world.showtime(sale).await;
         let (ann, organizer) = (world.guest().await, world.organizer().await);
-        let till = Self { world, showtime, ann, organizer };
-        till.look_after_money();
-        till
+        let fixture = Self { world, showtime, ann, organizer };
+        fixture.start_reconciler();
+        fixture
     }
 
-    fn look_after_money(&self) {
+    fn start_reconciler(&self) {
         let gateway = self.world.gateway.clone();
         tokio::spawn(async move { gateway.look_after_money().await });
     }
@@ -112,7 +112,7 @@ impl Till {
         format!("/orders/{}", order.expect(StatusCode::CREATED)["orderId"].as_str().unwrap())
     }
 
-    async fn pay(&self, order: &str) -> support::Answer {
+    async fn pay(&self, order: &str) -> support::TestResponse {
         let body = json!({"method": {"type": "card", "token": "tok_bank"}});
         self.world.post(&format!("{order}/payments")).token(&self.ann).key(order).json(body).send().await
     }
@@ -123,196 +123,196 @@ impl Till {
         order
     }
 
-    async fn refund(&self, order: &str, body: Value) -> support::Answer {
+    async fn refund(&self, order: &str, body: Value) -> support::TestResponse {
         let key = body.to_string();
         self.world.post(&format!("{order}/refunds")).token(&self.organizer).key(&key).json(body).send().await
     }
 
-    async fn see(&self, order: &str) -> Value {
+    async fn get_order(&self, order: &str) -> Value {
         self.world.get(order).token(&self.ann).send().await.expect(StatusCode::OK)
     }
 
     /// Waits until the order fulfils a condition.
     async fn until(&self, order: &str, is_so: impl Fn(&Value) -> bool) -> Value {
         for _ in 0..200 {
-            let view = self.see(order).await;
+            let view = self.get_order(order).await;
             if is_so(&view) {
                 return view;
             }
-            self.world.pass(Duration::from_secs(1)).await;
+            self.world.advance(Duration::from_secs(1)).await;
         }
-        panic!("it stays {}", self.see(order).await);
+        panic!("it stays {}", self.get_order(order).await);
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_refund_pays_the_buyer_once() {
     let bank = Arc::new(Bank::default());
-    let till = Till::new(&bank).await;
+    let fixture = PaymentFixture::new(&bank).await;
     // Another gateway settles the same payments, and the bank's first answers get lost.
-    let other = till.world.another_gateway_through(bank.clone()).gateway;
+    let other = fixture.world.another_gateway_with_provider(bank.clone()).gateway;
     tokio::spawn(async move { other.look_after_money().await });
-    let order = till.bought(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
+    let order = fixture.bought(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;
     bank.is_silent.store(true, Ordering::SeqCst);
     let answer =
-        till.refund(&order, json!({"seats": ["Stalls-A-2"], "reason": "ill"})).await.expect(StatusCode::ACCEPTED);
+        fixture.refund(&order, json!({"seats": ["Stalls-A-2"], "reason": "ill"})).await.expect(StatusCode::ACCEPTED);
     assert_eq!((&answer["refundDue"], &answer["refunded"]), (&eur(5_000), &eur(0)), "the provider has not said so yet");
     assert_eq!(answer["paidBackBy"], "provider");
-    while bank.asked.load(Ordering::SeqCst) < 3 {
-        till.world.pass(Duration::from_secs(1)).await;
+    while bank.refund_requests.load(Ordering::SeqCst) < 3 {
+        fixture.world.advance(Duration::from_secs(1)).await;
     }
-    assert_eq!(till.see(&order).await["refundDue"], eur(5_000));
+    assert_eq!(fixture.get_order(&order).await["refundDue"], eur(5_000));
     bank.is_silent.store(false, Ordering::SeqCst);
-    let view = till.until(&order, |order| order["refunded"] == eur(5_000)).await;
+    let view = fixture.until(&order, |order| order["refunded"] == eur(5_000)).await;
     assert_eq!((&view["refundDue"], &view["state"]), (&eur(0), &json!("completed")));
     assert_eq!(bank.returned.lock().values().copied().collect::<Vec<_>>(), [5_000]);
 
     // A refund that fails is retried under another id.
     bank.declines.store(true, Ordering::SeqCst);
-    till.refund(&order, json!({"reason": "rain"})).await.expect(StatusCode::ACCEPTED);
-    till.until(&order, |order| order["state"] == "refunded").await;
-    assert_eq!(bank.kept(), 0);
-    till.world.cluster.audit();
+    fixture.refund(&order, json!({"reason": "rain"})).await.expect(StatusCode::ACCEPTED);
+    fixture.until(&order, |order| order["state"] == "refunded").await;
+    assert_eq!(bank.balance(), 0);
+    fixture.world.cluster.audit();
 }
 
 #[tokio::test(start_paused = true)]
 async fn money_goes_back_with_the_seats_kept() {
     let bank = Arc::new(Bank::default());
-    let till = Till::new(&bank).await;
-    let order = till.bought(json!({"area": "Standing", "quantity": 3})).await;
+    let fixture = PaymentFixture::new(&bank).await;
+    let order = fixture.bought(json!({"area": "Standing", "quantity": 3})).await;
     let passes = async || {
         let path = format!("{order}/passes");
-        let passes = till.world.get(&path).token(&till.ann).send().await.expect(StatusCode::OK)["items"].clone();
+        let passes = fixture.world.get(&path).token(&fixture.ann).send().await.expect(StatusCode::OK)["items"].clone();
         passes.as_array().unwrap().iter().map(|pass| pass["state"].as_str().unwrap().to_owned()).collect::<Vec<_>>()
     };
-    let total = till.see(&order).await["total"]["amount"].as_i64().unwrap();
+    let total = fixture.get_order(&order).await["total"]["amount"].as_i64().unwrap();
 
     // One of three standing places.
     let one = json!({"places": {"area": "Standing", "quantity": 1}, "reason": "ill"});
-    till.refund(&order, one).await.expect(StatusCode::ACCEPTED);
-    till.until(&order, |order| order["refunded"] == eur(total / 3)).await;
+    fixture.refund(&order, one).await.expect(StatusCode::ACCEPTED);
+    fixture.until(&order, |order| order["refunded"] == eur(total / 3)).await;
     assert_eq!(passes().await, ["valid", "valid", "void"]);
 
     // An amount as compensation, and the price of a place that the buyer keeps.
-    till.refund(&order, json!({"amount": eur(100), "reason": "late"})).await.expect(StatusCode::ACCEPTED);
+    fixture.refund(&order, json!({"amount": eur(100), "reason": "late"})).await.expect(StatusCode::ACCEPTED);
     let kept = json!({"places": {"area": "Standing", "quantity": 1}, "keepSeats": true, "reason": "rain"});
-    till.refund(&order, kept).await.expect(StatusCode::ACCEPTED);
-    let view = till.until(&order, |order| order["refunded"] == eur(total * 2 / 3 + 100)).await;
+    fixture.refund(&order, kept).await.expect(StatusCode::ACCEPTED);
+    let view = fixture.until(&order, |order| order["refunded"] == eur(total * 2 / 3 + 100)).await;
     assert_eq!((&view["state"], &view["areas"][0]["quantity"]), (&json!("completed"), &json!(2)));
     assert_eq!(passes().await, ["valid", "valid", "void"]);
 
     // Refunds never exceed what was paid.
-    let much = till.refund(&order, json!({"amount": eur(total / 3 - 99), "reason": "more"})).await;
+    let much = fixture.refund(&order, json!({"amount": eur(total / 3 - 99), "reason": "more"})).await;
     assert_eq!(much.expect_problem(422, "more_than_due")["due"], total / 3 - 100);
     let usd = json!({"amount": {"amount": 1, "currency": "USD"}, "reason": "?"});
-    till.refund(&order, usd).await.expect_problem(422, "out_of_bounds");
+    fixture.refund(&order, usd).await.expect_problem(422, "out_of_bounds");
     let both = json!({"amount": eur(1), "seats": ["Stalls-A-1"], "reason": "?"});
-    till.refund(&order, both).await.expect_problem(400, "malformed_request");
+    fixture.refund(&order, both).await.expect_problem(400, "malformed_request");
     let unclear = json!({"amount": eur(1), "keepSeats": false, "reason": "?"});
-    assert_eq!(till.refund(&order, unclear).await.expect_problem(422, "out_of_bounds")["field"], "keepSeats");
-    till.refund(&order, json!({"reason": "the show is off"})).await.expect(StatusCode::ACCEPTED);
-    till.until(&order, |order| order["state"] == "refunded").await;
-    assert_eq!((bank.kept(), passes().await), (0, vec!["void".to_owned(); 3]));
+    assert_eq!(fixture.refund(&order, unclear).await.expect_problem(422, "out_of_bounds")["field"], "keepSeats");
+    fixture.refund(&order, json!({"reason": "the show is off"})).await.expect(StatusCode::ACCEPTED);
+    fixture.until(&order, |order| order["state"] == "refunded").await;
+    assert_eq!((bank.balance(), passes().await), (0, vec!["void".to_owned(); 3]));
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_charge_that_nobody_told_of_is_found() {
     let bank = Arc::new(Bank::default());
-    let till = Till::new(&bank).await;
-    let order = till.order(json!({"seats": ["Stalls-A-1"]})).await;
+    let fixture = PaymentFixture::new(&bank).await;
+    let order = fixture.order(json!({"seats": ["Stalls-A-1"]})).await;
     bank.is_silent.store(true, Ordering::SeqCst);
-    till.pay(&order).await.expect_problem(503, "outcome_unknown");
+    fixture.pay(&order).await.expect_problem(503, "outcome_unknown");
     // The buyer never comes back.
-    till.until(&order, |order| order["state"] == "completed").await;
-    assert_eq!(bank.kept(), 5_000);
+    fixture.until(&order, |order| order["state"] == "completed").await;
+    assert_eq!(bank.balance(), 5_000);
 }
 
 #[tokio::test(start_paused = true)]
 async fn who_pays_too_late_gets_the_money_back() {
     let bank = Arc::new(Bank::default());
-    let till = Till::new(&bank).await;
-    let order = till.order(json!({"seats": ["Stalls-A-1"]})).await;
+    let fixture = PaymentFixture::new(&bank).await;
+    let order = fixture.order(json!({"seats": ["Stalls-A-1"]})).await;
     // The provider takes so long that the order expires and somebody else gets the seat, and then does not answer.
     bank.seconds.store(14, Ordering::SeqCst);
     bank.is_silent.store(true, Ordering::SeqCst);
-    till.world.pass(Duration::from_secs(50)).await;
+    fixture.world.advance(Duration::from_secs(50)).await;
     let late = async {
         // The charge begins in time.
         tokio::time::sleep(Duration::from_millis(10)).await;
-        till.world.pass(Duration::from_secs(11)).await;
-        assert_eq!(till.see(&order).await["state"], "expired");
-        let bob = till.world.guest().await;
-        let hold = till.world.post(&format!("/showtimes/{}/holds", till.showtime)).token(&bob).key("bob");
+        fixture.world.advance(Duration::from_secs(11)).await;
+        assert_eq!(fixture.get_order(&order).await["state"], "expired");
+        let bob = fixture.world.guest().await;
+        let hold = fixture.world.post(&format!("/showtimes/{}/holds", fixture.showtime)).token(&bob).key("bob");
         hold.json(json!({"seats": ["Stalls-A-1"]})).send().await.expect(StatusCode::CREATED);
     };
-    let (paid, ()) = tokio::join!(till.pay(&order), late);
+    let (paid, ()) = tokio::join!(fixture.pay(&order), late);
     paid.expect_problem(503, "outcome_unknown");
-    assert_eq!(bank.kept(), 5_000);
+    assert_eq!(bank.balance(), 5_000);
     bank.is_silent.store(false, Ordering::SeqCst);
-    till.until(&order, |order| order["state"] == "refunded").await;
-    assert_eq!(bank.kept(), 0);
+    fixture.until(&order, |order| order["state"] == "refunded").await;
+    assert_eq!(bank.balance(), 0);
 }
 
 #[tokio::test(start_paused = true)]
 async fn what_the_provider_does_not_give_back_stays_due() {
     let bank = Arc::new(Bank { gives_nothing_back: true, ..Bank::default() });
-    let till = Till::new(&bank).await;
-    let order = till.bought(json!({"seats": ["Stalls-A-1"]})).await;
-    let answer = till.refund(&order, json!({"reason": "ill"})).await.expect(StatusCode::ACCEPTED);
+    let fixture = PaymentFixture::new(&bank).await;
+    let order = fixture.bought(json!({"seats": ["Stalls-A-1"]})).await;
+    let answer = fixture.refund(&order, json!({"reason": "ill"})).await.expect(StatusCode::ACCEPTED);
     assert_eq!(answer["paidBackBy"], "organizer");
-    let figures = async || String::from_utf8(till.world.get("/metrics").send().await.body.to_vec()).unwrap();
+    let figures = async || String::from_utf8(fixture.world.get("/metrics").send().await.body.to_vec()).unwrap();
     while !figures().await.contains("vestibule_gateway_refunds_due 1") {
-        till.world.pass(Duration::from_secs(1)).await;
+        fixture.world.advance(Duration::from_secs(1)).await;
     }
-    assert_eq!((till.see(&order).await["state"].clone(), bank.asked.load(Ordering::SeqCst)), (json!("refundDue"), 0));
+    assert_eq!((fixture.get_order(&order).await["state"].clone(), bank.refund_requests.load(Ordering::SeqCst)), (json!("refundDue"), 0));
 }
 
 #[tokio::test(start_paused = true)]
 async fn what_a_cluster_of_two_versions_owes_goes_back_once_it_is_upgraded() {
     let bank = Arc::new(Bank::default());
-    let till = Till::of(World::at_level(1), &bank).await;
-    let order = till.bought(json!({"seats": ["Stalls-A-1"]})).await;
-    till.refund(&order, json!({"reason": "ill"})).await.expect(StatusCode::ACCEPTED);
+    let fixture = PaymentFixture::of(World::at_level(1), &bank).await;
+    let order = fixture.bought(json!({"seats": ["Stalls-A-1"]})).await;
+    fixture.refund(&order, json!({"reason": "ill"})).await.expect(StatusCode::ACCEPTED);
     for _ in 0..10 {
-        till.world.pass(Duration::from_secs(1)).await;
+        fixture.world.advance(Duration::from_secs(1)).await;
     }
-    assert_eq!(till.see(&order).await["state"], "refundDue");
-    till.world.cluster.raise_to(LEVEL_MAX);
-    till.until(&order, |order| order["state"] == "refunded").await;
-    assert_eq!(bank.kept(), 0);
+    assert_eq!(fixture.get_order(&order).await["state"], "refundDue");
+    fixture.world.cluster.raise_to(LEVEL_MAX);
+    fixture.until(&order, |order| order["state"] == "refunded").await;
+    assert_eq!(bank.balance(), 0);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_buyer_whose_charge_takes_longer_than_a_request_reads_not_to_pay_again() {
     let bank = Arc::new(Bank::default());
-    let Till { world, showtime, .. } = Till::of(World::new(), &bank).await;
-    let (world, path) = (world.found_at(support::browser::ORIGIN), format!("/showtimes/{showtime}"));
+    let PaymentFixture { world, showtime, .. } = PaymentFixture::of(World::new(), &bank).await;
+    let (world, path) = (world.with_public_url(support::browser::ORIGIN), format!("/showtimes/{showtime}"));
     let mut ann = support::browser::Browser::new(&world);
     ann.open(&path).await;
     ann.submit(&format!("{path}/hold"), &[("seats", "Stalls-A-1")]).await;
     let order = format!("/holds/{}/order", ann.open(&format!("{path}?pay=1")).await.hold());
     bank.seconds.store(25, Ordering::SeqCst);
     let page = ann.submit(&order, &[("name", "Ann"), ("email", "ann@example.org"), ("card", "visa")]).await;
-    assert!(page.status == 503 && page.says("Please don’t pay again"), "{}", page.html);
+    assert!(page.status == 503 && page.contains("Please don’t pay again"), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_charge_that_takes_longer_than_a_request_is_told_as_unknown_and_recorded() {
     for level in [2, LEVEL_MAX] {
         let bank = Arc::new(Bank::default());
-        let till = Till::of(World::at_level(level), &bank).await;
-        let order = till.order(json!({"seats": ["Stalls-A-1"]})).await;
+        let fixture = PaymentFixture::of(World::at_level(level), &bank).await;
+        let order = fixture.order(json!({"seats": ["Stalls-A-1"]})).await;
         bank.seconds.store(25, Ordering::SeqCst);
         let asked_at = tokio::time::Instant::now();
-        till.pay(&order).await.expect_problem(503, "outcome_unknown");
+        fixture.pay(&order).await.expect_problem(503, "outcome_unknown");
         assert!(asked_at.elapsed() < support::config().request_timeout, "the edge has not given up");
-        till.until(&order, |order| order["state"] == "completed").await;
+        fixture.until(&order, |order| order["state"] == "completed").await;
         bank.seconds.store(0, Ordering::SeqCst);
-        assert_eq!(till.pay(&order).await.expect(StatusCode::OK)["status"], "succeeded");
-        assert_eq!(bank.kept(), 5_000);
+        assert_eq!(fixture.pay(&order).await.expect(StatusCode::OK)["status"], "succeeded");
+        assert_eq!(bank.balance(), 5_000);
 
-        till.refund(&order, json!({"reason": "ill"})).await.expect(StatusCode::ACCEPTED);
-        till.until(&order, |order| order["state"] == "refunded").await;
-        assert_eq!(bank.kept(), 0);
+        fixture.refund(&order, json!({"reason": "ill"})).await.expect(StatusCode::ACCEPTED);
+        fixture.until(&order, |order| order["state"] == "refunded").await;
+        assert_eq!(bank.balance(), 0);
     }
 }

@@ -31,10 +31,10 @@ async fn refunds_of_every_kind_arrive() {
         ] {
             assert_eq!(shop.refund(order, part).await["paidBackBy"], "provider");
             shop.until(order, "refunded", eur(refunded)).await;
-            shop.hear(&fake).await;
+            shop.deliver_webhooks(&fake).await;
         }
-        assert_eq!(shop.story(&standing).await, "payment done 7500, refund done 2500, refund done 5000");
-        assert_eq!([&shop.see(&seated).await["state"], &shop.see(&standing).await["state"]], ["refunded", "completed"]);
+        assert_eq!(shop.transaction_summary(&standing).await, "payment done 7500, refund done 2500, refund done 5000");
+        assert_eq!([&shop.get_order(&seated).await["state"], &shop.get_order(&standing).await["state"]], ["refunded", "completed"]);
         assert_eq!((fake.kept(), fake.refund_count()), (0, 5));
     }
 }
@@ -43,7 +43,7 @@ async fn refunds_of_every_kind_arrive() {
 async fn a_cancelled_date_pays_everybody_back_once() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
-        let _other = shop.through(shop.world.another_gateway_at(&fake));
+        let _other = shop.through(shop.world.another_gateway_with_account(&fake));
         let mut orders = Vec::new();
         for seat in ["A-1", "A-2", "A-3", "B-1", "B-2"] {
             let order = shop.order(seat).await;
@@ -52,14 +52,14 @@ async fn a_cancelled_date_pays_everybody_back_once() {
         }
         // One more buyer is paying just then.
         orders.push(shop.order("B-3").await);
-        assert!(fake.pay(&shop.leave(&orders[5]).await));
+        assert!(fake.pay(&shop.start_hosted_payment(&orders[5]).await));
         fake.trouble_of_refunds(Trouble::LosesAnswer, 3);
         let path = format!("/showtimes/{}", shop.showtime);
         shop.staff("POST", &format!("{path}/cancel"), json!({"reason": "Storm"})).await.expect(StatusCode::ACCEPTED);
         for order in &orders {
             shop.until(order, "state", "refunded").await;
         }
-        shop.hear(&fake).await;
+        shop.deliver_webhooks(&fake).await;
         let progress = shop.read(&format!("{path}/repayment")).await;
         assert_eq!((&progress["returned"], &progress["outstanding"]), (&eur(30_000), &eur(0)));
         assert_eq!((fake.kept(), fake.refund_count(), fake.limited()), (0, 6, 0));
@@ -70,24 +70,24 @@ async fn a_cancelled_date_pays_everybody_back_once() {
 async fn a_pending_refund_is_shown_and_seldom_asked_for() {
     for (service, is_told) in SERVICES.into_iter().flat_map(|service| [(service, true), (service, false)]) {
         let (shop, fake, order) = sold(service).await;
-        let _other = shop.through(shop.world.another_gateway_at(&fake));
+        let _other = shop.through(shop.world.another_gateway_with_account(&fake));
         fake.next_refunds(RefundFate::Hangs);
         shop.refund(&order, json!({})).await;
-        shop.until_story(&order, "payment done 5000, refund pending 5000").await;
+        shop.until_transactions(&order, "payment done 5000, refund pending 5000").await;
         let calls = fake.calls();
         shop.run(30 * MINUTE, 10 * SECOND).await;
         assert!(fake.calls() <= calls + 6, "{} calls", fake.calls() - calls);
-        assert_eq!(shop.see(&order).await["state"], "refundDue");
+        assert_eq!(shop.get_order(&order).await["state"], "refundDue");
         let cash = json!({"amount": eur(5_000), "way": "cash"});
         shop.book(&order, "own-refunds", cash).await.expect_problem(409, "payment_in_progress");
 
         fake.end_refunds(true);
         if is_told {
-            shop.hear(&fake).await;
+            shop.deliver_webhooks(&fake).await;
         } else {
             shop.run(11 * MINUTE, 10 * SECOND).await;
         }
-        assert_eq!((&shop.see(&order).await["state"], fake.refund_count()), (&json!("refunded"), 1));
+        assert_eq!((&shop.get_order(&order).await["state"], fake.refund_count()), (&json!("refunded"), 1));
     }
 }
 
@@ -97,18 +97,18 @@ async fn a_refund_that_fails_or_bounces_is_made_again() {
         let (shop, fake, order) = sold(service).await;
         fake.next_refunds(RefundFate::Hangs);
         shop.refund(&order, json!({})).await;
-        shop.until_story(&order, "payment done 5000, refund pending 5000").await;
+        shop.until_transactions(&order, "payment done 5000, refund pending 5000").await;
         fake.end_refunds(false);
         fake.next_refunds(RefundFate::Arrives);
-        shop.hear(&fake).await;
-        shop.until_story(&order, "payment done 5000, refund failed 5000, refund done 5000").await;
+        shop.deliver_webhooks(&fake).await;
+        shop.until_transactions(&order, "payment done 5000, refund failed 5000, refund done 5000").await;
 
         shop.run(3 * DAY, DAY).await;
         fake.bounce_refunds();
-        shop.hear(&fake).await;
-        shop.until_story(&order, "payment done 5000, refund failed 5000, refund failed 5000, refund done 5000").await;
-        shop.hear(&fake).await;
-        let view = shop.see(&order).await;
+        shop.deliver_webhooks(&fake).await;
+        shop.until_transactions(&order, "payment done 5000, refund failed 5000, refund failed 5000, refund done 5000").await;
+        shop.deliver_webhooks(&fake).await;
+        let view = shop.get_order(&order).await;
         assert_eq!((&view["state"], &view["refunded"], fake.kept()), (&json!("refunded"), &eur(5_000), 0));
         let ledger = lines(&shop.read("/ledger").await["items"], &["/kind", "/amount/amount"]);
         assert_eq!(ledger, ["payment 5000", "refund -5000", "bounce 5000", "refund -5000"]);
@@ -123,7 +123,7 @@ async fn a_refund_that_is_tried_again_after_a_day_is_looked_up_first() {
         fake.trouble(Trouble::Down, u32::MAX);
         shop.refund(&order, json!({"amount": eur(1_000)})).await;
         shop.run(25 * HOUR, HOUR).await;
-        assert_eq!((&*shop.story(&order).await, fake.kept()), ("payment done 5000, refund open 1000", 4_000));
+        assert_eq!((&*shop.transaction_summary(&order).await, fake.kept()), ("payment done 5000, refund open 1000", 4_000));
         fake.recover();
         shop.run(2 * HOUR, HOUR).await;
         shop.until(&order, "refunded", eur(1_000)).await;
@@ -153,9 +153,9 @@ async fn at_mollie_a_second_refund_of_the_same_amount_waits_and_is_no_outage() {
     shop.refund(&order, json!({"amount": eur(1_000)})).await;
     shop.run(10 * SECOND, SECOND).await;
     shop.run(59 * MINUTE, MINUTE).await;
-    assert_eq!(shop.story(&order).await, "payment done 5000, refund done 1000, refund open 1000");
+    assert_eq!(shop.transaction_summary(&order).await, "payment done 5000, refund done 1000, refund open 1000");
     shop.run(20 * MINUTE, MINUTE).await;
-    assert_eq!((&shop.see(&order).await["refunded"], fake.kept()), (&eur(2_000), 3_000));
+    assert_eq!((&shop.get_order(&order).await["refunded"], fake.kept()), (&eur(2_000), 3_000));
     assert!(fake.calls() <= calls + 25, "{} calls", fake.calls() - calls);
     assert_eq!(shop.count(&["provider_errors"]).await + shop.count(&["unanswered"]).await, 0);
 }
@@ -167,7 +167,7 @@ async fn a_refund_that_the_house_has_paid_is_not_tried_again() {
         shop.run(2 * DAY, DAY).await;
         fake.next_refunds(RefundFate::Fails);
         shop.refund(&order, json!({})).await;
-        shop.until_story(&order, "payment done 5000, refund failed 5000").await;
+        shop.until_transactions(&order, "payment done 5000, refund failed 5000").await;
         let paid = |amount, day| json!({"amount": eur(amount), "way": "transfer", "day": day, "reference": "No. 17"});
         shop.book(&order, "own-refunds", paid(5_001, "2026-11-21")).await.expect_problem(422, "more_than_due");
         shop.book(&order, "own-refunds", paid(5_000, "2026-11-23")).await.expect_problem(422, "out_of_bounds");
@@ -175,7 +175,7 @@ async fn a_refund_that_the_house_has_paid_is_not_tried_again() {
         assert_eq!(booked["state"], "refunded");
 
         fake.next_refunds(RefundFate::Arrives);
-        shop.hear(&fake).await;
+        shop.deliver_webhooks(&fake).await;
         let calls = fake.calls();
         shop.run(2 * DAY, 6 * HOUR).await;
         assert_eq!((fake.calls(), fake.kept()), (calls, 5_000));
@@ -189,14 +189,14 @@ async fn a_dispute_stands_in_the_books_and_leaves_the_order_as_it_is() {
     for (service, is_won) in SERVICES.into_iter().flat_map(|service| [(service, true), (service, false)]) {
         let (shop, fake, order) = sold(service).await;
         fake.dispute(&fake.last_payment());
-        shop.hear(&fake).await;
+        shop.deliver_webhooks(&fake).await;
         let at_first = if service == Service::Stripe { "pending" } else { "done" };
-        assert_eq!(shop.story(&order).await, format!("payment done 5000, dispute {at_first} 5000"));
+        assert_eq!(shop.transaction_summary(&order).await, format!("payment done 5000, dispute {at_first} 5000"));
         fake.end_dispute(&fake.last_payment(), is_won);
-        shop.hear(&fake).await;
+        shop.deliver_webhooks(&fake).await;
         let at_last = if is_won { "ended" } else { "done" };
-        assert_eq!(shop.story(&order).await, format!("payment done 5000, dispute {at_last} 5000"));
-        assert_eq!(shop.see(&order).await["state"], "completed");
+        assert_eq!(shop.transaction_summary(&order).await, format!("payment done 5000, dispute {at_last} 5000"));
+        assert_eq!(shop.get_order(&order).await["state"], "completed");
         assert_eq!(shop.read("/ledger").await["sums"][0]["net"], eur(fake.kept()));
     }
 }
@@ -206,12 +206,12 @@ async fn a_refund_in_the_providers_own_pages_is_not_sent_a_second_time() {
     for service in SERVICES {
         let (shop, fake, order) = sold(service).await;
         fake.refund_outside(&fake.last_payment(), 2_000);
-        shop.hear(&fake).await;
-        assert_eq!(shop.story(&order).await, "payment done 5000, outsideRefund done 2000");
+        shop.deliver_webhooks(&fake).await;
+        assert_eq!(shop.transaction_summary(&order).await, "payment done 5000, outsideRefund done 2000");
         shop.refund(&order, json!({})).await;
         shop.until(&order, "state", "refunded").await;
         assert_eq!(
-            shop.story(&order).await,
+            shop.transaction_summary(&order).await,
             "payment done 5000, outsideRefund done 2000, refund done 3000, refund done 2000"
         );
         shop.run(MINUTE, 5 * SECOND).await;
@@ -226,12 +226,12 @@ async fn a_refund_waits_for_the_end_of_a_dispute() {
     for (is_won, refunds) in [(false, 0), (true, 1)] {
         let (shop, fake, order) = sold(Service::Stripe).await;
         fake.dispute(&fake.last_payment());
-        shop.hear(&fake).await;
+        shop.deliver_webhooks(&fake).await;
         shop.refund(&order, json!({})).await;
         shop.run(MINUTE, 5 * SECOND).await;
-        assert_eq!(shop.story(&order).await, "payment done 5000, dispute pending 5000");
+        assert_eq!(shop.transaction_summary(&order).await, "payment done 5000, dispute pending 5000");
         fake.end_dispute(&fake.last_payment(), is_won);
-        shop.hear(&fake).await;
+        shop.deliver_webhooks(&fake).await;
         shop.until(&order, "state", "refunded").await;
         assert_eq!((fake.kept(), fake.refund_count()), (0, refunds));
         assert_eq!(shop.read("/ledger").await["sums"][0]["net"], eur(0));
@@ -243,11 +243,11 @@ async fn a_dispute_that_is_told_before_its_payment_is_not_lost() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let order = shop.order("A-1").await;
-        let reference = shop.leave(&order).await;
+        let reference = shop.start_hosted_payment(&order).await;
         assert!(fake.pay(&reference));
         // No gateway runs for an hour.
         shop.stop_reconciling();
-        shop.world.pass(HOUR).await;
+        shop.world.advance(HOUR).await;
         fake.dispute(&reference);
         for notice in fake.take_notices().iter().rev() {
             shop.deliver("main", notice).await.expect(StatusCode::NO_CONTENT);

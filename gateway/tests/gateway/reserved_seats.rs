@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use std::time::Duration;
 use vestibule_cluster::seams::Clock;
 
-fn no_line() -> Value {
+fn no_queue() -> Value {
     json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})
 }
 
@@ -28,7 +28,7 @@ async fn code_for(world: &World, token: &str, showtime: &str, channel: &str) -> 
 #[tokio::test(start_paused = true)]
 async fn the_name_of_a_channel_opens_nothing_to_buyers() {
     let world = World::new();
-    let (token, showtime) = with_press(&world, no_line()).await;
+    let (token, showtime) = with_press(&world, no_queue()).await;
     let holds = format!("/showtimes/{showtime}/holds");
     let guest = world.guest().await;
     let hold =
@@ -63,7 +63,7 @@ async fn who_works_for_the_house_stays_so_in_line() {
     let (token, showtime) = with_press(&world, json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
     let entries = format!("/showtimes/{showtime}/queue/entries");
     let ticket = world.post(&entries).token(&token).send().await.expect(StatusCode::CREATED);
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     // Claims with the ticket token, which was made from the organiser's.
     let claim = format!("{entries}/{}/claim", ticket["ticketId"].as_str().unwrap());
     let claimed = world.post(&claim).token(ticket["ticketToken"].as_str().unwrap()).send().await.expect(StatusCode::OK);
@@ -75,7 +75,7 @@ async fn who_works_for_the_house_stays_so_in_line() {
 #[tokio::test(start_paused = true)]
 async fn codes_are_made_by_the_house_and_end() {
     let world = World::new();
-    let (token, showtime) = with_press(&world, no_line()).await;
+    let (token, showtime) = with_press(&world, no_queue()).await;
     let codes = format!("/showtimes/{showtime}/channels/press/codes");
     let theirs = world.gateway.organizer_token("Globe").await.unwrap().token;
     world.post(&codes).token(&theirs).json(json!({})).send().await.expect_problem(403, "wrong_organisation");
@@ -105,23 +105,23 @@ async fn codes_are_made_by_the_house_and_end() {
         other.post(&format!("/showtimes/{showtime}/holds")).token(&other.guest().await).key("1").json(body).send().await
     };
     hold("Stalls-A-1").await.expect(StatusCode::CREATED);
-    world.pass(Duration::from_secs(600)).await;
+    world.advance(Duration::from_secs(600)).await;
     hold("Stalls-A-2").await.expect_problem(403, "no_such_code");
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_link_with_a_code_opens_its_seats_on_the_page() {
-    let world = World::new().found_at(ORIGIN);
-    let (token, showtime) = with_press(&world, no_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let (token, showtime) = with_press(&world, no_queue()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
     let is_free = |ann: &Browser<'_>| {
         ann.page.html.split("<label").any(|l| l.contains("value=\"Stalls-A-2\"") && !l.contains(" hidden"))
     };
     ann.open(&path).await.expect(200, "seats");
-    assert!(!is_free(&ann) && ann.page.says("name=\"code\""), "{}", ann.page.html);
+    assert!(!is_free(&ann) && ann.page.contains("name=\"code\""), "{}", ann.page.html);
     ann.open(&format!("{path}?code=press-0000")).await.expect(200, "seats");
-    assert!(!is_free(&ann) && ann.page.says("This code opens no seats here."), "{}", ann.page.html);
+    assert!(!is_free(&ann) && ann.page.contains("This code opens no seats here."), "{}", ann.page.html);
 
     let made = code_for(&world, &token, &showtime, "press").await;
     let link = made["url"].as_str().unwrap().strip_prefix(ORIGIN).unwrap();
@@ -129,12 +129,12 @@ async fn a_link_with_a_code_opens_its_seats_on_the_page() {
     // The final address does not contain the code.
     assert_eq!(ann.path, path);
     assert!(
-        is_free(&ann) && ann.page.says("data-opened=\"0 1 2\"") && ann.page.says("reserved for “press”"),
+        is_free(&ann) && ann.page.contains("data-opened=\"0 1 2\"") && ann.page.contains("reserved for “press”"),
         "{}",
         ann.page.html
     );
     ann.submit(&format!("{path}/hold"), &[("seats", "Stalls-A-2")]).await.expect(200, "seats");
-    assert!(ann.page.says("data-seat=\"Stalls-A-2\""), "{}", ann.page.html);
+    assert!(ann.page.contains("data-seat=\"Stalls-A-2\""), "{}", ann.page.html);
 
     // The script of the page does not send the channel.
     let cookies: Vec<String> = ann.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
@@ -145,7 +145,7 @@ async fn a_link_with_a_code_opens_its_seats_on_the_page() {
     let rest = ["Stalls-B-1", "Stalls-B-2", "Stalls-B-3", "Circle-A-1", "Circle-A-2", "Circle-A-3", "Circle-A-4"];
     let rest = json!({"seats": rest, "reason": "x"});
     world.post(&format!("{path}/blocks")).token(&token).json(rest).send().await.expect(StatusCode::OK);
-    world.pass(Duration::from_secs(400)).await;
+    world.advance(Duration::from_secs(400)).await;
     ann.open(&path).await.expect(200, "seats");
     assert!(is_free(&ann), "{}", ann.page.html);
 }
@@ -166,7 +166,7 @@ fn accessible_venue() -> Value {
 #[tokio::test(start_paused = true)]
 async fn places_for_wheelchairs_ask_for_a_need_until_a_day_before() {
     let world = World::new();
-    let showtime = world.showtime_in(accessible_venue(), no_line()).await;
+    let showtime = world.showtime_in(accessible_venue(), no_queue()).await;
     let (path, holds) = (format!("/showtimes/{showtime}"), format!("/showtimes/{showtime}/holds"));
     let token = world.organizer().await;
     let hours = async || world.get(&path).send().await.expect(StatusCode::OK)["sale"]["accessibleOpensHours"].clone();
@@ -174,7 +174,7 @@ async fn places_for_wheelchairs_ask_for_a_need_until_a_day_before() {
         let answer = world.post(&holds).token(&world.guest().await).key("1").json(body).send().await;
         if answer.status == StatusCode::CREATED {
             // Lets the hold expire for the next call.
-            world.pass(Duration::from_secs(400)).await;
+            world.advance(Duration::from_secs(400)).await;
         }
         answer
     };
@@ -195,7 +195,7 @@ async fn places_for_wheelchairs_ask_for_a_need_until_a_day_before() {
     let refused = grow("3", json!({"seats": ["Stalls-A-2"]})).await.expect_problem(422, "need_not_stated");
     assert_eq!(refused["field"], "add");
     grow("4", json!({"seats": ["Stalls-A-2"], "accessible": true})).await.expect(StatusCode::OK);
-    world.pass(Duration::from_secs(400)).await;
+    world.advance(Duration::from_secs(400)).await;
 
     // The setting can be changed, and stays if a change does not name it.
     let change = async |body: Value| world.call("PATCH", &format!("{path}/sale")).token(&token).json(body).send().await;
@@ -215,9 +215,9 @@ async fn places_for_wheelchairs_ask_for_a_need_until_a_day_before() {
     // The show is on 24 December, 18:30.
     let until = 34 * 24 * 3_600 + 9 * 3_600 + 1_800 - 48 * 3_600;
     let now = (world.clock.now().0 - START) / 1_000;
-    world.pass(Duration::from_secs(until - now - 60)).await;
+    world.advance(Duration::from_secs(until - now - 60)).await;
     hold(json!({"seats": ["Stalls-A-1"]})).await.expect_problem(422, "need_not_stated");
-    world.pass(Duration::from_secs(60)).await;
+    world.advance(Duration::from_secs(60)).await;
     hold(json!({"seats": ["Stalls-A-1"]})).await.expect(StatusCode::CREATED);
 }
 
@@ -225,7 +225,7 @@ async fn places_for_wheelchairs_ask_for_a_need_until_a_day_before() {
 async fn a_sale_begins_without_them_while_the_cluster_is_upgraded() {
     // The showtime is scheduled and created, but the accessible hours need level 2.
     let world = World::at_level(1);
-    let showtime = world.showtime_in(accessible_venue(), no_line()).await;
+    let showtime = world.showtime_in(accessible_venue(), no_queue()).await;
     let body = json!({"seats": ["Stalls-A-1"]});
     let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&world.guest().await).key("1").json(body);
     hold.send().await.expect(StatusCode::CREATED);
@@ -233,14 +233,14 @@ async fn a_sale_begins_without_them_while_the_cluster_is_upgraded() {
 
 #[tokio::test(start_paused = true)]
 async fn the_page_asks_for_the_need_in_plain_words() {
-    let world = World::new().found_at(ORIGIN);
-    let showtime = world.showtime_in(accessible_venue(), no_line()).await;
+    let world = World::new().with_public_url(ORIGIN);
+    let showtime = world.showtime_in(accessible_venue(), no_queue()).await;
     let path = format!("/showtimes/{showtime}");
     let mut ann = Browser::new(&world);
-    assert!(ann.open(&path).await.expect(200, "seats").says("One of us uses a wheelchair"));
+    assert!(ann.open(&path).await.expect(200, "seats").contains("One of us uses a wheelchair"));
     let hold = format!("{path}/hold");
     ann.submit(&hold, &[("seats", "Stalls-A-1")]).await.expect(422, "seats");
-    assert!(ann.page.says("That seat is reserved for wheelchair users"), "{}", ann.page.html);
+    assert!(ann.page.contains("That seat is reserved for wheelchair users"), "{}", ann.page.html);
     ann.submit(&hold, &[("seats", "Stalls-A-1"), ("accessible", "true")]).await.expect(200, "seats");
-    assert!(ann.page.says("data-seat=\"Stalls-A-1\""), "{}", ann.page.html);
+    assert!(ann.page.contains("data-seat=\"Stalls-A-1\""), "{}", ann.page.html);
 }

@@ -18,7 +18,7 @@ async fn a_status_that_is_at_hand_is_answered_and_counted_like_one_that_had_to_b
     let (world, path) = (world.another_gateway(), format!("/showtimes/{showtime}/queue"));
     let mut ids = BTreeSet::new();
     for encoding in ["identity", "gzip"] {
-        world.pass(Duration::from_secs(5)).await;
+        world.advance(Duration::from_secs(5)).await;
         let mut read = world.get(&path).header("accept-encoding", encoding).send().await;
         let mut at_hand = world.get(&path).header("accept-encoding", encoding).send().await;
         ids.extend([&mut read, &mut at_hand].map(|answer| answer.headers.remove("x-request-id").unwrap()));
@@ -39,7 +39,7 @@ async fn a_status_that_is_at_hand_is_answered_and_counted_like_one_that_had_to_b
 
 #[tokio::test(start_paused = true)]
 async fn a_status_that_is_at_hand_counts_against_the_limit_of_an_address() {
-    let world = World::new().limited(60, &[]);
+    let world = World::new().with_rate_limit(60, &[]);
     let path = format!("/showtimes/{}/queue", world.showtime(json!({"opensAt": OPEN})).await);
     for left in (0..60).rev() {
         assert_eq!(
@@ -52,7 +52,7 @@ async fn a_status_that_is_at_hand_counts_against_the_limit_of_an_address() {
 
 #[tokio::test(start_paused = true)]
 async fn all_who_come_get_the_same_bytes_until_something_changes() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
     let event =
         world.get(&format!("/showtimes/{showtime}")).send().await.json()["eventId"].as_str().unwrap().to_owned();
@@ -95,7 +95,7 @@ async fn a_shared_list_hides_an_event_while_it_has_only_a_draft() {
 
 #[tokio::test(start_paused = true)]
 async fn two_who_got_the_same_page_are_two_people() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
     let (path, join) = (format!("/showtimes/{showtime}"), format!("/showtimes/{showtime}/join"));
     let (mut one, mut other) = (Browser::new(&world), Browser::new(&world));
@@ -107,7 +107,7 @@ async fn two_who_got_the_same_page_are_two_people() {
     assert!(!page.headers.contains_key("content-encoding"));
     one.submit(&join, &[]).await;
     other.submit(&join, &[]).await;
-    world.pass(Duration::from_secs(5)).await;
+    world.advance(Duration::from_secs(5)).await;
     assert_eq!(world.get(&format!("{path}/queue")).send().await.json()["joined"], 2);
 
     // What the home page says of somebody's turn, it says to them alone.

@@ -1,6 +1,6 @@
 //! The sandbox with its page and its mischief, across two gateways.
 
-use crate::support::shop::{HOUSE, Order, SECOND, SITE, Shop, lines, text};
+use crate::support::shop::{ORGANISATION, Order, SECOND, SITE, Shop, lines, text};
 use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
@@ -11,7 +11,7 @@ use vestibule_payments::{Transport, settings};
 
 /// One show through two gateways.
 async fn shops() -> (Shop, Shop) {
-    let one = Shop::open(World::new().another_gateway_with_sandbox(), HOUSE).await;
+    let one = Shop::open(World::new().another_gateway_with_sandbox(), ORGANISATION).await;
     let other = one.through(one.world.another_gateway_with_sandbox());
     (one, other)
 }
@@ -25,10 +25,10 @@ async fn choose(shop: &Shop, reference: &str, choice: Value) -> String {
 }
 
 /// A buyer is sent away by one gateway, and makes this choice at the other.
-async fn played(choice: Value) -> (Shop, Shop, Order) {
+async fn pay_with_choice(choice: Value) -> (Shop, Shop, Order) {
     let (one, other) = shops().await;
     let order = one.order("A-1").await;
-    choose(&other, &one.leave(&order).await, choice).await;
+    choose(&other, &one.start_hosted_payment(&order).await, choice).await;
     (one, other, order)
 }
 
@@ -40,7 +40,7 @@ async fn the_test_cards_pay_and_decline_at_once() {
     assert_eq!(card("tok_other").await.code(), "unknown_card");
     assert_eq!(card("tok_declined").await.expect(StatusCode::OK)["status"], "failed");
     // A card ends the payment that is open in another tab.
-    let reference = one.leave(&order).await;
+    let reference = one.start_hosted_payment(&order).await;
     assert_eq!(card("tok_ok").await.expect(StatusCode::OK)["order"]["state"], "completed");
     assert_eq!(card("tok_ok").await.header("idempotency-replayed"), "true");
     assert_eq!(choose(&one, &reference, json!({"action": "pay"})).await, "expired");
@@ -51,27 +51,27 @@ async fn the_test_cards_pay_and_decline_at_once() {
 #[tokio::test(start_paused = true)]
 async fn a_payment_is_booked_once_however_its_notices_come() {
     for (notices, seconds) in [("atOnce", 0), ("twice", 0), ("outOfOrder", 0), ("late", 7), ("never", 55)] {
-        let (one, _other, order) = played(json!({"action": "pay", "notices": notices})).await;
+        let (one, _other, order) = pay_with_choice(json!({"action": "pay", "notices": notices})).await;
         if seconds > 0 {
             one.run(seconds * SECOND, SECOND).await;
-            assert_eq!(one.story(&order).await, "payment open 5000", "{notices}");
+            assert_eq!(one.transaction_summary(&order).await, "payment open 5000", "{notices}");
         }
         one.run(12 * SECOND, SECOND).await;
-        assert_eq!((&*one.story(&order).await, &*one.seat("A-1")), ("payment done 5000", "sold"), "{notices}");
+        assert_eq!((&*one.transaction_summary(&order).await, &*one.seat("A-1")), ("payment done 5000", "sold"), "{notices}");
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_buyer_is_declined_or_gives_up_and_pays_later() {
     for (action, state) in [("decline", "failed"), ("cancel", "ended")] {
-        let (one, other, order) = played(json!({"action": action})).await;
+        let (one, other, order) = pay_with_choice(json!({"action": action})).await;
         assert_eq!(one.pay(&order, "pay").await.expect(StatusCode::OK)["status"], "failed");
         let url = text(&one.pay(&order, "again").await.expect(StatusCode::ACCEPTED)["redirectUrl"]);
         let reference = url.strip_prefix(&format!("{SITE}/sandbox/")).unwrap();
         assert_eq!(choose(&other, reference, json!({"action": "later"})).await, "pending");
         assert_eq!(choose(&one, reference, json!({"action": "decline"})).await, "pending", "the first choice counts");
         assert_eq!(one.pay(&order, "again").await.expect(StatusCode::ACCEPTED)["status"], "pending");
-        one.until_story(&order, &format!("payment {state} 5000, payment done 5000")).await;
+        one.until_transactions(&order, &format!("payment {state} 5000, payment done 5000")).await;
     }
 }
 
@@ -79,14 +79,14 @@ async fn a_buyer_is_declined_or_gives_up_and_pays_later() {
 async fn a_page_that_was_left_open_ends_with_its_order() {
     let (one, other) = shops().await;
     let order = one.order("A-1").await;
-    let reference = one.leave(&order).await;
+    let reference = one.start_hosted_payment(&order).await;
     let call =
         |reference: &str, action| other.world.post(&format!("/sandbox/payments/{reference}")).json(action).send();
     call(&reference, json!({"action": "steal"})).await.expect_problem(400, "malformed_request");
     call(&format!("{}-none", order.id), json!({"action": "pay"})).await.expect_problem(404, "not_found");
     one.until(&order, "state", "expired").await;
     assert_eq!(choose(&other, &reference, json!({"action": "pay"})).await, "expired");
-    assert_eq!(one.story(&order).await, "payment ended 5000");
+    assert_eq!(one.transaction_summary(&order).await, "payment ended 5000");
 }
 
 #[tokio::test(start_paused = true)]
@@ -97,19 +97,19 @@ async fn a_refund_hangs_fails_or_bounces_and_arrives_in_the_end() {
         ("fail", "failed", "refund failed 5000, refund done 5000"),
         ("bounce", "done", "refund failed 5000, refund done 5000"),
     ] {
-        let (one, other, order) = played(json!({"action": "pay", "refunds": refunds})).await;
+        let (one, other, order) = pay_with_choice(json!({"action": "pay", "refunds": refunds})).await;
         one.until(&order, "state", "completed").await;
         other.refund(&order, json!({})).await;
-        one.until_story(&order, &format!("payment done 5000, refund {at_first} 5000")).await;
-        one.until_story(&order, &format!("payment done 5000, {at_last}")).await;
-        assert_eq!(one.see(&order).await["state"], "refunded", "{refunds}");
+        one.until_transactions(&order, &format!("payment done 5000, refund {at_first} 5000")).await;
+        one.until_transactions(&order, &format!("payment done 5000, {at_last}")).await;
+        assert_eq!(one.get_order(&order).await["state"], "refunded", "{refunds}");
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn test_cards_sell_while_the_cluster_is_upgraded() {
     let world = World::at_level(2);
-    let shop = Shop::open(world.another_gateway_with_sandbox(), HOUSE).await;
+    let shop = Shop::open(world.another_gateway_with_sandbox(), ORGANISATION).await;
     let (before, after) = (shop.order("A-1").await, shop.order("B-1").await);
     assert_eq!(shop.pay(&before, "page").await.code(), "upgrading");
     for order in [&before, &after] {
@@ -126,11 +126,11 @@ async fn test_cards_sell_while_the_cluster_is_upgraded() {
 
 #[tokio::test(start_paused = true)]
 async fn after_a_switch_to_stripe_no_real_money_pays_back_a_test_payment() {
-    let (one, other, test) = played(json!({"action": "pay"})).await;
+    let (one, other, test) = pay_with_choice(json!({"action": "pay"})).await;
     one.until(&test, "state", "completed").await;
     let fake = one.world.fake(Service::Stripe, "https://pay.example");
     let accounts = settings::read(&fake.settings("main"), &(Arc::new(fake.clone()) as Arc<dyn Transport>)).unwrap();
-    let shop = one.through(one.world.another_gateway_that(|gateway| gateway.with_sandbox(accounts).unwrap()));
+    let shop = one.through(one.world.another_gateway_configured(|gateway| gateway.with_sandbox(accounts).unwrap()));
     drop((one, other));
 
     let real = shop.order("B-1").await;

@@ -18,7 +18,7 @@ impl Sale {
     }
 
     async fn with(rows: &[&str], mut sale: Value) -> Self {
-        let world = World::new().found_at(ORIGIN);
+        let world = World::new().with_public_url(ORIGIN);
         let zone = |name: &str| {
             let rows = rows.iter().zip(0..).filter_map(|(text, depth)| {
                 let (row, marks) = text.strip_prefix(name)?.trim().split_once(": ")?;
@@ -104,14 +104,14 @@ fn offered(page: &Page) -> String {
 }
 
 /// The page as it is read out.
-fn words(page: &Page) -> String {
+fn page_text(page: &Page) -> String {
     let shown = page.html.split("<template id=\"texts\"").next().unwrap();
     shown.split('<').filter_map(|part| Some(part.split_once('>')?.1)).collect::<String>().replace('\u{a0}', " ")
 }
 
 #[track_caller]
-fn reads(page: &Page, text: &str) {
-    assert!(words(page).contains(text), "no {text:?} in {}", words(page));
+fn assert_text(page: &Page, text: &str) {
+    assert!(page_text(page).contains(text), "no {text:?} in {}", page_text(page));
 }
 
 const WHEELCHAIR: (&str, &str) = ("accessible", "true");
@@ -123,18 +123,18 @@ async fn one_switch_gives_one_space_and_the_companion_seat_by_name() {
     assert_eq!(ann.page.html.matches("name=\"accessible\"").count(), 1);
     let page = press(&mut ann, "find", &[("quantity", "3"), WHEELCHAIR]).await;
     assert_eq!(held(page), "Stalls-B-4 Stalls-B-5 Stalls-B-6");
-    assert!(page.says("value=\"true\" data-needed checked"), "the switch stays on");
+    assert!(page.contains("value=\"true\" data-needed checked"), "the switch stays on");
     for path in [sale.path(), format!("{}?pay=1", sale.path())] {
         let page = ann.open(&path).await;
-        reads(page, "Stalls, row B, seat 4, wheelchair space");
-        reads(page, "Stalls, row B, seat 5, companion seat");
+        assert_text(page, "Stalls, row B, seat 4, wheelchair space");
+        assert_text(page, "Stalls, row B, seat 5, companion seat");
     }
     // The other space has no companion seat, and an ordinary one serves.
     let mut bob = sale.buyer().await;
     assert_eq!(held(press(&mut bob, "find", &[("quantity", "2"), WHEELCHAIR]).await), "Stalls-B-3 Stalls-B-2");
     let mut cem = sale.buyer().await;
     let page = press(&mut cem, "find", &[("quantity", "2"), WHEELCHAIR]).await;
-    reads(page, "No wheelchair space is available");
+    assert_text(page, "No wheelchair space is available");
     assert_eq!(held(page), "");
 }
 
@@ -151,7 +151,7 @@ async fn a_family_that_does_not_fit_beside_the_space_sits_in_the_next_row() {
     let mut ann = sale.buyer().await;
     let page = press(&mut ann, "find", &[("quantity", "4"), WHEELCHAIR]).await;
     assert_eq!(offered(page), "Stalls-C-1 Stalls-C-2 Stalls-B-1 Stalls-B-2");
-    reads(page, "Stalls, row C: 1 (wheelchair space), 2 (companion seat)");
+    assert_text(page, "Stalls, row C: 1 (wheelchair space), 2 (companion seat)");
     assert_eq!(held(press(&mut ann, "accept", &[WHEELCHAIR]).await), "Stalls-C-1 Stalls-C-2 Stalls-B-1 Stalls-B-2");
 }
 
@@ -170,11 +170,11 @@ async fn one_more_seat_is_beside_mine() {
     // Nothing is beside them now but an aisle.
     sale.buyer_of("Stalls-B-1").await;
     let page = press(&mut ann, "beside", &[]).await;
-    reads(page, "All 4 of you can sit together here");
+    assert_text(page, "All 4 of you can sit together here");
     assert_eq!(offered(page), "Stalls-A-1 Stalls-A-2 Stalls-A-3 Stalls-A-4");
     sale.buyer_of("Stalls-A-2 Stalls-A-3 Stalls-A-6 Stalls-B-8").await;
     let page = press(&mut ann, "beside", &[]).await;
-    reads(page, "This is the nearest one");
+    assert_text(page, "This is the nearest one");
     assert_eq!((offered(page).as_str(), held(page).as_str()), ("Stalls-A-4", "Stalls-B-2 Stalls-B-3 Stalls-B-4"));
 }
 
@@ -189,11 +189,11 @@ async fn other_seats_are_a_swap_that_loses_nothing() {
         assert_eq!((held(page), offered(page)), (row("Stalls-A"), String::new()));
     }
     let page = press(&mut ann, "find", &[("quantity", "5")]).await;
-    reads(page, "You already have the best match");
+    assert_text(page, "You already have the best match");
 
     let cheaper = [("quantity", "5"), ("category", "Circle")];
     let page = press(&mut ann, "find", &cheaper).await;
-    reads(page, "Swap your 5 seats?");
+    assert_text(page, "Swap your 5 seats?");
     assert_eq!((held(page), offered(page)), (row("Stalls-A"), row("Circle-A")));
     sale.buyer_of("Circle-A-3").await;
     let page = press(&mut ann, "swap", &cheaper).await;
@@ -201,13 +201,13 @@ async fn other_seats_are_a_swap_that_loses_nothing() {
 
     press(&mut ann, "find", &cheaper).await;
     assert_eq!(held(press(&mut ann, "swap", &cheaper).await), row("Circle-B"));
-    assert_eq!(sale.world.seats_in_truth(&sale.showtime)["counts"]["held"], 6);
+    assert_eq!(sale.world.actual_seats(&sale.showtime)["counts"]["held"], 6);
 
     // The wishes outlast the seats.
     let release = format!("/holds/{}/release", ann.page.hold());
     let page = ann.submit(&release, &[]).await;
-    assert!(page.says("name=\"quantity\" value=\"5\"") && page.says("value=\"Circle\" selected"), "{}", page.html);
-    assert!(page.says("?section=Circle&amp;quantity=5&amp;category=Circle#list"), "{}", page.html);
+    assert!(page.contains("name=\"quantity\" value=\"5\"") && page.contains("value=\"Circle\" selected"), "{}", page.html);
+    assert!(page.contains("?section=Circle&amp;quantity=5&amp;category=Circle#list"), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]
@@ -216,19 +216,19 @@ async fn if_no_row_fits_the_nearest_split_is_offered_and_sold_out_is_said() {
     let (mut ann, mut bob, mut cem) = (sale.buyer().await, sale.buyer().await, sale.buyer().await);
     let six = "Stalls-A-1 Stalls-A-2 Stalls-B-1 Stalls-B-2 Stalls-C-1 Stalls-C-2";
     let page = press(&mut ann, "find", &[("quantity", "6")]).await;
-    reads(page, "We cannot find 6 seats together");
+    assert_text(page, "We cannot find 6 seats together");
     assert_eq!((offered(page).as_str(), held(page).as_str()), (six, ""));
     assert_eq!(held(press(&mut ann, "accept", &[]).await), six);
 
     let page = press(&mut bob, "find", &[("quantity", "2"), ("section", "Stalls")]).await;
-    reads(page, "We cannot find 2 seats that match");
+    assert_text(page, "We cannot find 2 seats that match");
     let page = press(&mut bob, "find", &[("quantity", "3")]).await;
-    reads(page, "Only 2 seats are left");
+    assert_text(page, "Only 2 seats are left");
     assert_eq!(held(press(&mut bob, "accept", &[]).await), "Circle-A-1 Circle-A-2");
 
     let page = press(&mut cem, "find", &[("quantity", "2")]).await;
-    reads(page, "Sold out for now.");
-    assert!(!page.says("id=\"offer\""), "{}", page.html);
+    assert_text(page, "Sold out for now.");
+    assert!(!page.contains("id=\"offer\""), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]
@@ -250,18 +250,18 @@ async fn a_code_leads_to_its_seats() {
     let link = sale.for_press(&["Circle-B-1", "Circle-B-2", "Circle-B-3", "Circle-B-4"]).await;
     let mut ann = Browser::new(&sale.world);
     let page = ann.open(&link).await;
-    assert!(page.says("data-section=\"Circle\"") && page.says("<details data-row=\"B\" open>"), "{}", page.html);
-    assert_eq!(words(page).matches(", with your code").count(), 4);
+    assert!(page.contains("data-section=\"Circle\"") && page.contains("<details data-row=\"B\" open>"), "{}", page.html);
+    assert_eq!(page_text(page).matches(", with your code").count(), 4);
     assert_eq!(held(press(&mut ann, "find", &[("quantity", "2")]).await), "Circle-B-1 Circle-B-2");
 
     // Seats that were chosen before the code was given can be swapped for its seats.
     let mut bob = sale.buyer_of("Stalls-A-1 Stalls-A-2").await;
     bob.open(&link).await;
     let page = press(&mut bob, "find", &[("quantity", "3")]).await;
-    reads(page, "Your code has no seats left that match");
+    assert_text(page, "Your code has no seats left that match");
     assert_eq!(offered(press(&mut bob, "find", &[("quantity", "2")]).await), "Circle-B-3 Circle-B-4");
     assert_eq!(held(press(&mut bob, "swap", &[]).await), "Circle-B-3 Circle-B-4");
-    assert_eq!(sale.world.seats_in_truth(&sale.showtime)["counts"]["held"], 4);
+    assert_eq!(sale.world.actual_seats(&sale.showtime)["counts"]["held"], 4);
 }
 
 #[tokio::test(start_paused = true)]
@@ -270,11 +270,11 @@ async fn a_code_passes_the_queue_once_nothing_else_is_left() {
     let link = sale.for_press(&["Circle-A-1", "Circle-A-2", "Circle-A-3"]).await;
     let (mut ann, mut critic) = (Browser::new(&sale.world), Browser::new(&sale.world));
     let join = format!("{}/join", sale.path());
-    assert!(critic.open(&link).await.says(&join), "while there are seats for everybody, everybody queues");
+    assert!(critic.open(&link).await.contains(&join), "while there are seats for everybody, everybody queues");
     ann.open(&sale.path()).await;
     ann.submit(&join, &[("enter", "1")]).await.expect(200, "seats");
     press(&mut ann, "find", &[("quantity", "2")]).await;
-    crate::queue_pages::live_through(&sale.world, 4).await;
+    crate::queue_pages::advance_in_steps(&sale.world, 4).await;
 
     critic.open(&link).await.expect(200, "seats");
     assert_eq!(held(press(&mut critic, "keep", &[("seats", "Circle-A-1")]).await), "Circle-A-1");
@@ -282,7 +282,7 @@ async fn a_code_passes_the_queue_once_nothing_else_is_left() {
     let order = format!("/holds/{}/order", critic.open(&format!("{}?pay=1", sale.path())).await.hold());
     let typed = [("name", "A Critic"), ("email", "critic@example.org"), ("card", "tok_ok")];
     critic.submit(&order, &typed).await.expect(200, "paid");
-    assert!(Browser::new(&sale.world).open(&sale.path()).await.says(&join), "without a code there is the queue");
+    assert!(Browser::new(&sale.world).open(&sale.path()).await.contains(&join), "without a code there is the queue");
 }
 
 #[tokio::test(start_paused = true)]
@@ -297,27 +297,27 @@ async fn the_limit_is_said_with_its_reason() {
     };
     press(&mut ann, "find", &[("quantity", "2")]).await;
     pay(&mut ann).await;
-    assert!(ann.page.says("/hold\" novalidate>"), "the browser has no bubble of its own");
-    reads(press(&mut ann, "find", &[("quantity", "5")]).await, "The limit is 6 per person, and you already have 2.");
+    assert!(ann.page.contains("/hold\" novalidate>"), "the browser has no bubble of its own");
+    assert_text(press(&mut ann, "find", &[("quantity", "5")]).await, "The limit is 6 per person, and you already have 2.");
     let page = press(&mut ann, "find", &[("quantity", "500")]).await;
-    reads(page, "The limit is 6 tickets per person. You already have 2, so you can choose 4 more.");
+    assert_text(page, "The limit is 6 tickets per person. You already have 2, so you can choose 4 more.");
     press(&mut ann, "keep", &[("seats", "Stalls-A-1"), ("seats", "Stalls-A-2"), ("seats", "Stalls-A-3")]).await;
     press(&mut ann, "keep", &[("add", "Stalls-A-6")]).await;
     pay(&mut ann).await;
     let page = &ann.page;
-    reads(page, "You already have your 6 tickets for this show.");
-    assert!(!page.says("name=\"quantity\""), "{}", page.html);
+    assert_text(page, "You already have your 6 tickets for this show.");
+    assert!(!page.contains("name=\"quantity\""), "{}", page.html);
 }
 
 #[tokio::test(start_paused = true)]
 async fn seats_have_their_prices_and_are_listed_by_number_and_the_clock_is_explained() {
-    let world = World::new().found_at(ORIGIN);
+    let world = World::new().with_public_url(ORIGIN);
     let list = "Section;Row;Seat;Category\nStalls;A;11, 9;Circle\nStalls;A;7, 5, 3, 1;Stalls\n";
-    let sale = listed(world, list).await;
+    let sale = sale_from_seat_list(world, list).await;
     let page = sale.buyer().await.page;
-    reads(&page, "Seat 9, €25");
-    reads(&page, "Seat 7, €50");
-    reads(&page, "Once you choose, we keep your tickets for 2 minutes while you pay.");
+    assert_text(&page, "Seat 9, €25");
+    assert_text(&page, "Seat 7, €50");
+    assert_text(&page, "Once you choose, we keep your tickets for 2 minutes while you pay.");
     assert_eq!(
         held(&sale.buyer_of("Stalls-A-11 Stalls-A-9 Stalls-A-7").await.page),
         "Stalls-A-7 Stalls-A-9 Stalls-A-11"
@@ -327,16 +327,16 @@ async fn seats_have_their_prices_and_are_listed_by_number_and_the_clock_is_expla
 #[tokio::test(start_paused = true)]
 async fn the_best_seats_of_a_seat_list_are_in_its_first_section() {
     let list = "Section;Row;Seat;Category\nStalls;A-H;1-15;Stalls\nCircle;A-C;1-8;Circle\nBalcony;A-C;1-8;Circle\n";
-    let sale = listed(World::new().found_at(ORIGIN), list).await;
+    let sale = sale_from_seat_list(World::new().with_public_url(ORIGIN), list).await;
     let mut ann = sale.buyer().await;
     assert_eq!(held(press(&mut ann, "find", &[("quantity", "3")]).await), "Stalls-A-7 Stalls-A-8 Stalls-A-9");
     // The list opens where the buyer's seats are.
     press(&mut ann, "find", &[("quantity", "3"), ("section", "Balcony")]).await;
-    assert!(press(&mut ann, "swap", &[]).await.says("data-section=\"Balcony\""));
+    assert!(press(&mut ann, "swap", &[]).await.contains("data-section=\"Balcony\""));
 }
 
 /// A sale in a venue that is made from a seat list.
-async fn listed(world: World, list: &str) -> Sale {
+async fn sale_from_seat_list(world: World, list: &str) -> Sale {
     let plan: Value = serde_json::from_str(&vestibule_seatlist::read(list.as_bytes()).plan).unwrap();
     let venue = json!({"name": "Theatre Royal", "city": "London", "country": "GB", "plan": plan});
     let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "holdSeconds": 120});

@@ -56,7 +56,7 @@ async fn send(address: SocketAddr, text: &str) -> TcpStream {
     stream
 }
 
-async fn all(mut stream: TcpStream) -> String {
+async fn read_all(mut stream: TcpStream) -> String {
     let mut text = Vec::new();
     // If the connection is reset, the text up to there counts.
     let _ = stream.read_to_end(&mut text).await;
@@ -79,10 +79,10 @@ const GUEST: &str = "POST /api/v1/auth/guest HTTP/1.1\r\nhost: x\r\nconnection: 
 #[tokio::test]
 async fn heads_are_bounded_in_time_and_size() {
     let served = served(GatewayConfig { head_timeout: Duration::from_millis(100), ..support::config() }).await;
-    assert!(all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
+    assert!(read_all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
     // A head that stops in the middle is given up.
     let slow = send(served.address, "GET /health/live HTTP/1.1\r\nhost: x\r\nx-slow: ").await;
-    assert!(!all(slow).await.starts_with("HTTP/1.1 200"));
+    assert!(!read_all(slow).await.starts_with("HTTP/1.1 200"));
     let many: String = (0..100).map(|n| format!("x-{n}: 1\r\n")).collect();
     let many = format!("GET /health/live HTTP/1.1\r\nhost: x\r\n{many}\r\n");
     // Much longer than what is read of it: the unread rest must not prevent the client from getting the response.
@@ -94,10 +94,10 @@ async fn heads_are_bounded_in_time_and_size() {
         (&address, 431, "head_too_large"),
         ("nonsense\r\n\r\n", 400, "malformed_request"),
     ] {
-        let answer = all(send(served.address, request).await).await;
+        let answer = read_all(send(served.address, request).await).await;
         expect_problem(&answer, status, code);
     }
-    assert!(all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
+    assert!(read_all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
     served.stop.send(()).unwrap();
     served.done.await.unwrap();
 }
@@ -109,10 +109,10 @@ async fn a_connection_that_does_not_begin_is_not_waited_for() {
     let served = served(GatewayConfig { head_timeout: Duration::from_millis(100), ..support::config() }).await;
     for begin in ["", "P", "PRI * HTTP/2.0\r\n"] {
         let silent = send(served.address, begin).await;
-        let closed = tokio::time::timeout(Duration::from_secs(10), all(silent)).await;
+        let closed = tokio::time::timeout(Duration::from_secs(10), read_all(silent)).await;
         assert!(closed.is_ok(), "{begin:?} still keeps its connection");
     }
-    assert!(all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
+    assert!(read_all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
     served.stop.send(()).unwrap();
     served.done.await.unwrap();
 }
@@ -125,7 +125,7 @@ async fn what_is_under_way_ends_well() {
     let waiting = send(served.address, GUEST).await;
     let idle = send(served.address, "GET /health/live HTTP/1.1\r\nhost: x\r\n\r\n").await;
     let metrics = "GET /metrics HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n";
-    while !all(send(served.address, metrics).await).await.contains("requests_in_flight 2") {
+    while !read_all(send(served.address, metrics).await).await.contains("requests_in_flight 2") {
         tokio::task::yield_now().await;
     }
     served.stop.send(()).unwrap();
@@ -134,8 +134,8 @@ async fn what_is_under_way_ends_well() {
     }
     assert!(!served.done.is_finished());
     served.world.cluster.stalled.send_replace(false);
-    assert!(all(waiting).await.starts_with("HTTP/1.1 201"));
-    assert!(all(idle).await.starts_with("HTTP/1.1 200"));
+    assert!(read_all(waiting).await.starts_with("HTTP/1.1 201"));
+    assert!(read_all(idle).await.starts_with("HTTP/1.1 200"));
     served.done.await.unwrap();
 }
 
@@ -145,8 +145,8 @@ async fn nobody_waits_for_ever() {
     let served = served(config).await;
     let silent = TcpStream::connect(served.address).await.unwrap();
     let half = send(served.address, "POST /api/v1/auth/guest HTTP/1.1\r\nhost: x\r\ncontent-length: 9\r\n\r\n{").await;
-    assert!(all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
-    let half_answered = all(half);
+    assert!(read_all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
+    let half_answered = read_all(half);
     served.stop.send(()).unwrap();
     served.done.await.unwrap();
     assert!(!half_answered.await.starts_with("HTTP/1.1 2"));
@@ -167,7 +167,7 @@ async fn a_request_that_hangs_is_given_up() {
 async fn half_a_body_is_not_waited_for() {
     let served = served(GatewayConfig { body_timeout: Duration::from_millis(50), ..support::config() }).await;
     let head = "POST /api/v1/auth/guest HTTP/1.1\r\nhost: x\r\nconnection: close\r\ncontent-length: 9\r\n\r\n{";
-    let answer = all(send(served.address, head).await).await;
+    let answer = read_all(send(served.address, head).await).await;
     assert!(answer.starts_with("HTTP/1.1 408") && answer.contains("body_too_slow"), "{answer}");
     served.stop.send(()).unwrap();
     served.done.await.unwrap();
@@ -189,7 +189,7 @@ async fn whoever_still_sends_learns_that_it_is_too_much() {
         if how.ends_with("chunked") {
             stream.write_all(b"\r\n0\r\n\r\n").await.expect("the end too");
         }
-        expect_problem(&all(stream).await, 413, "body_too_large");
+        expect_problem(&read_all(stream).await, 413, "body_too_large");
     }
     served.stop.send(()).unwrap();
     served.done.await.unwrap();

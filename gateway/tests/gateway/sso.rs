@@ -3,7 +3,7 @@
 use crate::support::World;
 use crate::support::browser::Browser;
 use crate::support::identity::PASSWORD;
-use crate::support::notifications::{Post, has};
+use crate::support::notifications::{RelayFixture, assert_contains_all};
 use crate::support::shop::{SITE, text};
 use axum::routing::{get, post};
 use axum::{Json, Router};
@@ -15,7 +15,7 @@ use vestibule_auth::provider::{self, challenge_of};
 use vestibule_servers::Issuer;
 
 fn with_providers(world: &World, settings: &str) -> World {
-    world.another_gateway_that(|gateway| gateway.with_sign_in_providers(provider::read(settings).unwrap()))
+    world.another_gateway_configured(|gateway| gateway.with_sign_in_providers(provider::read(settings).unwrap()))
 }
 
 fn parameters(url: &str) -> BTreeMap<String, String> {
@@ -23,21 +23,21 @@ fn parameters(url: &str) -> BTreeMap<String, String> {
 }
 
 /// Where the browser is sent to sign in.
-async fn leave(browser: &mut Browser<'_>, name: &str) -> String {
-    let page = browser.ask("GET", &format!("/account/with/{name}"), String::new()).await;
+async fn start_login(browser: &mut Browser<'_>, name: &str) -> String {
+    let page = browser.send_once("GET", &format!("/account/with/{name}"), String::new()).await;
     page.headers.get("location").unwrap_or_else(|| panic!("{}", page.html)).to_str().unwrap().to_owned()
 }
 
 /// A new browser that has been at the issuer, and is back.
-async fn back_from<'a>(world: &'a World, issuer: &Issuer, name: &str, subject: &str) -> Browser<'a> {
+async fn log_in_at_issuer<'a>(world: &'a World, issuer: &Issuer, name: &str, subject: &str) -> Browser<'a> {
     let mut browser = Browser::new(world);
-    let back = issuer.sign_in(&leave(&mut browser, name).await, subject).await;
+    let back = issuer.sign_in(&start_login(&mut browser, name).await, subject).await;
     browser.open(back.strip_prefix(SITE).unwrap()).await;
     browser
 }
 
 async fn account(browser: &mut Browser<'_>) -> Value {
-    serde_json::from_str(&browser.ask("GET", "/api/v1/account", String::new()).await.html).unwrap()
+    serde_json::from_str(&browser.send_once("GET", "/api/v1/account", String::new()).await.html).unwrap()
 }
 
 async fn by_password<'a>(world: &'a World, email: &str) -> Browser<'a> {
@@ -57,37 +57,37 @@ async fn send(browser: &mut Browser<'_>, typed: &[(&str, &str)]) {
 #[tokio::test(start_paused = true)]
 #[ignore = "needs oidc-provider: just integration"]
 async fn buyers_and_staff_sign_in_at_a_real_issuer() {
-    let post = Post::open().await;
-    let (bob, staff) = (post.person("bob@example.org").await, post.world.organizer().await);
-    post.world.ok(&staff, "POST /invitations", json!({"email": "bob@example.org", "role": "staff"})).await;
-    let invitation = json!({"token": post.link("bob@example.org", "/invitations").await});
-    post.world.ok(&bob.token, "POST /account/memberships", invitation).await;
+    let fixture = RelayFixture::open().await;
+    let (bob, staff) = (fixture.person("bob@example.org").await, fixture.world.organizer().await);
+    fixture.world.ok(&staff, "POST /invitations", json!({"email": "bob@example.org", "role": "staff"})).await;
+    let invitation = json!({"token": fixture.link("bob@example.org", "/invitations").await});
+    fixture.world.ok(&bob.token, "POST /account/memberships", invitation).await;
     // The issuer takes real time.
     tokio::time::resume();
     let back = ["club", "house"].map(|name| format!("{SITE}/account/with/{name}/back"));
     let Some(issuer) = Issuer::start(&back).await else { return };
-    let (client, house) = (issuer.settings(), post.house().await);
+    let (client, organisation) = (issuer.settings(), fixture.organisation_id().await);
     let settings =
-        format!("[providers.club]\n{client}[providers.house]\n{client}organisation = '{house}'\ntwo_factors = true");
-    let (world, other) = (with_providers(&post.world, &settings), with_providers(&post.world, &settings));
+        format!("[providers.club]\n{client}[providers.house]\n{client}organisation = '{organisation}'\ntwo_factors = true");
+    let (world, other) = (with_providers(&fixture.world, &settings), with_providers(&fixture.world, &settings));
 
     // The answer counts at any gateway, once, and only in the browser that has left.
     let (mut ann, mut stranger) = (Browser::new(&world), Browser::new(&world));
-    let back = issuer.sign_in(&leave(&mut ann, "club").await, "ann").await;
+    let back = issuer.sign_in(&start_login(&mut ann, "club").await, "ann").await;
     let back = back.strip_prefix(SITE).unwrap();
-    leave(&mut stranger, "club").await;
-    has(&stranger.open(back).await.html, &["You were not signed in"]);
-    has(&ann.at(&world).open(&back.replace("iss=http", "iss=https")).await.html, &["You were not signed in"]);
+    start_login(&mut stranger, "club").await;
+    assert_contains_all(&stranger.open(back).await.html, &["You were not signed in"]);
+    assert_contains_all(&ann.at(&world).open(&back.replace("iss=http", "iss=https")).await.html, &["You were not signed in"]);
     let mut there = ann.at(&other);
     there.open(back).await;
     let first = account(&mut there).await;
     assert_eq!((&first["email"], &first["emailConfirmed"]), (&json!("ann@example.org"), &json!(true)), "{first}");
-    has(&ann.open(back).await.html, &["You were not signed in"]);
+    assert_contains_all(&ann.open(back).await.html, &["You were not signed in"]);
 
     // An account is issuer and subject, never the address.
-    assert_eq!(account(&mut back_from(&world, &issuer, "club", "ann").await).await["userId"], first["userId"]);
-    has(&back_from(&world, &issuer, "club", "ann-2").await.page.html, &["There is already an account"]);
-    let unverified = account(&mut back_from(&world, &issuer, "club", "unverified").await).await;
+    assert_eq!(account(&mut log_in_at_issuer(&world, &issuer, "club", "ann").await).await["userId"], first["userId"]);
+    assert_contains_all(&log_in_at_issuer(&world, &issuer, "club", "ann-2").await.page.html, &["There is already an account"]);
+    let unverified = account(&mut log_in_at_issuer(&world, &issuer, "club", "unverified").await).await;
     assert!(unverified["userId"].is_string() && unverified["email"].is_null(), "{unverified}");
 
     // A sale for its subjects.
@@ -102,14 +102,14 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
 
     // The provider of a house signs in its members only, after they have joined it to their account.
     for subject in ["ann", "bob"] {
-        has(&back_from(&world, &issuer, "house", subject).await.page.html, &["You are not in a team"]);
+        assert_contains_all(&log_in_at_issuer(&world, &issuer, "house", subject).await.page.html, &["You are not in a team"]);
     }
     let mut browser = by_password(&world, "bob@example.org").await;
     browser.open("/account").await;
     send(&mut browser, &[("do", "link"), ("id", "house")]).await;
     let back = issuer.sign_in(&browser.page.link("http://127.0.0.1"), "bob").await;
     browser.open(back.strip_prefix(SITE).unwrap()).await;
-    back_from(&world, &issuer, "house", "bob").await.open("/account/work").await.expect(200, "evenings");
+    log_in_at_issuer(&world, &issuer, "house", "bob").await.open("/account/work").await.expect(200, "evenings");
 }
 
 #[tokio::test]
@@ -140,9 +140,9 @@ async fn github_says_by_its_api_who_somebody_is() {
     let world = with_providers(&World::new(), &settings);
 
     let mut browser = Browser::new(&world);
-    let asked = parameters(&leave(&mut browser, "hub").await);
+    let asked = parameters(&start_login(&mut browser, "hub").await);
     let back = |code: &str| format!("/account/with/hub/back?state={}&code={code}", asked["state"]);
-    has(&browser.at(&world).open(&back("wrong")).await.html, &["You were not signed in"]);
+    assert_contains_all(&browser.at(&world).open(&back("wrong")).await.html, &["You were not signed in"]);
     browser.open(&back(&asked["code_challenge"])).await;
     let account = account(&mut browser).await;
     assert_eq!([&account["email"], &account["name"]], ["ann@example.org", "ann"], "{account}");
@@ -151,9 +151,9 @@ async fn github_says_by_its_api_who_somebody_is() {
 #[tokio::test(start_paused = true)]
 async fn a_program_learns_who_somebody_is_once_and_can_check_it() {
     const BACK: &str = "https://shop.example/back";
-    let post = Post::open().await;
-    let (world, ann) = (&post.world, post.person("ann@example.org").await);
-    let (id, key) = post.api_key(json!({"scopes": ["openid"], "redirectUris": [BACK]})).await;
+    let fixture = RelayFixture::open().await;
+    let (world, ann) = (&fixture.world, fixture.person("ann@example.org").await);
+    let (id, key) = fixture.api_key(json!({"scopes": ["openid"], "redirectUris": [BACK]})).await;
     let found = world.plain("GET", "/.well-known/openid-configuration").send().await.json();
     let path = |name: &str| text(&found[name]).strip_prefix(SITE).unwrap().to_owned();
     let ask = |back: &str| {

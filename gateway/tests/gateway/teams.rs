@@ -1,30 +1,30 @@
 //! Members, their roles, and the audit log.
 
 use crate::support::identity::{PASSWORD, Person};
-use crate::support::notifications::Post;
+use crate::support::notifications::RelayFixture;
 use crate::support::shop::{HOUR, MINUTE, SECOND, lines, text};
 use http::StatusCode;
 use serde_json::{Value::Null, json};
 use std::collections::BTreeSet;
-use vestibule_engine::{GroupId, Rank};
-use vestibule_gateway::{Scopes, Who, duties, rights};
+use vestibule_engine::{GroupId, MemberRole};
+use vestibule_gateway::{Scopes, Who, route_permissions, rights};
 
 #[tokio::test(start_paused = true)]
 async fn each_role_opens_the_routes_of_its_scopes_and_none_of_the_cluster() {
-    let post = Post::open().await;
+    let fixture = RelayFixture::open().await;
     let mut table = String::new();
-    for rank in Rank::ALL {
-        let member = post.member(&format!("{}@theatre.example", rank.as_str()), rank.as_str()).await;
+    for rank in MemberRole::ALL {
+        let member = fixture.member(&format!("{}@theatre.example", rank.as_str()), rank.as_str()).await;
         table += &format!("{}: {}\n", rank.as_str(), Scopes::of(rank).names().join(" "));
         for right in rights().into_iter().filter(|right| matches!(right.who, Who::House | Who::Admin)) {
-            let duty = duties().into_iter().find(|duty| (duty.method, duty.path) == (right.method, right.path));
+            let duty = route_permissions().into_iter().find(|duty| (duty.method, duty.path) == (right.method, right.path));
             let path = right
                 .path
                 .split('/')
                 .map(|part| if part.starts_with('{') { "1" } else { part })
                 .collect::<Vec<_>>()
                 .join("/");
-            let answer = post.world.plain(right.method, &path).token(&member.token).send().await;
+            let answer = fixture.world.plain(right.method, &path).token(&member.token).send().await;
             let is_refused = answer.status == 403 && answer.code() == "wrong_role";
             assert_eq!(is_refused, duty.is_none_or(|duty| !Scopes::of(rank).has(duty.scope)), "{rank:?}: {right:?}");
         }
@@ -43,7 +43,7 @@ async fn each_role_opens_the_routes_of_its_scopes_and_none_of_the_cluster() {
 fn every_change_for_a_house_has_a_name_in_the_log() {
     use vestibule_gateway::Scope::{Privacy, Team};
     // The engine logs changes of the team and of its retention by itself.
-    let unlogged = duties()
+    let unlogged = route_permissions()
         .into_iter()
         .filter(|duty| duty.method != "GET" && duty.action.is_none() && ![Team, Privacy].contains(&duty.scope));
     let ends: BTreeSet<_> = unlogged.map(|duty| duty.path.rsplit('/').next().unwrap()).collect();
@@ -52,11 +52,11 @@ fn every_change_for_a_house_has_a_name_in_the_log() {
 
 #[tokio::test(start_paused = true)]
 async fn a_removed_member_is_out_on_both_gateways_within_five_seconds() {
-    let post = Post::open().await;
-    let (one, other) = (&post.world, post.world.another_gateway());
+    let fixture = RelayFixture::open().await;
+    let (one, other) = (&fixture.world, fixture.world.another_gateway());
     let (admin, staff) =
-        (post.member("ann@theatre.example", "admin").await, post.member("bob@theatre.example", "staff").await);
-    let order = post.sold("A-1").await;
+        (fixture.member("ann@theatre.example", "admin").await, fixture.member("bob@theatre.example", "staff").await);
+    let order = fixture.sold("A-1").await;
     let [list, read, resend] =
         ["GET /orders".to_owned(), format!("GET /orders/{}", order.id), format!("POST /orders/{}/resend", order.id)];
     assert_eq!([one.result(&staff.token, &list).await, other.result(&staff.token, &read).await], ["200", "200"]);
@@ -66,23 +66,23 @@ async fn a_removed_member_is_out_on_both_gateways_within_five_seconds() {
         [other.result(&staff.token, &resend).await, other.result(&staff.token, &read).await],
         ["wrong_role", "no_such_order"]
     );
-    let guests = format!("GET /showtimes/{}/guests", post.showtime);
+    let guests = format!("GET /showtimes/{}/guests", fixture.showtime);
     assert_eq!(other.result(&staff.token, &guests).await, "200");
 
     // An email that waits for the directory would hold the paused clock for a minute of real time.
-    post.settle().await;
+    fixture.settle().await;
     // Without the directory nobody could say that they have left.
-    one.cluster.silent_groups.lock().insert(GroupId::DIRECTORY);
-    one.pass(2 * SECOND).await;
+    one.cluster.unreachable_groups.lock().insert(GroupId::DIRECTORY);
+    one.advance(2 * SECOND).await;
     assert_eq!(other.api(&staff.token, &guests, Null).await.status, 503);
-    one.cluster.silent_groups.lock().clear();
-    post.until("the directory answers", async || {
+    one.cluster.unreachable_groups.lock().clear();
+    fixture.until("the directory answers", async || {
         other.result(&staff.token, &guests).await == "200" && one.result(&admin.token, &guests).await == "200"
     })
     .await;
 
     one.ok(&admin.token, &format!("DELETE /members/{}", staff.id), Null).await;
-    one.pass(2 * SECOND).await;
+    one.advance(2 * SECOND).await;
     assert_eq!(
         [one.result(&staff.token, &guests).await, other.result(&staff.token, &guests).await],
         ["invalid_token", "invalid_token"]
@@ -93,18 +93,18 @@ async fn a_removed_member_is_out_on_both_gateways_within_five_seconds() {
 
 #[tokio::test(start_paused = true)]
 async fn staff_need_an_invitation_to_their_address_and_two_factors() {
-    let post = Post::open().await;
-    let (world, house, email) = (&post.world, post.house().await, "ann@theatre.example");
-    let (ann, eve) = (post.person(email).await, post.person("eve@example.org").await);
+    let fixture = RelayFixture::open().await;
+    let (world, organisation, email) = (&fixture.world, fixture.organisation_id().await, "ann@theatre.example");
+    let (ann, eve) = (fixture.person(email).await, fixture.person("eve@example.org").await);
     world.ok(&world.organizer().await, "POST /invitations", json!({"email": email, "role": "finance"})).await;
-    let accept = json!({"token": post.link(email, "/invitations").await});
+    let accept = json!({"token": fixture.link(email, "/invitations").await});
     world.api(&eve.token, "POST /account/memberships", accept.clone()).await.expect_problem(403, "other_address");
     world.ok(&ann.token, "POST /account/memberships", accept.clone()).await;
     world.api(&ann.token, "POST /account/memberships", accept).await.expect_problem(404, "no_such_sign_in");
     assert_eq!(world.result(&ann.token, "GET /orders").await, "wrong_role", "the token of a buyer");
 
     let work = async |person: &Person| {
-        world.api("", "POST /auth/refresh", json!({"refreshToken": person.refresh, "organisationId": house})).await
+        world.api("", "POST /auth/refresh", json!({"refreshToken": person.refresh, "organisationId": organisation})).await
     };
     work(&ann).await.expect_problem(401, "second_factor_required");
     work(&eve).await.expect_problem(403, "wrong_organisation");
@@ -120,7 +120,7 @@ async fn staff_need_an_invitation_to_their_address_and_two_factors() {
     work(&ann).await.expect_problem(403, "sign_in_again");
 
     let log_in = async || {
-        Person::of(&world.ok("", "POST /auth/login", json!({"email": email, "password": PASSWORD, "code": world.next_code().await, "organisationId": house})).await)
+        Person::of(&world.ok("", "POST /auth/login", json!({"email": email, "password": PASSWORD, "code": world.next_code().await, "organisationId": organisation})).await)
     };
     let idle = log_in().await;
     world.jump(HOUR);
@@ -133,10 +133,10 @@ async fn staff_need_an_invitation_to_their_address_and_two_factors() {
 
 #[tokio::test(start_paused = true)]
 async fn the_log_says_who_did_what_and_only_what_was_done() {
-    let post = Post::open().await;
-    let (world, show) = (&post.world, &post.showtime);
-    let ann = post.member("ann@theatre.example", "admin").await;
-    let (order, (_, key)) = (post.sold("A-1").await, post.api_key(json!({"scopes": ["sales"]})).await);
+    let fixture = RelayFixture::open().await;
+    let (world, show) = (&fixture.world, &fixture.showtime);
+    let ann = fixture.member("ann@theatre.example", "admin").await;
+    let (order, (_, key)) = (fixture.sold("A-1").await, fixture.api_key(json!({"scopes": ["sales"]})).await);
     let refund = async || {
         world
             .post(&format!("/orders/{}/refunds", order.id))
@@ -154,7 +154,7 @@ async fn the_log_says_who_did_what_and_only_what_was_done() {
             .status
     };
     assert!(block("Stalls-A-2").await.is_success() && block("Stalls-Z-9").await.is_client_error());
-    *world.cluster.fault.lock() = Some((0, crate::support::Fault::LostAnswer));
+    *world.cluster.injected_fault.lock() = Some((0, crate::support::InjectedFault::LostReply));
     assert_eq!(
         world
             .api(
@@ -192,8 +192,8 @@ async fn the_log_says_who_did_what_and_only_what_was_done() {
 
 #[tokio::test(start_paused = true)]
 async fn operators_make_rename_and_close_organisations() {
-    let post = Post::open().await;
-    let (world, operator) = (&post.world, post.world.gateway.admin_token().await.unwrap());
+    let fixture = RelayFixture::open().await;
+    let (world, operator) = (&fixture.world, fixture.world.gateway.admin_token().await.unwrap());
     let path = format!(
         "/admin/organisations/{}",
         text(&world.ok(&operator, "POST /admin/organisations", json!({"name": "Opera"})).await["organisationId"])
@@ -201,15 +201,15 @@ async fn operators_make_rename_and_close_organisations() {
     world
         .ok(&operator, &format!("POST {path}/invitations"), json!({"email": "ann@opera.example", "role": "admin"}))
         .await;
-    post.link("ann@opera.example", "/invitations").await;
+    fixture.link("ann@opera.example", "/invitations").await;
     let opera = world.gateway.organizer_token("Opera").await.unwrap().token;
     let changed = world.ok(&operator, &format!("PATCH {path}"), json!({"name": "Old Opera", "closed": true})).await;
     assert_eq!((&changed["name"], &changed["closed"]), (&json!("Old Opera"), &json!(true)));
     assert_eq!(world.result(&opera, "GET /venues").await, "organisation_closed");
-    let selling = format!("PATCH /admin/organisations/{}", post.house().await);
+    let selling = format!("PATCH /admin/organisations/{}", fixture.organisation_id().await);
     world.api(&operator, &selling, json!({"closed": true})).await.expect_problem(409, "in_use");
 
-    let ann = post.person("ann@example.org").await;
+    let ann = fixture.person("ann@example.org").await;
     world.ok(&operator, "POST /admin/sign-outs", json!({"email": "ann@example.org"})).await;
     assert_eq!(world.result(&ann.token, "GET /account").await, "session_over");
 }

@@ -9,7 +9,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_gateway::{GatewayConfig, HeavyWork};
 
-fn say(what: &str, count: u32, took: Duration) {
+fn print_result(what: &str, count: u32, took: Duration) {
     let each = took / count;
     println!("{what:48} {:>10.0}/s {each:>12?} each", f64::from(count) / took.as_secs_f64());
 }
@@ -30,7 +30,7 @@ async fn nightly_figures() {
     let body = json!({"name": "Arena", "city": "London", "country": "GB", "plan": plan}).to_string();
     let started = Instant::now();
     let venue = world.post("/venues").token(&token).body(body).send().await.expect(StatusCode::CREATED);
-    say("import a venue of 20,000 seats", 1, started.elapsed());
+    print_result("import a venue of 20,000 seats", 1, started.elapsed());
     let event = world.post("/events").token(&token).json(json!({"title": "Cup final"})).send().await.json();
     let body = json!({
         "eventId": event["eventId"],
@@ -45,7 +45,7 @@ async fn nightly_figures() {
     let count = 4_000;
     let started = Instant::now();
     futures::future::join_all((0..count).map(|_| world.guest())).await;
-    say("guests", count, started.elapsed());
+    print_result("guests", count, started.elapsed());
     let guest = world.guest().await;
 
     let status = format!("/showtimes/{showtime}/queue");
@@ -55,12 +55,12 @@ async fn nightly_figures() {
     for _ in 0..count {
         assert_eq!(world.get(&status).send().await.status, StatusCode::OK);
     }
-    say("public status", count, started.elapsed());
+    print_result("public status", count, started.elapsed());
     let started = Instant::now();
     for _ in 0..count {
         assert_eq!(world.get("/health/live").send().await.status, StatusCode::OK);
     }
-    say("health (the edge alone)", count, started.elapsed());
+    print_result("health (the edge alone)", count, started.elapsed());
 
     let seats = format!("/showtimes/{showtime}/seats");
     let all = world.get(&seats).send().await;
@@ -70,7 +70,7 @@ async fn nightly_figures() {
     for _ in 0..count {
         assert_eq!(world.get(&seats).send().await.body.len(), all.body.len());
     }
-    say("all seats, unchanged", count, started.elapsed());
+    print_result("all seats, unchanged", count, started.elapsed());
     let holds = format!("/showtimes/{showtime}/holds");
     let hold = async |n: u32| {
         let token = world.guest().await;
@@ -88,18 +88,18 @@ async fn nightly_figures() {
         assert_eq!(world.get(&seats).send().await.status, StatusCode::OK);
         looked += started.elapsed();
     }
-    say("hold a seat", count, held);
-    say("all seats, just changed", count, looked);
+    print_result("hold a seat", count, held);
+    print_result("all seats, just changed", count, looked);
     let started = Instant::now();
     for n in 0..count {
         let path = format!("{seats}?since={n}");
         assert_eq!(world.get(&path).send().await.status, StatusCode::OK);
     }
-    say("changed seats since some time", count, started.elapsed());
+    print_result("changed seats since some time", count, started.elapsed());
     let started = Instant::now();
     for _ in 0..count {
         let answer = world.get("/holds/hold_0000000000000").token(&guest).send().await;
         assert_eq!(answer.status, StatusCode::NOT_FOUND);
     }
-    say("a token checked, and a problem written", count, started.elapsed());
+    print_result("a token checked, and a problem written", count, started.elapsed());
 }

@@ -232,7 +232,7 @@ async fn tokens_that_must_be_refused() {
         let token = access(&header().to_string(), &with(claims(), claim, Some(at.into())).to_string());
         world.post(&path).token(&token).send().await.expect(StatusCode::OK);
     }
-    world.pass(Duration::from_secs(3_600)).await;
+    world.advance(Duration::from_secs(3_600)).await;
     world.post(&path).token(&good).send().await.expect_problem(401, "token_expired");
 }
 
@@ -279,7 +279,7 @@ async fn tickets_and_admissions_open_their_own_door_only() {
     hold(&here, &admission, "4").await.expect(StatusCode::CREATED);
     world.call("DELETE", &entry(&here, &ticket)).token(&admission).send().await.expect(StatusCode::NO_CONTENT);
     hold(&here, &admission, "5").await.expect_problem(403, "not_admitted");
-    world.pass(Duration::from_secs(660)).await;
+    world.advance(Duration::from_secs(660)).await;
     hold(&here, &admission, "6").await.expect_problem(401, "token_expired");
 }
 
@@ -421,7 +421,7 @@ async fn a_guest_stays_the_same_through_a_retry_and_a_renewal() {
     let id = world
         .showtime(json!({"prequeueAt": "2026-11-20T08:00:00Z", "opensAt": "2026-11-22T09:00:00Z", "method": "draw"}))
         .await;
-    let token = |answer: support::Answer| answer.json()["accessToken"].as_str().unwrap().to_owned();
+    let token = |answer: support::TestResponse| answer.json()["accessToken"].as_str().unwrap().to_owned();
     let guest = async |key: &str| token(world.post("/auth/guest").key(key).send().await);
     let ticket = async |token: &str| {
         let joined = world.post(&format!("/showtimes/{id}/queue/entries")).token(token).send().await.json();
@@ -464,20 +464,20 @@ async fn a_token_that_was_believed_ends_with_its_time_and_with_its_key() {
         .0
         .result
         .unwrap();
-    read_keys_again(&world).await;
+    refresh_key_cache(&world).await;
     assert_eq!(world.post(&path).token(&long).send().await.status, StatusCode::UNAUTHORIZED);
 }
 
 /// Old keys are read again beside the first request that meets them.
-async fn read_keys_again(world: &World) {
-    world.pass(Duration::from_secs(61)).await;
+async fn refresh_key_cache(world: &World) {
+    world.advance(Duration::from_secs(61)).await;
     world.guest().await;
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn cookies_are_signed_with_ed25519_once_every_gateway_reads_them() {
-    let world = World::at_level(2).found_at(ORIGIN);
+    let world = World::at_level(2).with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
     let algorithm = |token: &str| jsonwebtoken::decode_header(token).unwrap().alg;
     let new_cookie = async || {
@@ -488,7 +488,7 @@ async fn cookies_are_signed_with_ed25519_once_every_gateway_reads_them() {
     };
     let before = new_cookie().await;
     world.cluster.raise_to(LEVEL_MAX);
-    read_keys_again(&world).await;
+    refresh_key_cache(&world).await;
     let after = new_cookie().await;
     assert_eq!([&before, &after].map(|token| algorithm(token)), [Algorithm::RS256, Algorithm::EdDSA]);
     assert_eq!(algorithm(&world.guest().await), Algorithm::RS256, "programs may count on it");

@@ -1,19 +1,19 @@
 //! Payments by bank transfer: their terms, and how the house learns that the money has come.
 
-use crate::support::shop::{DAY, HOUSE, SECOND, Shop, lines, text};
+use crate::support::shop::{DAY, ORGANISATION, SECOND, Shop, lines, text};
 use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
 
 /// A house without a payment provider.
-async fn house(world: &World, name: &'static str) -> Shop {
+async fn shop_without_provider(world: &World, name: &'static str) -> Shop {
     let accounts = vestibule_payments::Accounts::default();
-    Shop::open(world.another_gateway_that(|gateway| gateway.with_accounts(accounts).unwrap()), name).await
+    Shop::open(world.another_gateway_configured(|gateway| gateway.with_accounts(accounts).unwrap()), name).await
 }
 
 /// A house whose orders wait for two weeks.
 async fn shop() -> Shop {
-    let shop = house(&World::new(), HOUSE).await;
+    let shop = shop_without_provider(&World::new(), ORGANISATION).await;
     shop.offer_transfers(14).await;
     shop
 }
@@ -43,7 +43,7 @@ async fn load(shop: &Shop, file: &str) -> Value {
 
 #[tokio::test(start_paused = true)]
 async fn a_sale_takes_transfers_on_its_terms() {
-    let shop = Shop::open(World::new().another_gateway_with_sandbox(), HOUSE).await;
+    let shop = Shop::open(World::new().another_gateway_with_sandbox(), ORGANISATION).await;
     let (path, order) = (format!("/showtimes/{}/transfer", shop.showtime), shop.order("A-1").await);
     let offer = async |days: u32, until: &str| shop.staff("POST", &path, json!({"days": days, "until": until})).await;
     let is_refused = async |order| {
@@ -68,7 +68,7 @@ async fn a_sale_takes_transfers_on_its_terms() {
     shop.choose_transfer(&order).await;
     shop.staff("DELETE", &path, Value::Null).await.expect(StatusCode::NO_CONTENT);
     shop.choose_transfer(&order).await;
-    assert!(text(&shop.see(&order).await["payBy"]).starts_with("2026-12-24T18:30:00"));
+    assert!(text(&shop.get_order(&order).await["payBy"]).starts_with("2026-12-24T18:30:00"));
     let other = shop.order("B-1").await;
     is_refused(&other).await;
 }
@@ -104,14 +104,14 @@ async fn a_transfer_after_the_deadline_buys_free_seats_or_is_owed() {
     let shop = shop().await;
     let (lucky, late) = (shop.order("A-1").await, shop.order("B-1").await);
     let references = [shop.choose_transfer(&lucky).await, shop.choose_transfer(&late).await];
-    shop.world.pass(14 * DAY - SECOND).await;
-    assert_eq!(shop.see(&late).await["state"], "pendingPayment");
+    shop.world.advance(14 * DAY - SECOND).await;
+    assert_eq!(shop.get_order(&late).await["state"], "pendingPayment");
     shop.until(&late, "state", "expired").await;
     shop.order("B-1").await;
     let [first, second] = references.map(|told| text(&told["reference"]));
     let loaded = load(&shop, &statements(&[(50, &first), (50, &second)])[2]).await;
     assert_eq!(lines(&loaded, &["/result"]), ["paid", "toReturn"]);
-    assert_eq!([&shop.see(&lucky).await["state"], &shop.see(&late).await["state"]], ["completed", "refundDue"]);
+    assert_eq!([&shop.get_order(&lucky).await["state"], &shop.get_order(&late).await["state"]], ["completed", "refundDue"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -159,19 +159,19 @@ async fn a_transfer_that_staff_have_confirmed_is_not_booked_again_from_a_stateme
     let [file, ..] = statements(&[(50, &text(&shop.choose_transfer(&order).await["reference"]))]);
     shop.book(&order, "transfers", json!({"amount": eur(5_000)})).await.expect(StatusCode::OK);
     assert_eq!(lines(&load(&shop, &file).await, &["/result"]), ["bookedBefore"]);
-    assert_eq!(shop.story(&order).await, "payment done 5000");
+    assert_eq!(shop.transaction_summary(&order).await, "payment done 5000");
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_statement_of_another_house_or_a_bad_file_books_nothing() {
     let shop = shop().await;
-    let (order, opera) = (shop.order("A-1").await, house(&shop.world, "Opera").await);
+    let (order, opera) = (shop.order("A-1").await, shop_without_provider(&shop.world, "Opera").await);
     let [file, ..] = statements(&[(50, &text(&shop.choose_transfer(&order).await["reference"]))]);
     assert_eq!(lines(&load(&opera, &file).await, &["/result", "/orderId"]), ["unknown null"]);
     for bad in ["%PDF-1.7", &file[..file.len() - 20]] {
         shop.staff("POST", "/statements", bad.into()).await.expect_problem(422, "unreadable_file");
     }
-    assert_eq!(shop.story(&order).await, "");
+    assert_eq!(shop.transaction_summary(&order).await, "");
     assert_eq!(lines(&load(&shop, &file).await, &["/result"]), ["paid"]);
     assert_eq!(lines(&load(&opera, &file).await, &["/result", "/orderId"]), ["unknown null"]);
 }

@@ -62,13 +62,13 @@ async fn plans_that_others_brought() {
 async fn what_a_plan_keeps_back_is_not_sold() {
     let world = World::new();
     let token = world.organizer().await;
-    let mut house = venue();
-    let rows = &mut house["plan"]["zones"][0]["rows"];
+    let mut test_venue = venue();
+    let rows = &mut test_venue["plan"]["zones"][0]["rows"];
     rows[0]["seats"][0]["status"] = "sold".into();
     rows[0]["seats"][1]["category"] = "".into();
     rows[1]["row_number"] = "".into();
     rows[1]["seats"][2]["x-vestibule"] = json!({"keptBack": true});
-    let made = world.post("/venues").token(&token).json(house).send().await.expect(StatusCode::CREATED);
+    let made = world.post("/venues").token(&token).json(test_venue).send().await.expect(StatusCode::CREATED);
     let event = json!({"title": "Hamlet", "category": "theatre", "city": "London", "performers": []});
     let event = world.post("/events").token(&token).json(event).send().await.expect(StatusCode::CREATED);
     let body = json!({
@@ -87,7 +87,7 @@ async fn what_a_plan_keeps_back_is_not_sold() {
     let free = json!({"seats": ["Stalls-A-1"]});
     let path = format!("/showtimes/{showtime}/blocks/release");
     world.post(&path).token(&token).json(free).send().await.expect(StatusCode::OK);
-    world.pass(Duration::from_secs(1)).await;
+    world.advance(Duration::from_secs(1)).await;
     assert_eq!(seats().await["states"]["Stalls-A-1"], "available");
 }
 
@@ -95,12 +95,12 @@ async fn what_a_plan_keeps_back_is_not_sold() {
 async fn all_problems_of_a_plan_come_at_once() {
     let world = World::new();
     let token = world.organizer().await;
-    let mut house = venue();
-    let rows = &mut house["plan"]["zones"][0]["rows"];
+    let mut test_venue = venue();
+    let rows = &mut test_venue["plan"]["zones"][0]["rows"];
     rows[0]["seats"][0]["category"] = "Stals".into();
     rows[1]["seats"][2]["position"] = Value::Null;
-    house["areas"][0]["capacity"] = 0.into();
-    let problem = world.post("/venues").token(&token).json(house).send().await.expect_problem(422, "invalid_plan");
+    test_venue["areas"][0]["capacity"] = 0.into();
+    let problem = world.post("/venues").token(&token).json(test_venue).send().await.expect_problem(422, "invalid_plan");
     expect![[r#"
         [
           "zone 1 (Stalls), row 1 (A), seat 1: the plan's list of categories has no \"Stals\" (and 2 more)",
@@ -157,12 +157,12 @@ async fn a_preview_takes_plans_too_and_stores_nothing() {
     let world = World::new();
     let token = world.organizer().await;
     let preview = async |body: String| world.post("/venues/preview").token(&token).body(body).send().await;
-    let house = venue();
-    let whole = preview(house.to_string()).await.expect(StatusCode::OK);
-    assert_eq!((&whole["plan"], &whole["seats"]), (&house["plan"], &json!(10)));
+    let test_venue = venue();
+    let whole = preview(test_venue.to_string()).await.expect(StatusCode::OK);
+    assert_eq!((&whole["plan"], &whole["seats"]), (&test_venue["plan"], &json!(10)));
     assert_eq!(whole["areas"], json!([{"name": "Standing", "capacity": 5, "category": "Circle"}]));
-    let bare = preview(house["plan"].to_string()).await.expect(StatusCode::OK);
-    assert_eq!((&bare["plan"], &bare["sections"]), (&house["plan"], &whole["sections"]));
+    let bare = preview(test_venue["plan"].to_string()).await.expect(StatusCode::OK);
+    assert_eq!((&bare["plan"], &bare["sections"]), (&test_venue["plan"], &whole["sections"]));
     let mut seen = Vec::new();
     for body in
         ["", "{", "[]", "{\"plan\": 17}", "{\"plan\": {}, \"areas\": 5}", "the stalls are to the left", "PK\u{3}\u{4}"]
@@ -179,9 +179,9 @@ async fn a_preview_takes_plans_too_and_stores_nothing() {
         {"plan": {}, "areas": 5}: [{"message":"invalid type: integer `5`, expected a sequence at line 1 column 1","place":"areas","severity":"error"}]
         the stalls are to the left: [{"message":"no line names the columns: there has to be one like “Section; Row; Seat; Category; Price” above the seats","place":"the file","severity":"error"}]
         PK: [{"message":"is no XLSX workbook that can be read: save it as XLSX or CSV, without a password","place":"the file","severity":"error"}]"#]].assert_eq(&seen.join("\n"));
-    world.post("/venues/preview").body(house.to_string()).send().await.expect_problem(401, "token_required");
+    world.post("/venues/preview").body(test_venue.to_string()).send().await.expect_problem(401, "token_required");
     preview("x".repeat((16 << 20) + 1)).await.expect_problem(413, "body_too_large");
-    world.post("/venues").token(&token).json(house).send().await.expect(StatusCode::CREATED);
+    world.post("/venues").token(&token).json(test_venue).send().await.expect(StatusCode::CREATED);
     // The id of the first venue.
     world.get("/venues/venue_0000000000001/seatmap").send().await.expect(StatusCode::OK);
 }

@@ -1,15 +1,15 @@
 //! Webhooks to the servers of houses, and the dead letters that operators look after.
 
 use crate::support::browser::{Browser, signed_in};
-use crate::support::notifications::{Post, Received, Receiver, has, link_in};
-use crate::support::shop::{DAY, HOUSE, MINUTE, SECOND, SITE, Shop, lines, text};
-use crate::support::{Answer, START};
+use crate::support::notifications::{RelayFixture, Received, Receiver, assert_contains_all, link_in};
+use crate::support::shop::{DAY, ORGANISATION, MINUTE, SECOND, SITE, Shop, lines, text};
+use crate::support::{TestResponse, START};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use http::StatusCode;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
-use vestibule_gateway::OwnHosts;
+use vestibule_gateway::PrivateHostAllowlist;
 
 /// The signature of Standard Webhooks. HMAC is spelt out (RFC 2104), so that this shares no code with the relay.
 fn signature(secret: &str, request: &Received) -> String {
@@ -22,7 +22,7 @@ fn signature(secret: &str, request: &Received) -> String {
 }
 
 #[track_caller]
-fn is_signed_by(request: &Received, secrets: &[&str]) {
+fn assert_signed_by(request: &Received, secrets: &[&str]) {
     let wanted: Vec<_> = secrets.iter().map(|secret| signature(secret, request)).collect();
     assert_eq!(request.header("webhook-signature"), wanted.join(" "));
 }
@@ -32,229 +32,229 @@ fn orders(requests: &[Received]) -> Vec<String> {
     requests.iter().map(|request| text(&request.json()["data"]["orderId"])).collect()
 }
 
-async fn as_operator(post: &Post, method: &str, path: &str, body: Value) -> Answer {
-    let call = post.world.call(method, path).token(&post.world.gateway.admin_token().await.unwrap());
+async fn as_operator(fixture: &RelayFixture, method: &str, path: &str, body: Value) -> TestResponse {
+    let call = fixture.world.call(method, path).token(&fixture.world.gateway.admin_token().await.unwrap());
     if body.is_null() { call.send().await } else { call.json(body).send().await }
 }
 
-async fn parked(post: &Post) -> Value {
-    post.settle().await;
-    as_operator(post, "GET", "/admin/sinks", Value::Null).await.expect(StatusCode::OK)["lanes"].clone()
+async fn parked(fixture: &RelayFixture) -> Value {
+    fixture.settle().await;
+    as_operator(fixture, "GET", "/admin/sinks", Value::Null).await.expect(StatusCode::OK)["lanes"].clone()
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_endpoint_gets_the_events_of_its_house_signed_and_in_order() {
-    let (post, server) = (Post::open().await, Receiver::start().await);
-    let opera = Shop::open(post.world.another_gateway().found_at(SITE), "Opera").await;
-    post.sold("B-1").await;
-    post.world.pass(SECOND).await;
-    let endpoint = post.endpoint(&server.url("/shop"), &["orders.*"]).await;
+    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    let opera = Shop::open(fixture.world.another_gateway().with_public_url(SITE), "Opera").await;
+    fixture.sold("B-1").await;
+    fixture.world.advance(SECOND).await;
+    let endpoint = fixture.endpoint(&server.url("/shop"), &["orders.*"]).await;
     opera.order("A-1").await;
-    let order = post.sold("A-1").await;
-    let requests: [_; 2] = server.gets(&post, "/shop").await;
+    let order = fixture.sold("A-1").await;
+    let requests: [_; 2] = server.expect_requests(&fixture, "/shop").await;
     for (request, kind) in requests.iter().zip(["orders.created", "orders.completed"]) {
         let event = request.json();
         assert_eq!(
             [&event["type"], &event["showtimeId"], &event["id"]],
-            [kind, &post.showtime, request.header("webhook-id")]
+            [kind, &fixture.showtime, request.header("webhook-id")]
         );
         assert_eq!(event["data"]["orderId"], order.id);
         assert!((0..60).contains(&(request.header("webhook-timestamp").parse::<u64>().unwrap() - START / 1_000)));
-        is_signed_by(request, &[&endpoint.secret]);
+        assert_signed_by(request, &[&endpoint.secret]);
     }
 
     let deliveries = format!("{}/deliveries", endpoint.path);
-    let log = post.read(&deliveries).await["items"].clone();
+    let log = fixture.read(&deliveries).await["items"].clone();
     let told = ["orders.completed true it answered 200", "orders.created true it answered 200"];
     assert_eq!(lines(&log, &["/type", "/delivered", "/result"]), told);
     assert_eq!(log[1]["eventId"], requests[0].header("webhook-id"));
     let replay = format!("{deliveries}/{}/replay", text(&log[1]["deliveryId"]));
-    post.staff("POST", &replay, Value::Null).await.expect(StatusCode::ACCEPTED);
-    let [again] = server.gets(&post, "/shop").await;
+    fixture.staff("POST", &replay, Value::Null).await.expect(StatusCode::ACCEPTED);
+    let [again] = server.expect_requests(&fixture, "/shop").await;
     assert_eq!((again.header("webhook-id"), &again.body), (requests[0].header("webhook-id"), &requests[0].body));
     for unknown in ["1-9999-0", "9-1-0", "0-1-0", "x"] {
-        let answer = post.staff("POST", &format!("{deliveries}/{unknown}/replay"), Value::Null).await;
+        let answer = fixture.staff("POST", &format!("{deliveries}/{unknown}/replay"), Value::Null).await;
         answer.expect_problem(404, "no_such_delivery");
     }
 
     // What happens while it is off is missed for good.
     for (enabled, seat) in [(false, "A-2"), (true, "A-3")] {
         let change = json!({"enabled": enabled, "events": ["orders.created"]});
-        assert_eq!(post.staff("PATCH", &endpoint.path, change).await.expect(StatusCode::OK)["enabled"], enabled);
-        post.world.pass(SECOND).await;
-        let order = post.sold(seat).await;
-        post.settle().await;
+        assert_eq!(fixture.staff("PATCH", &endpoint.path, change).await.expect(StatusCode::OK)["enabled"], enabled);
+        fixture.world.advance(SECOND).await;
+        let order = fixture.sold(seat).await;
+        fixture.settle().await;
         assert_eq!(orders(&server.take("/shop")), Vec::from_iter(enabled.then_some(order.id)));
     }
-    post.staff("DELETE", &endpoint.path, Value::Null).await.expect(StatusCode::NO_CONTENT);
-    post.staff("GET", &endpoint.path, Value::Null).await.expect_problem(404, "no_such_endpoint");
-    post.world.pass(SECOND).await;
-    post.sold("B-2").await;
-    let [] = server.gets(&post, "/shop").await;
+    fixture.staff("DELETE", &endpoint.path, Value::Null).await.expect(StatusCode::NO_CONTENT);
+    fixture.staff("GET", &endpoint.path, Value::Null).await.expect_problem(404, "no_such_endpoint");
+    fixture.world.advance(SECOND).await;
+    fixture.sold("B-2").await;
+    let [] = server.expect_requests(&fixture, "/shop").await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_secret_is_shown_once_and_changes_without_a_gap() {
-    let (post, server) = (Post::open().await, Receiver::start().await);
-    let endpoint = post.endpoint(&server.url("/shop"), &["showtimes.canceled"]).await;
+    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    let endpoint = fixture.endpoint(&server.url("/shop"), &["showtimes.canceled"]).await;
     for path in [&*endpoint.path, "/webhook-endpoints"] {
-        assert!(!post.read(path).await.to_string().contains("whsec_"), "{path}");
+        assert!(!fixture.read(path).await.to_string().contains("whsec_"), "{path}");
     }
     let trial = async || {
-        let tried = post.staff("POST", &format!("{}/test", endpoint.path), Value::Null).await.expect(StatusCode::OK);
+        let tried = fixture.staff("POST", &format!("{}/test", endpoint.path), Value::Null).await.expect(StatusCode::OK);
         assert_eq!((&tried["type"], &tried["delivered"]), (&json!("webhooks.test"), &json!(true)));
-        let [request] = server.gets(&post, "/shop").await;
+        let [request] = server.expect_requests(&fixture, "/shop").await;
         assert_eq!(tried["eventId"], request.header("webhook-id"));
         request
     };
     let renew = async |key: &str, body: Value| {
-        let call = post.world.plain("POST", &format!("/api/v1{}/secret", endpoint.path)).key(key);
-        text(&call.token(&post.world.organizer().await).json(body).send().await.expect(StatusCode::OK)["secret"])
+        let call = fixture.world.plain("POST", &format!("/api/v1{}/secret", endpoint.path)).key(key);
+        text(&call.token(&fixture.world.organizer().await).json(body).send().await.expect(StatusCode::OK)["secret"])
     };
     let second = renew("first", json!({})).await;
     assert_ne!(second, endpoint.secret);
     assert_eq!(renew("first", json!({})).await, second, "a repeat changes nothing");
-    is_signed_by(&trial().await, &[&second, &endpoint.secret]);
-    post.world.pass(DAY).await;
-    post.settle().await;
-    is_signed_by(&trial().await, &[&second]);
+    assert_signed_by(&trial().await, &[&second, &endpoint.secret]);
+    fixture.world.advance(DAY).await;
+    fixture.settle().await;
+    assert_signed_by(&trial().await, &[&second]);
     let third = renew("leak", json!({"endFormer": true})).await;
-    is_signed_by(&trial().await, &[&third]);
+    assert_signed_by(&trial().await, &[&third]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_organiser_sets_an_endpoint_up_by_pages() {
-    let (post, server) = (Post::open().await, Receiver::start().await);
-    let (mut office, all, url) = (signed_in(&post.world, HOUSE).await, "/organiser/webhooks", server.url("/shop"));
+    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    let (mut office, all, url) = (signed_in(&fixture.world, ORGANISATION).await, "/organiser/webhooks", server.url("/shop"));
     office.open(all).await;
     assert_eq!(office.submit(all, &[("url", &url)]).await.status, 422, "nothing is ticked");
     let form = office.fill(all, &[("url", &url), ("events", "orders.completed")]);
     let secret = office.send("POST", all, form.clone()).await.link("whsec_");
     assert_eq!(office.send("POST", all, form).await.link("whsec_"), secret, "a double click adds one");
     let page = office.page.link("/organiser/webhooks/endpoint_");
-    assert!(!office.open(&page).await.says("whsec_"));
+    assert!(!office.open(&page).await.contains("whsec_"));
 
-    server.answer("/shop", 500);
-    has(&office.submit(&page, &[("do", "test")]).await.html, &["The test failed", "it answered 500"]);
-    let [_] = server.gets(&post, "/shop").await;
-    assert_eq!(parked(&post).await, json!([]), "nobody wants a trial later");
-    server.answer("/shop", 204);
-    has(&office.submit(&page, &[("do", "test")]).await.html, &["The test was delivered"]);
-    let [trial] = server.gets(&post, "/shop").await;
-    is_signed_by(&trial, &[&secret]);
+    server.set_status("/shop", 500);
+    assert_contains_all(&office.submit(&page, &[("do", "test")]).await.html, &["The test failed", "it answered 500"]);
+    let [_] = server.expect_requests(&fixture, "/shop").await;
+    assert_eq!(parked(&fixture).await, json!([]), "nobody wants a trial later");
+    server.set_status("/shop", 204);
+    assert_contains_all(&office.submit(&page, &[("do", "test")]).await.html, &["The test was delivered"]);
+    let [trial] = server.expect_requests(&fixture, "/shop").await;
+    assert_signed_by(&trial, &[&secret]);
 
     let renewed = office.submit(&page, &[("do", "secret")]).await.link("whsec_");
-    post.world.pass(SECOND).await;
-    post.sold("A-1").await;
-    let [sale] = server.gets(&post, "/shop").await;
-    is_signed_by(&sale, &[&renewed, &secret]);
+    fixture.world.advance(SECOND).await;
+    fixture.sold("A-1").await;
+    let [sale] = server.expect_requests(&fixture, "/shop").await;
+    assert_signed_by(&sale, &[&renewed, &secret]);
     let button = office.open(&page).await.html.split("name=\"replay\" value=\"").nth(1).unwrap();
     let newest = button.split('"').next().unwrap().to_owned();
     office.submit(&page, &[("replay", &newest)]).await;
-    let [again] = server.gets(&post, "/shop").await;
+    let [again] = server.expect_requests(&fixture, "/shop").await;
     assert_eq!(again.body, sale.body);
-    has(&office.submit(&page, &[("do", "remove")]).await.html, &["You have no endpoints yet"]);
+    assert_contains_all(&office.submit(&page, &[("do", "remove")]).await.html, &["You have no endpoints yet"]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn an_endpoint_that_is_gone_is_switched_off_and_its_house_is_told() {
-    let (post, server) = (Post::open().await, Receiver::start().await);
-    assert!(post.staff("PATCH", "/seller", json!({"email": "office@theatre.example"})).await.status.is_success());
-    let endpoint = post.endpoint(&server.url("/hush"), &["orders.created"]).await;
-    server.answer("/hush", 410);
-    let first = post.order("A-1").await;
-    let [_] = server.gets(&post, "/hush").await;
-    let [notice] = post.mails().await;
+    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    assert!(fixture.staff("PATCH", "/seller", json!({"email": "office@theatre.example"})).await.status.is_success());
+    let endpoint = fixture.endpoint(&server.url("/hush"), &["orders.created"]).await;
+    server.set_status("/hush", 410);
+    let first = fixture.order("A-1").await;
+    let [_] = server.expect_requests(&fixture, "/hush").await;
+    let [notice] = fixture.expect_emails().await;
     assert_eq!(notice.to, "office@theatre.example");
-    has(&notice.subject, &["127.0.0.1", "switched off"]);
+    assert_contains_all(&notice.subject, &["127.0.0.1", "switched off"]);
     assert!(!notice.text.contains("hush"), "the path may be a secret");
-    assert_eq!(post.read(&endpoint.path).await["disabledBecause"], "gone");
-    post.world.pass(SECOND).await;
-    post.order("A-2").await;
-    let [] = server.gets(&post, "/hush").await;
+    assert_eq!(fixture.read(&endpoint.path).await["disabledBecause"], "gone");
+    fixture.world.advance(SECOND).await;
+    fixture.order("A-2").await;
+    let [] = server.expect_requests(&fixture, "/hush").await;
 
-    server.answer("/hush", 200);
-    let (mut office, page) = (signed_in(&post.world, HOUSE).await, link_in(&notice.text));
-    has(&office.open(page).await.html, &["it is gone (410)", "1 event is waiting"]);
+    server.set_status("/hush", 200);
+    let (mut office, page) = (signed_in(&fixture.world, ORGANISATION).await, link_in(&notice.text));
+    assert_contains_all(&office.open(page).await.html, &["it is gone (410)", "1 event is waiting"]);
     office.submit(page, &[("do", "on")]).await;
-    assert_eq!(orders(&server.gets::<1>(&post, "/hush").await), [first.id]);
+    assert_eq!(orders(&server.expect_requests::<1>(&fixture, "/hush").await), [first.id]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn what_fails_is_parked_in_order_and_holds_up_nobody() {
-    let (post, server) = (Post::open().await, Receiver::start().await);
-    let broken = post.endpoint(&server.url("/broken"), &["orders.completed"]).await;
-    post.endpoint(&server.url("/well"), &["orders.completed"]).await;
-    server.answer("/broken", 503);
-    let sold = [post.sold("A-1").await.id, post.sold("A-2").await.id];
-    assert_eq!(orders(&server.gets::<2>(&post, "/well").await), sold);
-    let late = post.sold("A-3").await.id;
-    assert_eq!(orders(&server.gets::<1>(&post, "/well").await), [&*late]);
-    let [_, _, _] = post.mails().await;
+    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    let broken = fixture.endpoint(&server.url("/broken"), &["orders.completed"]).await;
+    fixture.endpoint(&server.url("/well"), &["orders.completed"]).await;
+    server.set_status("/broken", 503);
+    let sold = [fixture.sold("A-1").await.id, fixture.sold("A-2").await.id];
+    assert_eq!(orders(&server.expect_requests::<2>(&fixture, "/well").await), sold);
+    let late = fixture.sold("A-3").await.id;
+    assert_eq!(orders(&server.expect_requests::<1>(&fixture, "/well").await), [&*late]);
+    let [_, _, _] = fixture.expect_emails().await;
     let tries = server.take("/broken");
     assert!(tries.len() > 1 && tries.iter().all(|it| it.header("webhook-id") == tries[0].header("webhook-id")));
-    assert_eq!(post.read(&format!("{}/deliveries", broken.path)).await["waiting"], 3);
-    let lanes = lines(&parked(&post).await, &["/sink", "/endpointId", "/type", "/parked", "/reason"]);
+    assert_eq!(fixture.read(&format!("{}/deliveries", broken.path)).await["waiting"], 3);
+    let lanes = lines(&parked(&fixture).await, &["/sink", "/endpointId", "/type", "/parked", "/reason"]);
     assert_eq!(lanes, [format!("webhooks {} orders.completed 3 it answered 503", broken.id)]);
 
     // It is tried again by itself, after about five minutes.
-    server.answer("/broken", 200);
-    post.world.pass(6 * MINUTE).await;
-    let caught_up: [_; 3] = server.gets(&post, "/broken").await;
+    server.set_status("/broken", 200);
+    fixture.world.advance(6 * MINUTE).await;
+    let caught_up: [_; 3] = server.expect_requests(&fixture, "/broken").await;
     assert_eq!(orders(&caught_up), [&*sold[0], &sold[1], &late]);
     assert_eq!(caught_up[0].header("webhook-id"), tries[0].header("webhook-id"));
-    post.until("nothing is parked", async || parked(&post).await == json!([])).await;
+    fixture.until("nothing is parked", async || parked(&fixture).await == json!([])).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn operators_retry_skip_and_drop_dead_letters() {
-    let (post, server) = (Post::open().await, Receiver::start().await);
-    post.endpoint(&server.url("/shop"), &["orders.completed"]).await;
-    let mend = async |body: Value| as_operator(&post, "POST", "/admin/sinks/webhooks/dead-letters", body).await;
+    let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
+    fixture.endpoint(&server.url("/shop"), &["orders.completed"]).await;
+    let mend = async |body: Value| as_operator(&fixture, "POST", "/admin/sinks/webhooks/dead-letters", body).await;
     // Sells two seats while the endpoint fails. Gives the orders, and their lane.
     let park = async |seats: [&str; 2]| {
-        post.until("nothing is parked", async || parked(&post).await == json!([])).await;
-        server.answer("/shop", 500);
-        let sold = [post.sold(seats[0]).await.id, post.sold(seats[1]).await.id];
-        let lane = text(&parked(&post).await[0]["laneId"]);
+        fixture.until("nothing is parked", async || parked(&fixture).await == json!([])).await;
+        server.set_status("/shop", 500);
+        let sold = [fixture.sold(seats[0]).await.id, fixture.sold(seats[1]).await.id];
+        let lane = text(&parked(&fixture).await[0]["laneId"]);
         server.take("/shop");
-        server.answer("/shop", 200);
+        server.set_status("/shop", 200);
         (sold, lane)
     };
 
     let (sold, lane) = park(["A-1", "A-2"]).await;
-    as_operator(&post, "DELETE", "/admin/sinks/webhooks", Value::Null).await.expect_problem(409, "in_use");
-    let unknown = as_operator(&post, "POST", "/admin/sinks/fax/dead-letters", json!({"action": "retry"})).await;
+    as_operator(&fixture, "DELETE", "/admin/sinks/webhooks", Value::Null).await.expect_problem(409, "in_use");
+    let unknown = as_operator(&fixture, "POST", "/admin/sinks/fax/dead-letters", json!({"action": "retry"})).await;
     unknown.expect_problem(404, "no_such_sink");
     mend(json!({"action": "skip"})).await.expect_problem(422, "out_of_bounds");
     for count in [1, 0] {
         assert_eq!(mend(json!({"action": "skip", "laneId": lane})).await.expect(StatusCode::OK)["count"], count);
     }
-    assert_eq!(orders(&server.gets::<1>(&post, "/shop").await), sold[1..]);
+    assert_eq!(orders(&server.expect_requests::<1>(&fixture, "/shop").await), sold[1..]);
 
     let (sold, _) = park(["A-3", "B-1"]).await;
     assert_eq!(mend(json!({"action": "retry"})).await.expect(StatusCode::OK)["count"], 1);
-    assert_eq!(orders(&server.gets::<2>(&post, "/shop").await), sold);
+    assert_eq!(orders(&server.expect_requests::<2>(&fixture, "/shop").await), sold);
 
     let (_, lane) = park(["B-2", "B-3"]).await;
-    let link = post.world.gateway.admin_sign_in_link(MINUTE).await.unwrap();
-    let (mut operator, page) = (Browser::new(&post.world), "/cluster/deliveries");
+    let link = fixture.world.gateway.admin_sign_in_link(MINUTE).await.unwrap();
+    let (mut operator, page) = (Browser::new(&fixture.world), "/cluster/deliveries");
     operator.open(link_in(&link)).await;
     operator.submit(link_in(&link), &[]).await;
-    has(&operator.open(page).await.html, &["2 deliveries are parked", "it answered 500", &lane]);
+    assert_contains_all(&operator.open(page).await.html, &["2 deliveries are parked", "it answered 500", &lane]);
     operator.submit(page, &[("lane", &lane), ("do", "drop")]).await;
-    has(&operator.page.html, &["Dropped: 2", "Everything is being delivered"]);
-    post.world.pass(6 * MINUTE).await;
-    let next = post.order_of(json!({"seats": ["Circle-A-1"]})).await;
-    post.pay_by(&next, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
-    assert_eq!(orders(&server.gets::<1>(&post, "/shop").await), [next.id]);
+    assert_contains_all(&operator.page.html, &["Dropped: 2", "Everything is being delivered"]);
+    fixture.world.advance(6 * MINUTE).await;
+    let next = fixture.order_of(json!({"seats": ["Circle-A-1"]})).await;
+    fixture.pay_by(&next, "pay", json!({"type": "card", "token": "tok_ok"})).await.expect(StatusCode::OK);
+    assert_eq!(orders(&server.expect_requests::<1>(&fixture, "/shop").await), [next.id]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn private_addresses_need_the_word_of_the_operator() {
-    let (mut post, server) = (Post::without_relay().await, Receiver::start().await);
-    let (url, strict) = (server.url("/shop"), post.through(post.world.another_gateway()));
-    let endpoint = post.endpoint(&url, &["*"]).await;
+    let (mut fixture, server) = (RelayFixture::without_relay().await, Receiver::start().await);
+    let (url, strict) = (server.url("/shop"), fixture.through(fixture.world.another_gateway()));
+    let endpoint = fixture.endpoint(&url, &["*"]).await;
     for url in [url.clone(), url.replace("http:", "https:")] {
         let added = strict.staff("POST", "/webhook-endpoints", json!({"url": url, "events": ["*"]})).await;
         let changed = strict.staff("PATCH", &endpoint.path, json!({"url": url})).await;
@@ -262,13 +262,13 @@ async fn private_addresses_need_the_word_of_the_operator() {
             assert_eq!(refused.expect_problem(422, "out_of_bounds")["field"], "url");
         }
     }
-    let misspelt = post.staff("PATCH", &endpoint.path, json!({"events": ["order.*"]})).await;
+    let misspelt = fixture.staff("PATCH", &endpoint.path, json!({"events": ["order.*"]})).await;
     assert_eq!(misspelt.expect_problem(422, "out_of_bounds")["field"], "events");
 
     // A relay checks for itself, whatever a gateway has let through.
     let trial = format!("{}/test", endpoint.path);
-    assert_eq!(post.staff("POST", &trial, Value::Null).await.code(), "not_relayed");
-    post.start_relay_for("", OwnHosts::default()).await;
-    assert_eq!(post.staff("POST", &trial, Value::Null).await.expect(StatusCode::OK)["delivered"], false);
-    let [] = server.gets(&post, "/shop").await;
+    assert_eq!(fixture.staff("POST", &trial, Value::Null).await.code(), "not_relayed");
+    fixture.start_relay_for("", PrivateHostAllowlist::default()).await;
+    assert_eq!(fixture.staff("POST", &trial, Value::Null).await.expect(StatusCode::OK)["delivered"], false);
+    let [] = server.expect_requests(&fixture, "/shop").await;
 }

@@ -4,7 +4,11 @@
 //! WebAuthn. [`provider`]: sign-in at other services. [`work`]: proof of work.
 
 pub mod totp;
+mod compat;
 pub mod passkey;
 pub mod password;
 pub mod provider;
 pub mod proof_of_work;
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

@@ -9,6 +9,9 @@ use ciborium::Value;
 use serde::Deserialize;
 use sha2::{Digest, Sha256};
 
+#[doc(hidden)]
+pub use crate::compat::passkey::*;
+
 /// The most bytes of any part of an answer.
 const LEN_MAX: usize = 16 << 10;
 /// The flags that the user was there, and was verified.
@@ -16,7 +19,7 @@ const VERIFIED: u8 = 0b101;
 
 /// What a page has asked a browser for.
 #[derive(Debug, Clone, Copy)]
-pub struct Asked<'a> {
+pub struct Ceremony<'a> {
     /// The origin of the page. Its host is the id of the relying party.
     pub origin: &'a str,
     /// In base64url.
@@ -25,7 +28,7 @@ pub struct Asked<'a> {
 
 /// A new passkey.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Made {
+pub struct RegisteredCredential {
     /// Its credential id.
     pub id: Vec<u8>,
     /// Its public key as COSE.
@@ -35,7 +38,7 @@ pub struct Made {
 }
 
 enum Key {
-    Whole(&'static dyn signature::VerificationAlgorithm, Vec<u8>),
+    Raw(&'static dyn signature::VerificationAlgorithm, Vec<u8>),
     Rsa(RsaPublicKeyComponents<Vec<u8>>),
 }
 
@@ -63,18 +66,18 @@ impl Key {
         );
         Some(match (number(1)?, number(3)?, number(-1)) {
             (2, -7, Some(1)) => {
-                Self::Whole(&signature::ECDSA_P256_SHA256_ASN1, [vec![4], part(-2)?, part(-3)?].concat())
+                Self::Raw(&signature::ECDSA_P256_SHA256_ASN1, [vec![4], part(-2)?, part(-3)?].concat())
             }
-            (1, -8, Some(6)) => Self::Whole(&signature::ED25519, part(-2)?),
+            (1, -8, Some(6)) => Self::Raw(&signature::ED25519, part(-2)?),
             (3, -257, _) => Self::Rsa(RsaPublicKeyComponents { n: part(-1)?, e: part(-2)? }),
             _ => return None,
         })
     }
 }
 
-impl Asked<'_> {
+impl Ceremony<'_> {
     /// Checks the answer to `navigator.credentials.create`. Its parts are in base64url.
-    pub fn made(self, client_data: &str, attestation: &str) -> Option<Made> {
+    pub fn verify_registration(self, client_data: &str, attestation: &str) -> Option<RegisteredCredential> {
         let attestation = cbor(&mut &*decode(attestation)?)?;
         let data = member(&attestation, "authData")?.as_bytes()?;
         let count = self.check("webauthn.create", &decode(client_data)?, data).filter(|_| data[32] & 0x40 != 0)?;
@@ -83,16 +86,16 @@ impl Asked<'_> {
         let (id, key) = rest.split_at_checked(u16::from_be_bytes(*id_len).into())?;
         let mut extensions = key;
         Key::read(&mut extensions)?;
-        Some(Made { id: id.to_vec(), key: key[..key.len() - extensions.len()].to_vec(), count })
+        Some(RegisteredCredential { id: id.to_vec(), key: key[..key.len() - extensions.len()].to_vec(), count })
     }
 
     /// Checks the answer to `navigator.credentials.get` against a stored key, and gives its count.
-    pub fn signed(self, mut key: &[u8], client_data: &str, data: &str, signed: &str) -> Option<u32> {
+    pub fn verify_assertion(self, mut key: &[u8], client_data: &str, data: &str, signed: &str) -> Option<u32> {
         let (client_data, data, signed) = (decode(client_data)?, decode(data)?, decode(signed)?);
         let count = self.check("webauthn.get", &client_data, &data)?;
         let message = [&data[..], &Sha256::digest(&client_data)].concat();
         let verified = match Key::read(&mut key)? {
-            Key::Whole(algorithm, key) => UnparsedPublicKey::new(algorithm, key).verify(&message, &signed),
+            Key::Raw(algorithm, key) => UnparsedPublicKey::new(algorithm, key).verify(&message, &signed),
             Key::Rsa(key) => key.verify(&signature::RSA_PKCS1_2048_8192_SHA256, &message, &signed),
         };
         verified.ok().map(|()| count)
@@ -108,9 +111,9 @@ impl Asked<'_> {
             #[serde(default)]
             cross_origin: bool,
         }
-        let said: ClientData = serde_json::from_slice(client_data).ok()?;
+        let parsed: ClientData = serde_json::from_slice(client_data).ok()?;
         let (origin, head) = (self.origin.parse::<http::Uri>().ok()?, data.first_chunk::<37>()?);
-        let is_ours = (&*said.r#type, &*said.challenge, &*said.origin, said.cross_origin)
+        let is_ours = (&*parsed.r#type, &*parsed.challenge, &*parsed.origin, parsed.cross_origin)
             == (kind, self.challenge, self.origin, false);
         let is_good = is_ours && head[..32] == Sha256::digest(origin.host()?)[..] && head[32] & VERIFIED == VERIFIED;
         head.last_chunk().filter(|_| is_good).map(|count| u32::from_be_bytes(*count))
@@ -126,7 +129,7 @@ mod tests {
     fn a_passkey_counts_only_for_our_page_and_challenge_and_a_verified_user() {
         let (pair, text) = (Ed25519KeyPair::generate().unwrap(), |bytes: &[u8]| BASE64_URL_SAFE_NO_PAD.encode(bytes));
         let key = [&[0xa4, 1, 1, 3, 0x27, 0x20, 6, 0x21, 0x58, 32], pair.public_key().as_ref()].concat();
-        let asked = Asked { origin: "https://tickets.example", challenge: "abc" };
+        let ceremony = Ceremony { origin: "https://tickets.example", challenge: "abc" };
         let client = |kind: &str, challenge: &str, origin: &str| {
             format!(r#"{{"type":"webauthn.{kind}","challenge":"{challenge}","origin":"{origin}"}}"#)
         };
@@ -134,26 +137,26 @@ mod tests {
 
         let whole = [&data("tickets.example", 0x45)[..], &[0; 16], &[0, 2, 7, 7], &key, &[0xa0]].concat();
         let made = |len: usize| {
-            asked.made(
-                &text(client("create", "abc", asked.origin).as_bytes()),
+            ceremony.verify_registration(
+                &text(client("create", "abc", ceremony.origin).as_bytes()),
                 &text(&[b"\xa1\x68authData\x58", &[len as u8][..], &whole[..len]].concat()),
             )
         };
-        assert_eq!(made(whole.len()), Some(Made { id: vec![7, 7], key: key.clone(), count: 9 }));
+        assert_eq!(made(whole.len()), Some(RegisteredCredential { id: vec![7, 7], key: key.clone(), count: 9 }));
         assert!((0..whole.len() - 1).all(|len| made(len).is_none()));
 
         let signed = |client: String, data: Vec<u8>, added: &[u8]| {
             let signature = pair.sign(&[&data[..], &Sha256::digest(&client), added].concat());
-            asked.signed(&key, &text(client.as_bytes()), &text(&data), &text(signature.as_ref()))
+            ceremony.verify_assertion(&key, &text(client.as_bytes()), &text(&data), &text(signature.as_ref()))
         };
-        let (good, ours) = (|| client("get", "abc", asked.origin), || data("tickets.example", 5));
+        let (good, ours) = (|| client("get", "abc", ceremony.origin), || data("tickets.example", 5));
         assert_eq!(signed(good(), ours(), b""), Some(9));
         let refused = [
             signed(good(), ours(), b"x"),
             signed(good(), data("tickets.example", 1), b""),
             signed(good(), data("other.example", 5), b""),
-            signed(client("create", "abc", asked.origin), ours(), b""),
-            signed(client("get", "abd", asked.origin), ours(), b""),
+            signed(client("create", "abc", ceremony.origin), ours(), b""),
+            signed(client("get", "abd", ceremony.origin), ours(), b""),
             signed(client("get", "abc", "https://tickets.example.org"), ours(), b""),
         ];
         assert_eq!(refused, [None; 6]);

@@ -10,15 +10,18 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 use unicode_normalization::UnicodeNormalization;
 use vestibule_engine::PasswordHash;
 
+#[doc(hidden)]
+pub use crate::compat::password::*;
+
 /// The fewest characters of a password.
 pub const LEN_MIN: usize = 15;
 /// The most.
 pub const LEN_MAX: usize = 1_000;
 /// In KiB, and the passes: what OWASP asks for at least.
-const MEMORY: u32 = 19 * 1_024;
+const MEMORY_KIB: u32 = 19 * 1_024;
 const PASSES: u32 = 2;
 /// How many may wait for each thread: a few seconds of its work.
-const WAITING: usize = 48;
+const QUEUE_LEN_PER_THREAD: usize = 48;
 
 /// The first 5 bytes of SHA-256, sorted, of each of the 9,728 passwords that are long enough among the million commonest, in
 /// lower case. The list is `10_million_password_list_top_1M` of OWASP's SecLists, by Daniel Miessler and Jason Haddix, from
@@ -59,8 +62,8 @@ pub fn check(password: &str, names: &[&str]) -> Result<(), Weakness> {
     let names = names.iter().chain(&["vestibule"]).map(|name| letters(name)).filter(|name| name.len() >= 4);
     let rest = names.fold(letters(&plain), |rest, name| rest.replace(&name, ""));
     let is_name = rest != letters(&plain) && rest.chars().count() < 8;
-    let is_dull = plain.chars().collect::<BTreeSet<_>>().len() < 5;
-    if has_leaked || is_name || is_dull { Err(Weakness::Common) } else { Ok(()) }
+    let is_repetitive = plain.chars().collect::<BTreeSet<_>>().len() < 5;
+    if has_leaked || is_name || is_repetitive { Err(Weakness::Common) } else { Ok(()) }
 }
 
 type Job = Box<dyn FnOnce(&mut Vec<Block>) + Send>;
@@ -68,13 +71,13 @@ type Job = Box<dyn FnOnce(&mut Vec<Block>) + Send>;
 /// Hashes on threads of its own. They run with a low priority, so that a storm of sign-ins takes little from a queue.
 pub struct Pool {
     threads: usize,
-    room: Arc<Semaphore>,
+    permits: Arc<Semaphore>,
     /// The threads start with the first job, and end when the pool is dropped.
     jobs: OnceLock<mpsc::Sender<Job>>,
 }
 
 /// A place in the pool.
-pub struct Turn<'a>(&'a Pool, OwnedSemaphorePermit);
+pub struct HashPermit<'a>(&'a Pool, OwnedSemaphorePermit);
 
 /// The pool has no room, or no threads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -84,12 +87,12 @@ pub struct Busy;
 impl Pool {
     /// With no threads it hashes in the task of its caller: for simulations.
     pub fn new(threads: usize) -> Self {
-        Self { threads, room: Arc::new(Semaphore::new(threads.clamp(1, 256) * WAITING)), jobs: OnceLock::new() }
+        Self { threads, permits: Arc::new(Semaphore::new(threads.clamp(1, 256) * QUEUE_LEN_PER_THREAD)), jobs: OnceLock::new() }
     }
 
     /// Takes a place. Whoever gets none is refused before any other work is done for them.
-    pub fn turn(&self) -> Result<Turn<'_>, Busy> {
-        Arc::clone(&self.room).try_acquire_owned().map(|permit| Turn(self, permit)).map_err(|_| Busy)
+    pub fn turn(&self) -> Result<HashPermit<'_>, Busy> {
+        Arc::clone(&self.permits).try_acquire_owned().map(|permit| HashPermit(self, permit)).map_err(|_| Busy)
     }
 
     fn start(&self) -> mpsc::Sender<Job> {
@@ -110,10 +113,10 @@ impl Pool {
     }
 }
 
-impl Turn<'_> {
+impl HashPermit<'_> {
     /// The hash of a new password.
     pub async fn hash(self, password: &str, salt: [u8; 16]) -> Result<PasswordHash, Busy> {
-        let (password, blank) = (normal(password), PasswordHash { salt, ..blank() });
+        let (password, blank) = (normalise(password), PasswordHash { salt, ..dummy_hash() });
         self.run(move |memory| Some(PasswordHash { hash: hash(&password, &blank, memory)?, ..blank }))
             .await?
             .ok_or(Busy)
@@ -125,12 +128,12 @@ impl Turn<'_> {
         password: &str,
         hashes: [Option<PasswordHash>; N],
     ) -> Result<Option<usize>, Busy> {
-        let password = normal(password);
-        let is_it = move |stored: Option<PasswordHash>, memory: &mut Vec<Block>| {
-            let made = hash(&password, stored.as_ref().unwrap_or(&blank()), memory);
+        let password = normalise(password);
+        let is_match = move |stored: Option<PasswordHash>, memory: &mut Vec<Block>| {
+            let made = hash(&password, stored.as_ref().unwrap_or(&dummy_hash()), memory);
             stored.zip(made).is_some_and(|(stored, made)| verify_slices_are_equal(&stored.hash, &made).is_ok())
         };
-        self.run(move |memory| hashes.map(|stored| is_it(stored, memory)).iter().position(|is_it| *is_it)).await
+        self.run(move |memory| hashes.map(|stored| is_match(stored, memory)).iter().position(|is_match| *is_match)).await
     }
 
     async fn run<T: Send + 'static>(self, work: impl FnOnce(&mut Vec<Block>) -> T + Send + 'static) -> Result<T, Busy> {
@@ -150,12 +153,12 @@ impl Turn<'_> {
     }
 }
 
-fn blank() -> PasswordHash {
-    PasswordHash { memory: MEMORY, passes: PASSES, salt: [0; 16], hash: [0; 32] }
+fn dummy_hash() -> PasswordHash {
+    PasswordHash { memory: MEMORY_KIB, passes: PASSES, salt: [0; 16], hash: [0; 32] }
 }
 
 /// Keyboards write one letter in different ways. A text that is too long stays too long to match.
-fn normal(password: &str) -> String {
+fn normalise(password: &str) -> String {
     password.chars().take(LEN_MAX + 1).nfkc().collect()
 }
 
@@ -196,6 +199,6 @@ mod tests {
             assert_eq!(pool.turn().unwrap().find(typed, [None, Some(stored.clone())]).await, Ok(found));
         }
         let taken: Vec<_> = std::iter::from_fn(|| pool.turn().ok()).collect();
-        assert!((WAITING - 1..=WAITING).contains(&taken.len()));
+        assert!((QUEUE_LEN_PER_THREAD - 1..=QUEUE_LEN_PER_THREAD).contains(&taken.len()));
     }
 }

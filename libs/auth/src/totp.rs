@@ -3,6 +3,9 @@
 use aws_lc_rs::hmac;
 use data_encoding::BASE32_NOPAD;
 
+#[doc(hidden)]
+pub use crate::compat::totp::*;
+
 /// The code of a step.
 pub fn at(secret: &[u8; 20], step: u64) -> String {
     let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, secret), &step.to_be_bytes());
@@ -14,10 +17,10 @@ pub fn at(secret: &[u8; 20], step: u64) -> String {
 /// The step whose code was typed, if it is this one or a neighbour.
 pub fn step_of(secret: &[u8; 20], typed: &str, now_secs: u64) -> Option<u64> {
     let (typed, now) = (typed.replace([' ', '-'], ""), now_secs / 30);
-    let is_it = |step: &u64| {
+    let is_match = |step: &u64| {
         aws_lc_rs::constant_time::verify_slices_are_equal(at(secret, *step).as_bytes(), typed.as_bytes()).is_ok()
     };
-    (now.saturating_sub(1)..=now + 1).rfind(is_it)
+    (now.saturating_sub(1)..=now + 1).rfind(is_match)
 }
 
 /// A secret as apps take it.
@@ -31,7 +34,7 @@ pub fn read_secret(text: &str) -> Option<[u8; 20]> {
 }
 
 /// What the QR code for an app says.
-pub fn address(secret: &str, site: &str, account: &str) -> String {
+pub fn provisioning_uri(secret: &str, site: &str, account: &str) -> String {
     let [site, account] = [site, account]
         .map(|it| form_urlencoded::byte_serialize(it.as_bytes()).collect::<String>().replace('+', "%20"));
     format!("otpauth://totp/{site}:{account}?secret={secret}&issuer={site}")

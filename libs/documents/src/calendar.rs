@@ -55,15 +55,15 @@ pub fn calendar(appointment: &Appointment) -> String {
         ("PRODID", "-//Vestibule//Tickets//EN".to_owned()),
         ("METHOD", "PUBLISH".to_owned()),
         ("BEGIN", "VEVENT".to_owned()),
-        ("UID", text(uid)),
-        ("DTSTAMP", time(*stamp_millis)),
-        ("DTSTART", time(*starts_millis)),
-        ("DTEND", ends_millis.map(time).unwrap_or_default()),
+        ("UID", escape_text(uid)),
+        ("DTSTAMP", format_time(*stamp_millis)),
+        ("DTSTART", format_time(*starts_millis)),
+        ("DTEND", ends_millis.map(format_time).unwrap_or_default()),
         ("SEQUENCE", sequence.to_string()),
         ("STATUS", if *is_canceled { "CANCELLED" } else { "CONFIRMED" }.to_owned()),
-        ("SUMMARY", text(title)),
-        ("LOCATION", text(location)),
-        ("DESCRIPTION", text(description)),
+        ("SUMMARY", escape_text(title)),
+        ("LOCATION", escape_text(location)),
+        ("DESCRIPTION", escape_text(description)),
         // An address is not text to the format: its commas take no backslash.
         ("URL", url.chars().take(VALUE_CHARS_MAX).filter(|c| !c.is_control() && !c.is_whitespace()).collect()),
         ("END", "VEVENT".to_owned()),
@@ -76,11 +76,11 @@ pub fn calendar(appointment: &Appointment) -> String {
     file
 }
 
-fn time(millis: u64) -> String {
+fn format_time(millis: u64) -> String {
     utc(millis).strftime("%Y%m%dT%H%M%SZ").to_string()
 }
 
-fn text(value: &str) -> String {
+fn escape_text(value: &str) -> String {
     let mut escaped = String::new();
     let mut letters = value.chars().take(VALUE_CHARS_MAX).peekable();
     while let Some(letter) = letters.next() {

@@ -13,29 +13,29 @@ use krilla::{Document, SerializeSettings};
 use crate::canvas::Canvas;
 use crate::qr_code::Code;
 use crate::page::{Layout, PAGE_SIZE};
-use crate::paragraph::{Fonts, clean};
+use crate::paragraph::{Fonts, sanitise};
 use crate::time::utc;
-use crate::{PaperError, Sheets, TICKETS_MAX};
+use crate::{DocumentError, TicketDocument, TICKETS_MAX};
 
 /// The tickets as an accessible PDF (PDF/UA-1), one to a page.
-pub fn pdf(sheets: &Sheets) -> Result<Vec<u8>, PaperError> {
-    if !(1..=TICKETS_MAX).contains(&sheets.tickets.len()) {
-        return Err(PaperError::TicketCount(sheets.tickets.len()));
+pub fn pdf(content: &TicketDocument) -> Result<Vec<u8>, DocumentError> {
+    if !(1..=TICKETS_MAX).contains(&content.tickets.len()) {
+        return Err(DocumentError::TicketCount(content.tickets.len()));
     }
-    let codes = sheets.tickets.iter().map(|ticket| Code::new(&ticket.code)).collect::<Result<Vec<_>, _>>()?;
+    let codes = content.tickets.iter().map(|ticket| Code::new(&ticket.code)).collect::<Result<Vec<_>, _>>()?;
     // A damaged font of the machine shows only when it is embedded. Boxes in a name are better than no ticket.
-    write(sheets, &codes, Fonts::All).or_else(|_| write(sheets, &codes, Fonts::BuiltIn)).map_err(PaperError::unwritable)
+    write(content, &codes, Fonts::All).or_else(|_| write(content, &codes, Fonts::BuiltIn)).map_err(DocumentError::unwritable)
 }
 
-fn write(sheets: &Sheets, codes: &[Code], fonts: Fonts) -> KrillaResult<Vec<u8>> {
+fn write(content: &TicketDocument, codes: &[Code], fonts: Fonts) -> KrillaResult<Vec<u8>> {
     let configuration = Configuration::new_with_validator(Validator::UA1);
     let mut document = Document::new_with(SerializeSettings { configuration, ..SerializeSettings::default() });
-    let layout = Layout::new(sheets, fonts);
-    let language = language(&sheets.language);
+    let layout = Layout::new(content, fonts);
+    let language = language(&content.language);
     let mut tags = TagTree::new().with_lang(Some(language.clone()));
     let mut outline = Outline::new();
 
-    for (at, (ticket, code)) in sheets.tickets.iter().zip(codes).enumerate() {
+    for (at, (ticket, code)) in content.tickets.iter().zip(codes).enumerate() {
         let name = first_text([&ticket.place, &ticket.count]).unwrap_or_else(|| (at + 1).to_string());
         let mut page = document.start_page_with(PageSettings::from_wh(PAGE_SIZE.0, PAGE_SIZE.1).unwrap_or_default());
         let mut canvas = Canvas::new(page.surface());
@@ -44,8 +44,8 @@ fn write(sheets: &Sheets, codes: &[Code], fonts: Fonts) -> KrillaResult<Vec<u8>>
         outline.push_child(OutlineNode::new(name, XyzDestination::new(at, Point::from_xy(0.0, 0.0))));
     }
 
-    let title = first_text([&sheets.title, &sheets.show]).unwrap_or_else(|| "Tickets".to_owned());
-    document.set_metadata(Metadata::new().title(title).language(language).creation_date(date(sheets.made_at_millis)));
+    let title = first_text([&content.title, &content.show]).unwrap_or_else(|| "Tickets".to_owned());
+    document.set_metadata(Metadata::new().title(title).language(language).creation_date(date(content.made_at_millis)));
     document.set_tag_tree(tags);
     document.set_outline(outline);
     document.finish()
@@ -53,7 +53,7 @@ fn write(sheets: &Sheets, codes: &[Code], fonts: Fonts) -> KrillaResult<Vec<u8>>
 
 /// The first that is not blank. PDF/UA allows no empty title.
 fn first_text(texts: [&str; 2]) -> Option<String> {
-    texts.into_iter().map(clean).find(|text| !text.trim().is_empty())
+    texts.into_iter().map(sanitise).find(|text| !text.trim().is_empty())
 }
 
 /// The tag, or the one for "undetermined" if it cannot be a language tag.

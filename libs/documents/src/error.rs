@@ -4,7 +4,7 @@ use crate::{CODE_LEN_MAX, TICKETS_MAX};
 
 /// Why there is no document or picture. Another try with the same input fails in the same way.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum PaperError {
+pub enum DocumentError {
     /// There are no tickets, or too many.
     #[error("a document holds 1 to {TICKETS_MAX} tickets, not {0}")]
     TicketCount(usize),
@@ -16,7 +16,7 @@ pub enum PaperError {
     Unwritable(String),
 }
 
-impl PaperError {
+impl DocumentError {
     pub(crate) fn unwritable(cause: impl std::fmt::Debug) -> Self {
         Self::Unwritable(format!("{cause:?}"))
     }

@@ -11,6 +11,7 @@
 //! `code`: the QR code. `colour`: contrast. `calendar`: the `.ics` file.
 
 mod text_block;
+mod compat;
 mod calendar;
 mod canvas;
 mod qr_code;
@@ -28,5 +29,8 @@ pub use calendar::{Appointment, calendar};
 pub use qr_code::{CODE_LEN_MAX, code_png};
 pub use colour::text_colour_on;
 pub use document::pdf;
-pub use error::PaperError;
-pub use ticket_document::{FACTS_MAX, Sheets, TICKETS_MAX, Ticket};
+pub use error::DocumentError;
+pub use ticket_document::{FACTS_MAX, TicketDocument, TICKETS_MAX, Ticket};
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

@@ -22,9 +22,9 @@ use crate::text_block::{Block, Style};
 use crate::canvas::Canvas;
 use crate::qr_code::{Code, QUIET_MODULES};
 use crate::colour::{GREY, INK, text_colour_on};
-use crate::paragraph::{Fonts, Paragraph, clean};
+use crate::paragraph::{Fonts, Paragraph, sanitise};
 use crate::typeface::Weight::{Bold, Regular};
-use crate::{FACTS_MAX, Sheets, Ticket};
+use crate::{FACTS_MAX, TicketDocument, Ticket};
 
 /// As wide as A4 and as high as Letter, so that it fits on both unscaled.
 pub(crate) const PAGE_SIZE: (f32, f32) = (595.0, 792.0);
@@ -48,7 +48,7 @@ const CARD_BOTTOM_MIN: f32 = TOP + STUB_WIDTH + 28.0;
 const FACT_COLUMNS: usize = 3;
 const FACTS_HEIGHT_MAX: f32 = 150.0;
 
-const HOUSE: Style = Style { weight: Bold, size: 11.0, size_min: 7.0, leading: 1.25 };
+const ORGANISATION: Style = Style { weight: Bold, size: 11.0, size_min: 7.0, leading: 1.25 };
 const SHOW: Style = Style { weight: Bold, size: 21.0, size_min: 8.0, leading: 1.18 };
 const WHEN: Style = Style { weight: Regular, size: 14.0, size_min: 8.0, leading: 1.25 };
 const PLACE: Style = Style { weight: Bold, size: 34.0, size_min: 8.0, leading: 1.14 };
@@ -62,7 +62,7 @@ const NOTES: Style = Style { weight: Regular, size: 9.0, size_min: 7.0, leading:
 pub(crate) struct Layout {
     colour: [u8; 3],
     fonts: Fonts,
-    house: Block,
+    organisation: Block,
     show: Block,
     show_title: String,
     when: Block,
@@ -71,24 +71,24 @@ pub(crate) struct Layout {
 }
 
 impl Layout {
-    pub(crate) fn new(sheets: &Sheets, fonts: Fonts) -> Self {
+    pub(crate) fn new(document: &TicketDocument, fonts: Fonts) -> Self {
         Self {
-            colour: sheets.colour,
+            colour: document.colour,
             fonts,
-            house: Block::fit(&[&sheets.house], HOUSE, CARD_TEXT_WIDTH, 36.0, fonts),
-            show: Block::fit(&[&sheets.show], SHOW, CARD_TEXT_WIDTH, 100.0, fonts),
-            show_title: clean(&sheets.show),
-            when: Block::fit(&[&sheets.when], WHEN, CARD_TEXT_WIDTH, 36.0, fonts),
-            lines: Block::fit(&sheets.lines, LINES, WIDTH, 92.0, fonts),
-            notes: Block::fit(&sheets.notes, NOTES, WIDTH, 92.0, fonts),
+            organisation: Block::fit(&[&document.house], ORGANISATION, CARD_TEXT_WIDTH, 36.0, fonts),
+            show: Block::fit(&[&document.show], SHOW, CARD_TEXT_WIDTH, 100.0, fonts),
+            show_title: sanitise(&document.show),
+            when: Block::fit(&[&document.when], WHEN, CARD_TEXT_WIDTH, 36.0, fonts),
+            lines: Block::fit(&document.lines, LINES, WIDTH, 92.0, fonts),
+            notes: Block::fit(&document.notes, NOTES, WIDTH, 92.0, fonts),
         }
     }
 
     /// `name` is not empty. It stands in for a heading or an alternative text that is.
     pub(crate) fn draw(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, code: &Code, name: &str) {
-        let card_bottom = self.card(canvas, ticket, name);
-        self.stub(canvas, ticket, code, name);
-        let facts_bottom = self.facts(canvas, ticket, card_bottom + 18.0);
+        let card_bottom = self.draw_card(canvas, ticket, name);
+        self.draw_stub(canvas, ticket, code, name);
+        let facts_bottom = self.draw_facts(canvas, ticket, card_bottom + 18.0);
         if self.lines.height > 0.0 {
             canvas.panel((LEFT, facts_bottom + 4.0), (RIGHT, facts_bottom + 6.0), INK);
             canvas.text(&self.lines, (LEFT, facts_bottom + 16.0), INK, Tag::P);
@@ -101,10 +101,10 @@ impl Layout {
     }
 
     /// Returns where the card ends.
-    fn card(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, name: &str) -> f32 {
+    fn draw_card(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, name: &str) -> f32 {
         let place = Block::fit(&[&ticket.place], PLACE, CARD_TEXT_WIDTH, 100.0, self.fonts);
-        let house_top = TOP + PADDING - 2.0;
-        let show_top = house_top + self.house.height + 12.0;
+        let organisation_top = TOP + PADDING - 2.0;
+        let show_top = organisation_top + self.organisation.height + 12.0;
         let when_top = show_top + self.show.height + 4.0;
         let place_top = (when_top + self.when.height + 12.0).max(CARD_BOTTOM_MIN - 14.0 - place.height);
         let bottom = place_top + place.height + 14.0;
@@ -116,19 +116,19 @@ impl Layout {
         let (x, ink) = (LEFT + PADDING, text_colour_on(self.colour));
         // Headings must start at the first level.
         let place_level = if self.show.height > 0.0 { 2 } else { 1 };
-        canvas.text(&self.house, (x, house_top), ink, Tag::P);
+        canvas.text(&self.organisation, (x, organisation_top), ink, Tag::P);
         canvas.text(&self.show, (x, show_top), ink, heading(1, &self.show_title));
         canvas.text(&self.when, (x, when_top), ink, Tag::P);
         canvas.text(&place, (x, place_top), ink, heading(place_level, name));
         bottom
     }
 
-    fn stub(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, code: &Code, name: &str) {
+    fn draw_stub(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, code: &Code, name: &str) {
         // A short code has large modules, and must shrink to keep its margin.
         let modules = code.modules() as f32;
         let module = (CODE_SIDE / modules).min((STUB_WIDTH - BORDER) / (modules + 2.0 * QUIET_MODULES as f32));
         let margin = (STUB_WIDTH - module * modules) / 2.0;
-        let alternative = Some(clean(&ticket.code_text)).filter(|text| !text.trim().is_empty());
+        let alternative = Some(sanitise(&ticket.code_text)).filter(|text| !text.trim().is_empty());
         canvas.code(code, (STUB_LEFT + margin, TOP + margin), module, alternative.unwrap_or_else(|| name.to_owned()));
 
         let count = Block::fit(&[&ticket.count], COUNT, CODE_SIDE, 20.0, self.fonts);
@@ -136,7 +136,7 @@ impl Layout {
     }
 
     /// Sets the facts in rows, and returns where they end. A long value takes several columns.
-    fn facts(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, mut top: f32) -> f32 {
+    fn draw_facts(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, mut top: f32) -> f32 {
         const GAP: f32 = 12.0;
         const COLUMN: f32 = (WIDTH + GAP) / FACT_COLUMNS as f32;
         let facts = &ticket.facts[..ticket.facts.len().min(FACTS_MAX)];

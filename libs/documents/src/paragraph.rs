@@ -58,14 +58,14 @@ struct Run {
 
 impl Paragraph {
     pub(crate) fn new(text: &str, weight: Weight, fonts: Fonts) -> Self {
-        let mut text = clean(text);
+        let mut text = sanitise(text);
         let bidi = ParagraphBidiInfo::new(&text, None);
         let level = bidi.paragraph_level;
         let runs = runs(&text, &bidi.levels, weight, fonts);
         let clusters = runs.iter().flat_map(|run| run.shape(&text, weight)).collect();
         let end = text.len();
         text.push('…');
-        let ellipsis = Cluster::sign("…", '…', end..text.len(), weight, level);
+        let ellipsis = Cluster::substitute("…", '…', end..text.len(), weight, level);
         Self { text, clusters, ellipsis, level }
     }
 
@@ -75,7 +75,7 @@ impl Paragraph {
 }
 
 /// The text on one line, of bounded length, without the characters that a PDF must not hold.
-pub(crate) fn clean(text: &str) -> String {
+pub(crate) fn sanitise(text: &str) -> String {
     let mut letters = text.chars();
     let mut kept: String = (letters.by_ref().take(CHARS_MAX))
         .filter(|letter| !matches!(letter, '\u{ad}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}'))
@@ -88,7 +88,7 @@ pub(crate) fn clean(text: &str) -> String {
 
 impl Cluster {
     /// A sign of the built-in font that is drawn in place of the text in `range`.
-    fn sign(sign: &str, first: char, range: Range<usize>, weight: Weight, level: Level) -> Self {
+    fn substitute(sign: &str, first: char, range: Range<usize>, weight: Weight, level: Level) -> Self {
         let typeface = Typeface::built_in(weight);
         let glyphs =
             glyphs(typeface, sign, false).into_iter().map(|glyph| KrillaGlyph { text_range: range.clone(), ..glyph });
@@ -103,7 +103,7 @@ impl Cluster {
 impl Run {
     fn shape(&self, text: &str, weight: Weight) -> Vec<Cluster> {
         let first = |range: &Range<usize>| text[range.clone()].chars().next().unwrap_or(' ');
-        let boxed = |range: Range<usize>| Cluster::sign(BOX, first(&range), range, weight, self.level);
+        let boxed = |range: Range<usize>| Cluster::substitute(BOX, first(&range), range, weight, self.level);
         let Some(typeface) = self.typeface else { return vec![boxed(self.range.clone())] };
 
         let glyphs = glyphs(typeface, &text[self.range.clone()], self.level.is_rtl());

@@ -2,7 +2,7 @@
 
 use qrcode::{Color, EcLevel, QrCode};
 
-use crate::PaperError;
+use crate::DocumentError;
 
 /// The most bytes in an entry code. With more, the squares get too small for a poor printer.
 pub const CODE_LEN_MAX: usize = 256;
@@ -19,11 +19,11 @@ pub(crate) struct Code(QrCode);
 impl Code {
     /// Uses the strongest error correction, which survives the loss of 30 %: prints have streaks and creases. The usual code
     /// then has 53 modules a side, each 1.3 mm wide on paper.
-    pub(crate) fn new(code: &str) -> Result<Self, PaperError> {
+    pub(crate) fn new(code: &str) -> Result<Self, DocumentError> {
         if !(1..=CODE_LEN_MAX).contains(&code.len()) {
-            return Err(PaperError::CodeLength(code.len()));
+            return Err(DocumentError::CodeLength(code.len()));
         }
-        QrCode::with_error_correction_level(code, EcLevel::H).map(Self).map_err(PaperError::unwritable)
+        QrCode::with_error_correction_level(code, EcLevel::H).map(Self).map_err(DocumentError::unwritable)
     }
 
     pub(crate) fn modules(&self) -> usize {
@@ -48,7 +48,7 @@ impl Code {
 
 /// The code as a black and white PNG of about 490 pixels a side, for mails. It brings its own white margin, so it also scans
 /// on a dark background.
-pub fn code_png(code: &str) -> Result<Vec<u8>, PaperError> {
+pub fn code_png(code: &str) -> Result<Vec<u8>, DocumentError> {
     let code = Code::new(code)?;
     let modules = code.modules() + 2 * QUIET_MODULES;
     let scale = PICTURE_PIXELS_MAX / modules;
@@ -69,7 +69,7 @@ pub fn code_png(code: &str) -> Result<Vec<u8>, PaperError> {
     let mut encoder = png::Encoder::new(&mut file, side as u32, side as u32);
     encoder.set_color(png::ColorType::Grayscale);
     encoder.set_depth(png::BitDepth::One);
-    let mut writer = encoder.write_header().map_err(PaperError::unwritable)?;
-    writer.write_image_data(&bits).and_then(|()| writer.finish()).map_err(PaperError::unwritable)?;
+    let mut writer = encoder.write_header().map_err(DocumentError::unwritable)?;
+    writer.write_image_data(&bits).and_then(|()| writer.finish()).map_err(DocumentError::unwritable)?;
     Ok(file)
 }

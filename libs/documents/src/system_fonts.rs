@@ -20,17 +20,17 @@ const FONTS_MAX: usize = 1_000;
 const LOADED_LEN_MAX: usize = 128 << 20;
 
 /// The best first.
-static FONTS: LazyLock<Vec<Installed>> = LazyLock::new(scan);
+static FONTS: LazyLock<Vec<SystemFont>> = LazyLock::new(scan);
 
 /// Several fonts can share one file.
 static LOADED: Mutex<BTreeMap<PathBuf, &'static [u8]>> = Mutex::new(BTreeMap::new());
 
-struct Installed {
+struct SystemFont {
     path: PathBuf,
     index: u32,
     weight: Weight,
     /// In rising order.
-    letters: Vec<RangeInclusive<u32>>,
+    coverage: Vec<RangeInclusive<u32>>,
     typeface: OnceLock<Option<Typeface>>,
 }
 
@@ -38,23 +38,23 @@ struct Installed {
 pub(crate) fn typeface_with(letters: &[char], weight: Weight) -> Option<&'static Typeface> {
     let same = FONTS.iter().filter(|font| font.weight == weight);
     let other = FONTS.iter().filter(|font| font.weight != weight);
-    same.chain(other).filter(|font| letters.iter().all(|&letter| font.has(letter))).find_map(Installed::typeface)
+    same.chain(other).filter(|font| letters.iter().all(|&letter| font.has(letter))).find_map(SystemFont::typeface)
 }
 
-impl Installed {
+impl SystemFont {
     fn new(database: &Database, info: &FaceInfo) -> Option<Self> {
         let Source::File(path) = &info.source else { return None };
         let letters = database.with_face_data(info.id, |file, index| {
-            Face::parse(file, index).ok().filter(can_be_embedded).map(|face| letters_of(&face))
+            Face::parse(file, index).ok().filter(can_be_embedded).map(|face| coverage_of(&face))
         })??;
         let weight = if info.weight >= fontdb::Weight::SEMIBOLD { Weight::Bold } else { Weight::Regular };
-        Some(Self { path: path.clone(), index: info.index, weight, letters, typeface: OnceLock::new() })
+        Some(Self { path: path.clone(), index: info.index, weight, coverage: letters, typeface: OnceLock::new() })
     }
 
     fn has(&self, letter: char) -> bool {
         let letter = u32::from(letter);
-        let at = self.letters.partition_point(|range| *range.end() < letter);
-        self.letters.get(at).is_some_and(|range| range.contains(&letter))
+        let at = self.coverage.partition_point(|range| *range.end() < letter);
+        self.coverage.get(at).is_some_and(|range| range.contains(&letter))
     }
 
     fn typeface(&self) -> Option<&Typeface> {
@@ -73,7 +73,7 @@ impl Installed {
     }
 }
 
-fn scan() -> Vec<Installed> {
+fn scan() -> Vec<SystemFont> {
     let mut database = Database::new();
     database.load_system_fonts();
     // A "last resort" font claims every letter, and draws placeholders.
@@ -88,7 +88,7 @@ fn scan() -> Vec<Installed> {
         let name = &info.post_script_name;
         (!name.starts_with("NotoSans"), name.contains("Serif"), name.contains("Mono"), name)
     });
-    infos.into_iter().take(FONTS_MAX).filter_map(|info| Installed::new(&database, info)).collect()
+    infos.into_iter().take(FONTS_MAX).filter_map(|info| SystemFont::new(&database, info)).collect()
 }
 
 /// Whether it has plain outlines, unlike a font of colour emoji, and its licence lets them into a document.
@@ -99,7 +99,7 @@ fn can_be_embedded(face: &Face<'_>) -> bool {
     has_outlines && !has_colour && face.permissions() != Some(Permissions::Restricted)
 }
 
-fn letters_of(face: &Face<'_>) -> Vec<RangeInclusive<u32>> {
+fn coverage_of(face: &Face<'_>) -> Vec<RangeInclusive<u32>> {
     let mut letters = Vec::new();
     for table in face.tables().cmap.iter().flat_map(|cmap| cmap.subtables).filter(|table| table.is_unicode()) {
         table.codepoints(|letter| letters.push(letter));

@@ -31,11 +31,11 @@ pub(crate) struct Block {
 /// One paragraph of a block.
 pub(crate) struct Lines {
     pub(crate) text: String,
-    pub(crate) pieces: Vec<Piece>,
+    pub(crate) pieces: Vec<GlyphRun>,
 }
 
 /// Glyphs of one font and direction on one line, from left to right.
-pub(crate) struct Piece {
+pub(crate) struct GlyphRun {
     pub(crate) x: f32,
     pub(crate) baseline: f32,
     pub(crate) typeface: &'static Typeface,
@@ -105,7 +105,7 @@ impl Block {
                 visual.chunk_by(|left, right| std::ptr::eq(left.typeface, right.typeface) && left.level == right.level)
             {
                 let glyphs = piece.iter().flat_map(|cluster| cluster.glyphs.iter().cloned()).collect();
-                pieces.push(Piece { x: x * size, baseline, typeface: piece[0].typeface, glyphs });
+                pieces.push(GlyphRun { x: x * size, baseline, typeface: piece[0].typeface, glyphs });
                 x += piece.iter().map(|cluster| cluster.width).sum::<f32>();
             }
             self.height += size * leading;

@@ -8,7 +8,7 @@ pub const FACTS_MAX: usize = 9;
 
 /// All tickets of one order. All texts are already in the buyer's language.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Sheets {
+pub struct TicketDocument {
     /// The language of the texts, for screen readers: `en`, `de`.
     pub language: String,
     /// The title of the document.

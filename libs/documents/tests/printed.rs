@@ -6,13 +6,13 @@
 
 use std::process::Command;
 
-use vestibule_documents::{PaperError, Sheets, Ticket, code_png, pdf};
+use vestibule_documents::{DocumentError, TicketDocument, Ticket, code_png, pdf};
 
 #[test]
 fn two_tickets_are_small_tagged_and_always_the_same() {
-    let file = print("usual", &usual());
+    let file = print("usual", &sample_document());
     assert!(file.len() < 60_000, "{} bytes", file.len());
-    assert_eq!(file, pdf(&usual()).unwrap());
+    assert_eq!(file, pdf(&sample_document()).unwrap());
     assert!(String::from_utf8_lossy(&file).contains("pdfuaid:part"));
     assert!(String::from_utf8_lossy(&file).contains("/Alt (Entry code)"));
 }
@@ -20,7 +20,7 @@ fn two_tickets_are_small_tagged_and_always_the_same() {
 #[test]
 #[ignore = "needs poppler: just integration"]
 fn a_pdf_reader_finds_title_pages_and_tags() {
-    let file = pdf(&usual()).unwrap();
+    let file = pdf(&sample_document()).unwrap();
     let Some(info) = text(&file, "pdfinfo", &["FILE"]) else { return };
     for expected in ["Title: Your tickets", "Tagged: yes", "Pages: 2", "595 x 792"] {
         assert!(info.contains(expected), "{expected} is not in {info}");
@@ -44,7 +44,7 @@ fn names_come_back_as_text() {
         "李小龍",
         "🦩\u{e000}",
     ];
-    let mut sheets = Sheets { colour: [0x7a, 0x10, 0x30], show: "שלום (Shalom) 2027: 暴風雨".into(), ..usual() };
+    let mut sheets = TicketDocument { colour: [0x7a, 0x10, 0x30], show: "שלום (Shalom) 2027: 暴風雨".into(), ..sample_document() };
     sheets.tickets[0].facts = names.map(|name| ("Name".to_owned(), name.to_owned())).into();
     let others = ["प्रिया शर्मा", "สมชาย ใจดี", "عائشہ چوہدری", "김민준", "عَبْدُ السَّلَام (Abdul) 12", "Zoë 李"];
     sheets.tickets[1].facts = others.map(|name| ("Name".to_owned(), name.to_owned())).into();
@@ -57,7 +57,7 @@ fn names_come_back_as_text() {
 #[test]
 #[ignore = "needs poppler and zbar: just integration"]
 fn a_poor_print_scans() {
-    let file = pdf(&usual()).unwrap();
+    let file = pdf(&sample_document()).unwrap();
     let Some(mut page) = Picture::of(&file, 75) else { return };
     let mut random = Random(1);
     for (at, pixel) in page.pixels.iter_mut().enumerate() {
@@ -82,7 +82,7 @@ fn the_picture_is_small_and_scans() {
 #[test]
 #[ignore = "needs poppler and zbar: just integration"]
 fn lengthy_texts_keep_off_the_code_and_the_margins() {
-    let Some(plain) = Picture::of(&pdf(&usual()).unwrap(), 72) else { return };
+    let Some(plain) = Picture::of(&pdf(&sample_document()).unwrap(), 72) else { return };
     for (name, word) in [("long", "Wolfgang Amadeus "), ("wide", "W"), ("arabic", "محمد حسن ")] {
         let long: String = word.chars().cycle().take(200).collect();
         let mut sheets = filled_with(&long, 12);
@@ -102,7 +102,7 @@ fn lengthy_texts_keep_off_the_code_and_the_margins() {
 #[test]
 #[ignore = "needs poppler and zbar: just integration"]
 fn a_name_and_a_title_of_200_letters_are_whole() {
-    let mut sheets = Sheets { show: "Q".repeat(200), notes: Vec::new(), ..usual() };
+    let mut sheets = TicketDocument { show: "Q".repeat(200), notes: Vec::new(), ..sample_document() };
     sheets.tickets.truncate(1);
     sheets.tickets[0].facts[0].1 = "W".repeat(200);
     let Some(found) = text(&print("whole", &sheets), "pdftotext", &["FILE", "-"]) else { return };
@@ -117,7 +117,7 @@ fn no_text_fails_the_document() {
     let odd =
         ["\u{301}", " \u{94d}", "\u{e000}\u{10ffff}", "👩‍👩‍👧 🇮🇪 ❤️", "\u{202e}abc", "<a>&)\\", "\u{378}", "﷽", &piled];
     for awkward in invisible.into_iter().chain(odd) {
-        let sheets = Sheets { made_at_millis: u64::MAX, ..filled_with(awkward, 1) };
+        let sheets = TicketDocument { made_at_millis: u64::MAX, ..filled_with(awkward, 1) };
         assert_eq!(pdf(&sheets).err(), None, "{awkward:?}");
     }
 }
@@ -134,21 +134,21 @@ fn any_mix_of_characters_prints() {
 #[test]
 fn tickets_and_codes_are_bounded() {
     for count in [0, 1_001] {
-        assert_eq!(pdf(&Sheets { tickets: vec![ticket(7); count], ..usual() }), Err(PaperError::TicketCount(count)));
+        assert_eq!(pdf(&TicketDocument { tickets: vec![ticket(7); count], ..sample_document() }), Err(DocumentError::TicketCount(count)));
     }
     for len in [0, 257] {
         let code = "A".repeat(len);
-        assert_eq!(code_png(&code), Err(PaperError::CodeLength(len)));
+        assert_eq!(code_png(&code), Err(DocumentError::CodeLength(len)));
         assert_eq!(
-            pdf(&Sheets { tickets: vec![Ticket { code, ..ticket(7) }], ..usual() }),
-            Err(PaperError::CodeLength(len))
+            pdf(&TicketDocument { tickets: vec![Ticket { code, ..ticket(7) }], ..sample_document() }),
+            Err(DocumentError::CodeLength(len))
         );
     }
     assert!(code_png("A").is_ok() && code_png(&"é".repeat(128)).is_ok());
 }
 
-fn usual() -> Sheets {
-    Sheets {
+fn sample_document() -> TicketDocument {
+    TicketDocument {
         language: "en".into(),
         title: "Your tickets".into(),
         house: "Theatre Royal".into(),
@@ -177,11 +177,11 @@ fn ticket(seat: u32) -> Ticket {
 }
 
 /// One ticket with the same text everywhere, and `count` of all that can be many.
-fn filled_with(text: &str, count: usize) -> Sheets {
+fn filled_with(text: &str, count: usize) -> TicketDocument {
     let text = || text.to_owned();
     let ticket =
         Ticket { count: text(), place: text(), facts: vec![(text(), text()); count], code: code(7), code_text: text() };
-    Sheets {
+    TicketDocument {
         language: text(),
         title: text(),
         house: text(),
@@ -190,7 +190,7 @@ fn filled_with(text: &str, count: usize) -> Sheets {
         lines: vec![text(); count],
         tickets: vec![ticket],
         notes: vec![text(); count],
-        ..usual()
+        ..sample_document()
     }
 }
 
@@ -199,7 +199,7 @@ fn code(seed: u32) -> String {
     (0..132).map(|_| char::from(b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:"[random.below(45) as usize])).collect()
 }
 
-fn print(name: &str, sheets: &Sheets) -> Vec<u8> {
+fn print(name: &str, sheets: &TicketDocument) -> Vec<u8> {
     let file = pdf(sheets).unwrap();
     if let Some(directory) = std::env::var_os("KEEP_PAPER") {
         std::fs::write(std::path::Path::new(&directory).join(format!("{name}.pdf")), &file).unwrap();

@@ -3,10 +3,10 @@
 //! The secret of a link is drawn here, and only its fingerprint enters the log. No mail names a person: whoever typed a name
 //! may be a stranger to whoever has the address.
 
-use crate::error::LetterError;
-use crate::organisation::House;
-use crate::email::Letter;
-use crate::composer::{Writer, language_of};
+use crate::error::ComposeError;
+use crate::organisation::OrganisationSettings;
+use crate::email::Email;
+use crate::composer::{Composer, language_of};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use std::collections::BTreeMap;
@@ -15,7 +15,7 @@ use vestibule_engine::{
     AccountChange, AccountMail, Actor, AddressKey, Invitation, OrganisationId, Outcome, PeopleCommand, Profile,
     Purpose, StaffCommand, TeamChange, UserId, fingerprint,
 };
-use vestibule_web::views::{LetterView, Moment};
+use vestibule_web::views::{EmailView, Moment};
 use vestibule_web::{Language, Words};
 
 /// Whether the fingerprint of a secret was stored. It is refused if there is nothing to open any more.
@@ -27,21 +27,21 @@ fn is_stored(answer: Result<Outcome, CallError>) -> Result<bool, CallError> {
 }
 
 /// The words of the mail `letter-{name}-…`. `said` is what the reader must not miss.
-fn view(house: &House, language: Language, name: &str, values: &[(&str, &str)], link: String) -> LetterView {
+fn view(organisation: &OrganisationSettings, language: Language, name: &str, values: &[(&str, &str)], link: String) -> EmailView {
     let say = |part| Words::of(language).say(&format!("letter-{name}-{part}"), values);
-    LetterView {
+    EmailView {
         head: say("head"),
         paragraphs: vec![vec![say("text")]],
         said: vec![say("said")],
         button: Some((say("button"), link)),
         notes: vec![say("note")],
-        ..crate::email::blank(house, language, say("subject"))
+        ..crate::email::blank_view(organisation, language, say("subject"))
     }
 }
 
-impl Writer {
+impl Composer {
     /// The mail to the owner of an account. Each call makes a new link.
-    pub async fn about_account(&self, user: UserId, mail: &AccountMail) -> Result<Option<Letter>, LetterError> {
+    pub async fn about_account(&self, user: UserId, mail: &AccountMail) -> Result<Option<Email>, ComposeError> {
         let account = self.cluster().account(user, Consistency::Linearizable).await?;
         let Some((home, account)) = user.home().zip(account) else { return Ok(None) };
         let (email, confirmed) = (account.email.as_deref(), account.confirmed());
@@ -58,7 +58,7 @@ impl Writer {
         let Some(to) = to else { return Ok(None) };
         let mut path = format!("/account/{path}");
         if let &AccountMail::Link(purpose) = mail {
-            let (token, secret) = self.token(&user.0.to_be_bytes());
+            let (token, secret) = self.generate_token(&user.0.to_be_bytes());
             let change = PeopleCommand::Change(user, AccountChange::PutLink(purpose, secret, AddressKey::of_mail(to)));
             if !is_stored(self.cluster().people(home, self.request(), change).await)? {
                 return Ok(None);
@@ -67,27 +67,27 @@ impl Writer {
         }
         let language = language_of(account.wishes.language);
         let url = |path: &str| self.url(&format!("{path}?lang={}", language.code()));
-        let site = House::new(OrganisationId(0), self.host().to_owned(), Profile::default(), &BTreeMap::new());
+        let site = OrganisationSettings::new(OrganisationId(0), self.host().to_owned(), Profile::default(), &BTreeMap::new());
         let values = [("site", self.host()), ("reset", &url("/account/reset"))];
         let view = view(&site, language, &format!("account-{name}"), &values, url(&path));
-        Letter::of(&view, &site, to.to_owned(), self.now()).map(Some)
+        Email::from_view(&view, &site, to.to_owned(), self.now()).map(Some)
     }
 
     /// An invitation, if it is still open.
-    pub async fn invitation(&self, house: OrganisationId, id: u64) -> Result<Option<Invitation>, LetterError> {
-        Ok(self.cluster().team(house).await?.invitations.remove(&id).filter(|it| self.now() < it.ends_at))
+    pub async fn invitation(&self, organisation: OrganisationId, id: u64) -> Result<Option<Invitation>, ComposeError> {
+        Ok(self.cluster().team(organisation).await?.invitations.remove(&id).filter(|it| self.now() < it.ends_at))
     }
 
     /// The mail of an open invitation. Each call makes a new link.
     pub async fn invite(
         &self,
-        house: OrganisationId,
+        organisation: OrganisationId,
         id: u64,
         invitation: Invitation,
-    ) -> Result<Option<Letter>, LetterError> {
-        let sender = self.reader().house(house).await?;
-        let (token, secret) = self.token(&[house.0.to_be_bytes(), id.to_be_bytes()].concat());
-        let seal = StaffCommand::Team(house, Actor::Operator, TeamChange::Seal(id, secret));
+    ) -> Result<Option<Email>, ComposeError> {
+        let sender = self.reader().organisation(organisation).await?;
+        let (token, secret) = self.generate_token(&[organisation.0.to_be_bytes(), id.to_be_bytes()].concat());
+        let seal = StaffCommand::Team(organisation, Actor::Operator, TeamChange::Seal(id, secret));
         if !is_stored(self.cluster().staff(self.request(), seal).await)? {
             return Ok(None);
         }
@@ -98,11 +98,11 @@ impl Writer {
         let values = [("house", sender.name.as_str()), ("site", self.host()), ("role", &role), ("when", &when)];
         let link = self.url(&format!("/invitations/{token}?lang={}", language.code()));
         let view = view(&sender, language, "invitation", &values, link);
-        Letter::of(&view, &sender, invitation.email, self.now()).map(Some)
+        Email::from_view(&view, &sender, invitation.email, self.now()).map(Some)
     }
 
     /// A token that ends in a new secret, and the fingerprint of that.
-    fn token(&self, head: &[u8]) -> (String, u128) {
+    fn generate_token(&self, head: &[u8]) -> (String, u128) {
         let secret = self.reader().ids.draw().to_be_bytes();
         (BASE64_URL_SAFE_NO_PAD.encode([head, &secret].concat()), fingerprint(&[&secret]))
     }

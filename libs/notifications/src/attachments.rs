@@ -1,8 +1,8 @@
 //! The files of an order: its tickets as PDF, its entry codes as pictures, and its show for a calendar.
 
-use crate::error::LetterError;
-use crate::booking_details::{Facts, Ticket};
-use vestibule_documents::{Appointment, Sheets};
+use crate::error::ComposeError;
+use crate::booking_details::{BookingDetails, Ticket};
+use vestibule_documents::{Appointment, TicketDocument};
 
 /// A file with the name under which it is saved.
 #[derive(Debug, Clone)]
@@ -16,13 +16,13 @@ pub struct File {
 }
 
 /// The name by which a mail refers to the picture of its ticket with this index.
-pub(crate) fn picture_name(index: usize) -> String {
+pub(crate) fn qr_image_name(index: usize) -> String {
     format!("ticket-{}.png", index + 1)
 }
 
-impl Facts {
+impl BookingDetails {
     /// The valid tickets, a page each. It takes some milliseconds for each, so it belongs on a thread that may block.
-    pub fn pdf(&self) -> Result<File, LetterError> {
+    pub fn pdf(&self) -> Result<File, ComposeError> {
         let (words, count) = (self.words(), self.tickets.len().to_string());
         let ticket = |(index, ticket): (usize, &Ticket)| {
             let facts = [("pass-name", &self.name), ("price", &ticket.price), ("order", &self.number)];
@@ -35,26 +35,26 @@ impl Facts {
             }
         };
         let notes =
-            [Some(words.word("letter-paper-how")), self.house.text("returns").map(str::to_owned), self.questions()];
-        let sheets = Sheets {
+            [Some(words.word("letter-paper-how")), self.organisation.text("returns").map(str::to_owned), self.contact_sentence()];
+        let document = TicketDocument {
             language: self.language.code().to_owned(),
             title: words.say("letter-paper-title", &[("show", &self.show.title), ("date", &self.date())]),
-            house: self.house.name.clone(),
-            colour: self.house.colour,
+            house: self.organisation.name.clone(),
+            colour: self.organisation.colour,
             show: self.show.title.clone(),
             when: self.date(),
-            lines: self.doors().into_iter().chain([self.show.place.clone()]).collect(),
+            lines: self.doors_sentence().into_iter().chain([self.show.location.clone()]).collect(),
             tickets: self.tickets.iter().enumerate().map(ticket).collect(),
             notes: notes.into_iter().flatten().collect(),
             made_at_millis: self.now.0,
         };
-        let bytes = vestibule_documents::pdf(&sheets).map_err(LetterError::unmade)?;
+        let bytes = vestibule_documents::pdf(&document).map_err(ComposeError::internal)?;
         Ok(File { name: self.pdf_name(), media_type: "application/pdf", bytes })
     }
 
     /// The show for a calendar. It has no link to the tickets, since people share their calendars.
     pub fn calendar(&self) -> File {
-        let lines = self.doors().into_iter().chain(self.tickets.iter().map(|ticket| ticket.place.clone()));
+        let lines = self.doors_sentence().into_iter().chain(self.tickets.iter().map(|ticket| ticket.place.clone()));
         let order = self.number.iter().map(|number| format!("{} {number}", self.words().word("order")));
         let appointment = Appointment {
             uid: self.show.uid.clone(),
@@ -63,7 +63,7 @@ impl Facts {
             starts_millis: self.show.starts_at.0,
             minutes: self.show.length,
             title: self.show.title.clone(),
-            location: self.show.place.clone(),
+            location: self.show.location.clone(),
             description: lines.chain(order).collect::<Vec<_>>().join("\n"),
             url: String::new(),
             is_canceled: self.show.is_canceled,
@@ -73,10 +73,10 @@ impl Facts {
     }
 
     /// The codes of the first so many tickets.
-    pub(crate) fn pictures(&self, count: usize) -> Result<Vec<File>, LetterError> {
+    pub(crate) fn qr_images(&self, count: usize) -> Result<Vec<File>, ComposeError> {
         let picture = |(index, ticket): (usize, &Ticket)| {
-            let bytes = vestibule_documents::code_png(&ticket.code).map_err(LetterError::unmade)?;
-            Ok(File { name: picture_name(index), media_type: "image/png", bytes })
+            let bytes = vestibule_documents::code_png(&ticket.code).map_err(ComposeError::internal)?;
+            Ok(File { name: qr_image_name(index), media_type: "image/png", bytes })
         };
         self.tickets.iter().take(count).enumerate().map(picture).collect()
     }

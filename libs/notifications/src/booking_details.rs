@@ -1,8 +1,8 @@
 //! All that a letter or a ticket says, in the buyer's language. From here on nothing is asked of the cluster.
 
-use crate::organisation::House;
+use crate::organisation::OrganisationSettings;
 use crate::passes::{Pass, Spot};
-use crate::reader::{Bill, Stage};
+use crate::reader::{ShowtimeInfo, ShowtimeSeats};
 use crate::seats;
 use std::sync::Arc;
 use vestibule_engine::{BoughtView, Money, Timestamp};
@@ -11,8 +11,8 @@ use vestibule_web::{Language, Words};
 
 /// A show, and what somebody has of it.
 #[derive(Debug, Clone)]
-pub struct Facts {
-    pub(crate) house: Arc<House>,
+pub struct BookingDetails {
+    pub(crate) organisation: Arc<OrganisationSettings>,
     pub(crate) language: Language,
     pub(crate) now: Timestamp,
     pub(crate) show: Show,
@@ -38,7 +38,7 @@ pub(crate) struct Show {
     pub(crate) length: Option<u32>,
     pub(crate) venue: String,
     /// The venue with its address and city.
-    pub(crate) place: String,
+    pub(crate) location: String,
     /// The start before its last move, and when that was made.
     pub(crate) moved: Option<(Timestamp, Timestamp)>,
     /// Why it has moved, or was called off.
@@ -59,26 +59,26 @@ pub(crate) struct Ticket {
 }
 
 impl Show {
-    pub(crate) fn of(bill: &Bill, uid: String) -> Self {
-        let (billing, cancellation) = (&bill.billing, bill.particulars.cancellation.as_ref());
-        let number = |name| bill.event.get(name)?.parse().ok().filter(|minutes| *minutes > 0);
-        let place = [Some(&billing.venue.name), bill.venue.get("address"), Some(&billing.venue.city)];
+    pub(crate) fn new(info: &ShowtimeInfo, uid: String) -> Self {
+        let (billing, cancellation) = (&info.schedule, info.terms.cancellation.as_ref());
+        let number = |name| info.event.get(name)?.parse().ok().filter(|minutes| *minutes > 0);
+        let place = [Some(&billing.venue.name), info.venue.get("address"), Some(&billing.venue.city)];
         let place: Vec<&str> =
             place.into_iter().flatten().map(String::as_str).filter(|part| !part.is_empty()).collect();
         let reason = cancellation.map(|it| &it.reason).or(billing.moved.as_ref().map(|moved| &moved.reason));
         Self {
-            title: bill.title.clone(),
+            title: info.title.clone(),
             starts_at: billing.starts_at,
             zone: billing.venue.time_zone.clone(),
             doors: number("doorsMinutes"),
             length: number("lengthMinutes"),
             venue: billing.venue.name.clone(),
-            place: place.join(", "),
+            location: place.join(", "),
             moved: billing.moved.as_ref().map(|moved| (moved.before, moved.at)),
             reason: reason.cloned().unwrap_or_default(),
             is_canceled: cancellation.is_some(),
             uid,
-            sequence: u32::try_from(bill.version).unwrap_or(u32::MAX / 2) + u32::from(cancellation.is_some()),
+            sequence: u32::try_from(info.version).unwrap_or(u32::MAX / 2) + u32::from(cancellation.is_some()),
         }
     }
 }
@@ -92,11 +92,11 @@ pub(crate) fn money(amount: Money, language: Language) -> String {
 pub(crate) fn tickets(
     mut passes: Vec<Pass>,
     bought: &BoughtView,
-    stage: &Stage,
-    bill: &Bill,
+    seating: &ShowtimeSeats,
+    info: &ShowtimeInfo,
     language: Language,
 ) -> Vec<Ticket> {
-    let (Stage { map, index, .. }, words) = (stage, Words::of(language));
+    let (ShowtimeSeats { map, index, .. }, words) = (seating, Words::of(language));
     let seat_of = |pass: &Pass| if let Spot::Seat(seat) = pass.spot { Some(seat) } else { None };
     passes.sort_by_cached_key(|pass| seat_of(pass).map(|seat| seats::listed_at(map, index, seat)));
     let ticket = |pass: Pass| {
@@ -107,15 +107,15 @@ pub(crate) fn tickets(
         let kind = seat_of(&pass).and_then(|seat| seats::kind_of(map, index, seat));
         let mark = kind
             .map(|kind| words.word(if kind == SeatKind::Wheelchair { "pass-wheelchair" } else { "pass-companion" }));
-        let price = bill.particulars.prices_of(bought.order.hold).get(usize::from(category.0));
+        let price = info.terms.prices_of(bought.order.hold).get(usize::from(category.0));
         Some(Ticket { place, mark, price: price.map(|price| money(*price, language)), code: pass.code? })
     };
     passes.into_iter().filter_map(ticket).collect()
 }
 
-impl Facts {
+impl BookingDetails {
     /// Made-up facts, with which an organiser sees what a mail looks like. Their codes open no door.
-    pub fn sample(house: Arc<House>, language: Language, now: Timestamp, link: String) -> Self {
+    pub fn sample(organisation: Arc<OrganisationSettings>, language: Language, now: Timestamp, link: String) -> Self {
         const DAY: u64 = 24 * 60 * 60 * 1_000;
         let (words, starts_at) = (Words::of(language), Timestamp((now.0 / DAY + 30) * DAY + DAY / 48 * 39));
         let euros = |amount| words.money(&views::Money { amount, currency: "EUR".to_owned() });
@@ -139,7 +139,7 @@ impl Facts {
             doors: Some(60),
             length: Some(150),
             venue: words.word("letter-sample-venue"),
-            place: words.word("letter-sample-venue"),
+            location: words.word("letter-sample-venue"),
             moved: None,
             reason: String::new(),
             is_canceled: false,
@@ -148,7 +148,7 @@ impl Facts {
         };
         let (name, number, paid) =
             (Some(words.word("letter-sample-name")), Some("1-0001".to_owned()), Some(euros(9_000)));
-        Self { house, language, now, show, name, number, paid, tickets: vec![ticket("7"), ticket("8")], link }
+        Self { organisation, language, now, show, name, number, paid, tickets: vec![ticket("7"), ticket("8")], link }
     }
 
     /// Whether there is a ticket that is valid.
@@ -178,14 +178,14 @@ impl Facts {
     }
 
     /// When the doors open, as a sentence.
-    pub(crate) fn doors(&self) -> Option<String> {
+    pub(crate) fn doors_sentence(&self) -> Option<String> {
         let at = Timestamp(self.show.starts_at.0.saturating_sub(u64::from(self.show.doors?) * 60_000));
         Some(self.words().say("letter-doors", &[("clock", &self.words().clock(&self.moment(at)))]))
     }
 
     /// How to reach the house, as a sentence.
-    pub(crate) fn questions(&self) -> Option<String> {
-        let ways: Vec<_> = ["email", "phone"].into_iter().filter_map(|way| self.house.text(way)).collect();
+    pub(crate) fn contact_sentence(&self) -> Option<String> {
+        let ways: Vec<_> = ["email", "phone"].into_iter().filter_map(|way| self.organisation.text(way)).collect();
         (!ways.is_empty()).then(|| self.words().say("letter-questions", &[("ways", &ways.join(", "))]))
     }
 }

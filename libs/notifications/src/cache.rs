@@ -10,9 +10,9 @@ use tokio::time::Instant;
 use vestibule_cluster::CallError;
 
 /// The last reading of a key. Whoever has the lock reads, and the others wait for that.
-type Slot<T> = Arc<tokio::sync::Mutex<Option<Reading<T>>>>;
+type Slot<T> = Arc<tokio::sync::Mutex<Option<CacheEntry<T>>>>;
 
-struct Reading<T> {
+struct CacheEntry<T> {
     value: Result<T, CallError>,
     /// When it began, or when it failed.
     at: Instant,
@@ -21,16 +21,16 @@ struct Reading<T> {
 }
 
 /// For how long a failure stands: all who have waited for the reading share it.
-const FAILURE_AGE_MAX: Duration = Duration::from_millis(500);
+const FAILURE_TTL: Duration = Duration::from_millis(500);
 
 pub(crate) struct Cache<K: Hash + Eq, T> {
     slots: Mutex<LruCache<K, Slot<T>>>,
-    age_max: Duration,
+    ttl: Duration,
 }
 
 impl<K: Hash + Eq, T: Clone> Cache<K, T> {
-    pub(crate) fn new(len_max: usize, age_max: Duration) -> Self {
-        Self { slots: Mutex::new(LruCache::sparse(NonZeroUsize::new(len_max).unwrap_or(NonZeroUsize::MIN))), age_max }
+    pub(crate) fn new(len_max: usize, ttl: Duration) -> Self {
+        Self { slots: Mutex::new(LruCache::sparse(NonZeroUsize::new(len_max).unwrap_or(NonZeroUsize::MIN))), ttl }
     }
 
     /// The value, read anew if it is too old. While the cluster gives no answer, an old one is better than none.
@@ -38,20 +38,20 @@ impl<K: Hash + Eq, T: Clone> Cache<K, T> {
         let slot = Arc::clone(self.slots.lock().get_or_insert(key, Slot::default));
         let asked_at = Instant::now();
         let mut last = slot.lock().await;
-        let is_fresh = |it: &&Reading<T>| asked_at < it.at + if it.has_failed { FAILURE_AGE_MAX } else { self.age_max };
-        if let Some(reading) = last.as_ref().filter(is_fresh) {
-            return reading.value.clone();
+        let is_fresh = |it: &&CacheEntry<T>| asked_at < it.at + if it.has_failed { FAILURE_TTL } else { self.ttl };
+        if let Some(entry) = last.as_ref().filter(is_fresh) {
+            return entry.value.clone();
         }
         let begun = Instant::now();
         let value = read.await;
         let has_failed = value.is_err();
         let value = value.or_else(|error| last.take().and_then(|old| old.value.ok()).ok_or(error));
-        *last = Some(Reading { value: value.clone(), at: if has_failed { Instant::now() } else { begun }, has_failed });
+        *last = Some(CacheEntry { value: value.clone(), at: if has_failed { Instant::now() } else { begun }, has_failed });
         value
     }
 
     /// Whoever asks from now on gets a value that was read from now on, or none.
-    pub(crate) fn forget(&self, key: &K) {
+    pub(crate) fn invalidate(&self, key: &K) {
         self.slots.lock().pop(key);
     }
 }

@@ -3,36 +3,36 @@
 //! Events name no address and no name. So a mail that is sent late goes to the address that the order has by then, and none
 //! is sent about what is no longer true.
 
-use crate::webhook_endpoint::{Off, endpoint_name};
-use crate::error::LetterError;
-use crate::booking_details::{self, Facts, Show, money};
-use crate::organisation::House;
-use crate::email::{Letter, Occasion, Owed};
+use crate::webhook_endpoint::{DisabledReason, endpoint_name};
+use crate::error::ComposeError;
+use crate::booking_details::{self, BookingDetails, Show, money};
+use crate::organisation::OrganisationSettings;
+use crate::email::{Email, EmailReason, PendingTransfer};
 use crate::links::order_number;
-use crate::reader::Reader;
-use crate::email_template::{Kind, Wording};
+use crate::reader::CachedReader;
+use crate::email_template::{EmailKind, EmailTemplate};
 use std::sync::Arc;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{
-    AddressKey, BoughtView, Contact, Errand, Event, EventRecord, LanguageCode, Money, News, OrderId, OrderState,
+    AddressKey, BoughtView, Contact, RelayJob, Event, EventRecord, LanguageCode, Money, News, OrderId, OrderState,
     OrderView, OrganisationId, PaymentOutcome, RequestId, TicketId, Timestamp,
 };
 use vestibule_payments::bank::reference;
 use vestibule_web::Language;
 
 /// Writes for one cluster, whose pages are at one address.
-pub struct Writer {
-    reader: Arc<Reader>,
+pub struct Composer {
+    reader: Arc<CachedReader>,
     origin: String,
 }
 
 /// That somebody in line is called, for each way by which they may hear of it.
 #[derive(Debug)]
-pub struct Turn {
+pub struct TurnNotification {
     /// How they want to.
     pub contact: Contact,
     /// The mail, if they have left an address.
-    pub letter: Option<Letter>,
+    pub letter: Option<Email>,
     /// For a push message.
     pub title: String,
     /// For that, and for an SMS: one sentence and the link.
@@ -46,27 +46,27 @@ pub(crate) fn language_of(code: LanguageCode) -> Language {
 }
 
 /// Where a transfer for an order goes. Empty if the house has taken its account away.
-pub(crate) fn account(house: &House, order: OrderId) -> Vec<(&'static str, String)> {
-    let Some((holder, iban)) = house.text("accountHolder").zip(house.text("iban")) else { return Vec::new() };
-    let bic = house.text("bic").map(|bic| ("bic", bic.to_owned()));
+pub(crate) fn bank_details(organisation: &OrganisationSettings, order: OrderId) -> Vec<(&'static str, String)> {
+    let Some((holder, iban)) = organisation.text("accountHolder").zip(organisation.text("iban")) else { return Vec::new() };
+    let bic = organisation.text("bic").map(|bic| ("bic", bic.to_owned()));
     let fields = [("accountHolder", holder.to_owned()), ("iban", reference::in_blocks(iban))].into_iter().chain(bic);
     fields.chain([("reference", reference::in_blocks(&reference::of(order)))]).collect()
 }
 
 /// All of an order that is to go back or has, in the currency of `like`.
-fn going_back(order: &OrderView, like: Money) -> Money {
+fn refund_total(order: &OrderView, like: Money) -> Money {
     let foreign = order.foreign.iter().find(|foreign| foreign.captured.currency == like.currency);
     Money { amount: foreign.map_or(order.refund_due.amount + order.refunded.amount, |it| it.captured.amount), ..like }
 }
 
-impl Writer {
+impl Composer {
     /// `origin` is the public address, such as `https://tickets.example`: links begin with it.
-    pub fn new(reader: Arc<Reader>, origin: &str) -> Self {
+    pub fn new(reader: Arc<CachedReader>, origin: &str) -> Self {
         Self { reader, origin: origin.trim_end_matches('/').to_owned() }
     }
 
     /// What it reads with.
-    pub fn reader(&self) -> &Reader {
+    pub fn reader(&self) -> &CachedReader {
         &self.reader
     }
 
@@ -95,7 +95,7 @@ impl Writer {
     }
 
     /// Call this with each event before writing about it: no mail may tell of a show as it was before.
-    pub fn hear(&self, record: &EventRecord) {
+    pub fn invalidate_for(&self, record: &EventRecord) {
         if matches!(
             record.event,
             Event::StartChanged { .. } | Event::ShowtimeCanceled { .. } | Event::PricesChanged { .. }
@@ -105,28 +105,28 @@ impl Writer {
     }
 
     /// The facts of an order. `link` is the generation of its link.
-    pub async fn facts(&self, bought: &BoughtView, link: u8, language: Language) -> Result<Facts, LetterError> {
+    pub async fn facts(&self, bought: &BoughtView, link: u8, language: Language) -> Result<BookingDetails, ComposeError> {
         let (order, reader) = (&bought.order, &self.reader);
-        let (stage, bill, keys) =
-            (reader.stage(order.showtime).await?, reader.bill(order.showtime).await?, reader.keys().await?);
-        let show = Show::of(&bill, format!("{}@{}", order.order, self.host()));
+        let (seating, info, keys) =
+            (reader.showtime_seats(order.showtime).await?, reader.showtime_info(order.showtime).await?, reader.keys().await?);
+        let show = Show::new(&info, format!("{}@{}", order.order, self.host()));
         let passes = if show.is_canceled { Vec::new() } else { keys.0.of_order(bought)? };
         let had_tickets = order.state == OrderState::Completed || bought.refunded != Default::default();
-        Ok(Facts {
-            house: reader.house(stage.house).await?,
+        Ok(BookingDetails {
+            organisation: reader.organisation(seating.house).await?,
             language,
             now: self.now(),
             show,
             name: bought.name.clone(),
             number: Some(order_number(order.order)),
             paid: had_tickets.then(|| money(order.total, language)),
-            tickets: booking_details::tickets(passes, bought, &stage, &bill, language),
+            tickets: booking_details::tickets(passes, bought, &seating, &info, language),
             link: self.url(&format!("/t/{}?lang={}", keys.1.code(order.order, link), language.code())),
         })
     }
 
     /// The mail that an event of an order calls for.
-    pub async fn about_order(&self, id: OrderId, record: &EventRecord) -> Result<Option<Letter>, LetterError> {
+    pub async fn about_order(&self, id: OrderId, record: &EventRecord) -> Result<Option<Email>, ComposeError> {
         let Some(found) = self.cluster().addressee(id).await? else { return Ok(None) };
         let order = &found.bought.order;
         // Most orders that end unpaid call for none, and are spared the rest.
@@ -134,19 +134,19 @@ impl Writer {
         match record.event {
             Event::OrderCanceled { .. } if !has_paid => return Ok(None),
             Event::OrderExpired { .. } if !has_paid && !self.is_by_transfer(id).await? => return Ok(None),
-            Event::BuyerInformed { news, .. } if self.is_unwanted(news, &order.email).await => return Ok(None),
+            Event::BuyerInformed { news, .. } if self.has_opted_out(news, &order.email).await => return Ok(None),
             _ => {}
         }
-        let facts = self.facts(&found.bought, found.link, language_of(found.language)).await?;
-        let Some(occasion) = self.occasion(record, order, &facts).await? else { return Ok(None) };
-        let mut letter = Letter::write(facts, &occasion, None, order.email.clone())?;
-        letter.order = Some((id, self.reader.keys().await?.1.tag(id)));
-        Ok(Some(letter))
+        let booking = self.facts(&found.bought, found.link, language_of(found.language)).await?;
+        let Some(occasion) = self.email_reason(record, order, &booking).await? else { return Ok(None) };
+        let mut email = Email::compose(booking, &occasion, None, order.email.clone())?;
+        email.order = Some((id, self.reader.keys().await?.1.tag(id)));
+        Ok(Some(email))
     }
 
     /// Whether the account that has an address has switched such news off. While its group gives no answer they are sent: a
     /// dead group stops only its own shows.
-    async fn is_unwanted(&self, news: News, email: &str) -> bool {
+    async fn has_opted_out(&self, news: News, email: &str) -> bool {
         let (cluster, key) = (self.cluster(), AddressKey::of_mail(email));
         let owner = async { cluster.owner(key, &cluster.address(key).await.ok()?).await.ok()? };
         match news {
@@ -156,41 +156,41 @@ impl Writer {
         }
     }
 
-    async fn is_by_transfer(&self, id: OrderId) -> Result<bool, LetterError> {
+    async fn is_by_transfer(&self, id: OrderId) -> Result<bool, ComposeError> {
         Ok(self.cluster().money(id).await?.is_some_and(|view| view.dealings.awaits_transfer))
     }
 
-    async fn occasion(
+    async fn email_reason(
         &self,
         record: &EventRecord,
         order: &OrderView,
-        facts: &Facts,
-    ) -> Result<Option<Occasion>, LetterError> {
-        let (show, is_unpaid) = (&facts.show, order.state == OrderState::PendingPayment);
-        let back = |like| Some(going_back(order, like)).filter(|it| it.amount > 0);
-        let written = |amount| money(amount, facts.language);
+        booking: &BookingDetails,
+    ) -> Result<Option<EmailReason>, ComposeError> {
+        let (show, is_unpaid) = (&booking.show, order.state == OrderState::PendingPayment);
+        let back = |like| Some(refund_total(order, like)).filter(|it| it.amount > 0);
+        let written = |amount| money(amount, booking.language);
         let owed = || {
             let amount =
                 written(Money { amount: (order.total.amount - order.refund_due.amount).max(0), ..order.total });
-            let account = account(&facts.house, order.order);
-            (is_unpaid && !account.is_empty()).then_some(Owed { amount, pay_by: order.pay_by, account })
+            let account = bank_details(&booking.organisation, order.order);
+            (is_unpaid && !account.is_empty()).then_some(PendingTransfer { amount, pay_by: order.pay_by, account })
         };
         Ok(match &record.event {
             Event::OrderCompleted { .. } | Event::TicketsRequested { .. } => {
-                facts.has_tickets().then_some(Occasion::Tickets)
+                booking.has_tickets().then_some(EmailReason::Tickets)
             }
-            Event::TransferAwaited { .. } => owed().map(Occasion::Transfer),
+            Event::TransferAwaited { .. } => owed().map(EmailReason::Transfer),
             // The mail about the cancellation tells of this money.
             Event::RefundDue { reason, .. } if show.is_canceled && *reason == show.reason => None,
             Event::OrderCanceled { .. } if show.is_canceled => None,
             // A part of a transfer is due for refund until the rest arrives. It goes back only if the order ends unpaid.
             Event::RefundDue { amount, .. } => back(*amount)
                 .filter(|all| !is_unpaid && all.amount >= amount.amount)
-                .map(|_| Occasion::Refund { amount: written(*amount) }),
+                .map(|_| EmailReason::Refund { amount: written(*amount) }),
             Event::OrderCanceled { .. } | Event::OrderExpired { .. } => match back(order.total) {
-                Some(all) => Some(Occasion::Refund { amount: written(all) }),
+                Some(all) => Some(EmailReason::Refund { amount: written(all) }),
                 // Money that came late may have paid for the order after all.
-                None => (order.state == OrderState::Expired).then_some(Occasion::Lapsed),
+                None => (order.state == OrderState::Expired).then_some(EmailReason::Lapsed),
             },
             Event::BuyerInformed { news: News::CalledOff, .. } => {
                 // Refunds from before the cancellation were told of then.
@@ -201,11 +201,11 @@ impl Writer {
                 let earlier: i64 =
                     earlier.filter(|it| it.amount.currency == order.total.currency).map(|it| it.amount.amount).sum();
                 let left = back(order.total).map(|all| Money { amount: all.amount - earlier, ..all });
-                Some(Occasion::Canceled { back: left.filter(|left| left.amount > 0).map(written) })
+                Some(EmailReason::Canceled { back: left.filter(|left| left.amount > 0).map(written) })
             }
-            Event::BuyerInformed { news: News::Message(index), .. } if show.is_canceled || facts.has_tickets() => {
+            Event::BuyerInformed { news: News::Message(index), .. } if show.is_canceled || booking.has_tickets() => {
                 let message = self.reader.message(order.showtime, *index).await?;
-                Some(Occasion::Message(Wording::clone(&message)))
+                Some(EmailReason::Message(EmailTemplate::clone(&message)))
             }
             // Whoever has ordered since has never known another start.
             Event::BuyerInformed { news: News::Moved, .. }
@@ -214,22 +214,22 @@ impl Writer {
                 None
             }
             Event::BuyerInformed { news: News::Moved, .. } if is_unpaid && !show.is_canceled => {
-                self.is_by_transfer(order.order).await?.then(|| Occasion::Moved(owed()))
+                self.is_by_transfer(order.order).await?.then(|| EmailReason::Moved(owed()))
             }
-            Event::BuyerInformed { .. } if !facts.has_tickets() => None,
-            Event::BuyerInformed { news: News::Moved, .. } => Some(Occasion::Moved(None)),
+            Event::BuyerInformed { .. } if !booking.has_tickets() => None,
+            Event::BuyerInformed { news: News::Moved, .. } => Some(EmailReason::Moved(None)),
             Event::BuyerInformed { news: News::Reminder, .. } => {
                 // The show may have begun, or moved to a later day.
                 (1..=25 * 60 * 60_000)
-                    .contains(&show.starts_at.0.saturating_sub(facts.now.0))
-                    .then_some(Occasion::Reminder)
+                    .contains(&show.starts_at.0.saturating_sub(booking.now.0))
+                    .then_some(EmailReason::Reminder)
             }
             _ => None,
         })
     }
 
     /// What to tell somebody in line, if they are called now and want to hear of it.
-    pub async fn turn(&self, id: TicketId) -> Result<Option<Turn>, LetterError> {
+    pub async fn turn(&self, id: TicketId) -> Result<Option<TurnNotification>, ComposeError> {
         let Some((ticket, contact)) = self.cluster().contact(id, Consistency::Linearizable).await?.map(|it| *it) else {
             return Ok(None);
         };
@@ -239,25 +239,25 @@ impl Writer {
             "" => self.url(&format!("/showtimes/{}", id.showtime)),
             code => self.url(&format!("/place/{code}")),
         };
-        let facts = Facts {
-            house: reader.house(reader.house_of(id.showtime).await?).await?,
+        let booking = BookingDetails {
+            organisation: reader.organisation(reader.organisation_of(id.showtime).await?).await?,
             language,
             now: self.now(),
-            show: Show::of(&*reader.bill(id.showtime).await?, String::new()),
+            show: Show::new(&*reader.showtime_info(id.showtime).await?, String::new()),
             name: None,
             number: None,
             paid: None,
             tickets: Vec::new(),
             link: format!("{link}?lang={}", language.code()),
         };
-        let (words, short) = (facts.words(), facts.show.title.chars().take(40).collect::<String>());
+        let (words, short) = (booking.words(), booking.show.title.chars().take(40).collect::<String>());
         let text = words.say(
             "letter-turn-short",
-            &[("show", &short), ("clock", &words.clock(&facts.moment(claim_by))), ("link", &link)],
+            &[("show", &short), ("clock", &words.clock(&booking.moment(claim_by))), ("link", &link)],
         );
-        let letter =
-            contact.email.clone().map(|to| Letter::write(facts, &Occasion::Turn { claim_by }, None, to)).transpose()?;
-        Ok(Some(Turn { contact, letter, title: words.word("letter-turn-head"), text, link }))
+        let email =
+            contact.email.clone().map(|to| Email::compose(booking, &EmailReason::Turn { claim_by }, None, to)).transpose()?;
+        Ok(Some(TurnNotification { contact, letter: email, title: words.word("letter-turn-head"), text, link }))
     }
 
     /// A message as the ticket holders of a showtime would get it, with a sample order.
@@ -265,44 +265,44 @@ impl Writer {
         &self,
         id: vestibule_engine::ShowtimeId,
         language: Language,
-        wording: Wording,
-    ) -> Result<Letter, LetterError> {
-        let (house, bill) = (self.reader.house(self.reader.house_of(id).await?).await?, self.reader.bill(id).await?);
-        let facts =
-            Facts { show: Show::of(&bill, String::new()), ..Facts::sample(house, language, self.now(), self.url("/")) };
-        Letter::write(facts, &Occasion::Message(wording), None, String::new())
+        template: EmailTemplate,
+    ) -> Result<Email, ComposeError> {
+        let (organisation, info) = (self.reader.organisation(self.reader.organisation_of(id).await?).await?, self.reader.showtime_info(id).await?);
+        let booking =
+            BookingDetails { show: Show::new(&info, String::new()), ..BookingDetails::sample(organisation, language, self.now(), self.url("/")) };
+        Email::compose(booking, &EmailReason::Message(template), None, String::new())
     }
 
     /// The mail that an errand of a house calls for. For the others see [`invite`](Self::invite) and
     /// [`about_account`](Self::about_account).
-    pub async fn errand(&self, house: OrganisationId, errand: &Errand) -> Result<Option<Letter>, LetterError> {
-        let house = self.reader.house_now(house).await?;
-        match errand {
-            Errand::TrialMail { kind, language, to } => {
-                let facts = Facts::sample(house, language_of(*language), self.now(), self.url("/"));
-                let mark = facts.words().word("letter-trial");
-                let mut letter =
-                    Kind::named(kind).map(|kind| Letter::sample(kind, facts, None, to.clone())).transpose()?;
-                letter.iter_mut().for_each(|it| (it.subject, it.to_name) = (format!("{mark} {}", it.subject), None));
-                Ok(letter)
+    pub async fn about_job(&self, organisation: OrganisationId, job: &RelayJob) -> Result<Option<Email>, ComposeError> {
+        let organisation = self.reader.organisation_uncached(organisation).await?;
+        match job {
+            RelayJob::TrialMail { kind, language, to } => {
+                let booking = BookingDetails::sample(organisation, language_of(*language), self.now(), self.url("/"));
+                let mark = booking.words().word("letter-trial");
+                let mut email =
+                    EmailKind::named(kind).map(|kind| Email::sample(kind, booking, None, to.clone())).transpose()?;
+                email.iter_mut().for_each(|it| (it.subject, it.to_name) = (format!("{mark} {}", it.subject), None));
+                Ok(email)
             }
-            Errand::EndpointOff(id) => {
-                match house.endpoint(*id).filter(|it| it.off.is_some_and(|off| off != Off::ByHand)) {
+            RelayJob::EndpointOff(id) => {
+                match organisation.endpoint(*id).filter(|it| it.off.is_some_and(|off| off != DisabledReason::ByHand)) {
                     Some(endpoint) => {
                         // The rest of an address may be a secret.
                         let host = endpoint.url.split(['/', '?']).nth(2).unwrap_or_default();
                         let link = self.url(&format!("/organiser/webhooks/{}", endpoint_name(*id)));
-                        Letter::notice(&house, "letter-off", &[("host", host)], link, self.now())
+                        Email::organiser_alert(&organisation, "letter-off", &[("host", host)], link, self.now())
                     }
                     None => Ok(None),
                 }
             }
-            Errand::TrialWebhook(_) | Errand::Invitation(_) | Errand::AccountMail(..) => Ok(None),
+            RelayJob::TrialWebhook(_) | RelayJob::Invitation(_) | RelayJob::AccountMail(..) => Ok(None),
         }
     }
 
     /// The order that the tag of a bounce names, if we have made that tag.
-    pub async fn order_of_tag(&self, tag: &str) -> Result<Option<OrderId>, LetterError> {
+    pub async fn order_of_tag(&self, tag: &str) -> Result<Option<OrderId>, ComposeError> {
         Ok(self.reader.keys().await?.1.order_of_tag(tag))
     }
 }

@@ -1,24 +1,24 @@
 //! One mail, as text and as HTML.
 
-use crate::error::LetterError;
-use crate::booking_details::Facts;
-use crate::attachments::{File, picture_name};
+use crate::error::ComposeError;
+use crate::booking_details::BookingDetails;
+use crate::attachments::{File, qr_image_name};
 use crate::organisation::colour_text;
-use crate::email_template::{Kind, Wording, fill};
+use crate::email_template::{EmailKind, EmailTemplate, fill};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use vestibule_engine::{OrderId, Timestamp};
 use vestibule_web::Language;
-use vestibule_web::views::{LetterTicket, LetterView};
+use vestibule_web::views::{EmailTicketView, EmailView};
 
 /// Of more tickets a mail shows no codes: they are in its PDF.
-const PICTURES_MAX: usize = 10;
+const INLINE_CODES_MAX: usize = 10;
 /// Of more tickets it has no PDF: that is behind its link. So a mail stays below a megabyte.
-const ATTACHED_MAX: usize = 50;
+const ATTACHED_TICKETS_MAX: usize = 50;
 
 /// What a buyer has yet to transfer.
 #[derive(Debug, Clone)]
-pub(crate) struct Owed {
+pub(crate) struct PendingTransfer {
     pub(crate) amount: String,
     pub(crate) pay_by: Timestamp,
     pub(crate) account: Vec<(&'static str, String)>,
@@ -26,15 +26,15 @@ pub(crate) struct Owed {
 
 /// Why a mail is written, with what only such a mail says. Amounts are in the buyer's language.
 #[derive(Debug, Clone)]
-pub(crate) enum Occasion {
+pub(crate) enum EmailReason {
     Tickets,
-    Transfer(Owed),
+    Transfer(PendingTransfer),
     Lapsed,
     Turn {
         claim_by: Timestamp,
     },
     Reminder,
-    Moved(Option<Owed>),
+    Moved(Option<PendingTransfer>),
     Canceled {
         back: Option<String>,
     },
@@ -42,12 +42,12 @@ pub(crate) enum Occasion {
         amount: String,
     },
     /// The organiser's own.
-    Message(Wording),
+    Message(EmailTemplate),
 }
 
 /// One mail.
 #[derive(Debug, Clone)]
-pub struct Letter {
+pub struct Email {
     /// The address.
     pub to: String,
     /// Whose that is.
@@ -69,28 +69,28 @@ pub struct Letter {
     /// When it was written.
     pub written_at: Timestamp,
     /// What its files are made from, and which it has. They take time, so they are made only for who wants them.
-    facts: Option<Facts>,
+    booking: Option<BookingDetails>,
     pictures: usize,
     has_pdf: bool,
     has_calendar: bool,
 }
 
-impl Occasion {
-    fn kind(&self) -> Option<Kind> {
+impl EmailReason {
+    fn kind(&self) -> Option<EmailKind> {
         Some(match self {
-            Self::Tickets => Kind::Tickets,
-            Self::Transfer(_) => Kind::Transfer,
-            Self::Lapsed => Kind::Lapsed,
-            Self::Turn { .. } => Kind::Turn,
-            Self::Reminder => Kind::Reminder,
-            Self::Moved(_) => Kind::Moved,
-            Self::Canceled { .. } => Kind::Canceled,
-            Self::Refund { .. } => Kind::Refund,
+            Self::Tickets => EmailKind::Tickets,
+            Self::Transfer(_) => EmailKind::Transfer,
+            Self::Lapsed => EmailKind::Lapsed,
+            Self::Turn { .. } => EmailKind::Turn,
+            Self::Reminder => EmailKind::Reminder,
+            Self::Moved(_) => EmailKind::Moved,
+            Self::Canceled { .. } => EmailKind::Canceled,
+            Self::Refund { .. } => EmailKind::Refund,
             Self::Message(_) => return None,
         })
     }
 
-    fn owed(&self) -> Option<&Owed> {
+    fn pending_transfer(&self) -> Option<&PendingTransfer> {
         match self {
             Self::Transfer(owed) | Self::Moved(Some(owed)) => Some(owed),
             _ => None,
@@ -98,21 +98,21 @@ impl Occasion {
     }
 
     /// The sentences that a house cannot change, and the words on the button.
-    fn said(&self, facts: &Facts) -> (Vec<String>, Option<&'static str>) {
-        let (words, show) = (facts.words(), &facts.show);
-        let date = |at| words.date(&facts.moment(at));
+    fn fixed_text(&self, booking: &BookingDetails) -> (Vec<String>, Option<&'static str>) {
+        let (words, show) = (booking.words(), &booking.show);
+        let date = |at| words.date(&booking.moment(at));
         let reason = (!show.reason.is_empty()).then(|| words.say("letter-reason", &[("reason", &show.reason)]));
-        let tickets = facts.has_tickets().then_some("letter-open-tickets");
-        let transfer = self.owed().map(|Owed { amount, pay_by, .. }| {
+        let tickets = booking.has_tickets().then_some("letter-open-tickets");
+        let transfer = self.pending_transfer().map(|PendingTransfer { amount, pay_by, .. }| {
             words.say("letter-transfer-by", &[("amount", amount), ("when", &date((*pay_by).min(show.starts_at)))])
         });
-        let do_not_pay = facts.paid.is_none().then(|| words.word("letter-do-not-pay"));
+        let do_not_pay = booking.paid.is_none().then(|| words.word("letter-do-not-pay"));
         let (lines, button) = match self {
             Self::Tickets | Self::Reminder | Self::Message(_) => (vec![], tickets),
             Self::Transfer(_) => (vec![transfer], None),
             Self::Lapsed => (vec![do_not_pay], None),
             Self::Turn { claim_by } => {
-                let clock = words.clock(&facts.moment(*claim_by));
+                let clock = words.clock(&booking.moment(*claim_by));
                 (vec![Some(words.say("letter-turn-by", &[("clock", &clock)]))], Some("letter-open-place"))
             }
             Self::Moved(_) => {
@@ -125,7 +125,7 @@ impl Occasion {
             }
             Self::Canceled { back: None } => (vec![reason, do_not_pay], None),
             Self::Refund { amount } => {
-                let left = words.word(if facts.has_tickets() { "letter-tickets-left" } else { "letter-no-tickets" });
+                let left = words.word(if booking.has_tickets() { "letter-tickets-left" } else { "letter-no-tickets" });
                 (vec![Some(words.say("letter-back", &[("amount", amount)])), Some(left)], tickets)
             }
         };
@@ -141,75 +141,75 @@ fn paragraphs(text: &str) -> Vec<Vec<String>> {
 }
 
 /// A mail of this house with nothing in it yet.
-pub(crate) fn blank(house: &crate::House, language: Language, subject: String) -> LetterView {
-    let (colour, ink) = (colour_text(house.colour), colour_text(vestibule_documents::text_colour_on(house.colour)));
-    LetterView { language, house: house.name.clone(), colour, ink, subject, ..LetterView::default() }
+pub(crate) fn blank_view(organisation: &crate::OrganisationSettings, language: Language, subject: String) -> EmailView {
+    let (colour, ink) = (colour_text(organisation.colour), colour_text(vestibule_documents::text_colour_on(organisation.colour)));
+    EmailView { language, house: organisation.name.clone(), colour, ink, subject, ..EmailView::default() }
 }
 
-impl Letter {
+impl Email {
     /// `wording` stands in for that of the house. A mail to nobody is a preview.
-    pub(crate) fn write(
-        facts: Facts,
-        occasion: &Occasion,
-        wording: Option<&Wording>,
+    pub(crate) fn compose(
+        booking: BookingDetails,
+        occasion: &EmailReason,
+        template: Option<&EmailTemplate>,
         to: String,
-    ) -> Result<Self, LetterError> {
-        let (words, house, show, date) = (facts.words(), &facts.house, &facts.show, facts.date());
-        let (wording, head) = match (occasion, occasion.kind()) {
-            (Occasion::Message(own), _) => (own.clone(), None),
+    ) -> Result<Self, ComposeError> {
+        let (words, organisation, show, date) = (booking.words(), &booking.organisation, &booking.show, booking.date());
+        let (template, head) = match (occasion, occasion.kind()) {
+            (EmailReason::Message(own), _) => (own.clone(), None),
             (_, kind) => {
-                let kind = kind.unwrap_or(Kind::Tickets);
-                let day = words.day(&facts.moment(show.starts_at));
+                let kind = kind.unwrap_or(EmailKind::Tickets);
+                let day = words.day(&booking.moment(show.starts_at));
                 let head = words.say(&format!("letter-{}-head", kind.name()), &[("day", &day)]);
-                (wording.cloned().unwrap_or_else(|| house.wording(kind, facts.language)), Some(head))
+                (template.cloned().unwrap_or_else(|| organisation.wording(kind, booking.language)), Some(head))
             }
         };
-        let (name, number) = (facts.name.as_deref().unwrap_or_default(), facts.number.as_deref().unwrap_or_default());
+        let (name, number) = (booking.name.as_deref().unwrap_or_default(), booking.number.as_deref().unwrap_or_default());
         let values = [
             ("name", name),
             ("show", &show.title),
             ("date", &date),
             ("venue", &show.venue),
-            ("house", &house.name),
+            ("house", &organisation.name),
             ("order", number),
         ];
-        let subject = fill(&wording.subject, &values);
-        let (said, button) = occasion.said(&facts);
+        let subject = fill(&template.subject, &values);
+        let (said, button) = occasion.fixed_text(&booking);
         let shows_tickets =
-            matches!(occasion, Occasion::Tickets | Occasion::Reminder | Occasion::Moved(_) | Occasion::Refund { .. });
-        let count = if shows_tickets { facts.tickets.len() } else { 0 };
-        let pictures = if count <= PICTURES_MAX { count } else { 0 };
-        let has_pdf = (1..=ATTACHED_MAX).contains(&count) && !matches!(occasion, Occasion::Reminder);
-        let has_calendar = facts.paid.is_some()
-            && matches!(occasion, Occasion::Tickets | Occasion::Moved(_) | Occasion::Canceled { .. });
-        let ticket = |(index, ticket): (usize, &crate::booking_details::Ticket)| LetterTicket {
+            matches!(occasion, EmailReason::Tickets | EmailReason::Reminder | EmailReason::Moved(_) | EmailReason::Refund { .. });
+        let count = if shows_tickets { booking.tickets.len() } else { 0 };
+        let pictures = if count <= INLINE_CODES_MAX { count } else { 0 };
+        let has_pdf = (1..=ATTACHED_TICKETS_MAX).contains(&count) && !matches!(occasion, EmailReason::Reminder);
+        let has_calendar = booking.paid.is_some()
+            && matches!(occasion, EmailReason::Tickets | EmailReason::Moved(_) | EmailReason::Canceled { .. });
+        let ticket = |(index, ticket): (usize, &crate::booking_details::Ticket)| EmailTicketView {
             place: ticket.place.clone(),
             mark: ticket.mark.clone(),
             picture: (index < pictures)
-                .then(|| (picture_name(index), words.say("letter-code", &[("seat", &ticket.place)]))),
+                .then(|| (qr_image_name(index), words.say("letter-code", &[("seat", &ticket.place)]))),
         };
-        let is_at_door = facts.has_tickets() || occasion.owed().is_some();
-        let order = match facts.paid.as_ref().filter(|_| matches!(occasion, Occasion::Tickets)) {
+        let is_at_door = booking.has_tickets() || occasion.pending_transfer().is_some();
+        let order = match booking.paid.as_ref().filter(|_| matches!(occasion, EmailReason::Tickets)) {
             Some(paid) => Some(words.say("letter-paid", &[("number", number), ("amount", paid)])),
-            None => facts.number.as_ref().map(|number| format!("{} {number}.", words.word("order"))),
+            None => booking.number.as_ref().map(|number| format!("{} {number}.", words.word("order"))),
         };
-        let account = occasion.owed().map_or(&[][..], |owed| &owed.account);
+        let account = occasion.pending_transfer().map_or(&[][..], |owed| &owed.account);
         let notes = [
             has_pdf.then_some("letter-attached"),
             (button == Some("letter-open-tickets")).then_some("link-secret"),
             (button == Some("letter-open-place")).then_some("letter-place-secret"),
             (!account.is_empty()).then_some("transfer-reference-why"),
         ];
-        let view = LetterView {
+        let view = EmailView {
             shows_subject: to.is_empty(),
             head: head.unwrap_or_else(|| subject.clone()),
-            paragraphs: paragraphs(&fill(&wording.text, &values)),
+            paragraphs: paragraphs(&fill(&template.text, &values)),
             said,
             show: [
                 Some(show.title.clone()),
                 Some(date),
-                facts.doors().filter(|_| is_at_door),
-                Some(show.place.clone()),
+                booking.doors_sentence().filter(|_| is_at_door),
+                Some(show.location.clone()),
             ]
             .into_iter()
             .flatten()
@@ -218,54 +218,54 @@ impl Letter {
                 .iter()
                 .map(|(name, value)| (words.word(&format!("transfer-{name}")), value.clone()))
                 .collect(),
-            tickets: facts.tickets.iter().take(count.min(ATTACHED_MAX)).enumerate().map(ticket).collect(),
-            button: button.map(|id| (words.word(id), facts.link.clone())),
+            tickets: booking.tickets.iter().take(count.min(ATTACHED_TICKETS_MAX)).enumerate().map(ticket).collect(),
+            button: button.map(|id| (words.word(id), booking.link.clone())),
             notes: notes.into_iter().flatten().map(|id| words.word(id)).collect(),
-            foot: order.into_iter().chain(facts.questions()).collect(),
-            ..blank(house, facts.language, subject)
+            foot: order.into_iter().chain(booking.contact_sentence()).collect(),
+            ..blank_view(organisation, booking.language, subject)
         };
-        let plain = Self::of(&view, house, to, facts.now)?;
-        Ok(Self { to_name: facts.name.clone(), facts: Some(facts), pictures, has_pdf, has_calendar, ..plain })
+        let plain = Self::from_view(&view, organisation, to, booking.now)?;
+        Ok(Self { to_name: booking.name.clone(), booking: Some(booking), pictures, has_pdf, has_calendar, ..plain })
     }
 
     /// A mail to a house itself, in every language: we do not know which its staff read.
-    pub(crate) fn notice(
-        house: &crate::House,
+    pub(crate) fn organiser_alert(
+        organisation: &crate::OrganisationSettings,
         id: &str,
         values: &[(&str, &str)],
         link: String,
         now: Timestamp,
-    ) -> Result<Option<Self>, LetterError> {
-        let Some(to) = house.text("email") else { return Ok(None) };
+    ) -> Result<Option<Self>, ComposeError> {
+        let Some(to) = organisation.text("email") else { return Ok(None) };
         let say = |language, part| vestibule_web::Words::of(language).say(&format!("{id}-{part}"), values);
         let (language, subject) = (Language::default(), say(Language::default(), "subject"));
-        let view = LetterView {
+        let view = EmailView {
             head: subject.clone(),
             paragraphs: Language::OFFERED.map(|language| vec![say(language, "text")]).to_vec(),
             button: Some((say(language, "button"), link)),
-            ..blank(house, language, subject)
+            ..blank_view(organisation, language, subject)
         };
-        Self::of(&view, house, to.to_owned(), now).map(Some)
+        Self::from_view(&view, organisation, to.to_owned(), now).map(Some)
     }
 
-    pub(crate) fn of(
-        view: &LetterView,
-        house: &crate::House,
+    pub(crate) fn from_view(
+        view: &EmailView,
+        organisation: &crate::OrganisationSettings,
         to: String,
         written_at: Timestamp,
-    ) -> Result<Self, LetterError> {
+    ) -> Result<Self, ComposeError> {
         Ok(Self {
             to,
             to_name: None,
-            house: house.name.clone(),
-            reply_to: house.text("email").map(str::to_owned),
+            house: organisation.name.clone(),
+            reply_to: organisation.text("email").map(str::to_owned),
             language: view.language,
             subject: view.subject.clone(),
             text: view.as_text(),
-            html: vestibule_web::render_letter(view).map_err(LetterError::unmade)?,
+            html: vestibule_web::render_email(view).map_err(ComposeError::internal)?,
             order: None,
             written_at,
-            facts: None,
+            booking: None,
             pictures: 0,
             has_pdf: false,
             has_calendar: false,
@@ -273,56 +273,56 @@ impl Letter {
     }
 
     /// A mail of this kind with sample facts. `wording` stands in for that of the house.
-    pub fn sample(kind: Kind, mut facts: Facts, wording: Option<&Wording>, to: String) -> Result<Self, LetterError> {
-        let (words, soon) = (facts.words(), |millis| Timestamp(facts.now.0 + millis));
-        let amount = facts.paid.clone().unwrap_or_default();
+    pub fn sample(kind: EmailKind, mut booking: BookingDetails, template: Option<&EmailTemplate>, to: String) -> Result<Self, ComposeError> {
+        let (words, soon) = (booking.words(), |millis| Timestamp(booking.now.0 + millis));
+        let amount = booking.paid.clone().unwrap_or_default();
         let occasion = match kind {
-            Kind::Tickets => Occasion::Tickets,
-            Kind::Transfer => {
-                let account = crate::composer::account(&facts.house, OrderId::new(vestibule_engine::GroupId(1), 1));
-                Occasion::Transfer(Owed { amount, pay_by: soon(7 * 24 * 3_600_000), account })
+            EmailKind::Tickets => EmailReason::Tickets,
+            EmailKind::Transfer => {
+                let account = crate::composer::bank_details(&booking.organisation, OrderId::new(vestibule_engine::GroupId(1), 1));
+                EmailReason::Transfer(PendingTransfer { amount, pay_by: soon(7 * 24 * 3_600_000), account })
             }
-            Kind::Lapsed => Occasion::Lapsed,
-            Kind::Turn => Occasion::Turn { claim_by: soon(120_000) },
-            Kind::Reminder => Occasion::Reminder,
-            Kind::Moved => Occasion::Moved(None),
-            Kind::Canceled => Occasion::Canceled { back: Some(amount) },
-            Kind::Refund => Occasion::Refund { amount },
+            EmailKind::Lapsed => EmailReason::Lapsed,
+            EmailKind::Turn => EmailReason::Turn { claim_by: soon(120_000) },
+            EmailKind::Reminder => EmailReason::Reminder,
+            EmailKind::Moved => EmailReason::Moved(None),
+            EmailKind::Canceled => EmailReason::Canceled { back: Some(amount) },
+            EmailKind::Refund => EmailReason::Refund { amount },
         };
         match kind {
-            Kind::Moved => facts.show.moved = Some((Timestamp(facts.show.starts_at.0 - 7 * 24 * 3_600_000), facts.now)),
-            Kind::Turn => (facts.name, facts.number, facts.tickets) = (None, None, Vec::new()),
-            Kind::Lapsed => (facts.paid, facts.tickets) = (None, Vec::new()),
-            Kind::Canceled | Kind::Refund => facts.tickets.clear(),
+            EmailKind::Moved => booking.show.moved = Some((Timestamp(booking.show.starts_at.0 - 7 * 24 * 3_600_000), booking.now)),
+            EmailKind::Turn => (booking.name, booking.number, booking.tickets) = (None, None, Vec::new()),
+            EmailKind::Lapsed => (booking.paid, booking.tickets) = (None, Vec::new()),
+            EmailKind::Canceled | EmailKind::Refund => booking.tickets.clear(),
             _ => {}
         }
-        (facts.show.reason, facts.show.is_canceled) = (words.word("letter-sample-reason"), kind == Kind::Canceled);
-        Self::write(facts, &occasion, wording, to)
+        (booking.show.reason, booking.show.is_canceled) = (words.word("letter-sample-reason"), kind == EmailKind::Canceled);
+        Self::compose(booking, &occasion, template, to)
     }
 
     /// The pictures that its HTML shows.
-    pub fn pictures(&self) -> Result<Vec<File>, LetterError> {
-        self.facts.as_ref().map_or(Ok(Vec::new()), |facts| facts.pictures(self.pictures))
+    pub fn pictures(&self) -> Result<Vec<File>, ComposeError> {
+        self.booking.as_ref().map_or(Ok(Vec::new()), |booking| booking.qr_images(self.pictures))
     }
 
     /// The names of the files that it carries.
     pub fn attachment_names(&self) -> Vec<String> {
         let names = self
-            .facts
+            .booking
             .iter()
-            .flat_map(|facts| [(self.has_pdf, facts.pdf_name()), (self.has_calendar, facts.calendar_name())]);
+            .flat_map(|booking| [(self.has_pdf, booking.pdf_name()), (self.has_calendar, booking.calendar_name())]);
         names.filter(|(has, _)| *has).map(|(_, name)| name).collect()
     }
 
     /// The files that it carries. They belong on a thread that may block.
-    pub fn attachments(&self) -> Result<Vec<File>, LetterError> {
-        let Some(facts) = &self.facts else { return Ok(Vec::new()) };
-        let pdf = self.has_pdf.then(|| facts.pdf()).transpose()?;
-        Ok(pdf.into_iter().chain(self.has_calendar.then(|| facts.calendar())).collect())
+    pub fn attachments(&self) -> Result<Vec<File>, ComposeError> {
+        let Some(booking) = &self.booking else { return Ok(Vec::new()) };
+        let pdf = self.has_pdf.then(|| booking.pdf()).transpose()?;
+        Ok(pdf.into_iter().chain(self.has_calendar.then(|| booking.calendar())).collect())
     }
 
     /// Its HTML with the pictures inside, for a browser.
-    pub fn html_alone(&self) -> Result<String, LetterError> {
+    pub fn html_alone(&self) -> Result<String, ComposeError> {
         Ok(self.pictures()?.iter().fold(self.html.clone(), |html, File { name, bytes, .. }| {
             html.replace(
                 &format!("src=\"cid:{name}\""),

@@ -8,7 +8,7 @@ pub const PLACEHOLDERS: [&str; 6] = ["name", "show", "date", "venue", "house", "
 
 /// A mail that buyers get.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Kind {
+pub enum EmailKind {
     /// The order is paid.
     Tickets,
     /// It waits for a bank transfer.
@@ -27,7 +27,7 @@ pub enum Kind {
     Refund,
 }
 
-impl Kind {
+impl EmailKind {
     /// All of them, in the order in which buyers meet them.
     pub const ALL: [Self; 8] = [
         Self::Turn,
@@ -68,16 +68,16 @@ impl Kind {
 
 /// The subject and the opening of a mail. The facts below them are ours.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Wording {
+pub struct EmailTemplate {
     /// One line.
     pub subject: String,
     /// Plain text. An empty line begins a paragraph.
     pub text: String,
 }
 
-impl Wording {
+impl EmailTemplate {
     /// The words of a house that has not changed them.
-    pub fn usual(kind: Kind, language: Language) -> Self {
+    pub fn usual(kind: EmailKind, language: Language) -> Self {
         let names = PLACEHOLDERS.map(|name| format!("{{{name}}}"));
         let values: Vec<_> = PLACEHOLDERS.into_iter().zip(names.iter().map(String::as_str)).collect();
         let say = |part| Words::of(language).say(&format!("letter-{}-{part}", kind.name()), &values);
@@ -86,7 +86,7 @@ impl Wording {
 }
 
 /// A text in pieces: what is plain, and the name in the brackets after it.
-fn pieces(text: &str) -> impl Iterator<Item = (&str, Option<&str>)> {
+fn split_placeholders(text: &str) -> impl Iterator<Item = (&str, Option<&str>)> {
     text.split_inclusive('}').map(|piece| {
         let named = piece.strip_suffix('}').and_then(|piece| piece.rsplit_once('{'));
         let named = named.filter(|(_, name)| !name.is_empty() && name.chars().all(char::is_alphabetic));
@@ -98,7 +98,7 @@ fn pieces(text: &str) -> impl Iterator<Item = (&str, Option<&str>)> {
 /// so that `Hello {name},` reads well without a name.
 pub fn fill(text: &str, values: &[(&str, &str)]) -> String {
     let mut filled = String::new();
-    for (plain, name) in pieces(text) {
+    for (plain, name) in split_placeholders(text) {
         match (name, values.iter().find(|(known, _)| Some(*known) == name)) {
             (_, Some((_, ""))) => filled.push_str(plain.strip_suffix(' ').unwrap_or(plain)),
             (_, Some((_, value))) => filled.extend([plain, value]),
@@ -111,7 +111,7 @@ pub fn fill(text: &str, values: &[(&str, &str)]) -> String {
 
 /// The first name in brackets that is none of these.
 pub fn unknown_placeholder(text: &str, known: &[&str]) -> Option<String> {
-    pieces(text).filter_map(|(_, name)| name).find(|name| !known.contains(name)).map(str::to_owned)
+    split_placeholders(text).filter_map(|(_, name)| name).find(|name| !known.contains(name)).map(str::to_owned)
 }
 
 #[cfg(test)]

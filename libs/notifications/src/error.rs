@@ -4,7 +4,7 @@ use vestibule_cluster::CallError;
 
 /// Why a letter or a file cannot be made.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum LetterError {
+pub enum ComposeError {
     /// It may work another time.
     #[error(transparent)]
     Cluster(#[from] CallError),
@@ -13,8 +13,8 @@ pub enum LetterError {
     Unmade(String),
 }
 
-impl LetterError {
-    pub(crate) fn unmade(why: impl ToString) -> Self {
+impl ComposeError {
+    pub(crate) fn internal(why: impl ToString) -> Self {
         Self::Unmade(why.to_string())
     }
 }

@@ -16,6 +16,7 @@
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
 mod accounts;
+mod compat;
 mod cache;
 mod webhook_endpoint;
 mod error;
@@ -31,16 +32,19 @@ pub mod seats;
 mod email_template;
 mod composer;
 
-pub use webhook_endpoint::{ENDPOINTS_MAX, Endpoint, Off, OwnHosts, SECRET_OVERLAP, endpoint_name, endpoint_named, is_of_type};
-pub use error::LetterError;
-pub use booking_details::Facts;
+pub use webhook_endpoint::{ENDPOINTS_MAX, Endpoint, DisabledReason, PrivateHostAllowlist, SECRET_OVERLAP, endpoint_name, parse_endpoint_name, matches_event_type};
+pub use error::ComposeError;
+pub use booking_details::BookingDetails;
 pub use attachments::File;
-pub use organisation::{House, USUAL_COLOUR, colour_named, colour_text};
-pub use email::Letter;
+pub use organisation::{OrganisationSettings, DEFAULT_COLOUR, parse_colour, colour_text};
+pub use email::Email;
 pub use mailbox::{MAILBOX_LEN_MAX, Mailbox};
-pub use reader::{AGE_MAX, Reader, Stage};
-pub use email_template::{Kind, PLACEHOLDERS, Wording, fill, unknown_placeholder};
-pub use composer::{Turn, Writer};
+pub use reader::{AGE_MAX, CachedReader, ShowtimeSeats};
+pub use email_template::{EmailKind, PLACEHOLDERS, EmailTemplate, fill, unknown_placeholder};
+pub use composer::{TurnNotification, Composer};
+
+#[doc(hidden)]
+pub use crate::compat::root::*;
 
 /// The names of the sinks by which a gateway knows what relays send.
 pub mod sinks {

@@ -11,19 +11,19 @@ use vestibule_engine::{GroupId, OrderId, PassKey};
 /// Crockford's base 32: it leaves out letters that look like others.
 pub const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 /// The letters of the seal, and the least of the order's counter.
-const SEAL_LEN: usize = 12;
+const MAC_LEN: usize = 12;
 const COUNTER_LEN_MIN: usize = 5;
 /// Those of the generation and the group, with which a code begins.
-const HEAD_LEN: usize = 3;
+const PREFIX_LEN: usize = 3;
 /// A counter has 48 bits.
-const LEN_MAX: usize = HEAD_LEN + 10 + SEAL_LEN;
+const LEN_MAX: usize = PREFIX_LEN + 10 + MAC_LEN;
 
 /// Makes and checks codes.
 #[derive(Clone)]
 pub struct LinkKey(hmac::Key);
 
 /// The last `len` letters of a number.
-fn letters(value: u64, len: usize) -> impl Iterator<Item = char> {
+fn encode_base32(value: u64, len: usize) -> impl Iterator<Item = char> {
     (0..len).rev().map(move |place| char::from(LETTERS[(value >> (5 * place)) as usize % LETTERS.len()]))
 }
 
@@ -41,9 +41,9 @@ impl LinkKey {
         let counter_len = (u64::BITS - order.counter().leading_zeros()).div_ceil(5) as usize;
         // Shards are numbered from 1 to 1,024.
         let head = u64::from(generation) << 10 | u64::from(order.group().0.saturating_sub(1));
-        let all = letters(head, HEAD_LEN).chain(letters(order.counter(), counter_len.max(COUNTER_LEN_MIN)));
+        let all = encode_base32(head, PREFIX_LEN).chain(encode_base32(order.counter(), counter_len.max(COUNTER_LEN_MIN)));
         let mut code = String::new();
-        for (place, letter) in all.chain(letters(seal, SEAL_LEN)).enumerate() {
+        for (place, letter) in all.chain(encode_base32(seal, MAC_LEN)).enumerate() {
             code.extend((place > 0 && place % 4 == 0).then_some('-'));
             code.push(letter);
         }
@@ -68,10 +68,10 @@ impl LinkKey {
 
     /// The order and the generation of a code that we have made, however it was typed.
     pub fn read(&self, typed: &str) -> Option<(OrderId, u8)> {
-        let given = digits(typed).filter(|digits| (HEAD_LEN + SEAL_LEN..=LEN_MAX).contains(&digits.len()))?;
+        let given = digits(typed).filter(|digits| (PREFIX_LEN + MAC_LEN..=LEN_MAX).contains(&digits.len()))?;
         let value = |digits: &[u8]| digits.iter().fold(0, |value, &digit| value << 5 | u64::from(digit));
-        let counter = Some(value(&given[HEAD_LEN..given.len() - SEAL_LEN])).filter(|counter| *counter < 1 << 48)?;
-        let (order, generation) = (OrderId::new(GroupId(value(&given[1..HEAD_LEN]) as u32 + 1), counter), given[0]);
+        let counter = Some(value(&given[PREFIX_LEN..given.len() - MAC_LEN])).filter(|counter| *counter < 1 << 48)?;
+        let (order, generation) = (OrderId::new(GroupId(value(&given[1..PREFIX_LEN]) as u32 + 1), counter), given[0]);
         verify_slices_are_equal(&digits(&self.code(order, generation))?, &given).ok()?;
         Some((order, generation))
     }

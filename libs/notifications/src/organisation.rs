@@ -1,19 +1,19 @@
 //! A house as its mails and webhooks need it: who it is, and what it has set up.
 
 use crate::webhook_endpoint::{self, Endpoint};
-use crate::email_template::{Kind, Wording};
+use crate::email_template::{EmailKind, EmailTemplate};
 use serde::Serialize;
 use std::collections::BTreeMap;
 use vestibule_engine::{DirectoryCommand, OrganisationId, Profile, PutSetting, Secret, Setting};
 use vestibule_web::Language;
 
 /// The colour of a house that has chosen none: the spot colour of the pages.
-pub const USUAL_COLOUR: [u8; 3] = [0xff, 0xc7, 0x2c];
+pub const DEFAULT_COLOUR: [u8; 3] = [0xff, 0xc7, 0x2c];
 const COLOUR: &str = "colour";
 
 /// A house as its mails and webhooks need it.
 #[derive(Debug, Clone)]
-pub struct House {
+pub struct OrganisationSettings {
     /// Which.
     pub id: OrganisationId,
     /// Its name.
@@ -25,11 +25,11 @@ pub struct House {
     /// The oldest first.
     pub endpoints: Vec<Endpoint>,
     /// By the names of their settings.
-    wordings: BTreeMap<String, Wording>,
+    templates: BTreeMap<String, EmailTemplate>,
 }
 
 /// The command that stores a value as JSON, or removes it.
-pub(crate) fn setting(
+pub(crate) fn put_setting_command(
     organisation: OrganisationId,
     name: String,
     expected_version: Option<u64>,
@@ -39,7 +39,7 @@ pub(crate) fn setting(
     DirectoryCommand::PutSetting(PutSetting { organisation, name, expected_version, value })
 }
 
-fn wording_name(kind: Kind, language: Language) -> String {
+fn template_setting_name(kind: EmailKind, language: Language) -> String {
     format!("mail_{}_{}", kind.name(), language.code())
 }
 
@@ -49,12 +49,12 @@ pub fn colour_text([red, green, blue]: [u8; 3]) -> String {
 }
 
 /// The colour that such a text names.
-pub fn colour_named(text: &str) -> Option<[u8; 3]> {
+pub fn parse_colour(text: &str) -> Option<[u8; 3]> {
     let digits = text.strip_prefix('#').filter(|it| it.len() == 6 && it.bytes().all(|it| it.is_ascii_hexdigit()))?;
     u32::from_str_radix(digits, 16).ok().and_then(|value| value.to_be_bytes()[1..].try_into().ok())
 }
 
-impl House {
+impl OrganisationSettings {
     /// Settings that it cannot read are those of a newer version, and count for nothing.
     pub(crate) fn new(
         id: OrganisationId,
@@ -67,10 +67,10 @@ impl House {
             |(_, it): (_, &Setting)| Some(Endpoint { version: it.version, ..serde_json::from_str(&it.value.0).ok()? });
         let mut endpoints: Vec<_> = named(webhook_endpoint::PREFIX).filter_map(endpoint).collect();
         endpoints.sort_by_key(|endpoint| endpoint.created_at);
-        let wordings =
+        let templates =
             named("mail_").filter_map(|(name, it)| Some((name.clone(), serde_json::from_str(&it.value.0).ok()?)));
-        let colour = settings.get(COLOUR).and_then(|it| serde_json::from_str(&it.value.0).ok()).unwrap_or(USUAL_COLOUR);
-        Self { id, name, profile, colour, endpoints, wordings: wordings.collect() }
+        let colour = settings.get(COLOUR).and_then(|it| serde_json::from_str(&it.value.0).ok()).unwrap_or(DEFAULT_COLOUR);
+        Self { id, name, profile, colour, endpoints, templates: templates.collect() }
     }
 
     /// A text of its profile.
@@ -84,27 +84,27 @@ impl House {
     }
 
     /// Its own words for a mail, if it has any.
-    pub fn own_wording(&self, kind: Kind, language: Language) -> Option<&Wording> {
-        self.wordings.get(&wording_name(kind, language))
+    pub fn own_wording(&self, kind: EmailKind, language: Language) -> Option<&EmailTemplate> {
+        self.templates.get(&template_setting_name(kind, language))
     }
 
     /// The words of a mail: its own, or the usual ones.
-    pub fn wording(&self, kind: Kind, language: Language) -> Wording {
-        self.own_wording(kind, language).cloned().unwrap_or_else(|| Wording::usual(kind, language))
+    pub fn wording(&self, kind: EmailKind, language: Language) -> EmailTemplate {
+        self.own_wording(kind, language).cloned().unwrap_or_else(|| EmailTemplate::usual(kind, language))
     }
 
     /// The command that stores its words for a mail. With `None` it goes back to the usual ones.
     pub fn with_wording(
         id: OrganisationId,
-        kind: Kind,
+        kind: EmailKind,
         language: Language,
-        wording: Option<&Wording>,
+        template: Option<&EmailTemplate>,
     ) -> DirectoryCommand {
-        setting(id, wording_name(kind, language), None, wording)
+        put_setting_command(id, template_setting_name(kind, language), None, template)
     }
 
     /// The command that stores its colour.
     pub fn with_colour(id: OrganisationId, colour: [u8; 3]) -> DirectoryCommand {
-        setting(id, COLOUR.to_owned(), None, Some(&colour))
+        put_setting_command(id, COLOUR.to_owned(), None, Some(&colour))
     }
 }

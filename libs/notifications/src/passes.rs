@@ -1,7 +1,7 @@
 //! Passes: with them buyers enter the venue, one for each seat or place. Each has a code that doors can check without a
 //! network. `docs/api.md` describes the code for those who write a reader.
 
-use crate::error::LetterError;
+use crate::error::ComposeError;
 use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -55,10 +55,10 @@ pub struct PassKeys(Vec<(u8, Ed25519KeyPair)>);
 
 impl PassKeys {
     /// From those that the directory has.
-    pub fn new(keys: &[PassKey]) -> Result<Self, LetterError> {
+    pub fn new(keys: &[PassKey]) -> Result<Self, ComposeError> {
         let pair = |key: &PassKey| Ok((key.number, Ed25519KeyPair::from_seed_unchecked(&key.seed)?));
         let pairs = keys.iter().map(pair).collect::<Result<_, aws_lc_rs::error::KeyRejected>>();
-        pairs.map(Self).map_err(LetterError::unmade)
+        pairs.map(Self).map_err(ComposeError::internal)
     }
 
     /// All public keys as a JSON Web Key Set. The `kid` is the number in the codes.
@@ -71,20 +71,20 @@ impl PassKeys {
     }
 
     /// The code of a place, signed with the newest key.
-    fn code(&self, showtime: ShowtimeId, order: OrderId, spot: Spot, generation: u16) -> Result<String, LetterError> {
-        let (number, pair) = self.0.last().ok_or_else(|| LetterError::unmade("there is no pass key"))?;
+    fn code(&self, showtime: ShowtimeId, order: OrderId, spot: Spot, generation: u16) -> Result<String, ComposeError> {
+        let (number, pair) = self.0.last().ok_or_else(|| ComposeError::internal("there is no pass key"))?;
         let mut bytes = vec![VERSION, *number];
         bytes.extend(showtime.0.to_be_bytes());
         bytes.extend(order.0.to_be_bytes());
         bytes.extend(spot.number().to_be_bytes());
         bytes.extend(generation.to_be_bytes());
-        let signature = pair.try_sign(&bytes).map_err(LetterError::unmade)?;
+        let signature = pair.try_sign(&bytes).map_err(ComposeError::internal)?;
         bytes.extend(signature.as_ref());
         Ok(base45(&bytes))
     }
 
     /// The passes of an order: valid ones for what it has once it is paid, then void ones for what was refunded.
-    pub fn of_order(&self, bought: &BoughtView) -> Result<Vec<Pass>, LetterError> {
+    pub fn of_order(&self, bought: &BoughtView) -> Result<Vec<Pass>, ComposeError> {
         let BoughtView { order, refunded, .. } = bought;
         let pass = |spot: Spot, is_valid: bool| {
             let generation = FIRST_GENERATION;
@@ -102,7 +102,7 @@ pub async fn stored_pass_keys(
     cluster: &ClusterCalls,
     ids: &dyn IdSource,
     now: Timestamp,
-) -> Result<Vec<PassKey>, LetterError> {
+) -> Result<Vec<PassKey>, ComposeError> {
     for consistency in [Consistency::AppliedMin(0), Consistency::Linearizable] {
         let keys = cluster.pass_keys(consistency).await?;
         if !keys.is_empty() {
@@ -116,7 +116,7 @@ pub async fn stored_pass_keys(
     let command = DirectoryCommand::PutPassKeys(PutPassKeys { keys });
     match cluster.directory(RequestId(ids.draw()), command).await?.outcome()? {
         Outcome::PassKeys { keys } => Ok(keys),
-        _ => Err(LetterError::unmade("installing pass keys gave something else")),
+        _ => Err(ComposeError::internal("installing pass keys gave something else")),
     }
 }
 

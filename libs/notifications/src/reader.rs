@@ -1,42 +1,42 @@
 //! Reads from the cluster what many letters share: houses, shows, seat maps and keys.
 
 use crate::cache::Cache;
-use crate::error::LetterError;
-use crate::organisation::House;
+use crate::error::ComposeError;
+use crate::organisation::OrganisationSettings;
 use crate::links::LinkKey;
 use crate::passes::{PassKeys, stored_pass_keys};
-use crate::email_template::Wording;
+use crate::email_template::EmailTemplate;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_cluster::Consistency::Linearizable;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{CallError, ClusterCalls};
 use vestibule_engine::{
-    Billing, DirectoryAnswer, DirectoryQuery, OrganisationId, Particulars, Profile, ProfileOf, SeatIndex, SeatMap,
+    ShowtimeSchedule, DirectoryAnswer, DirectoryQuery, OrganisationId, ShowtimeTerms, Profile, ProfileOf, SeatIndex, SeatMap,
     ShardAnswer, ShardQuery, ShowtimeId,
 };
 
 /// How long it takes at most until a change shows.
 pub const AGE_MAX: Duration = Duration::from_secs(1);
 /// The same for what changes only if a cluster is restored.
-const LONG: Duration = Duration::from_secs(10 * 60);
+const LONG_TTL: Duration = Duration::from_secs(10 * 60);
 
 /// Reads and caches. All of it is as of now when it is read.
-pub struct Reader {
+pub struct CachedReader {
     pub(crate) cluster: ClusterCalls,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) ids: Arc<dyn IdSource>,
     owners: Cache<ShowtimeId, OrganisationId>,
-    stages: Cache<ShowtimeId, Arc<Stage>>,
-    houses: Cache<OrganisationId, Arc<House>>,
-    bills: Cache<ShowtimeId, Arc<Bill>>,
-    messages: Cache<(ShowtimeId, u32), Arc<Wording>>,
+    seat_maps: Cache<ShowtimeId, Arc<ShowtimeSeats>>,
+    organisations: Cache<OrganisationId, Arc<OrganisationSettings>>,
+    showtimes: Cache<ShowtimeId, Arc<ShowtimeInfo>>,
+    messages: Cache<(ShowtimeId, u32), Arc<EmailTemplate>>,
     keys: Cache<(), Arc<(PassKeys, LinkKey)>>,
 }
 
 /// The seats of a showtime, and whose they are.
 #[derive(Debug)]
-pub struct Stage {
+pub struct ShowtimeSeats {
     /// Who sells them.
     pub house: OrganisationId,
     /// The layout.
@@ -47,10 +47,10 @@ pub struct Stage {
 
 /// What is played, when and where, and for how much.
 #[derive(Debug)]
-pub(crate) struct Bill {
+pub(crate) struct ShowtimeInfo {
     pub(crate) title: String,
-    pub(crate) billing: Billing,
-    pub(crate) particulars: Particulars,
+    pub(crate) schedule: ShowtimeSchedule,
+    pub(crate) terms: ShowtimeTerms,
     /// Of the showtime's record. It rises with each move.
     pub(crate) version: u64,
     pub(crate) event: Profile,
@@ -61,26 +61,26 @@ fn missing(what: impl std::fmt::Display) -> CallError {
     CallError::Bug(format!("{what} is missing"))
 }
 
-impl Reader {
+impl CachedReader {
     /// It asks nothing of the cluster before it is asked itself.
     pub fn new(cluster: ClusterCalls, clock: Arc<dyn Clock>, ids: Arc<dyn IdSource>) -> Self {
-        let (owners, stages) = (Cache::new(100_000, LONG), Cache::new(64, LONG));
-        let (houses, bills) = (Cache::new(1_024, AGE_MAX), Cache::new(1_024, AGE_MAX));
+        let (owners, seat_maps) = (Cache::new(100_000, LONG_TTL), Cache::new(64, LONG_TTL));
+        let (organisations, showtimes) = (Cache::new(1_024, AGE_MAX), Cache::new(1_024, AGE_MAX));
         Self {
             cluster,
             clock,
             ids,
             owners,
-            stages,
-            houses,
-            bills,
-            messages: Cache::new(64, LONG),
+            seat_maps,
+            organisations,
+            showtimes,
+            messages: Cache::new(64, LONG_TTL),
             keys: Cache::new(1, 30 * AGE_MAX),
         }
     }
 
     /// Whose a showtime is.
-    pub async fn house_of(&self, id: ShowtimeId) -> Result<OrganisationId, CallError> {
+    pub async fn organisation_of(&self, id: ShowtimeId) -> Result<OrganisationId, CallError> {
         let read = async {
             match self.cluster.ask_shard(id.group(), &ShardQuery::Showtime(id), Linearizable).await?.0 {
                 ShardAnswer::Showtime(Some(view)) => Ok(view.organisation),
@@ -91,70 +91,70 @@ impl Reader {
     }
 
     /// The seats of a showtime.
-    pub async fn stage(&self, id: ShowtimeId) -> Result<Arc<Stage>, CallError> {
+    pub async fn showtime_seats(&self, id: ShowtimeId) -> Result<Arc<ShowtimeSeats>, CallError> {
         let read = async {
-            let house = self.house_of(id).await?;
+            let organisation = self.organisation_of(id).await?;
             match self.cluster.ask_shard(id.group(), &ShardQuery::SeatMap(id), Linearizable).await?.0 {
-                ShardAnswer::SeatMap(Some(map)) => Ok(Arc::new(Stage { house, index: SeatIndex::new(&map), map })),
+                ShardAnswer::SeatMap(Some(map)) => Ok(Arc::new(ShowtimeSeats { house: organisation, index: SeatIndex::new(&map), map })),
                 _ => Err(missing(id)),
             }
         };
-        self.stages.get(id, read).await
+        self.seat_maps.get(id, read).await
     }
 
     /// A house, up to a second old, and older while the directory does not answer.
-    pub async fn house(&self, id: OrganisationId) -> Result<Arc<House>, CallError> {
+    pub async fn organisation(&self, id: OrganisationId) -> Result<Arc<OrganisationSettings>, CallError> {
         let read = async {
             let answer = self.cluster.ask_directory(&DirectoryQuery::Organisation(id), Linearizable).await?;
             let DirectoryAnswer::Organisation(Some(record)) = answer else { return Err(missing(id)) };
             let profile =
                 self.cluster.profiles(vec![ProfileOf::Organisation(id)], Linearizable).await?.into_values().next();
             let settings = self.cluster.settings(id).await?;
-            Ok(Arc::new(House::new(id, record.name, profile.unwrap_or_default(), &settings)))
+            Ok(Arc::new(OrganisationSettings::new(id, record.name, profile.unwrap_or_default(), &settings)))
         };
-        self.houses.get(id, read).await
+        self.organisations.get(id, read).await
     }
 
     /// A house as of now.
-    pub async fn house_now(&self, id: OrganisationId) -> Result<Arc<House>, CallError> {
-        self.houses.forget(&id);
-        self.house(id).await
+    pub async fn organisation_uncached(&self, id: OrganisationId) -> Result<Arc<OrganisationSettings>, CallError> {
+        self.organisations.invalidate(&id);
+        self.organisation(id).await
     }
 
-    pub(crate) async fn bill(&self, id: ShowtimeId) -> Result<Arc<Bill>, CallError> {
+    pub(crate) async fn showtime_info(&self, id: ShowtimeId) -> Result<Arc<ShowtimeInfo>, CallError> {
         let read = async {
             let answer = self.cluster.ask_directory(&DirectoryQuery::Showtime(id), Linearizable).await?;
             let DirectoryAnswer::Showtime(Some(record)) = answer else { return Err(missing(id)) };
             let answer = self.cluster.ask_directory(&DirectoryQuery::Event(record.event), Linearizable).await?;
             let DirectoryAnswer::Event(Some(entry)) = answer else { return Err(missing(record.event)) };
-            let billing = *self.cluster.billing(id, Linearizable).await?.ok_or(CallError::Upgrading)?;
-            let particulars = *self.cluster.particulars(id, Linearizable).await?.ok_or(CallError::Upgrading)?;
+            let schedule = *self.cluster.showtime_schedule(id, Linearizable).await?.ok_or(CallError::Upgrading)?;
+            let terms = *self.cluster.showtime_terms(id, Linearizable).await?.ok_or(CallError::Upgrading)?;
             let wanted = [ProfileOf::Event(record.event), ProfileOf::Venue(record.venue)];
             let mut profiles = self.cluster.profiles(wanted.to_vec(), Linearizable).await?;
             let [event, venue] = wanted.map(|of| profiles.remove(&of).unwrap_or_default());
-            Ok(Arc::new(Bill {
+            Ok(Arc::new(ShowtimeInfo {
                 title: entry.details.title,
-                billing,
-                particulars,
+                schedule,
+                terms,
                 version: record.version,
                 event,
                 venue,
             }))
         };
-        self.bills.get(id, read).await
+        self.showtimes.get(id, read).await
     }
 
     /// Call this when a show has moved, was called off, or has other prices.
     pub fn forget_show(&self, id: ShowtimeId) {
-        self.bills.forget(&id);
+        self.showtimes.invalidate(&id);
     }
 
     /// A message to the ticket holders of a showtime.
-    pub(crate) async fn message(&self, id: ShowtimeId, index: u32) -> Result<Arc<Wording>, CallError> {
+    pub(crate) async fn message(&self, id: ShowtimeId, index: u32) -> Result<Arc<EmailTemplate>, CallError> {
         let read = async {
             let found =
                 self.cluster.messages(id).await?.into_iter().nth(index as usize).ok_or_else(|| missing("a message"))?;
-            Ok(Arc::new(Wording { subject: found.subject, text: found.text }))
+            Ok(Arc::new(EmailTemplate { subject: found.subject, text: found.text }))
         };
         self.messages.get((id, index), read).await
     }
@@ -162,12 +162,12 @@ impl Reader {
     pub(crate) async fn keys(&self) -> Result<Arc<(PassKeys, LinkKey)>, CallError> {
         let read = async {
             let keys = stored_pass_keys(&self.cluster, &*self.ids, self.clock.now()).await?;
-            let first = keys.first().ok_or_else(|| LetterError::unmade("there is no pass key"))?;
+            let first = keys.first().ok_or_else(|| ComposeError::internal("there is no pass key"))?;
             Ok(Arc::new((PassKeys::new(&keys)?, LinkKey::new(first))))
         };
         let as_call = |error| match error {
-            LetterError::Cluster(error) => error,
-            LetterError::Unmade(why) => CallError::Bug(why),
+            ComposeError::Cluster(error) => error,
+            ComposeError::Unmade(why) => CallError::Bug(why),
         };
         self.keys.get((), async { read.await.map_err(as_call) }).await
     }

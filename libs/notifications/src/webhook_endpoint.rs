@@ -1,6 +1,6 @@
 //! An endpoint of a house for webhooks.
 
-use crate::organisation::setting;
+use crate::organisation::put_setting_command;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use serde::{Deserialize, Serialize};
@@ -35,7 +35,7 @@ pub struct Endpoint {
     /// The secret before, and until when it signs too.
     pub former: Option<(Secret, Timestamp)>,
     /// Set if it gets no new events.
-    pub off: Option<Off>,
+    pub off: Option<DisabledReason>,
     /// When it was last switched off and on again, the latest last. A relay may read an event long after its time.
     pub switched: Vec<Timestamp>,
     /// Stands for the request that has made its secret, so that a repeat of that request changes nothing.
@@ -45,7 +45,7 @@ pub struct Endpoint {
 /// Why an endpoint gets no new events.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Off {
+pub enum DisabledReason {
     /// The house has switched it off.
     ByHand,
     /// It has answered 410.
@@ -54,7 +54,7 @@ pub enum Off {
     Failing,
 }
 
-impl Off {
+impl DisabledReason {
     /// Its name in the API.
     pub const fn name(self) -> &'static str {
         match self {
@@ -71,12 +71,12 @@ pub fn endpoint_name(id: u64) -> String {
 }
 
 /// The endpoint that a public id names.
-pub fn endpoint_named(name: &str) -> Option<u64> {
+pub fn parse_endpoint_name(name: &str) -> Option<u64> {
     u64::from_str_radix(name.strip_prefix(PREFIX)?, 16).ok().filter(|id| endpoint_name(*id) == name)
 }
 
 /// Whether a type is the one of a pattern, or begins as the pattern does before its `*`.
-pub fn is_of_type(kind: &str, pattern: &str) -> bool {
+pub fn matches_event_type(kind: &str, pattern: &str) -> bool {
     let start = pattern.strip_suffix('*').filter(|start| start.is_empty() || start.ends_with('.'));
     start.map_or(kind == pattern, |start| kind.starts_with(start))
 }
@@ -93,11 +93,11 @@ impl Endpoint {
     /// Whether it gets an event of this type and time.
     pub fn wants(&self, kind: &str, at: Timestamp) -> bool {
         let was_on = self.switched.iter().filter(|switched| **switched <= at).count().is_multiple_of(2);
-        was_on && at >= self.created_at && self.events.iter().any(|pattern| is_of_type(kind, pattern))
+        was_on && at >= self.created_at && self.events.iter().any(|pattern| matches_event_type(kind, pattern))
     }
 
     /// Switches it off, or with `None` on.
-    pub fn switch(&mut self, off: Option<Off>, now: Timestamp) {
+    pub fn switch(&mut self, off: Option<DisabledReason>, now: Timestamp) {
         self.switched.extend((self.off.is_some() != off.is_some()).then_some(now));
         if self.switched.len() > SWITCHES_MAX {
             self.switched.drain(..2);
@@ -117,21 +117,21 @@ impl Endpoint {
     }
 
     /// The command that stores it, unless somebody has changed it since it was read.
-    pub fn stored(&self, house: OrganisationId) -> DirectoryCommand {
-        setting(house, endpoint_name(self.id), Some(self.version), Some(self))
+    pub fn stored(&self, organisation: OrganisationId) -> DirectoryCommand {
+        put_setting_command(organisation, endpoint_name(self.id), Some(self.version), Some(self))
     }
 
     /// The command that removes it.
-    pub fn removed(&self, house: OrganisationId) -> DirectoryCommand {
-        setting(house, endpoint_name(self.id), None, None::<&Self>)
+    pub fn removed(&self, organisation: OrganisationId) -> DirectoryCommand {
+        put_setting_command(organisation, endpoint_name(self.id), None, None::<&Self>)
     }
 }
 
 /// Hosts in the operator's own network that houses may name all the same. Without any, only the public internet is called.
 #[derive(Debug, Clone, Default)]
-pub struct OwnHosts(pub Vec<String>);
+pub struct PrivateHostAllowlist(pub Vec<String>);
 
-impl OwnHosts {
+impl PrivateHostAllowlist {
     /// The address of an endpoint, if it may be called.
     pub fn address(&self, url: &str) -> Result<Address, BadAddress> {
         let is_own = |address: &Address| self.0.iter().any(|own| own.eq_ignore_ascii_case(address.host()));
@@ -145,10 +145,10 @@ mod tests {
 
     #[test]
     fn only_hosts_that_the_operator_has_named_may_be_private() {
-        let own = OwnHosts(vec!["127.0.0.1".to_owned()]);
+        let own = PrivateHostAllowlist(vec!["127.0.0.1".to_owned()]);
         let urls = ["http://127.0.0.1:9/a", "https://127.0.0.2/", "http://localhost/", "https://shop.example/"];
         assert_eq!(urls.map(|url| own.address(url).is_ok()), [true, false, false, true]);
-        assert!(OwnHosts::default().address(urls[0]).is_err());
+        assert!(PrivateHostAllowlist::default().address(urls[0]).is_err());
     }
 
     #[test]
@@ -168,14 +168,14 @@ mod tests {
             made_by: 1,
         };
         for (off, at) in
-            [(Some(Off::Gone), 20), (Some(Off::ByHand), 25), (None, 30), (None, 35), (Some(Off::ByHand), 40)]
+            [(Some(DisabledReason::Gone), 20), (Some(DisabledReason::ByHand), 25), (None, 30), (None, 35), (Some(DisabledReason::ByHand), 40)]
         {
             endpoint.switch(off, Timestamp(at));
         }
         let wanted = [9, 19, 20, 29, 30, 39, 40].map(|at| endpoint.wants("orders.completed", Timestamp(at)));
         assert_eq!(wanted, [false, true, false, false, true, true, false]);
 
-        (50..149).for_each(|at| endpoint.switch((at % 2 == 1).then_some(Off::ByHand), Timestamp(at)));
+        (50..149).for_each(|at| endpoint.switch((at % 2 == 1).then_some(DisabledReason::ByHand), Timestamp(at)));
         assert!(endpoint.switched.len() <= SWITCHES_MAX);
         assert_eq!([147, 148].map(|at| endpoint.wants("orders.completed", Timestamp(at))), [false, true]);
     }
@@ -183,6 +183,6 @@ mod tests {
     #[test]
     fn a_star_stands_for_whole_words() {
         let patterns = ["*", "orders.*", "orders.completed", "orders", "ord*", "orders.completed.*"];
-        assert_eq!(patterns.map(|it| is_of_type("orders.completed", it)), [true, true, true, false, false, false]);
+        assert_eq!(patterns.map(|it| matches_event_type("orders.completed", it)), [true, true, true, false, false, false]);
     }
 }

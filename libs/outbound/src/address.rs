@@ -34,23 +34,23 @@ pub enum BadAddress {
 impl Address {
     /// An address from the settings of a process. It may lead anywhere, but plain `http` only to this machine.
     pub fn of_operator(url: &str) -> Result<Self, BadAddress> {
-        let uri = read(url)?;
-        let is_here = uri.host() == Some("localhost") || ip_of(&uri).is_some_and(|ip| ip.is_loopback());
+        let uri = parse_url(url)?;
+        let is_loopback = uri.host() == Some("localhost") || ip_literal(&uri).is_some_and(|ip| ip.is_loopback());
         match uri.scheme_str() {
             Some("https") => Ok(Self { uri, is_trusted: true }),
-            Some("http") if is_here => Ok(Self { uri, is_trusted: true }),
+            Some("http") if is_loopback => Ok(Self { uri, is_trusted: true }),
             _ => Err(BadAddress::NotHttps),
         }
     }
 
     /// An address that an organiser has entered. A name in it is checked when it is called, since it can change.
     pub fn of_organiser(url: &str) -> Result<Self, BadAddress> {
-        let uri = read(url)?;
+        let uri = parse_url(url)?;
         if uri.scheme_str() != Some("https") {
             return Err(BadAddress::NotHttps);
         }
         // Numbers are not looked up, so this is their only check.
-        if ip_of(&uri).is_some_and(|ip| !is_public(ip)) {
+        if ip_literal(&uri).is_some_and(|ip| !is_public(ip)) {
             return Err(BadAddress::NotPublic);
         }
         Ok(Self { uri, is_trusted: false })
@@ -68,7 +68,7 @@ impl fmt::Display for Address {
     }
 }
 
-fn read(url: &str) -> Result<Uri, BadAddress> {
+fn parse_url(url: &str) -> Result<Uri, BadAddress> {
     if url.len() > LEN_MAX || url.contains('#') {
         return Err(BadAddress::Malformed);
     }
@@ -77,14 +77,14 @@ fn read(url: &str) -> Result<Uri, BadAddress> {
     let host = authority.host();
     // A port that cannot be read must not become the default one.
     let is_plain = authority.as_str() == host || authority.port_u16().is_some() && !authority.as_str().contains('@');
-    if host.is_empty() || !is_plain || host.starts_with('[') && !ip_of(&uri).is_some_and(|ip| ip.is_ipv6()) {
+    if host.is_empty() || !is_plain || host.starts_with('[') && !ip_literal(&uri).is_some_and(|ip| ip.is_ipv6()) {
         return Err(BadAddress::Malformed);
     }
     Ok(uri)
 }
 
 /// The host, if it is written as a number that needs no look-up.
-fn ip_of(uri: &Uri) -> Option<IpAddr> {
+fn ip_literal(uri: &Uri) -> Option<IpAddr> {
     uri.host()?.trim_start_matches('[').trim_end_matches(']').parse().ok()
 }
 

@@ -2,7 +2,7 @@
 
 use crate::address::Address;
 use crate::public_ip::is_public;
-use crate::resolver::{Barred, Resolver};
+use crate::resolver::{NonPublicHost, Resolver};
 use bytes::Bytes;
 use http::{HeaderMap, Method, Request};
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
@@ -17,7 +17,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 /// How long a call may take, from looking up the name to the end of the answer.
-pub const PATIENCE: Duration = Duration::from_secs(15);
+pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
 /// The longest body of an answer, in bytes.
 pub const ANSWER_LEN_MAX: usize = 64 << 10;
 /// The most connections that stay open to one host between calls.
@@ -69,10 +69,10 @@ pub enum OutboundError {
 impl Outbound {
     /// A client that trusts the authorities that browsers trust. They are built in: a machine may have none.
     pub fn new() -> Self {
-        Self::trusting(RootCertStore { roots: webpki_roots::TLS_SERVER_ROOTS.to_vec() }, is_public)
+        Self::with_roots(RootCertStore { roots: webpki_roots::TLS_SERVER_ROOTS.to_vec() }, is_public)
     }
 
-    fn trusting(roots: RootCertStore, is_public: fn(IpAddr) -> bool) -> Self {
+    fn with_roots(roots: RootCertStore, is_public: fn(IpAddr) -> bool) -> Self {
         let tls = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()))
             .with_safe_default_protocol_versions()
             .expect("aws-lc speaks the usual versions of TLS")
@@ -109,15 +109,15 @@ impl Outbound {
         (*request.method_mut(), *request.uri_mut(), *request.headers_mut()) = (method, address.uri.clone(), headers);
         let pool = if address.is_trusted { &self.trusted } else { &self.public };
         let call = async {
-            let (head, body) = pool.request(request).await.map_err(|error| failure(&error))?.into_parts();
+            let (head, body) = pool.request(request).await.map_err(|error| from_root_cause(&error))?.into_parts();
             let status = head.status.as_u16();
             match Limited::new(body, ANSWER_LEN_MAX).collect().await {
                 Ok(body) => Ok(Answer { status, headers: head.headers, body: body.to_bytes() }),
                 Err(error) if error.is::<LengthLimitError>() => Err(OutboundError::TooLong { status }),
-                Err(error) => Err(failure(&*error)),
+                Err(error) => Err(from_root_cause(&*error)),
             }
         };
-        tokio::time::timeout(PATIENCE, call).await.unwrap_or(Err(OutboundError::TimedOut))
+        tokio::time::timeout(REQUEST_TIMEOUT, call).await.unwrap_or(Err(OutboundError::TimedOut))
     }
 }
 
@@ -128,11 +128,11 @@ impl Default for Outbound {
 }
 
 /// The deepest cause says the most: the others only name the step that failed.
-fn failure(mut error: &(dyn Error + 'static)) -> OutboundError {
+fn from_root_cause(mut error: &(dyn Error + 'static)) -> OutboundError {
     while let Some(cause) = error.source() {
         error = cause;
     }
-    if error.is::<Barred>() { OutboundError::NotPublic } else { OutboundError::Unreachable(error.to_string()) }
+    if error.is::<NonPublicHost>() { OutboundError::NotPublic } else { OutboundError::Unreachable(error.to_string()) }
 }
 
 #[cfg(test)]

@@ -15,9 +15,13 @@
 //! `public`: which machines are public. `address`: who may name what. `resolver`: looks up names. `client`: the calls.
 
 mod address;
+mod compat;
 mod client;
 mod public_ip;
 mod resolver;
 
 pub use address::{Address, BadAddress};
-pub use client::{ANSWER_LEN_MAX, Answer, Outbound, OutboundError, PATIENCE};
+pub use client::{ANSWER_LEN_MAX, Answer, Outbound, OutboundError, REQUEST_TIMEOUT};
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

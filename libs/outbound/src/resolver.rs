@@ -10,7 +10,7 @@ use std::vec;
 /// A name stands for a machine that may not be called.
 #[derive(Debug, thiserror::Error)]
 #[error("the name stands for a machine that is not public")]
-pub(crate) struct Barred;
+pub(crate) struct NonPublicHost;
 
 /// Gives the connector the addresses of a name, if all of them are allowed. The connector uses these and looks up nothing
 /// itself, so a name cannot stand for something else between the check and the connection.
@@ -36,7 +36,7 @@ impl tower::Service<Name> for Resolver {
             if found.iter().all(|address| is_allowed(address.ip())) {
                 Ok(found.into_iter())
             } else {
-                Err(Barred.into())
+                Err(NonPublicHost.into())
             }
         })
     }

@@ -18,8 +18,8 @@ pub struct Account {
 #[derive(Clone, Default)]
 pub struct Accounts {
     by_name: BTreeMap<String, Account>,
-    of_houses: BTreeMap<OrganisationId, String>,
-    of_others: Option<String>,
+    by_organisation: BTreeMap<OrganisationId, String>,
+    default_account: Option<String>,
 }
 
 impl Accounts {
@@ -32,11 +32,11 @@ impl Accounts {
 
     /// Adds the account of these houses; with `None`, of all that have no other. With an empty list it takes no new
     /// payments, and still refunds its old ones.
-    pub fn add(&mut self, name: &str, provider: Arc<dyn Provider>, houses: Option<&[OrganisationId]>) {
+    pub fn add(&mut self, name: &str, provider: Arc<dyn Provider>, organisations: Option<&[OrganisationId]>) {
         self.by_name.insert(name.to_owned(), Account { name: name.to_owned(), provider });
-        match houses {
-            Some(houses) => self.of_houses.extend(houses.iter().map(|&house| (house, name.to_owned()))),
-            None => self.of_others = Some(name.to_owned()),
+        match organisations {
+            Some(organisations) => self.by_organisation.extend(organisations.iter().map(|&organisation| (organisation, name.to_owned()))),
+            None => self.default_account = Some(name.to_owned()),
         }
     }
 
@@ -46,8 +46,8 @@ impl Accounts {
     }
 
     /// The account that takes new payments for this house.
-    pub fn of_house(&self, house: OrganisationId) -> Option<&Account> {
-        self.named(self.of_houses.get(&house).or(self.of_others.as_ref())?)
+    pub fn of_organisation(&self, organisation: OrganisationId) -> Option<&Account> {
+        self.named(self.by_organisation.get(&organisation).or(self.default_account.as_ref())?)
     }
 
     /// The names of all accounts.
@@ -57,6 +57,6 @@ impl Accounts {
 
     /// Whether every house has an account.
     pub fn serves_all(&self) -> bool {
-        self.of_others.is_some()
+        self.default_account.is_some()
     }
 }

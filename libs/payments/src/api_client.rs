@@ -1,7 +1,7 @@
 //! Calls to a service: sent within its limits, and repeated while that may help.
 
 use crate::ProviderError;
-use crate::rate_limit::Pace;
+use crate::rate_limit::RateLimiter;
 use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::{HeaderMap, HeaderName, HeaderValue, Method};
@@ -11,7 +11,7 @@ use std::time::Duration;
 use vestibule_outbound::{Address, Outbound};
 
 /// The pauses between the tries of a call.
-const PAUSES: [Duration; 3] = [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(2)];
+const RETRY_DELAYS: [Duration; 3] = [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(2)];
 
 /// Carries calls to a service. [`Outbound`] does it over the network.
 pub trait Transport: Send + Sync + 'static {
@@ -59,35 +59,35 @@ pub(crate) struct Call {
     pub(crate) method: Method,
     pub(crate) path: String,
     /// Its idempotency key.
-    pub(crate) key: Option<String>,
+    pub(crate) idempotency_key: Option<String>,
     pub(crate) body: String,
 }
 
 impl Call {
     pub(crate) fn get(endpoint: &'static str, path: String) -> Self {
-        Self { endpoint, method: Method::GET, path, key: None, body: String::new() }
+        Self { endpoint, method: Method::GET, path, idempotency_key: None, body: String::new() }
     }
 
     pub(crate) fn post(endpoint: &'static str, path: String, key: Option<String>, body: String) -> Self {
-        Self { endpoint, method: Method::POST, path, key, body }
+        Self { endpoint, method: Method::POST, path, idempotency_key: key, body }
     }
 }
 
 /// The way to one account of a service.
-pub(crate) struct Wire {
+pub(crate) struct ApiClient {
     pub(crate) transport: Arc<dyn Transport>,
     pub(crate) base: String,
     /// Those of every call, the key of the account among them.
     pub(crate) headers: HeaderMap,
-    pub(crate) pace: Pace,
+    pub(crate) limiter: RateLimiter,
     /// Finds the reason in the body of an error.
     pub(crate) reason: fn(&serde_json::Value) -> Option<&str>,
 }
 
-impl Wire {
+impl ApiClient {
     /// Makes a call, and reads its answer. `None` if there is nothing at its path.
-    pub(crate) async fn find<T: DeserializeOwned>(&self, call: Call) -> Result<Option<T>, ProviderError> {
-        let reply = self.insist(&call).await?;
+    pub(crate) async fn request_optional<T: DeserializeOwned>(&self, call: Call) -> Result<Option<T>, ProviderError> {
+        let reply = self.send_with_retries(&call).await?;
         let reason = || {
             let body = serde_json::from_slice(&reply.body).unwrap_or_default();
             let reason: String = (self.reason)(&body).unwrap_or_default().chars().take(300).collect();
@@ -100,7 +100,7 @@ impl Wire {
             // The reason may quote the key.
             401 | 403 => Err(ProviderError::BadKey(reply.status.to_string())),
             404 => Ok(None),
-            _ if is_too_soon(&reply) => Err(ProviderError::TooSoon),
+            _ if is_duplicate_refund(&reply) => Err(ProviderError::TooSoon),
             429 => Err(ProviderError::Busy),
             400 | 402 | 410 | 422 => Err(ProviderError::Refused(reason())),
             _ => Err(ProviderError::NoAnswer(reason())),
@@ -108,21 +108,21 @@ impl Wire {
     }
 
     /// The same for something that must be there. If it is not, the account is another one than before.
-    pub(crate) async fn ask<T: DeserializeOwned>(&self, call: Call) -> Result<T, ProviderError> {
-        self.find(call).await?.ok_or_else(|| ProviderError::BadKey("404: this account does not have it".to_owned()))
+    pub(crate) async fn request<T: DeserializeOwned>(&self, call: Call) -> Result<T, ProviderError> {
+        self.request_optional(call).await?.ok_or_else(|| ProviderError::BadKey("404: this account does not have it".to_owned()))
     }
 
-    async fn insist(&self, call: &Call) -> Result<Reply, ProviderError> {
+    async fn send_with_retries(&self, call: &Call) -> Result<Reply, ProviderError> {
         let mut headers = self.headers.clone();
-        if let Some(key) = call.key.as_deref().and_then(|key| HeaderValue::from_str(key).ok()) {
+        if let Some(key) = call.idempotency_key.as_deref().and_then(|key| HeaderValue::from_str(key).ok()) {
             headers.insert(HeaderName::from_static("idempotency-key"), key);
         }
         let (url, body) = (format!("{}{}", self.base, call.path), Bytes::from(call.body.clone()));
-        let mut pauses = PAUSES.iter();
+        let mut pauses = RETRY_DELAYS.iter();
         loop {
-            self.pace.wait(call.endpoint).await?;
+            self.limiter.wait(call.endpoint).await?;
             let reply = self.transport.send(call.method.clone(), url.clone(), headers.clone(), body.clone()).await;
-            match pauses.next().filter(|_| reply.as_ref().map_or(true, may_pass)) {
+            match pauses.next().filter(|_| reply.as_ref().map_or(true, is_retryable)) {
                 Some(pause) => tokio::time::sleep(*pause).await,
                 None => return reply.map_err(ProviderError::NoAnswer),
             }
@@ -131,15 +131,15 @@ impl Wire {
 }
 
 /// Whether the same call may get another answer.
-fn may_pass(reply: &Reply) -> bool {
+fn is_retryable(reply: &Reply) -> bool {
     match reply.headers.get("stripe-should-retry") {
         Some(advice) => advice == "true",
-        None => matches!(reply.status, 409 | 429 | 500..) && !is_too_soon(reply),
+        None => matches!(reply.status, 409 | 429 | 500..) && !is_duplicate_refund(reply),
     }
 }
 
 /// Mollie refuses a second refund of the same amount from one payment for an hour. Only the words tell this from a key in use.
-fn is_too_soon(reply: &Reply) -> bool {
+fn is_duplicate_refund(reply: &Reply) -> bool {
     reply.status == 409 && String::from_utf8_lossy(&reply.body).to_lowercase().contains("duplicate refund")
 }
 
@@ -161,10 +161,10 @@ pub(crate) fn is_reference(text: &str) -> bool {
 }
 
 /// The start of a payment on a service's page, if it can be used. Buyers are sent there.
-pub(crate) fn away(reference: String, url: Option<String>) -> Result<crate::Begun, ProviderError> {
+pub(crate) fn checkout_redirect(reference: String, url: Option<String>) -> Result<crate::BeginOutcome, ProviderError> {
     let is_page = |url: &String| Address::of_operator(url.split('#').next().unwrap_or_default()).is_ok();
     match url.filter(|url| is_page(url) && url.len() <= vestibule_engine::URL_LEN_MAX) {
-        Some(url) if is_reference(&reference) => Ok(crate::Begun::Away { reference, url }),
+        Some(url) if is_reference(&reference) => Ok(crate::BeginOutcome::Away { reference, url }),
         _ => Err(ProviderError::Refused("it names no page on which to pay".to_owned())),
     }
 }

@@ -1,7 +1,7 @@
 //! Providers that charge a card at once, and have neither a page nor notices. [`Direct`] makes a [`Provider`] of one.
 
 use crate::{
-    Abilities, Asked, BadNotice, Begin, Begun, Cancel, Cause, Notice, Payment, Provider, ProviderError, Repay, Return,
+    Capabilities, ProviderFuture, InvalidWebhook, BeginRequest, BeginOutcome, Cancel, Cause, WebhookEvent, Payment, Provider, ProviderError, ProviderRefundRequest, Return,
     ReturnState, Status,
 };
 use futures::future::BoxFuture;
@@ -162,31 +162,31 @@ impl From<ChargeError> for ProviderError {
 }
 
 impl Provider for Direct {
-    fn abilities(&self) -> Abilities {
+    fn abilities(&self) -> Capabilities {
         let test_cards = self.0.test_cards().to_vec();
         let (refunds, is_test) = (self.0.can_refund(), !test_cards.is_empty());
-        Abilities { takes_tokens: true, refunds, is_test, test_cards, ..Abilities::default() }
+        Capabilities { takes_tokens: true, refunds, is_test, test_cards, ..Capabilities::default() }
     }
 
-    fn begin<'a>(&'a self, begin: &'a Begin) -> Asked<'a, Begun> {
+    fn begin<'a>(&'a self, begin: &'a BeginRequest) -> ProviderFuture<'a, BeginOutcome> {
         Box::pin(async move {
             let card = begin.token.as_deref().ok_or(ProviderError::UnknownCard)?;
             let charge = Charge { payment: begin.payment, order: begin.order, amount: begin.amount, card };
-            Ok(Begun::Over(status_of(self.0.charge(charge).await?, begin.amount)))
+            Ok(BeginOutcome::Over(status_of(self.0.charge(charge).await?, begin.amount)))
         })
     }
 
-    fn status<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Status> {
+    fn status<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Status> {
         Box::pin(async move {
             Ok(self.0.status(payment.id).await?.map_or(Status::Unknown, |outcome| status_of(outcome, payment.amount)))
         })
     }
 
-    fn cancel<'a>(&'a self, _: &'a Payment) -> Asked<'a, Cancel> {
+    fn cancel<'a>(&'a self, _: &'a Payment) -> ProviderFuture<'a, Cancel> {
         Box::pin(async { Ok(Cancel::TooLate) })
     }
 
-    fn refund<'a>(&'a self, repay: &'a Repay) -> Asked<'a, Return> {
+    fn refund<'a>(&'a self, repay: &'a ProviderRefundRequest) -> ProviderFuture<'a, Return> {
         Box::pin(async move {
             let (refund, amount) = (repay.id, repay.amount);
             let state = match self
@@ -204,11 +204,11 @@ impl Provider for Direct {
     }
 
     /// It never forgets the id of a refund, so there is nothing to look up.
-    fn returns<'a>(&'a self, _: &'a Payment) -> Asked<'a, Vec<Return>> {
+    fn returns<'a>(&'a self, _: &'a Payment) -> ProviderFuture<'a, Vec<Return>> {
         Box::pin(async { Ok(Vec::new()) })
     }
 
-    fn notice(&self, _: &[(&str, &str)], _: &[u8], _: Timestamp) -> Result<Option<Notice>, BadNotice> {
-        Err(BadNotice::Malformed)
+    fn notice(&self, _: &[(&str, &str)], _: &[u8], _: Timestamp) -> Result<Option<WebhookEvent>, InvalidWebhook> {
+        Err(InvalidWebhook::Malformed)
     }
 }

@@ -20,6 +20,7 @@
 #![warn(clippy::disallowed_methods)]
 
 mod accounts;
+mod compat;
 mod amounts;
 pub mod bank;
 pub mod direct;

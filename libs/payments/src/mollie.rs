@@ -1,10 +1,10 @@
 //! Mollie, by its payments on its own page. A payment has one name there, and a notice is that name, unsigned.
 
 use crate::amounts::{decimal, from_decimal};
-use crate::rate_limit::{Limits, Pace};
-use crate::api_client::{self, Call, Transport, Wire};
+use crate::rate_limit::{Limits, RateLimiter};
+use crate::api_client::{self, Call, Transport, ApiClient};
 use crate::{
-    Abilities, Asked, BadNotice, Begin, Begun, Cancel, Cause, Notice, Payment, Provider, ProviderError, Repay, Return,
+    Capabilities, ProviderFuture, InvalidWebhook, BeginRequest, BeginOutcome, Cancel, Cause, WebhookEvent, Payment, Provider, ProviderError, ProviderRefundRequest, Return,
     ReturnState, Status,
 };
 use serde::Deserialize;
@@ -21,7 +21,7 @@ const PAGES_MAX: usize = 8;
 
 /// One account at Mollie.
 pub(crate) struct Mollie {
-    wire: Wire,
+    api: ApiClient,
     /// What its page offers.
     methods: Vec<String>,
     is_test: bool,
@@ -56,7 +56,7 @@ struct List {
     links: Value,
 }
 
-fn written(money: Money) -> Value {
+fn amount_json(money: Money) -> Value {
     json!({"currency": money.currency.to_string(), "value": decimal(money)})
 }
 
@@ -67,7 +67,7 @@ impl Resource {
         money.ok_or_else(|| ProviderError::NoAnswer(format!("{value} {currency} is no amount")))
     }
 
-    fn refund(self) -> Result<Return, ProviderError> {
+    fn into_refund(self) -> Result<Return, ProviderError> {
         let ours = self.metadata["refund"].as_str().and_then(|id| id.parse().ok());
         let state = match &*self.status {
             "refunded" => ReturnState::Done,
@@ -82,7 +82,7 @@ impl Resource {
         })
     }
 
-    fn chargeback(self) -> Result<Return, ProviderError> {
+    fn into_chargeback(self) -> Result<Return, ProviderError> {
         let state = if self.reversed_at.is_some() { ReturnState::Failed } else { ReturnState::Done };
         Ok(Return { amount: self.money()?, reference: self.id, cause: Cause::Dispute, state })
     }
@@ -97,14 +97,14 @@ impl Mollie {
         limits: Limits,
     ) -> Result<Self, http::Error> {
         let (headers, base) = (api_client::headers(key, &[("content-type", "application/json")])?, base.to_owned());
-        let wire = Wire { transport, base, headers, pace: Pace::new(limits), reason: |body| body["detail"].as_str() };
-        Ok(Self { wire, methods, is_test: key.starts_with("test_") })
+        let wire = ApiClient { transport, base, headers, limiter: RateLimiter::new(limits), reason: |body| body["detail"].as_str() };
+        Ok(Self { api: wire, methods, is_test: key.starts_with("test_") })
     }
 
     async fn list(&self, what: &'static str, payment: &str) -> Result<Vec<Resource>, ProviderError> {
         let (mut all, mut query) = (Vec::new(), format!("limit={PAGE_LEN}"));
         for _ in 0..PAGES_MAX {
-            let page: List = self.wire.ask(Call::get(what, format!("/v2/payments/{payment}/{what}?{query}"))).await?;
+            let page: List = self.api.request(Call::get(what, format!("/v2/payments/{payment}/{what}?{query}"))).await?;
             all.extend(page.lists.into_values().flatten());
             // Only the query of the next page is taken: the key goes to no other host.
             match page.links["next"]["href"].as_str().and_then(|href| href.split_once('?')) {
@@ -117,41 +117,41 @@ impl Mollie {
 }
 
 impl Provider for Mollie {
-    fn abilities(&self) -> Abilities {
-        let per_minute = Some(self.wire.pace.limits.per_minute());
-        Abilities { has_page: true, refunds: true, is_test: self.is_test, per_minute, ..Abilities::default() }
+    fn abilities(&self) -> Capabilities {
+        let per_minute = Some(self.api.limiter.limits.per_minute());
+        Capabilities { has_page: true, refunds: true, is_test: self.is_test, per_minute, ..Capabilities::default() }
     }
 
-    fn begin<'a>(&'a self, begin: &'a Begin) -> Asked<'a, Begun> {
+    fn begin<'a>(&'a self, begin: &'a BeginRequest) -> ProviderFuture<'a, BeginOutcome> {
         Box::pin(async move {
             if begin.token.is_some() {
                 return Err(ProviderError::UnknownCard);
             }
             let mut body = json!({
-                "amount": written(begin.amount),
+                "amount": amount_json(begin.amount),
                 "description": begin.title,
                 "redirectUrl": begin.return_url,
                 "method": self.methods,
                 "metadata": {"order": begin.order.to_string(), "payment": begin.payment.to_string()},
             });
             // Mollie refuses a payment whose notices it could not deliver. Without them, gateways ask.
-            if begin.notice_url.starts_with("https:") || !self.wire.base.starts_with("https:") {
+            if begin.notice_url.starts_with("https:") || !self.api.base.starts_with("https:") {
                 body["webhookUrl"] = begin.notice_url.clone().into();
             }
             let key = Some(format!("{}-{}", begin.payment, begin.begun_at.0));
             let made: Resource =
-                self.wire.ask(Call::post("begin", "/v2/payments".to_owned(), key, body.to_string())).await?;
-            api_client::away(made.id, made.links["checkout"]["href"].as_str().map(str::to_owned))
+                self.api.request(Call::post("begin", "/v2/payments".to_owned(), key, body.to_string())).await?;
+            api_client::checkout_redirect(made.id, made.links["checkout"]["href"].as_str().map(str::to_owned))
         })
     }
 
-    fn status<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Status> {
+    fn status<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Status> {
         Box::pin(async move {
             if payment.reference.is_empty() {
                 return Ok(Status::Unknown);
             }
             let found: Resource =
-                self.wire.ask(Call::get("status", format!("/v2/payments/{}", payment.reference))).await?;
+                self.api.request(Call::get("status", format!("/v2/payments/{}", payment.reference))).await?;
             Ok(match &*found.status {
                 "open" => Status::Open,
                 "paid" => Status::Paid { amount: found.money()?, charge: String::new() },
@@ -163,13 +163,13 @@ impl Provider for Mollie {
     }
 
     /// Most of Mollie's methods cannot be cancelled. Their payments expire there by themselves.
-    fn cancel<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Cancel> {
+    fn cancel<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Cancel> {
         Box::pin(async move {
             let call = Call {
                 method: http::Method::DELETE,
                 ..Call::get("cancel", format!("/v2/payments/{}", payment.reference))
             };
-            match self.wire.ask::<Resource>(call).await {
+            match self.api.request::<Resource>(call).await {
                 Ok(found) if found.status == "canceled" => Ok(Cancel::Canceled),
                 Ok(_) | Err(ProviderError::Refused(_)) => Ok(Cancel::TooLate),
                 Err(error) => Err(error),
@@ -177,19 +177,19 @@ impl Provider for Mollie {
         })
     }
 
-    fn refund<'a>(&'a self, repay: &'a Repay) -> Asked<'a, Return> {
+    fn refund<'a>(&'a self, repay: &'a ProviderRefundRequest) -> ProviderFuture<'a, Return> {
         Box::pin(async move {
             if repay.of.reference.is_empty() {
                 return Err(ProviderError::ByHand);
             }
             let (id, order) = (repay.id.to_string(), repay.of.order.to_string());
-            let body = json!({"amount": written(repay.amount), "description": order, "metadata": {"order": order, "refund": id}});
+            let body = json!({"amount": amount_json(repay.amount), "description": order, "metadata": {"order": order, "refund": id}});
             let path = format!("/v2/payments/{}/refunds", repay.of.reference);
-            self.wire.ask::<Resource>(Call::post("refund", path, Some(id), body.to_string())).await?.refund()
+            self.api.request::<Resource>(Call::post("refund", path, Some(id), body.to_string())).await?.into_refund()
         })
     }
 
-    fn returns<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Vec<Return>> {
+    fn returns<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Vec<Return>> {
         Box::pin(async move {
             if payment.reference.is_empty() {
                 return Ok(Vec::new());
@@ -197,13 +197,13 @@ impl Provider for Mollie {
             let reference = &payment.reference;
             let (refunds, chargebacks) =
                 futures::try_join!(self.list("refunds", reference), self.list("chargebacks", reference))?;
-            refunds.into_iter().map(Resource::refund).chain(chargebacks.into_iter().map(Resource::chargeback)).collect()
+            refunds.into_iter().map(Resource::into_refund).chain(chargebacks.into_iter().map(Resource::into_chargeback)).collect()
         })
     }
 
-    fn notice(&self, _: &[(&str, &str)], body: &[u8], _: Timestamp) -> Result<Option<Notice>, BadNotice> {
+    fn notice(&self, _: &[(&str, &str)], body: &[u8], _: Timestamp) -> Result<Option<WebhookEvent>, InvalidWebhook> {
         let id = form_urlencoded::parse(body).find(|(name, _)| name == "id").map(|(_, id)| id.into_owned());
-        let reference = id.filter(|id| api_client::is_reference(id)).ok_or(BadNotice::Malformed)?;
-        Ok(Some(Notice { reference, of_returns: true }))
+        let reference = id.filter(|id| api_client::is_reference(id)).ok_or(InvalidWebhook::Malformed)?;
+        Ok(Some(WebhookEvent { reference, of_returns: true }))
     }
 }

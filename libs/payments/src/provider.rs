@@ -4,38 +4,38 @@ use futures::future::BoxFuture;
 use vestibule_engine::{Money, OrderId, PaymentId, Timestamp};
 
 /// The answer of a provider, some time later.
-pub type Asked<'a, T> = BoxFuture<'a, Result<T, ProviderError>>;
+pub type ProviderFuture<'a, T> = BoxFuture<'a, Result<T, ProviderError>>;
 
 /// Takes money for orders, and gives it back. Every call may be repeated, by any gateway: the same arguments move no more
 /// money than the first time.
 pub trait Provider: Send + Sync + 'static {
     /// What it can do.
-    fn abilities(&self) -> Abilities;
+    fn abilities(&self) -> Capabilities;
 
     /// Begins a payment.
-    fn begin<'a>(&'a self, begin: &'a Begin) -> Asked<'a, Begun>;
+    fn begin<'a>(&'a self, begin: &'a BeginRequest) -> ProviderFuture<'a, BeginOutcome>;
 
     /// How a payment stands.
-    fn status<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Status>;
+    fn status<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Status>;
 
     /// Ends a payment, so that nobody can pay it any more.
-    fn cancel<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Cancel>;
+    fn cancel<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Cancel>;
 
     /// Gives money back. Providers forget keys, so whoever asks again looks into [`returns`](Self::returns) first.
-    fn refund<'a>(&'a self, refund: &'a Repay) -> Asked<'a, Return>;
+    fn refund<'a>(&'a self, refund: &'a ProviderRefundRequest) -> ProviderFuture<'a, Return>;
 
     /// All that has left a payment, or was meant to: refunds and disputes.
-    fn returns<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Vec<Return>>;
+    fn returns<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Vec<Return>>;
 
     /// Reads what the provider has sent by itself, with the names of its headers in lower case. `None` if it is about
     /// something else. A notice only means "look again": nothing in it is believed.
-    fn notice(&self, headers: &[(&str, &str)], body: &[u8], now: Timestamp) -> Result<Option<Notice>, BadNotice>;
+    fn notice(&self, headers: &[(&str, &str)], body: &[u8], now: Timestamp) -> Result<Option<WebhookEvent>, InvalidWebhook>;
 }
 
 /// What a provider can do.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Abilities {
+pub struct Capabilities {
     /// Whether buyers pay on a page of its own.
     pub has_page: bool,
     /// Whether it charges a card that is named by a token.
@@ -52,7 +52,7 @@ pub struct Abilities {
 
 /// A payment to begin.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Begin {
+pub struct BeginRequest {
     /// The order that it pays.
     pub order: OrderId,
     /// Its id.
@@ -75,7 +75,7 @@ pub struct Begin {
 
 /// How a payment has begun.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Begun {
+pub enum BeginOutcome {
     /// The buyer has to go to the provider.
     Away {
         /// What the provider calls the payment.
@@ -135,7 +135,7 @@ pub enum Cancel {
 
 /// A refund to make.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Repay {
+pub struct ProviderRefundRequest {
     /// Its id, and its idempotency key.
     pub id: PaymentId,
     /// How much.
@@ -183,7 +183,7 @@ pub enum ReturnState {
 
 /// What to look at again.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Notice {
+pub struct WebhookEvent {
     /// The reference or the charge of a payment.
     pub reference: String,
     /// Whether its [`returns`](Provider::returns) may have changed, and not only its status.
@@ -193,7 +193,7 @@ pub struct Notice {
 /// Why a notice is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
-pub enum BadNotice {
+pub enum InvalidWebhook {
     /// It has no signature of this account.
     #[error("it is not signed with a secret of this account")]
     Forged,

@@ -9,13 +9,13 @@ use tokio::time::Instant;
 /// How long a call waits for its turn. Whoever would wait longer is refused at once.
 const WAIT_MAX: Duration = Duration::from_secs(5);
 /// How much of a limit is used, in per cent. Calls that leave evenly do not arrive evenly.
-const USED: u32 = 90;
+const UTILISATION_PERCENT: u32 = 90;
 
 /// How many calls a second a service allows an account.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Limits {
-    pub(crate) in_all: u32,
-    pub(crate) each_endpoint: u32,
+    pub(crate) total: u32,
+    pub(crate) per_endpoint: u32,
     /// How many share them.
     pub(crate) gateways: u32,
 }
@@ -23,59 +23,59 @@ pub(crate) struct Limits {
 impl Limits {
     /// How many payments a minute they allow. Each takes one call to begin, and about two to learn its outcome.
     pub(crate) fn per_minute(self) -> u32 {
-        (self.each_endpoint * 60 / 2).min(self.in_all * 60 / 3) * USED / 100
+        (self.per_endpoint * 60 / 2).min(self.total * 60 / 3) * UTILISATION_PERCENT / 100
     }
 
     fn gap(self, per_second: u32) -> Duration {
-        Duration::from_secs(1) * self.gateways * 100 / (per_second * USED)
+        Duration::from_secs(1) * self.gateways * 100 / (per_second * UTILISATION_PERCENT)
     }
 }
 
 /// The turns of the calls of an account.
-pub(crate) struct Pace {
+pub(crate) struct RateLimiter {
     pub(crate) limits: Limits,
-    turns: Mutex<Turns>,
+    schedule: Mutex<Schedule>,
 }
 
 #[derive(Default)]
-struct Turns {
+struct Schedule {
     /// When calls leave, to any endpoint.
     taken: BTreeSet<Instant>,
     /// When the next call to each endpoint may leave.
     next: BTreeMap<&'static str, Instant>,
 }
 
-impl Pace {
+impl RateLimiter {
     pub(crate) fn new(limits: Limits) -> Self {
-        Self { limits, turns: Mutex::default() }
+        Self { limits, schedule: Mutex::default() }
     }
 
     /// Waits for the turn of a call.
     pub(crate) async fn wait(&self, endpoint: &'static str) -> Result<(), ProviderError> {
-        tokio::time::sleep_until(self.take(endpoint)?).await;
+        tokio::time::sleep_until(self.reserve_slot(endpoint)?).await;
         Ok(())
     }
 
     /// The first moment that both limits allow. It may lie between the turns of others, so a crowd at one endpoint holds up
     /// no other.
-    fn take(&self, endpoint: &'static str) -> Result<Instant, ProviderError> {
-        let (now, gap, mut turns) = (Instant::now(), self.limits.gap(self.limits.in_all), self.turns.lock());
+    fn reserve_slot(&self, endpoint: &'static str) -> Result<Instant, ProviderError> {
+        let (now, gap, mut turns) = (Instant::now(), self.limits.gap(self.limits.total), self.schedule.lock());
         while turns.taken.first().is_some_and(|&first| first + gap <= now) {
             turns.taken.pop_first();
         }
-        let mut turn = turns.next.get(endpoint).map_or(now, |&next| next.max(now));
-        for &taken in turns.taken.range(turn.checked_sub(gap).unwrap_or(now)..) {
-            if turn + gap <= taken {
+        let mut slot = turns.next.get(endpoint).map_or(now, |&next| next.max(now));
+        for &taken in turns.taken.range(slot.checked_sub(gap).unwrap_or(now)..) {
+            if slot + gap <= taken {
                 break;
             }
-            turn = turn.max(taken + gap);
+            slot = slot.max(taken + gap);
         }
-        if turn > now + WAIT_MAX {
+        if slot > now + WAIT_MAX {
             return Err(ProviderError::Busy);
         }
-        turns.taken.insert(turn);
-        turns.next.insert(endpoint, turn + self.limits.gap(self.limits.each_endpoint));
-        Ok(turn)
+        turns.taken.insert(slot);
+        turns.next.insert(endpoint, slot + self.limits.gap(self.limits.per_endpoint));
+        Ok(slot)
     }
 }
 
@@ -86,8 +86,8 @@ mod tests {
 
     /// When each of these calls leaves, in milliseconds, if all come at once. Those that are refused are left out.
     async fn turns(gateways: u32, calls: impl Iterator<Item = &'static str>) -> Vec<u128> {
-        let (pace, start) = (Pace::new(Limits { in_all: 100, each_endpoint: 25, gateways }), Instant::now());
-        let call = async |endpoint| pace.wait(endpoint).await.ok().map(|()| start.elapsed().as_millis());
+        let (limiter, start) = (RateLimiter::new(Limits { total: 100, per_endpoint: 25, gateways }), Instant::now());
+        let call = async |endpoint| limiter.wait(endpoint).await.ok().map(|()| start.elapsed().as_millis());
         join_all(calls.map(call)).await.into_iter().flatten().collect()
     }
 

@@ -5,13 +5,16 @@
 
 use crate::direct::{self, Direct};
 use crate::{
-    Abilities, Asked, BadNotice, Begin, Begun, Cancel, Cause, Notice, Payment, Provider, ProviderError, Repay, Return,
+    Capabilities, ProviderFuture, InvalidWebhook, BeginRequest, BeginOutcome, Cancel, Cause, WebhookEvent, Payment, Provider, ProviderError, ProviderRefundRequest, Return,
     ReturnState, Status,
 };
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::time::Duration;
-use vestibule_engine::{Dealings, Money, OrderId, PaymentId, Timestamp, Transaction, TransactionKind};
+use vestibule_engine::{PaymentHistory, Money, OrderId, PaymentId, Timestamp, Transaction, TransactionKind};
+
+#[doc(hidden)]
+pub use crate::compat::sandbox::*;
 
 /// The name of its account.
 pub const NAME: &str = "sandbox";
@@ -19,33 +22,33 @@ pub const NAME: &str = "sandbox";
 pub const PAGES: &str = "/sandbox/";
 
 /// How long the bank takes for a payment that is paid later.
-const LATER: Duration = Duration::from_secs(20);
+const PENDING_DURATION: Duration = Duration::from_secs(20);
 /// How late a late notice is.
-const LATE: Duration = Duration::from_secs(8);
+const WEBHOOK_DELAY: Duration = Duration::from_secs(8);
 /// How long a refund hangs.
 const HANGS_FOR: Duration = Duration::from_secs(120);
 /// After how long a refund bounces.
 const BOUNCES_AFTER: Duration = Duration::from_secs(20);
 
 /// What the sandbox needs from the gateway.
-pub trait Shelf: Send + Sync + 'static {
+pub trait SandboxStore: Send + Sync + 'static {
     /// The time of day.
     fn now(&self) -> Timestamp;
 
     /// The transactions of an order as of now, with their memos.
-    fn read(&self, order: OrderId) -> Asked<'_, Dealings>;
+    fn read(&self, order: OrderId) -> ProviderFuture<'_, PaymentHistory>;
 
     /// Writes the first memo of a transaction. Gives the one that it has then, which may be somebody else's.
-    fn write(&self, order: OrderId, id: PaymentId, memo: String) -> Asked<'_, String>;
+    fn write(&self, order: OrderId, id: PaymentId, memo: String) -> ProviderFuture<'_, String>;
 
     /// Delivers a notice after a while. It may get lost.
-    fn notify(&self, notice: Notice, after: Duration);
+    fn notify(&self, notice: WebhookEvent, after: Duration);
 }
 
 /// What the buyer does on the page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Deed {
+pub enum BuyerAction {
     /// Pays.
     Pay,
     /// Is declined.
@@ -59,7 +62,7 @@ pub enum Deed {
 /// How the notices of a payment come.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub enum Notices {
+pub enum WebhookTiming {
     /// One, at once.
     #[default]
     AtOnce,
@@ -92,9 +95,9 @@ pub enum Refunds {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
     /// What the buyer does.
-    pub deed: Deed,
+    pub deed: BuyerAction,
     /// How notices come.
-    pub notices: Notices,
+    pub notices: WebhookTiming,
     /// What becomes of a refund.
     pub refunds: Refunds,
 }
@@ -105,7 +108,7 @@ impl Choice {
         fn read<T: serde::de::DeserializeOwned>(part: &'static str, name: &str) -> Result<T, &'static str> {
             serde_json::from_value(name.into()).map_err(|_| part)
         }
-        let notices = notices.map_or(Ok(Notices::default()), |name| read("notices", name))?;
+        let notices = notices.map_or(Ok(WebhookTiming::default()), |name| read("notices", name))?;
         let refunds = refunds.map_or(Ok(Refunds::default()), |name| read("refunds", name))?;
         Ok(Self { deed: read("action", action)?, notices, refunds })
     }
@@ -130,7 +133,7 @@ impl<T: Serialize + serde::de::DeserializeOwned> Memo<T> {
 
 /// The sandbox.
 pub struct Sandbox {
-    shelf: Arc<dyn Shelf>,
+    store: Arc<dyn SandboxStore>,
     cards: Direct,
 }
 
@@ -139,15 +142,15 @@ fn reference_of(order: OrderId, id: PaymentId) -> String {
 }
 
 /// The order and the payment that a reference stands for.
-pub fn named_by(reference: &str) -> Option<(OrderId, PaymentId)> {
+pub fn parse_reference(reference: &str) -> Option<(OrderId, PaymentId)> {
     let (order, payment) = reference.split_once('-')?;
     Some((order.parse().ok()?, payment.parse().ok()?))
 }
 
 impl Sandbox {
     /// A sandbox that keeps its state there.
-    pub fn new(shelf: Arc<dyn Shelf>) -> Self {
-        Self { shelf, cards: Direct(Arc::new(direct::Sandbox)) }
+    pub fn new(store: Arc<dyn SandboxStore>) -> Self {
+        Self { store, cards: Direct(Arc::new(direct::Sandbox)) }
     }
 
     /// The amount of a payment on the page, and how it stands. A choice is made first, unless the payment is decided.
@@ -157,52 +160,52 @@ impl Sandbox {
         id: PaymentId,
         choice: Option<Choice>,
     ) -> Result<Option<(Money, Status)>, ProviderError> {
-        let dealings = self.shelf.read(order).await?;
+        let payment_history = self.store.read(order).await?;
         let is_ours =
             |it: &&Transaction| it.kind == TransactionKind::Payment && it.reference == reference_of(order, id);
-        let Some(Transaction { amount, mut memo, .. }) = dealings.get(id).filter(is_ours).cloned() else {
+        let Some(Transaction { amount, mut memo, .. }) = payment_history.get(id).filter(is_ours).cloned() else {
             return Ok(None);
         };
         if let Some(choice) = choice.filter(|_| memo.is_empty()) {
-            memo = self.write(order, id, choice).await?;
-            let wait = if choice.deed == Deed::Later { LATER } else { Duration::ZERO };
+            memo = self.write_memo(order, id, choice).await?;
+            let wait = if choice.deed == BuyerAction::Later { PENDING_DURATION } else { Duration::ZERO };
             self.notify(reference_of(order, id), false, choice.notices, wait);
         }
         Ok(Some((amount, self.status_of(&memo, amount))))
     }
 
-    async fn write<T: Serialize>(&self, order: OrderId, id: PaymentId, what: T) -> Result<String, ProviderError> {
-        let memo = serde_json::to_string(&Memo { what, at: self.shelf.now().0 });
-        self.shelf.write(order, id, memo.map_err(|error| ProviderError::NoAnswer(error.to_string()))?).await
+    async fn write_memo<T: Serialize>(&self, order: OrderId, id: PaymentId, what: T) -> Result<String, ProviderError> {
+        let memo = serde_json::to_string(&Memo { what, at: self.store.now().0 });
+        self.store.write(order, id, memo.map_err(|error| ProviderError::NoAnswer(error.to_string()))?).await
     }
 
-    fn notify(&self, reference: String, of_returns: bool, how: Notices, wait: Duration) {
+    fn notify(&self, reference: String, of_returns: bool, how: WebhookTiming, wait: Duration) {
         let plan: &[(bool, Duration)] = match how {
-            Notices::AtOnce => &[(of_returns, Duration::ZERO)],
-            Notices::Late => &[(of_returns, LATE)],
-            Notices::Twice => &[(of_returns, Duration::ZERO); 2],
-            Notices::OutOfOrder => &[(!of_returns, Duration::ZERO), (of_returns, LATE)],
-            Notices::Never => &[],
+            WebhookTiming::AtOnce => &[(of_returns, Duration::ZERO)],
+            WebhookTiming::Late => &[(of_returns, WEBHOOK_DELAY)],
+            WebhookTiming::Twice => &[(of_returns, Duration::ZERO); 2],
+            WebhookTiming::OutOfOrder => &[(!of_returns, Duration::ZERO), (of_returns, WEBHOOK_DELAY)],
+            WebhookTiming::Never => &[],
         };
         // The clock that ends the wait is not the one that times the notice.
         let wait = if wait.is_zero() { wait } else { wait + Duration::from_secs(1) };
         for &(of_returns, late) in plan {
-            self.shelf.notify(Notice { reference: reference.clone(), of_returns }, wait + late);
+            self.store.notify(WebhookEvent { reference: reference.clone(), of_returns }, wait + late);
         }
     }
 
     fn status_of(&self, memo: &str, amount: Money) -> Status {
         let Some(memo) = Memo::<Choice>::of(memo) else { return Status::Open };
         match memo.what.deed {
-            Deed::Later if !memo.is_older(LATER, self.shelf.now()) => Status::Pending,
-            Deed::Pay | Deed::Later => Status::Paid { amount, charge: String::new() },
-            Deed::Decline => Status::Failed,
-            Deed::Cancel => Status::Expired,
+            BuyerAction::Later if !memo.is_older(PENDING_DURATION, self.store.now()) => Status::Pending,
+            BuyerAction::Pay | BuyerAction::Later => Status::Paid { amount, charge: String::new() },
+            BuyerAction::Decline => Status::Failed,
+            BuyerAction::Cancel => Status::Expired,
         }
     }
 
     fn return_of(&self, order: OrderId, (id, amount): (PaymentId, Money), memo: &str) -> Option<Return> {
-        let (memo, now) = (Memo::<Refunds>::of(memo)?, self.shelf.now());
+        let (memo, now) = (Memo::<Refunds>::of(memo)?, self.store.now());
         let state = match memo.what {
             Refunds::Hang if !memo.is_older(HANGS_FOR, now) => ReturnState::Pending,
             Refunds::Bounce if memo.is_older(BOUNCES_AFTER, now) => ReturnState::Failed,
@@ -214,61 +217,61 @@ impl Sandbox {
 }
 
 impl Provider for Sandbox {
-    fn abilities(&self) -> Abilities {
-        Abilities { has_page: true, ..self.cards.abilities() }
+    fn abilities(&self) -> Capabilities {
+        Capabilities { has_page: true, ..self.cards.abilities() }
     }
 
-    fn begin<'a>(&'a self, begin: &'a Begin) -> Asked<'a, Begun> {
+    fn begin<'a>(&'a self, begin: &'a BeginRequest) -> ProviderFuture<'a, BeginOutcome> {
         if begin.token.is_some() {
             return self.cards.begin(begin);
         }
         let reference = reference_of(begin.order, begin.payment);
-        Box::pin(async move { Ok(Begun::Away { url: format!("{PAGES}{reference}"), reference }) })
+        Box::pin(async move { Ok(BeginOutcome::Away { url: format!("{PAGES}{reference}"), reference }) })
     }
 
-    fn status<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Status> {
+    fn status<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Status> {
         Box::pin(async move {
             Ok(self.visit(payment.order, payment.id, None).await?.map_or(Status::Unknown, |found| found.1))
         })
     }
 
-    fn cancel<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Cancel> {
+    fn cancel<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Cancel> {
         Box::pin(async move {
-            let choice = Choice { deed: Deed::Cancel, notices: Notices::Never, refunds: Refunds::Arrive };
-            let status = self.status_of(&self.write(payment.order, payment.id, choice).await?, payment.amount);
+            let choice = Choice { deed: BuyerAction::Cancel, notices: WebhookTiming::Never, refunds: Refunds::Arrive };
+            let status = self.status_of(&self.write_memo(payment.order, payment.id, choice).await?, payment.amount);
             Ok(if status == Status::Expired { Cancel::Canceled } else { Cancel::TooLate })
         })
     }
 
-    fn refund<'a>(&'a self, repay: &'a Repay) -> Asked<'a, Return> {
+    fn refund<'a>(&'a self, repay: &'a ProviderRefundRequest) -> ProviderFuture<'a, Return> {
         let (order, payment) = (repay.of.order, &repay.of);
         if payment.reference.is_empty() {
             return self.cards.refund(repay);
         }
         Box::pin(async move {
-            let dealings = self.shelf.read(order).await?;
-            let choice = dealings.get(payment.id).and_then(|it| Memo::<Choice>::of(&it.memo)).map(|memo| memo.what);
-            let is_first = !dealings.transactions.iter().any(|it| it.of == Some(payment.id) && it.id != repay.id);
-            let fate = choice.filter(|_| is_first).map_or(Refunds::Arrive, |choice| choice.refunds);
-            let memo = self.write(order, repay.id, fate).await?;
-            if let (Some(choice), Refunds::Hang | Refunds::Bounce) = (choice, fate) {
-                let wait = if fate == Refunds::Hang { HANGS_FOR } else { BOUNCES_AFTER };
+            let payment_history = self.store.read(order).await?;
+            let choice = payment_history.get(payment.id).and_then(|it| Memo::<Choice>::of(&it.memo)).map(|memo| memo.what);
+            let is_first = !payment_history.transactions.iter().any(|it| it.of == Some(payment.id) && it.id != repay.id);
+            let outcome = choice.filter(|_| is_first).map_or(Refunds::Arrive, |choice| choice.refunds);
+            let memo = self.write_memo(order, repay.id, outcome).await?;
+            if let (Some(choice), Refunds::Hang | Refunds::Bounce) = (choice, outcome) {
+                let wait = if outcome == Refunds::Hang { HANGS_FOR } else { BOUNCES_AFTER };
                 self.notify(payment.reference.clone(), true, choice.notices, wait);
             }
             self.return_of(order, (repay.id, repay.amount), &memo).ok_or(ProviderError::ByHand)
         })
     }
 
-    fn returns<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Vec<Return>> {
+    fn returns<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Vec<Return>> {
         Box::pin(async move {
-            let all = self.shelf.read(payment.order).await?.transactions;
+            let all = self.store.read(payment.order).await?.transactions;
             let refunds = all.iter().filter(|it| it.of == Some(payment.id));
             Ok(refunds.filter_map(|it| self.return_of(payment.order, (it.id, it.amount), &it.memo)).collect())
         })
     }
 
     /// Its notices come through the shelf.
-    fn notice(&self, _: &[(&str, &str)], _: &[u8], _: Timestamp) -> Result<Option<Notice>, BadNotice> {
-        Err(BadNotice::Malformed)
+    fn notice(&self, _: &[(&str, &str)], _: &[u8], _: Timestamp) -> Result<Option<WebhookEvent>, InvalidWebhook> {
+        Err(InvalidWebhook::Malformed)
     }
 }

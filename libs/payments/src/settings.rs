@@ -52,7 +52,7 @@ struct Entry {
 
 /// The accounts that a settings file names. Their calls go through `transport`.
 pub fn read(text: &str, transport: &Arc<dyn Transport>) -> Result<Accounts, BadSettings> {
-    let file: File = toml::from_str(text).map_err(|error| unreadable(text, &error))?;
+    let file: File = toml::from_str(text).map_err(|error| redact_parse_error(text, &error))?;
     let gateways = file.gateways.unwrap_or(1);
     if !(1..=1_000).contains(&gateways) {
         return Err(BadSettings(format!("gateways: {gateways} is not between 1 and 1000")));
@@ -64,20 +64,20 @@ pub fn read(text: &str, transport: &Arc<dyn Transport>) -> Result<Accounts, BadS
     for (name, entry) in file.accounts {
         let wrong = |reason: String| BadSettings(format!("accounts.{name}: {reason}"));
         check_name(&name).map_err(wrong)?;
-        let houses = entry.organisations.as_deref().map(houses).transpose().map_err(wrong)?;
+        let organisations = entry.organisations.as_deref().map(parse_organisations).transpose().map_err(wrong)?;
         let named: Vec<Option<OrganisationId>> =
-            houses.as_ref().map_or(vec![None], |all| all.iter().copied().map(Some).collect());
-        if let Some(twice) = named.into_iter().find(|house| !served.insert(*house)) {
-            let who = twice.map_or("all other organisations".to_owned(), |house| house.to_string());
+            organisations.as_ref().map_or(vec![None], |all| all.iter().copied().map(Some).collect());
+        if let Some(twice) = named.into_iter().find(|organisation| !served.insert(*organisation)) {
+            let who = twice.map_or("all other organisations".to_owned(), |organisation| organisation.to_string());
             return Err(wrong(format!("another account takes the money of {who}: see `organisations`")));
         }
-        accounts.add(&name, entry.provider(gateways, Arc::clone(transport)).map_err(wrong)?, houses.as_deref());
+        accounts.add(&name, entry.provider(gateways, Arc::clone(transport)).map_err(wrong)?, organisations.as_deref());
     }
     Ok(accounts)
 }
 
 /// The parser's own text quotes the line, and its message may quote a value. Either may be a secret.
-fn unreadable(text: &str, error: &toml::de::Error) -> BadSettings {
+fn redact_parse_error(text: &str, error: &toml::de::Error) -> BadSettings {
     let line = text.as_bytes()[..error.span().map_or(0, |span| span.start).min(text.len())]
         .split(|&byte| byte == b'\n')
         .count();
@@ -100,7 +100,7 @@ fn check_name(name: &str) -> Result<(), String> {
     if RESERVED.contains(&name) { Err("this name is reserved: choose another".to_owned()) } else { Ok(()) }
 }
 
-fn houses(ids: &[String]) -> Result<Vec<OrganisationId>, String> {
+fn parse_organisations(ids: &[String]) -> Result<Vec<OrganisationId>, String> {
     let read = |id: &String| id.parse().map_err(|_| "organisations: each is an id that begins with org_".to_owned());
     ids.iter().map(read).collect()
 }
@@ -112,15 +112,15 @@ impl Entry {
             return Err("calls_per_second is not between 1 and 100000".to_owned());
         }
         let limits = |usual: u32| {
-            let in_all = calls_per_second.unwrap_or(usual);
-            Limits { in_all, each_endpoint: (in_all / 4).max(25).min(in_all), gateways }
+            let total = calls_per_second.unwrap_or(usual);
+            Limits { total, per_endpoint: (total / 4).max(25).min(total), gateways }
         };
         let base = |usual: &str| {
             let url = url.as_deref().unwrap_or(usual).trim_end_matches('/');
             Address::of_operator(url).map(|_| url.to_owned()).map_err(|error| format!("url: {error}"))
         };
         let begins = |text: &str, starts: &[&str]| starts.iter().any(|start| text.starts_with(start));
-        let unfit = |_| "key or version has a character that no header can carry".to_owned();
+        let invalid_header = |_| "key or version has a character that no header can carry".to_owned();
         match &*provider {
             "stripe" if methods.is_some() => Err("methods is a setting of Mollie".to_owned()),
             "stripe" if !begins(&key, &["sk_", "rk_"]) => {
@@ -134,7 +134,7 @@ impl Entry {
                 let limits = limits(if stripe::is_test_key(&key) { 25 } else { 100 });
                 let version = version.as_deref().unwrap_or(stripe::VERSION);
                 Ok(Arc::new(
-                    Stripe::new(transport, &base(stripe::URL)?, (&key, version), secrets, limits).map_err(unfit)?,
+                    Stripe::new(transport, &base(stripe::URL)?, (&key, version), secrets, limits).map_err(invalid_header)?,
                 ))
             }
             "mollie" if version.is_some() || webhook_secrets.is_some() => {
@@ -146,7 +146,7 @@ impl Entry {
             "mollie" => {
                 let methods =
                     methods.filter(|all| !all.is_empty()).unwrap_or_else(|| MOLLIE_METHODS.map(String::from).into());
-                Ok(Arc::new(Mollie::new(transport, &base(mollie::URL)?, &key, methods, limits(100)).map_err(unfit)?))
+                Ok(Arc::new(Mollie::new(transport, &base(mollie::URL)?, &key, methods, limits(100)).map_err(invalid_header)?))
             }
             _ => Err("provider is neither \"stripe\" nor \"mollie\"".to_owned()),
         }
@@ -167,13 +167,13 @@ mod tests {
 
     #[test]
     fn a_house_has_its_own_account_or_that_of_all() {
-        let mollie = |name: &str, houses: &str| {
-            format!("[accounts.{name}]\nprovider = 'mollie'\nkey = 'test_SECRET'\norganisations = [{houses}]\n")
+        let mollie = |name: &str, organisations: &str| {
+            format!("[accounts.{name}]\nprovider = 'mollie'\nkey = 'test_SECRET'\norganisations = [{organisations}]\n")
         };
         let text =
             format!("\u{feff}{STRIPE}{}{}", mollie("opera", &format!("'{}'", OrganisationId(7))), mollie("old", ""));
         let accounts = accounts(&text).unwrap();
-        let of = |house| accounts.of_house(OrganisationId(house)).unwrap();
+        let of = |organisation| accounts.of_organisation(OrganisationId(organisation)).unwrap();
         assert_eq!([&*of(7).name, &*of(8).name], ["opera", "stripe"]);
         assert_eq!((of(8).provider.abilities().per_minute, of(7).provider.abilities().is_test), (Some(675), true));
         assert!(accounts.named("old").is_some());

@@ -4,10 +4,14 @@
 //! [`posters`] draws the pictures of the demo.
 
 pub mod posters;
+mod compat;
 
 use image::codecs::jpeg::JpegEncoder;
 use image::{DynamicImage, ImageDecoder, ImageFormat, ImageReader, Limits, Rgb, RgbImage};
 use std::io::Cursor;
+
+#[doc(hidden)]
+pub use crate::compat::root::*;
 
 /// The longest file, in bytes.
 pub const FILE_LEN_MAX: usize = 5 << 20;
@@ -33,7 +37,7 @@ pub struct Prepared {
 
 /// Why a file makes no picture.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub enum Unfit {
+pub enum ImageError {
     /// It is of another kind.
     #[error("it is no JPEG, PNG or WebP file")]
     Kind,
@@ -49,40 +53,40 @@ pub enum Unfit {
 }
 
 /// Makes both sizes from a file. It may take a second, and 300 MB for the largest pictures.
-pub fn prepare(file: &[u8]) -> Result<Prepared, Unfit> {
-    let picture = read(file)?;
-    let large = on_white(within(picture, LARGE.0));
-    Ok(Prepared { small: write(large.clone(), SMALL)?, large: write(large, LARGE)? })
+pub fn prepare(file: &[u8]) -> Result<Prepared, ImageError> {
+    let picture = decode(file)?;
+    let large = on_white(shrink_to_fit(picture, LARGE.0));
+    Ok(Prepared { small: encode_jpeg(large.clone(), SMALL)?, large: encode_jpeg(large, LARGE)? })
 }
 
-fn read(file: &[u8]) -> Result<DynamicImage, Unfit> {
+fn decode(file: &[u8]) -> Result<DynamicImage, ImageError> {
     if file.len() > FILE_LEN_MAX {
-        return Err(Unfit::TooLarge);
+        return Err(ImageError::TooLarge);
     }
-    let is_taken = |format: &ImageFormat| matches!(format, ImageFormat::Jpeg | ImageFormat::Png | ImageFormat::WebP);
-    let format = image::guess_format(file).ok().filter(is_taken).ok_or(Unfit::Kind)?;
+    let is_supported = |format: &ImageFormat| matches!(format, ImageFormat::Jpeg | ImageFormat::Png | ImageFormat::WebP);
+    let format = image::guess_format(file).ok().filter(is_supported).ok_or(ImageError::Kind)?;
     let mut reader = ImageReader::with_format(Cursor::new(file), format);
     let mut limits = Limits::default();
     limits.max_alloc = Some(PIXELS_MAX * 10);
     reader.limits(limits);
-    let unfit = |error| if matches!(error, image::ImageError::Limits(_)) { Unfit::TooLarge } else { Unfit::Damaged };
-    let mut decoder = reader.into_decoder().map_err(unfit)?;
+    let to_error = |error| if matches!(error, image::ImageError::Limits(_)) { ImageError::TooLarge } else { ImageError::Damaged };
+    let mut decoder = reader.into_decoder().map_err(to_error)?;
     let (width, height) = decoder.dimensions();
     if u64::from(width) * u64::from(height) > PIXELS_MAX {
-        return Err(Unfit::TooLarge);
+        return Err(ImageError::TooLarge);
     }
     if width.min(height) < SIDE_MIN {
-        return Err(Unfit::TooSmall);
+        return Err(ImageError::TooSmall);
     }
     // Phones store photos as the sensor lay, and say how to turn them.
-    let orientation = decoder.orientation().map_err(unfit)?;
-    let mut picture = within(DynamicImage::from_decoder(decoder).map_err(unfit)?, LARGE.0);
+    let orientation = decoder.orientation().map_err(to_error)?;
+    let mut picture = shrink_to_fit(DynamicImage::from_decoder(decoder).map_err(to_error)?, LARGE.0);
     picture.apply_orientation(orientation);
     Ok(picture)
 }
 
 /// The picture, made smaller if a side is longer than this.
-fn within(picture: DynamicImage, side: u32) -> DynamicImage {
+fn shrink_to_fit(picture: DynamicImage, side: u32) -> DynamicImage {
     if picture.width().max(picture.height()) > side { picture.thumbnail(side, side) } else { picture }
 }
 
@@ -97,15 +101,15 @@ fn on_white(picture: DynamicImage) -> DynamicImage {
 }
 
 /// The best JPEG that is not too long.
-fn write(mut picture: DynamicImage, (mut side, len_max): (u32, usize)) -> Result<Vec<u8>, Unfit> {
+fn encode_jpeg(mut picture: DynamicImage, (mut side, len_max): (u32, usize)) -> Result<Vec<u8>, ImageError> {
     // Every round leaves about half of the pixels, so even noise soon fits.
     loop {
-        picture = within(picture, side);
+        picture = shrink_to_fit(picture, side);
         for quality in QUALITIES {
             let mut file = Vec::new();
             picture
                 .write_with_encoder(JpegEncoder::new_with_quality(&mut file, quality))
-                .map_err(|_| Unfit::Damaged)?;
+                .map_err(|_| ImageError::Damaged)?;
             if file.len() <= len_max {
                 return Ok(file);
             }
@@ -164,13 +168,13 @@ mod tests {
         let frame = giant.windows(2).position(|bytes| bytes == [0xff, 0xc0]).unwrap();
         giant[frame + 5..frame + 9].copy_from_slice(&[0x20, 0, 0x20, 0]);
         for (file, why) in [
-            (Vec::new(), Unfit::Kind),
-            (b"<svg xmlns='http://www.w3.org/2000/svg'/>".to_vec(), Unfit::Kind),
-            (b"GIF89a\x01\0\x01\0".to_vec(), Unfit::Kind),
-            (png[..png.len() / 2].to_vec(), Unfit::Damaged),
-            (file(GrayImage::new(500, 99), ImageFormat::Png), Unfit::TooSmall),
-            (giant, Unfit::TooLarge),
-            ([png, vec![0; FILE_LEN_MAX]].concat(), Unfit::TooLarge),
+            (Vec::new(), ImageError::Kind),
+            (b"<svg xmlns='http://www.w3.org/2000/svg'/>".to_vec(), ImageError::Kind),
+            (b"GIF89a\x01\0\x01\0".to_vec(), ImageError::Kind),
+            (png[..png.len() / 2].to_vec(), ImageError::Damaged),
+            (file(GrayImage::new(500, 99), ImageFormat::Png), ImageError::TooSmall),
+            (giant, ImageError::TooLarge),
+            ([png, vec![0; FILE_LEN_MAX]].concat(), ImageError::TooLarge),
         ] {
             assert_eq!(prepare(&file).err(), Some(why));
         }

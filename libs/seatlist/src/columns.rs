@@ -26,7 +26,7 @@ pub(crate) struct Column {
     /// `None` for remarks, flags, and all that is not known.
     pub(crate) field: Option<Field>,
     /// How well the title fits. Of several columns for one field the best one is read.
-    fit: u8,
+    score: u8,
 }
 
 /// The columns of a list, the best-fitting first.
@@ -76,7 +76,7 @@ const REDUCED: &str = "ermaßig ermassig ermaessig reduziert reduced concession 
 const FILLERS: &str = "der the of in inkl incl brutto gross mwst vat eur euro chf usd gbp";
 
 /// The text in small Latin letters without accents, and digits. Everything else becomes a space.
-pub(crate) fn plain(text: &str) -> String {
+pub(crate) fn normalise(text: &str) -> String {
     let letters = text.nfkd().flat_map(char::to_lowercase).filter(|letter| !('\u{300}'..='\u{36f}').contains(letter));
     letters.map(|letter| if letter.is_alphanumeric() { letter } else { ' ' }).collect()
 }
@@ -86,7 +86,7 @@ fn is_in(word: &str, words: &str) -> bool {
 }
 
 /// The words of a title that say what the column holds. In `seat_row` and `rowSeat` that is the row.
-fn telling(title: &str) -> String {
+fn title_keyword(title: &str) -> String {
     let mut words = words(title);
     words.retain(|word| ![NAMES, IDS, FILLERS].iter().any(|words| is_in(word, words)));
     if words == ["row", "seat"] && title.chars().all(|letter| letter.is_alphabetic() || letter == '_') {
@@ -98,18 +98,18 @@ fn telling(title: &str) -> String {
 
 impl Column {
     fn new(at: usize, title: &str) -> Self {
-        let (all, telling) = (words(title), telling(title));
+        let (all, keyword) = (words(title), title_keyword(title));
         let has = |words: &str| all.iter().any(|word| is_in(word, words));
         let found =
-            WORDS.iter().find_map(|&(field, good, weak)| match (is_in(&telling, good), is_in(&telling, weak)) {
+            WORDS.iter().find_map(|&(field, good, weak)| match (is_in(&keyword, good), is_in(&keyword, weak)) {
                 (false, false) => None,
                 _ if has(IDS) => Some((field, 1)),
                 (true, _) => Some((field, 4 + u8::from(has(NAMES)) + u8::from(has("number nummer nr no")))),
                 (false, true) => Some((field, 3)),
             });
         let is_number = matches!(&all[..], [word] if is_in(word, "number nummer numero"));
-        let (field, fit) = found.or(is_number.then_some((Field::Seat, 2))).unzip();
-        Self { at, title: title.to_owned(), field, fit: fit.unwrap_or_default() }
+        let (field, score) = found.or(is_number.then_some((Field::Seat, 2))).unzip();
+        Self { at, title: title.to_owned(), field, score: score.unwrap_or_default() }
     }
 }
 
@@ -132,12 +132,12 @@ impl Columns {
                 column.field = None;
             }
         }
-        columns.0.sort_by_key(|column| std::cmp::Reverse(column.fit));
+        columns.0.sort_by_key(|column| std::cmp::Reverse(column.score));
         // An area that has blocks is a level. Rang is a row in French, and a level in German.
         let is_above = |column: &Column| {
-            let (best, own) = (column.field.and_then(|field| columns.at(field)), telling(&column.title));
+            let (best, own) = (column.field.and_then(|field| columns.at(field)), title_keyword(&column.title));
             (column.field == Some(Field::Section) || own == "rang")
-                && best.is_some_and(|best| telling(&best.title) != own)
+                && best.is_some_and(|best| title_keyword(&best.title) != own)
         };
         if let Some(above) = columns.0.iter().position(is_above).filter(|_| columns.at(Field::Level).is_none()) {
             columns.0[above].field = Some(Field::Level);
@@ -147,12 +147,12 @@ impl Columns {
         {
             level.field = Some(Field::Section);
         }
-        let has_places = columns.at(Field::Seat).is_some() || columns.at(Field::Capacity).is_some_and(|it| it.fit > 3);
+        let has_places = columns.at(Field::Seat).is_some() || columns.at(Field::Capacity).is_some_and(|it| it.score > 3);
         has_places.then_some(columns)
     }
 
     /// How many of the titles are known.
-    pub(crate) fn understood(&self) -> usize {
+    pub(crate) fn recognised_count(&self) -> usize {
         self.0.iter().filter(|column| column.field.is_some() || is_about_seats(&column.title)).count()
     }
 
@@ -167,20 +167,20 @@ impl Columns {
     }
 
     /// A column that says in which hall or show a seat is.
-    pub(crate) fn of_halls(&self) -> Option<&Column> {
+    pub(crate) fn hall_column(&self) -> Option<&Column> {
         let halls =
             "hall saal room screen auditorium theatre theater cinema venue event show showtime screening vorstellung";
-        self.0.iter().find(|column| is_in(&telling(&column.title), halls))
+        self.0.iter().find(|column| is_in(&title_keyword(&column.title), halls))
     }
 
     /// Columns with reduced prices.
-    pub(crate) fn of_reductions(&self) -> impl Iterator<Item = &Column> {
+    pub(crate) fn reduced_price_columns(&self) -> impl Iterator<Item = &Column> {
         let is_reduced = |word: &str| word == "erm" || REDUCED.split(' ').any(|stem| word.starts_with(stem));
-        self.0.iter().filter(move |column| column.field.is_none() && plain(&column.title).split(' ').any(is_reduced))
+        self.0.iter().filter(move |column| column.field.is_none() && normalise(&column.title).split(' ').any(is_reduced))
     }
 
     /// Columns for a field that another one fits better.
-    pub(crate) fn outdone(&self) -> impl Iterator<Item = &Column> {
+    pub(crate) fn superseded(&self) -> impl Iterator<Item = &Column> {
         self.0.iter().filter(|column| column.field.is_some_and(|field| self.at(field) != Some(column)))
     }
 }

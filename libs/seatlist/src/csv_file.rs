@@ -2,7 +2,7 @@
 
 use crate::columns::Columns;
 use crate::line::{COLUMNS_MAX, Cell, Line};
-use crate::parser::{HEADER_WITHIN, Listing, SeatList};
+use crate::parser::{HEADER_SEARCH_LINES, SeatListParser, SeatList};
 use csv::{ReaderBuilder, StringRecord};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
@@ -11,25 +11,25 @@ const DELIMITERS: [u8; 4] = [b';', b',', b'\t', b'|'];
 /// A cell with more text than this has a quotation mark too many.
 const CELL_LEN_MAX: usize = 10_000;
 
-pub(crate) fn read(file: &[u8], mut listing: Listing) -> Result<SeatList, String> {
+pub(crate) fn read(file: &[u8], mut parser: SeatListParser) -> Result<SeatList, String> {
     let encoding = encoding(file);
     let (text, _, _) = encoding.decode(file);
     // All line ends become the same, because lines are counted by them.
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     let header = |delimiter| {
-        let lines = lines(&text, delimiter).take(HEADER_WITHIN).filter_map(Result::ok);
-        lines.filter_map(|line| Columns::find(&line, &[])).map(|columns| columns.understood()).max().unwrap_or_default()
+        let lines = lines(&text, delimiter).take(HEADER_SEARCH_LINES).filter_map(Result::ok);
+        lines.filter_map(|line| Columns::find(&line, &[])).map(|columns| columns.recognised_count()).max().unwrap_or_default()
     };
     // If several find as many columns, the first of them wins.
     let delimiter = DELIMITERS.into_iter().rev().max_by_key(|&delimiter| header(delimiter)).unwrap_or(b';');
     let foreign = text.split(|letter: char| !letter.is_alphanumeric()).find(|word| !word.is_ascii());
     if let Some(word) = foreign.filter(|_| encoding == WINDOWS_1252) {
         let word: String = word.chars().take(40).collect();
-        listing.warn_of_file(&format!(
+        parser.warn_of_file(&format!(
             "is not UTF-8, and was read as a Western European file: “{word}” is one of its words. If that is wrong, save it as UTF-8"
         ));
     }
-    listing.read(lines(&text, delimiter))
+    parser.read(lines(&text, delimiter))
 }
 
 /// The encoding by its byte-order mark, or by where the zeros are. Without either it is UTF-8 if that is valid, and

@@ -11,6 +11,7 @@
 //! line and the column. `docs/operations/houses.md` tells organisers the rest.
 
 mod columns;
+mod compat;
 mod line;
 mod parser;
 mod seat_names;
@@ -19,9 +20,12 @@ mod csv_file;
 mod workbook;
 
 pub use parser::{CategoryPrice, SEATS_MAX, SeatList};
-pub use prices::{Price, PriceFault, whole_number};
+pub use prices::{Price, PriceError, whole_number};
 
-use parser::Listing;
+#[doc(hidden)]
+pub use crate::compat::root::*;
+
+use parser::SeatListParser;
 use vestibule_engine::plan::Answers;
 
 /// Reads a seat list. Problems are part of the answer.
@@ -31,9 +35,9 @@ pub fn read(file: &[u8]) -> SeatList {
 
 /// The same with answers to its [questions](SeatList::questions).
 pub fn read_answered(file: &[u8], answers: &Answers) -> SeatList {
-    let listing = Listing::new(answers.clone());
+    let listing = SeatListParser::new(answers.clone());
     let read = if is_workbook(file) { workbook::read(file, listing) } else { csv_file::read(file, listing) };
-    read.unwrap_or_else(|reason| Listing::refused(&reason))
+    read.unwrap_or_else(|reason| SeatListParser::refused(&reason))
 }
 
 /// Whether these are the bytes of a workbook, or of another packed file.

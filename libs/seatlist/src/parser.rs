@@ -1,20 +1,20 @@
 //! From lines to seats. A line takes what it leaves out from the line above, as people write lists.
 
-use crate::columns::{Columns, Field, plain};
+use crate::columns::{Columns, Field, normalise};
 use crate::line::{Cell, Line};
 use crate::seat_names;
 use crate::prices::{self, Price};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use vestibule_engine::plan::{
-    Answers, ExtraArea, ListedSeat, PlanProblems, Question, Remarks, chair, lay_out_with_areas,
+    Answers, ExtraArea, ListedSeat, PlanProblems, Question, Remarks, normalised_seat_key, lay_out_with_areas,
 };
-use vestibule_engine::{AREA_CAPACITY_MAX, NAME_LEN_MAX, NUMBER_LEN_MAX, SEAT_KEPT_BACK, check_text};
+use vestibule_engine::{AREA_CAPACITY_MAX, NAME_LEN_MAX, NUMBER_LEN_MAX, SEAT_BLOCKED, check_text};
 
 /// The most seats of a list.
 pub const SEATS_MAX: usize = 100_000;
 /// How many lines are searched for the one that names the columns.
-pub(crate) const HEADER_WITHIN: usize = 50;
+pub(crate) const HEADER_SEARCH_LINES: usize = 50;
 /// The words that a line of sums begins with.
 const SUMS: &str = "total totals sum subtotal summe gesamt gesamtsumme zwischensumme insgesamt anzahl totale suma";
 
@@ -48,7 +48,7 @@ pub struct CategoryPrice {
 
 /// A seat list while it is being read.
 #[derive(Default)]
-pub(crate) struct Listing {
+pub(crate) struct SeatListParser {
     problems: PlanProblems,
     warnings: PlanProblems,
     columns: Columns,
@@ -60,7 +60,7 @@ pub(crate) struct Listing {
     remarks: Remarks,
     answers: Answers,
     /// How many seats were named, those with problems too.
-    named: usize,
+    listed_count: usize,
     /// A line that has only words, until seats follow that take them for their section.
     heading: Option<(u64, String)>,
     /// The line of each seat, by section, row and number, whatever their spelling.
@@ -80,7 +80,7 @@ pub(crate) struct Listing {
     priced: BTreeMap<String, (usize, u64)>,
 }
 
-impl Listing {
+impl SeatListParser {
     pub(crate) fn new(answers: Answers) -> Self {
         Self { answers, ..Self::default() }
     }
@@ -97,11 +97,11 @@ impl Listing {
     }
 
     pub(crate) fn read(mut self, mut lines: impl Iterator<Item = Result<Line, String>>) -> Result<SeatList, String> {
-        let mut first = lines.by_ref().take(HEADER_WITHIN).collect::<Result<Vec<Line>, String>>()?;
+        let mut first = lines.by_ref().take(HEADER_SEARCH_LINES).collect::<Result<Vec<Line>, String>>()?;
         // “Seats” alone may be the title of the list, so a line that names more comes first.
         let headers =
             first.iter().enumerate().filter_map(|(at, line)| Some((at, Columns::find(line, &first[at + 1..])?)));
-        let Some((header, columns)) = headers.min_by_key(|(_, columns)| columns.understood() < 2) else {
+        let Some((header, columns)) = headers.min_by_key(|(_, columns)| columns.recognised_count() < 2) else {
             let reason = "no line names the columns: there has to be one like “Section; Row; Seat; Category; Price” above the seats";
             return Err(reason.to_owned());
         };
@@ -112,17 +112,17 @@ impl Listing {
             let title = title.filter(|title| !title.starts_with("sep=") && check_text(title, NAME_LEN_MAX).is_ok());
             self.title = self.title.or_else(|| title.cloned());
         }
-        let others: Vec<String> = self.columns.outdone().map(|column| format!("“{}”", column.title)).collect();
+        let others: Vec<String> = self.columns.superseded().map(|column| format!("“{}”", column.title)).collect();
         if !others.is_empty() {
             self.warn_of_file(&format!("these columns are not read: {}", others.join(", ")));
         }
-        for title in self.columns.of_reductions().map(|column| column.title.clone()).collect::<Vec<_>>() {
+        for title in self.columns.reduced_price_columns().map(|column| column.title.clone()).collect::<Vec<_>>() {
             self.warn_of_file(&format!(
                 "the prices under “{title}” are not used: every seat is sold at its full price"
             ));
         }
         if self.columns.at(Field::Section).is_none() {
-            let seat = self.columns.at(Field::Seat).map(|column| plain(&column.title)).unwrap_or_default();
+            let seat = self.columns.at(Field::Seat).map(|column| normalise(&column.title)).unwrap_or_default();
             let is_german = seat.trim_start().starts_with(['p', 's']) && !seat.trim_start().starts_with("se");
             self.section = if is_german { "Saal" } else { "Hall" }.to_owned();
         }
@@ -135,11 +135,11 @@ impl Listing {
                     let place = format!("line {}, column {}", line.number, self.title_of(at));
                     self.problems.push(format!("lines[{}]", line.number), place, message.to_owned());
                 }
-            } else if !self.is_aside(&line) {
+            } else if !self.handle_non_seat_line(&line) {
                 self.add(&line);
                 count += 1;
             }
-            if self.named.max(count) > SEATS_MAX {
+            if self.listed_count.max(count) > SEATS_MAX {
                 return Err(format!("there are more than {SEATS_MAX} seats up to line {}", line.number));
             }
         }
@@ -150,10 +150,10 @@ impl Listing {
         if self.seats.is_empty() && self.problems.is_empty() {
             self.problems.push("file".into(), "the file".into(), "there is no seat in it".into());
         }
-        self.doubt_counts();
-        self.doubt_heading();
+        self.warn_possible_counts();
+        self.warn_unused_heading();
         if self.columns.at(Field::Row).is_none() {
-            find_rows(&mut self.seats);
+            infer_rows(&mut self.seats);
         }
         let name = |at: usize| [&*self.seats[at].section, &*self.seats[at].row, &*self.seats[at].number];
         let remarks = std::mem::take(&mut self.remarks);
@@ -170,7 +170,7 @@ impl Listing {
             seat.flags |= flags[at];
             match self.areas.get(&at) {
                 None => seats.push(seat),
-                Some(_) if seat.flags & SEAT_KEPT_BACK != 0 => {
+                Some(_) if seat.flags & SEAT_BLOCKED != 0 => {
                     self.warn_of_file(&format!("the area “{}” is not for sale, and is left out: to sell it later, take it in and keep its places back in the sale", seat.section))
                 }
                 Some(&capacity) => areas.push(ExtraArea { name: seat.section, capacity, category: seat.category }),
@@ -181,7 +181,7 @@ impl Listing {
     }
 
     /// Warns of a line with words that turned out to be no section: it may be a remark about seats.
-    fn doubt_heading(&mut self) {
+    fn warn_unused_heading(&mut self) {
         if let Some((number, text)) = self.heading.take() {
             let message = format!("“{text}” is not read: a remark counts only in the line of its seats");
             self.warnings.push(format!("lines[{number}]"), format!("line {number}"), message);
@@ -194,7 +194,7 @@ impl Listing {
 
     /// Warns of each number that is alone in its row, below a title such as “Plätze”: it may say how many seats there
     /// are.
-    fn doubt_counts(&mut self) {
+    fn warn_possible_counts(&mut self) {
         if !self.columns.at(Field::Seat).is_some_and(|column| is_plural(&column.title)) {
             return;
         }
@@ -219,7 +219,7 @@ impl Listing {
         self.columns.at(field).map(|column| line.cell(column.at).text().into_owned()).unwrap_or_default()
     }
 
-    fn place(&self, line: &Line, field: Field) -> String {
+    fn location(&self, line: &Line, field: Field) -> String {
         match self.columns.at(field) {
             Some(column) => format!("line {}, column {}", line.number, column.title),
             None => format!("line {}", line.number),
@@ -227,16 +227,16 @@ impl Listing {
     }
 
     fn problem(&mut self, line: &Line, field: Field, message: impl Into<String>) {
-        self.problems.push(format!("lines[{}]", line.number), self.place(line, field), message.into());
+        self.problems.push(format!("lines[{}]", line.number), self.location(line, field), message.into());
     }
 
     fn warn(&mut self, line: &Line, field: Field, message: impl Into<String>) {
-        self.warnings.push(format!("lines[{}]", line.number), self.place(line, field), message.into());
+        self.warnings.push(format!("lines[{}]", line.number), self.location(line, field), message.into());
     }
 
     /// Whether the line has no seats: it is empty, a sum, the header once more, or the name of the section that
     /// follows.
-    fn is_aside(&mut self, line: &Line) -> bool {
+    fn handle_non_seat_line(&mut self, line: &Line) -> bool {
         let mut filled = line.filled();
         let Some((at, first)) = filled.next() else { return true };
         let is_alone = filled.next().is_none();
@@ -251,17 +251,17 @@ impl Listing {
         let is_seat = self.columns.at(Field::Seat).is_some_and(|column| column.at == at);
         if is_alone && !is_seat && section.is_none_or(|section| section == at) && matches!(first, Cell::Text(_)) {
             let name = first.text().into_owned();
-            self.doubt_heading();
+            self.warn_unused_heading();
             self.heading = Some((line.number, name.chars().take(NAME_LEN_MAX).collect()));
             self.block = name;
-            self.enter(line);
+            self.enter_section(line);
             return true;
         }
         false
     }
 
     /// Goes on with the section that level and block name.
-    fn enter(&mut self, line: &Line) {
+    fn enter_section(&mut self, line: &Line) {
         let level = if self.block.split(' ').next() == Some(&self.level) || self.block == self.level {
             ""
         } else {
@@ -286,28 +286,28 @@ impl Listing {
             (self.level, self.block) = (level, String::new());
         }
         if !block.is_empty() && block != self.block {
-            self.doubt_heading();
+            self.warn_unused_heading();
             self.block = block;
         }
         self.heading = None;
         if is_named {
-            self.enter(line);
+            self.enter_section(line);
         }
         if self.section.is_empty() {
             return self.problem(line, Field::Section, "the seat has no section");
         }
         let first = self.seats.len();
-        match self.standing(line) {
+        match self.standing_capacity(line) {
             Some((field, count)) => self.add_area(line, field, &count, is_named),
             None => self.add_seats(line, is_named),
         }
-        self.note_remarks(line, first..self.seats.len());
+        self.record_remarks(line, first..self.seats.len());
     }
 
     /// How many places for standing a line names, and in which column.
-    fn standing(&self, line: &Line) -> Option<(Field, String)> {
+    fn standing_capacity(&self, line: &Line) -> Option<(Field, String)> {
         let [row, seat, capacity] = [Field::Row, Field::Seat, Field::Capacity].map(|field| self.text(line, field));
-        if let Some(count) = seat_names::standing(&seat) {
+        if let Some(count) = seat_names::standing_capacity(&seat) {
             return Some((Field::Seat, count.to_owned()));
         }
         // Without a row, `1-3000` of a category for standing says how many, not which.
@@ -329,10 +329,10 @@ impl Listing {
             let message = format!("places for standing are written like “300 standing”, {AREA_CAPACITY_MAX} at most");
             return self.problem(line, field, message);
         };
-        let Some((category, flags)) = self.sold_as(line, is_named) else { return };
+        let Some((category, flags)) = self.category_and_flags(line, is_named) else { return };
         let row = self.text(line, Field::Row);
         let section = format!("{} {}", self.section, row.trim_matches(['-', '–'])).trim().to_owned();
-        let first = *self.lines.entry(chair(&section, "", "")).or_insert(line.number);
+        let first = *self.lines.entry(normalised_seat_key(&section, "", "")).or_insert(line.number);
         if first != line.number {
             return self.problem(line, field, format!("this area is in line {first} already"));
         }
@@ -351,7 +351,7 @@ impl Listing {
                 .iter()
                 .try_for_each(|row| check_text(row, NUMBER_LEN_MAX).map_err(|fault| format!("the name {fault}")))?;
             if rows.numbers != self.rows {
-                if rows.are_doubtful {
+                if rows.are_ambiguous {
                     self.warn(
                         line,
                         Field::Row,
@@ -372,23 +372,23 @@ impl Listing {
         if let Err(reason) = self.read_rows(line) {
             return self.problem(line, Field::Row, reason);
         }
-        let seats = match seat_names::seats(seat_names::without_remark(&self.text(line, Field::Seat)).0) {
+        let seats = match seat_names::seats(seat_names::split_remark(&self.text(line, Field::Seat)).0) {
             Err(reason) => return self.problem(line, Field::Seat, reason),
             Ok(seats) => seats,
         };
-        if seats.are_doubtful {
+        if seats.are_ambiguous {
             let message = "this is read as the name of one seat: several are written like “1-4, 6” or “1-9 odd”";
             self.warn(line, Field::Seat, message);
         } else if seats.have_i_or_o {
             self.warn(line, Field::Seat, WITH_I_AND_O);
         }
-        self.named += self.rows.len() * seats.numbers.len();
-        let Some((category, flags)) = self.sold_as(line, is_named).filter(|_| self.named <= SEATS_MAX) else { return };
+        self.listed_count += self.rows.len() * seats.numbers.len();
+        let Some((category, flags)) = self.category_and_flags(line, is_named).filter(|_| self.listed_count <= SEATS_MAX) else { return };
         let section = self.section.clone();
-        self.compare(line, Field::Section, "", &section);
-        self.compare(line, Field::Category, "", &category);
+        self.check_spelling(line, Field::Section, "", &section);
+        self.check_spelling(line, Field::Category, "", &category);
         for row in self.rows.clone() {
-            self.compare(line, Field::Row, &section, &row);
+            self.check_spelling(line, Field::Row, &section, &row);
             for number in seats.numbers.iter().cloned() {
                 let (section, row, category) = (section.clone(), row.clone(), category.clone());
                 self.add_seat(line, ListedSeat { section, row, number, category, flags });
@@ -397,11 +397,11 @@ impl Listing {
     }
 
     /// The category of a line, and the flag of seats that have none. `None` if its name is wrong.
-    fn sold_as(&mut self, line: &Line, is_named: bool) -> Option<(String, u8)> {
+    fn category_and_flags(&mut self, line: &Line, is_named: bool) -> Option<(String, u8)> {
         let category = self.category_of(line, is_named);
         if category.is_empty() {
             self.warn(line, Field::Category, "there is no category: these seats are not for sale");
-            return Some((category, SEAT_KEPT_BACK));
+            return Some((category, SEAT_BLOCKED));
         }
         if let Err(fault) = check_text(&category, NAME_LEN_MAX) {
             self.problem(line, Field::Category, format!("the name {fault}"));
@@ -411,7 +411,7 @@ impl Listing {
     }
 
     /// Notes all that a line says about its seats, wherever it stands.
-    fn note_remarks(&mut self, line: &Line, seats: Range<usize>) {
+    fn record_remarks(&mut self, line: &Line, seats: Range<usize>) {
         let title = |field| self.columns.at(field).map(|column| column.title.as_str());
         self.remarks.note_name(title(Field::Section).unwrap_or("Section"), &self.section, seats.clone());
         for (field, name) in [(Field::Category, Some(&self.category)), (Field::Row, self.rows.first())] {
@@ -420,7 +420,7 @@ impl Listing {
             }
         }
         let is_reduced_price = |at, text: &str| {
-            text.contains(|letter: char| letter.is_ascii_digit()) && self.columns.of_reductions().any(|it| it.at == at)
+            text.contains(|letter: char| letter.is_ascii_digit()) && self.columns.reduced_price_columns().any(|it| it.at == at)
         };
         for (at, cell) in line.filled() {
             let (title, text, seats) = (self.title_of(at), cell.text(), seats.clone());
@@ -434,19 +434,19 @@ impl Listing {
                 Some(Some(Field::Price)) if text.contains(char::is_alphabetic) && prices::has_no_price(&text) => {
                     self.remarks.note_aside(&title, &text, seats)
                 }
-                Some(Some(Field::Seat)) => self.remarks.note_aside(&title, seat_names::without_remark(&text).1, seats),
+                Some(Some(Field::Seat)) => self.remarks.note_aside(&title, seat_names::split_remark(&text).1, seats),
                 Some(Some(_)) => {}
             }
         }
     }
 
     /// Warns of a name that is probably another one, spelled differently.
-    fn compare(&mut self, line: &Line, field: Field, within: &str, name: &str) {
+    fn check_spelling(&mut self, line: &Line, field: Field, within: &str, name: &str) {
         let exactly = (field, format!("{within}\n={name}"));
         if self.spellings.insert(exactly, (name.to_owned(), line.number)).is_some() {
             return;
         }
-        let [looks, ..] = chair(&plain(name), "", "");
+        let [looks, ..] = normalised_seat_key(&normalise(name), "", "");
         if looks.is_empty() {
             return;
         }
@@ -463,10 +463,10 @@ impl Listing {
         if let Err(fault) = check_text(number, NUMBER_LEN_MAX) {
             return self.problem(line, Field::Seat, format!("the seat's number {fault}"));
         }
-        let key = chair(&seat.section, &seat.row, number);
+        let key = normalised_seat_key(&seat.section, &seat.row, number);
         if let Some(first) = self.lines.get(&key) {
             let reason = format!("seat {number} of this row is in line {first} already");
-            if let Some(column) = self.columns.of_halls().filter(|_| self.problems.is_empty()) {
+            if let Some(column) = self.columns.hall_column().filter(|_| self.problems.is_empty()) {
                 let message = format!("a list is of one hall: keep only the lines with the same “{}”", column.title);
                 self.problems.push("file".into(), "the file".into(), message);
             }
@@ -496,7 +496,7 @@ impl Listing {
         }
         self.category.clone_from(&category);
         if let Some(price) = price.filter(|_| !category.is_empty()) {
-            self.note_price(line, &category, price);
+            self.record_price(line, &category, price);
         }
         category
     }
@@ -521,7 +521,7 @@ impl Listing {
         }
     }
 
-    fn note_price(&mut self, line: &Line, category: &str, price: Price) {
+    fn record_price(&mut self, line: &Line, category: &str, price: Price) {
         let Some(&(at, first)) = self.priced.get(category) else {
             self.priced.insert(category.to_owned(), (self.prices.len(), line.number));
             return self.prices.push(CategoryPrice { category: category.to_owned(), price: Some(price) });
@@ -535,15 +535,15 @@ impl Listing {
 
 /// Whether a line begins like a sum.
 fn is_sum(line: &Line) -> bool {
-    let first = line.filled().next().map(|(_, cell)| plain(&cell.text())).unwrap_or_default();
+    let first = line.filled().next().map(|(_, cell)| normalise(&cell.text())).unwrap_or_default();
     first.split_whitespace().next().is_some_and(|word| SUMS.split(' ').any(|sum| sum == word))
 }
 
 /// Where a list has no rows and calls its seats A1, A2, B1, the letters are the rows.
-fn find_rows(seats: &mut [ListedSeat]) {
+fn infer_rows(seats: &mut [ListedSeat]) {
     let split = |seat: &ListedSeat| {
         let name = seat.number.replacen(['-', ' '], "", 1);
-        let both = seat_names::numbered(&name).filter(|(row, _)| (1..=2).contains(&row.len()));
+        let both = seat_names::split_prefix_and_number(&name).filter(|(row, _)| (1..=2).contains(&row.len()));
         both.map(|(row, number)| (row.to_owned(), number.to_owned()))
     };
     let names: Vec<_> = seats.iter().map(split).collect();
@@ -559,5 +559,5 @@ fn find_rows(seats: &mut [ListedSeat]) {
 
 /// Whether the title of a column speaks of several seats.
 fn is_plural(title: &str) -> bool {
-    plain(title).split_whitespace().any(|word| matches!(word, "seats" | "platze" | "sitze" | "sitzplatze"))
+    normalise(title).split_whitespace().any(|word| matches!(word, "seats" | "platze" | "sitze" | "sitzplatze"))
 }

@@ -28,7 +28,7 @@ impl fmt::Display for Price {
 const PRICE_MAX: i64 = 1_000_000_000_000;
 
 /// Signs and names of currencies, in capitals and without dots. One sign can stand for several.
-const SIGNS: [(&str, &str); 24] = [
+const CURRENCY_SYMBOLS: [(&str, &str); 24] = [
     ("€ EURO EUROS", "EUR"),
     ("£", "GBP"),
     ("FR SFR", "CHF"),
@@ -57,7 +57,7 @@ const SIGNS: [(&str, &str); 24] = [
 
 /// Why a text is no price.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum PriceFault {
+pub enum PriceError {
     /// It is no amount of money.
     Unclear,
     /// It can be read in two ways: `1.250`.
@@ -73,21 +73,21 @@ impl Price {
     }
 
     /// Reads what somebody has typed as a price in the currency of this code, which has so many decimals. Gives minor units.
-    pub fn typed(text: &str, code: &str, decimals: u32) -> Result<i64, PriceFault> {
+    pub fn typed(text: &str, code: &str, decimals: u32) -> Result<i64, PriceError> {
         let price = read(text, Some((code, decimals)))?;
         let is_exact = price.thousandths * 10_i64.pow(decimals) % 1_000 == 0;
-        is_exact.then(|| price.minor_units(decimals)).ok_or(PriceFault::Unclear)
+        is_exact.then(|| price.minor_units(decimals)).ok_or(PriceError::Unclear)
     }
 }
 
 /// A whole number as people write it: `1204`, `1,204`, `1.204`, `1 204`.
 pub fn whole_number(text: &str) -> Option<u32> {
-    grouped(&usual_digits(text))?.parse().ok()
+    strip_grouping(&to_ascii_digits(text))?.parse().ok()
 }
 
 /// The currencies that a sign or a code stands for.
 fn currencies(sign: &str) -> Option<&'static str> {
-    SIGNS.iter().find_map(|(signs, codes)| match signs.split(' ').any(|known| known == sign) {
+    CURRENCY_SYMBOLS.iter().find_map(|(signs, codes)| match signs.split(' ').any(|known| known == sign) {
         true => Some(*codes),
         false => codes.split(' ').find(|code| *code == sign),
     })
@@ -100,7 +100,7 @@ pub(crate) fn currency_of_title(title: &str) -> Option<&'static str> {
 }
 
 /// The text in capitals, with the digits and separators of other scripts as those of ASCII.
-fn usual_digits(text: &str) -> String {
+fn to_ascii_digits(text: &str) -> String {
     let usual = |letter: char| {
         // Arabic, Persian, Devanagari, Bengali and Thai.
         let zeros = [0x660, 0x6f0, 0x966, 0x9e6, 0xe50].into_iter();
@@ -116,7 +116,7 @@ fn usual_digits(text: &str) -> String {
 }
 
 /// The digits of a whole number whose thousands may be set apart. India sets the higher ones apart in twos.
-fn grouped(text: &str) -> Option<String> {
+fn strip_grouping(text: &str) -> Option<String> {
     let groups: Vec<&str> = text.split([',', '.', ' ']).collect();
     let are_groups = match &groups[..] {
         [first, middle @ .., last] => {
@@ -129,13 +129,13 @@ fn grouped(text: &str) -> Option<String> {
 }
 
 /// Reads a price. `known` are the code and the decimals of the currency in which it has to be.
-fn read(text: &str, known: Option<(&str, u32)>) -> Result<Price, PriceFault> {
-    let text = usual_digits(text);
+fn read(text: &str, known: Option<(&str, u32)>) -> Result<Price, PriceError> {
+    let text = to_ascii_digits(text);
     if matches!(text.as_str(), "FREI" | "FREE" | "GRATIS" | "KOSTENLOS") {
         return Ok(Price { thousandths: 0, currency: None });
     }
     let is_digit = |letter: char| letter.is_ascii_digit();
-    let (first, last) = text.find(is_digit).zip(text.rfind(is_digit)).ok_or(PriceFault::Unclear)?;
+    let (first, last) = text.find(is_digit).zip(text.rfind(is_digit)).ok_or(PriceError::Unclear)?;
     let (number, mut currency) = (&text[first..=last], None);
     // `35,-` has no cents.
     let behind = text[last + 1..].trim_start_matches([',', '.', ':', '-', '–', '—']);
@@ -143,8 +143,8 @@ fn read(text: &str, known: Option<(&str, u32)>) -> Result<Price, PriceFault> {
         let sign = sign.strip_suffix('.').filter(|rest| rest.ends_with(char::is_alphabetic)).unwrap_or(sign);
         match (currencies(sign), known) {
             (_, Some((code, _))) if sign == code => {}
-            (None, _) => return Err(PriceFault::Unclear),
-            (Some(codes), Some((code, _))) if !codes.contains(code) => return Err(PriceFault::Currency),
+            (None, _) => return Err(PriceError::Unclear),
+            (Some(codes), Some((code, _))) if !codes.contains(code) => return Err(PriceError::Currency),
             (Some(codes), _) => currency = Some(codes.to_owned()).filter(|code| code.len() == 3).or(currency),
         }
     }
@@ -156,27 +156,27 @@ fn read(text: &str, known: Option<(&str, u32)>) -> Result<Price, PriceFault> {
             Some((_, 3..)) => both,
             Some((_, 0)) => (number, ""),
             _ if has_no_cents => (number, ""),
-            _ => return Err(PriceFault::Ambiguous),
+            _ => return Err(PriceError::Ambiguous),
         },
         // 1.234.567 has no decimals, and 1.234,50 has.
         (_, [first, .., last]) if first == last => (number, ""),
         (Some(both), _) => both,
     };
-    let whole = grouped(whole).filter(|_| part.len() <= 3).ok_or(PriceFault::Unclear)?;
+    let whole = strip_grouping(whole).filter(|_| part.len() <= 3).ok_or(PriceError::Unclear)?;
     let thousandths = format!("{whole}{part:0<3}").parse().ok().filter(|&price| price <= PRICE_MAX);
-    Ok(Price { thousandths: thousandths.ok_or(PriceFault::Unclear)?, currency })
+    Ok(Price { thousandths: thousandths.ok_or(PriceError::Unclear)?, currency })
 }
 
 /// Whether a cell has something else than a price.
 pub(crate) fn has_no_price(text: &str) -> bool {
-    read(text, None) == Err(PriceFault::Unclear)
+    read(text, None) == Err(PriceError::Unclear)
 }
 
 /// The price in a cell. The error says what is doubtful about it.
 pub(crate) fn price(text: &str) -> Result<Price, String> {
     read(text, None).map_err(|fault| {
-        let digits: String = usual_digits(text).chars().filter(char::is_ascii_digit).collect();
-        match digits.len().checked_sub(3).filter(|_| fault == PriceFault::Ambiguous) {
+        let digits: String = to_ascii_digits(text).chars().filter(char::is_ascii_digit).collect();
+        match digits.len().checked_sub(3).filter(|_| fault == PriceError::Ambiguous) {
             Some(at) => {
                 format!("“{text}” may be {digits} or {}.{}: write one of these", &digits[..at], &digits[at..at + 2])
             }

@@ -1,19 +1,19 @@
 //! Names of rows and seats as people write them in cells.
 
-use crate::columns::plain;
+use crate::columns::normalise;
 use vestibule_engine::plan::is_mark;
 
 /// The most seats that one cell may stand for.
 const RANGE_MAX: u64 = 1_000;
 /// Words that people write before a name, though the column says it.
-const TITLES: [&str; 8] = ["reihe ", "row ", "platz ", "plätze ", "seat ", "seats ", "sitz ", "sitze "];
+const PREFIXES: [&str; 8] = ["reihe ", "row ", "platz ", "plätze ", "seat ", "seats ", "sitz ", "sitze "];
 /// What programs write for a missing value.
-const NOTHING: [&str; 7] = ["nan", "inf", "infinity", "n/a", "null", "none", "undefined"];
+const MISSING_VALUES: [&str; 7] = ["nan", "inf", "infinity", "n/a", "null", "none", "undefined"];
 /// Words for places without a seat, as [`plain`] writes them, without spaces.
 const STANDING: &str = "stehplatze stehplaetze stehplatz stehend standing standingplaces standingroom generaladmission \
     debout placesdebout staanplaatsen depie inpiedi postiinpiedi stojace miejscastojace";
 /// What stands between the ends of a span.
-const UNTIL: [&str; 11] = ["-", "\u{2010}", "\u{2011}", "–", "—", "−", "...", "..", "…", " bis ", " to "];
+const RANGE_SEPARATORS: [&str; 11] = ["-", "\u{2010}", "\u{2011}", "–", "—", "−", "...", "..", "…", " bis ", " to "];
 /// How months begin, in English and German.
 const MONTHS: &str = "jan feb mar mrz apr mai may jun jul aug sep okt oct nov dez dec";
 
@@ -26,11 +26,11 @@ pub(crate) fn name(text: &str) -> Result<&str, String> {
             "“{text}” is a date: the spreadsheet took the name for one. Type it again in a cell of text"
         ));
     }
-    if text.starts_with('#') && text.ends_with(['!', '?', 'A']) || NOTHING.contains(&text.to_lowercase().as_str()) {
+    if text.starts_with('#') && text.ends_with(['!', '?', 'A']) || MISSING_VALUES.contains(&text.to_lowercase().as_str()) {
         return Err(format!("“{text}” is what a program writes where it has nothing"));
     }
     let start = text.char_indices().find(|(_, letter)| *letter == ' ').map_or(0, |(at, _)| at + 1);
-    let is_title = TITLES.contains(&text[..start].to_lowercase().as_str());
+    let is_title = PREFIXES.contains(&text[..start].to_lowercase().as_str());
     let text = if is_title { text[start..].trim() } else { text };
     if text.contains("E+") && text.parse::<f64>().is_ok() {
         return Err(format!("“{text}” is a number that a spreadsheet shortened. Type it again in a cell of text"));
@@ -47,7 +47,7 @@ pub(crate) fn name(text: &str) -> Result<&str, String> {
 pub(crate) struct Seats {
     pub(crate) numbers: Vec<String>,
     /// Whether one of these numbers may stand for several seats.
-    pub(crate) are_doubtful: bool,
+    pub(crate) are_ambiguous: bool,
     /// Whether a span of letters has passed I or O, which many houses leave out.
     pub(crate) have_i_or_o: bool,
 }
@@ -67,7 +67,7 @@ pub(crate) fn seats(text: &str) -> Result<Seats, String> {
             return Err(format!("“{part}” would be more than {RANGE_MAX} seats"));
         }
         if matches!(part, ".." | "..." | "…") {
-            let between = parts.peek().and_then(|last| and_so_on(&seats.numbers, last));
+            let between = parts.peek().and_then(|last| expand_ellipsis(&seats.numbers, last));
             seats
                 .numbers
                 .extend(between.ok_or_else(|| format!("“{text}” does not say which seats the dots stand for"))?);
@@ -88,7 +88,7 @@ pub(crate) fn seats(text: &str) -> Result<Seats, String> {
         match range(part) {
             None => {
                 let number = name(part)?;
-                seats.are_doubtful |= may_be_several(number) || may_be_a_remark(number);
+                seats.are_ambiguous |= may_be_several(number) || may_be_a_remark(number);
                 seats.numbers.push(number.to_owned());
             }
             Some(Range { first, last, .. }) if first.abs_diff(last) >= RANGE_MAX => {
@@ -106,11 +106,11 @@ pub(crate) fn seats(text: &str) -> Result<Seats, String> {
 }
 
 /// Splits `4-6 gesperrt` and `12*` into seats and a remark. `12 left` is a name.
-pub(crate) fn without_remark(text: &str) -> (&str, &str) {
+pub(crate) fn split_remark(text: &str) -> (&str, &str) {
     let end = text.rfind(|letter: char| letter.is_ascii_digit()).map_or(text.len(), |last| last + 1);
     let start = text[end..].find([' ', '(', '*', '♿']).map_or(text.len(), |at| end + at);
     let (seats, remark) = (&text[..start], text[start..].trim());
-    let has_parity = plain(remark).split_whitespace().any(|word| parity(&format!(" {word}")).1.is_some());
+    let has_parity = normalise(remark).split_whitespace().any(|word| parity(&format!(" {word}")).1.is_some());
     if !has_parity && (remark.starts_with('*') || is_mark(remark)) { (seats, remark) } else { (text, "") }
 }
 
@@ -118,29 +118,29 @@ pub(crate) fn without_remark(text: &str) -> (&str, &str) {
 pub(crate) fn rows(text: &str) -> Result<Seats, String> {
     let text = name(text)?;
     let is_name = range(text).is_some_and(|range| range.first >= range.last);
-    let several = seats(text).ok().filter(|rows| !is_name && !rows.are_doubtful);
-    let one = || Seats { numbers: vec![text.to_owned()], are_doubtful: may_be_several(text), have_i_or_o: false };
+    let several = seats(text).ok().filter(|rows| !is_name && !rows.are_ambiguous);
+    let one = || Seats { numbers: vec![text.to_owned()], are_ambiguous: may_be_several(text), have_i_or_o: false };
     Ok(several.unwrap_or_else(one))
 }
 
 /// Whether these are words for standing.
 pub(crate) fn is_standing(text: &str) -> bool {
-    let word: String = plain(text).split_whitespace().collect();
+    let word: String = normalise(text).split_whitespace().collect();
     STANDING.split_whitespace().any(|known| known == word)
 }
 
 /// How many places for standing a cell names: `3000 Stehplätze`, `Standing: 1,200`.
-pub(crate) fn standing(text: &str) -> Option<&str> {
+pub(crate) fn standing_capacity(text: &str) -> Option<&str> {
     let is_digit = |letter: char| letter.is_ascii_digit();
     let (first, last) = (text.find(is_digit)?, text.rfind(is_digit)?);
     let words = format!("{} {}", &text[..first], &text[last + 1..]);
     // “Stehplatz 12” is one place with a number.
-    let is_one = first > 0 && plain(&words).trim() == "stehplatz";
+    let is_one = first > 0 && normalise(&words).trim() == "stehplatz";
     (is_standing(&words) && !is_one).then(|| &text[first..=last])
 }
 
 /// The numbers that dots stand for, between those before them and the last one.
-fn and_so_on(before: &[String], last: &str) -> Option<Vec<String>> {
+fn expand_ellipsis(before: &[String], last: &str) -> Option<Vec<String>> {
     let number = |text: &str| text.parse::<u32>().ok().map(i64::from);
     let (latest, earlier) = before.split_last()?;
     let (from, last) = (number(latest)?, number(last)?);
@@ -152,7 +152,7 @@ fn and_so_on(before: &[String], last: &str) -> Option<Vec<String>> {
 
 /// The names of a span of letters, two at least: `A-F`, `AA-DD`, `BA-BD`.
 fn letters(text: &str) -> Option<Vec<String>> {
-    let (first, last) = UNTIL.iter().find_map(|mark| text.split_once(mark))?;
+    let (first, last) = RANGE_SEPARATORS.iter().find_map(|mark| text.split_once(mark))?;
     let (first, last) = (first.trim().as_bytes(), last.trim().as_bytes());
     let all = || first.iter().chain(last);
     let (from, to, before) = match (first, last) {
@@ -193,8 +193,8 @@ struct Range<'a> {
 
 fn range(text: &str) -> Option<Range<'_>> {
     let (text, parity) = parity(text);
-    let (first, last) = UNTIL.iter().find_map(|mark| text.split_once(mark))?;
-    let ((letters, first), (others, last)) = (numbered(first)?, numbered(last)?);
+    let (first, last) = RANGE_SEPARATORS.iter().find_map(|mark| text.split_once(mark))?;
+    let ((letters, first), (others, last)) = (split_prefix_and_number(first)?, split_prefix_and_number(last)?);
     let width =
         [first, last].into_iter().filter(|digits| digits.starts_with('0')).map(str::len).max().unwrap_or(0).min(20);
     let (first, last) = (first.parse().ok()?, last.parse().ok()?);
@@ -213,7 +213,7 @@ fn parity(text: &str) -> (&str, Option<u64>) {
 }
 
 /// Splits `A12`.
-pub(crate) fn numbered(text: &str) -> Option<(&str, &str)> {
+pub(crate) fn split_prefix_and_number(text: &str) -> Option<(&str, &str)> {
     let text = text.trim();
     let (letters, number) = text.split_at(text.find(|letter: char| letter.is_ascii_digit())?);
     (letters.len() <= 20 && letters.chars().all(char::is_alphabetic) && is_number(number)).then_some((letters, number))
@@ -228,7 +228,7 @@ fn is_date(text: &str) -> bool {
     if !text.contains(['.', '/', '-', ' ']) || !text.contains(|letter: char| letter.is_ascii_digit()) {
         return false;
     }
-    let plain = plain(text);
+    let plain = normalise(text);
     let parts: Vec<&str> = plain.split_whitespace().collect();
     if !matches!(parts.len(), 2..=3) {
         return false;

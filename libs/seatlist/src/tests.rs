@@ -13,11 +13,11 @@ use zip::write::SimpleFileOptions;
 /// One line per row of the venue, then prices and problems.
 fn transcript(list: &SeatList) -> String {
     let mut out = String::new();
-    if let Ok(house) = plan::read(list.plan.as_bytes(), &[]) {
-        out += &format!("{}\n", house.map.name);
-        for row in house.map.rows() {
+    if let Ok(organisation) = plan::read(list.plan.as_bytes(), &[]) {
+        out += &format!("{}\n", organisation.map.name);
+        for row in organisation.map.rows() {
             let seats = row.row.seats.iter().map(|seat| {
-                let category = &house.map.category(seat.category).unwrap().name;
+                let category = &organisation.map.category(seat.category).unwrap().name;
                 let flags = if seat.flags == 0 { String::new() } else { format!("!{}", seat.flags) };
                 format!("{}{flags}={category}", seat.number)
             });

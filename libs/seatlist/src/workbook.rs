@@ -2,7 +2,7 @@
 
 use crate::columns::Columns;
 use crate::line::{COLUMNS_MAX, Cell, Line};
-use crate::parser::{HEADER_WITHIN, Listing, SeatList};
+use crate::parser::{HEADER_SEARCH_LINES, SeatListParser, SeatList};
 use calamine::{DataRef, Reader, SheetType, SheetVisible, Xlsx};
 use std::collections::BTreeMap;
 use std::io::{Cursor, Read, copy, sink};
@@ -21,10 +21,10 @@ const NO_WORKBOOK: &str = "is no XLSX workbook that can be read: save it as XLSX
 
 type Workbook<'a> = Xlsx<Cursor<&'a [u8]>>;
 
-pub(crate) fn read(file: &[u8], listing: Listing) -> Result<SeatList, String> {
+pub(crate) fn read(file: &[u8], parser: SeatListParser) -> Result<SeatList, String> {
     check_size(file)?;
     // The library may panic on a broken file, which must not end the program.
-    catch_unwind(AssertUnwindSafe(|| read_sheets(file, listing)))
+    catch_unwind(AssertUnwindSafe(|| read_sheets(file, parser)))
         .unwrap_or_else(|_| Err("the workbook is broken".to_owned()))
 }
 
@@ -47,7 +47,7 @@ fn check_size(file: &[u8]) -> Result<(), String> {
     Ok(())
 }
 
-fn read_sheets(file: &[u8], mut listing: Listing) -> Result<SeatList, String> {
+fn read_sheets(file: &[u8], mut parser: SeatListParser) -> Result<SeatList, String> {
     let mut workbook: Workbook<'_> = Xlsx::new(Cursor::new(file)).map_err(|_| NO_WORKBOOK.to_owned())?;
     let is_read =
         |sheet: &&calamine::Sheet| sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible;
@@ -55,8 +55,8 @@ fn read_sheets(file: &[u8], mut listing: Listing) -> Result<SeatList, String> {
     let names: Vec<String> = names.collect();
     let mut with_header = Vec::new();
     for name in &names {
-        let lines = lines(&mut workbook, name)?.take(HEADER_WITHIN).filter_map(Result::ok);
-        if lines.filter_map(|line| Columns::find(&line, &[])).any(|columns| columns.understood() > 1) {
+        let lines = lines(&mut workbook, name)?.take(HEADER_SEARCH_LINES).filter_map(Result::ok);
+        if lines.filter_map(|line| Columns::find(&line, &[])).any(|columns| columns.recognised_count() > 1) {
             with_header.push(name);
         }
     }
@@ -64,12 +64,12 @@ fn read_sheets(file: &[u8], mut listing: Listing) -> Result<SeatList, String> {
         && !others.is_empty()
     {
         let others = others.iter().map(|name| format!("“{name}”")).collect::<Vec<_>>().join(", ");
-        listing.warn_of_file(&format!("only the sheet “{first}” is read, and not {others}"));
+        parser.warn_of_file(&format!("only the sheet “{first}” is read, and not {others}"));
     }
     let Some(name) = with_header.first().copied().or(names.first()) else {
         return Err("the workbook has no sheet".to_owned());
     };
-    listing.read(lines(&mut workbook, name)?)
+    parser.read(lines(&mut workbook, name)?)
 }
 
 /// The lines of a sheet that are not empty. The value of merged cells is repeated in each of their lines.

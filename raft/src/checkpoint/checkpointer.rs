@@ -3,12 +3,12 @@
 use super::attached::Attached;
 use super::meta::{IDENTITY_KEY, META_KEY, check_identity, damaged, identity, row_key, seal, unseal, unseal_row};
 use super::outage::Outage;
-use super::progress::{Condition, Pulse};
+use super::progress::{Condition, CheckpointerProgress};
 use super::slot::Slot;
 use super::{CATALOG, CheckpointMeta, Saved, namespace, next_index};
 use crate::seams::{CheckpointStore, StoredChanges};
 use crate::state::machine;
-use crate::state::{Applied, Dirt, Drained, GroupState};
+use crate::state::{Applied, DirtyBytes, Drained, GroupState};
 use crate::wal::{Owner, WalGroup};
 use futures::future::BoxFuture;
 use std::collections::BTreeMap;
@@ -45,11 +45,11 @@ pub(super) struct Checkpointer {
     /// Set while the store cannot be used, because the disk was full or the store is damaged.
     pub(super) outage: Option<Outage>,
     /// When the store was found damaged, each time that it was then replaced.
-    pub(super) mends: Vec<Instant>,
+    pub(super) repairs: Vec<Instant>,
     pub(super) all_attached: Arc<AtomicBool>,
-    pub(super) dirt: Arc<Dirt>,
+    pub(super) dirt: Arc<DirtyBytes>,
     pub(super) page_bytes: Arc<AtomicUsize>,
-    pub(super) pulse: Arc<Pulse>,
+    pub(super) pulse: Arc<CheckpointerProgress>,
     pub(super) fail: watch::Sender<Condition>,
     pub(super) save: watch::Sender<BTreeMap<GroupId, CheckpointMeta>>,
 }
@@ -93,7 +93,7 @@ impl Checkpointer {
     /// Writes all changes. During an outage, tries to make a new store instead.
     async fn write_changes(&mut self) -> io::Result<()> {
         if self.outage.is_some() {
-            return self.try_anew().await;
+            return self.try_rebuild().await;
         }
         self.save_all().await.or_else(|error| self.survive(error))
     }
@@ -203,7 +203,7 @@ impl Checkpointer {
                     return Err(io::Error::other(format!("{group} {reason}")));
                 }
                 // After a refusal the rest is still read: only the sum of all rows tells whether they are damaged.
-                loader = loader.and_then(|mut loader| unpanicked(|| loader.take(row)).map(|()| loader));
+                loader = loader.and_then(|mut loader| catch_loader_panic(|| loader.take(row)).map(|()| loader));
             }
             self.pulse.note_step();
         }
@@ -211,7 +211,7 @@ impl Checkpointer {
             return Err(damaged(group, &found.other_rows_than(&expected)));
         }
         // These are the rows that were written. Every node has the same, so none may put them aside and ask the others.
-        let mut machine = loader.and_then(|loader| unpanicked(|| loader.finish())).map_err(|reason| {
+        let mut machine = loader.and_then(|loader| catch_loader_panic(|| loader.finish())).map_err(|reason| {
             io::Error::other(format!(
                 "the checkpoint of {group} is as it was written, but this program refuses it: {reason}. Start the version \
                  that wrote it, and report this"
@@ -227,7 +227,7 @@ impl Checkpointer {
 
     /// Writes what the group has applied since the last time, as far as the log has the entries on disk. Does not
     /// flush. Returns whether there was anything to write.
-    async fn write_dirt(&mut self, group: GroupId) -> io::Result<bool> {
+    async fn write_dirty_rows(&mut self, group: GroupId) -> io::Result<bool> {
         let is_pinned = self.slot(group).await?.is_pinned();
         let Some(attached) = self.attached.get_mut(&group).filter(|attached| !attached.is_up_to_date()) else {
             return Ok(false);
@@ -303,7 +303,7 @@ impl Checkpointer {
     }
 
     async fn save_one(&mut self, group: GroupId) -> io::Result<Saved> {
-        self.write_dirt(group).await?;
+        self.write_dirty_rows(group).await?;
         let slot = self.slot(group).await?;
         let is_pinned = slot.is_pinned();
         // Earlier writes may not have been flushed yet either.
@@ -320,7 +320,7 @@ impl Checkpointer {
         let groups: Vec<GroupId> = self.attached.keys().copied().collect();
         let mut written = Vec::new();
         for group in groups {
-            if self.write_dirt(group).await? {
+            if self.write_dirty_rows(group).await? {
                 written.push(group);
             }
         }
@@ -342,7 +342,7 @@ fn pause_after(took: Duration, interval: Duration) -> Duration {
 }
 
 /// Runs a step of a loader. A panic is a refusal too: it would end the checkpointer, which is taken for damage.
-fn unpanicked<T>(step: impl FnOnce() -> Result<T, CorruptRow>) -> Result<T, String> {
+fn catch_loader_panic<T>(step: impl FnOnce() -> Result<T, CorruptRow>) -> Result<T, String> {
     let done = std::panic::catch_unwind(std::panic::AssertUnwindSafe(step)).map_err(|_| "loading it panicked")?;
     done.map_err(|error| error.to_string())
 }

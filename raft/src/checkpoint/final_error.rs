@@ -1,6 +1,6 @@
 //! Makes a store's first error final.
 
-use super::outage::can_be_survived;
+use super::outage::is_recoverable;
 use super::progress::Condition;
 use crate::seams::{CheckpointStore, StoredChanges, StoredRows};
 use futures::future::BoxFuture;
@@ -26,7 +26,7 @@ impl FinalError {
     async fn change(&self, change: BoxFuture<'_, io::Result<()>>) -> io::Result<()> {
         self.check()?;
         change.await.inspect_err(|error| {
-            if !can_be_survived(error) {
+            if !is_recoverable(error) {
                 let reason = self.first.get_or_init(|| error.to_string()).clone();
                 self.fail.send_replace(Condition::Failed(reason));
             }

@@ -34,19 +34,19 @@ pub(crate) use meta::is_damage_of_group;
 pub use meta::{CheckpointMeta, ForeignCheckpoints};
 pub use progress::NoAnswer;
 pub use reading::Reading;
-pub(crate) use removal::{drop_superseded, forget_data};
+pub(crate) use removal::{drop_superseded, delete_group_data};
 pub(crate) use verify::verify;
 
 use crate::seams::CheckpointStore;
-use crate::state::{Applied, Dirt, GroupState};
+use crate::state::{Applied, DirtyBytes, GroupState};
 use crate::types::{LogId, StoredMembership};
 use crate::wal::{Owner, WalGroup};
 use checkpointer::{Checkpointer, Job, Request};
 use final_error::FinalError;
 use futures::FutureExt;
 use futures::future::{BoxFuture, ready};
-use throttle::Pace;
-use progress::{Condition, Pulse};
+use throttle::Throttle;
+use progress::{Condition, CheckpointerProgress};
 use std::collections::BTreeMap;
 use std::io;
 use std::sync::Arc;
@@ -60,7 +60,7 @@ use vestibule_engine::{GroupId, Row};
 const PAGE_BYTES: usize = 256 << 10;
 /// How long a caller that wants a new checkpoint waits until the log has its entries on disk. After that it gets an
 /// older one.
-const LOG_PATIENCE: Duration = Duration::from_secs(30);
+const LOG_TIMEOUT: Duration = Duration::from_secs(30);
 /// How often that is checked.
 const LOG_PAUSE: Duration = Duration::from_millis(5);
 /// How long the checkpointer may take for one piece of work, such as a page, before it counts as hung: sled waits for
@@ -68,7 +68,7 @@ const LOG_PAUSE: Duration = Duration::from_millis(5);
 /// Deleting a large checkpoint is one piece of work, and takes long.
 const HUNG_AFTER: Duration = Duration::from_secs(300);
 /// How long writing the last changes may take when the node stops.
-const CLOSE_PATIENCE: Duration = Duration::from_secs(60);
+const CLOSE_TIMEOUT: Duration = Duration::from_secs(60);
 /// The most requests that may wait for the checkpointer.
 const REQUESTS_MAX: usize = 256;
 const CATALOG: &str = "catalog";
@@ -107,11 +107,11 @@ pub struct Receiving {
 pub struct Checkpoints {
     /// Each with the time at which it was made.
     requests: mpsc::Sender<(Instant, Request)>,
-    pulse: Arc<Pulse>,
+    progress: Arc<CheckpointerProgress>,
     condition: watch::Receiver<Condition>,
     saved: watch::Receiver<BTreeMap<GroupId, CheckpointMeta>>,
-    pace: Arc<Pace>,
-    dirt: Arc<Dirt>,
+    pace: Arc<Throttle>,
+    dirt: Arc<DirtyBytes>,
     page_bytes: Arc<AtomicUsize>,
     all_attached: Arc<AtomicBool>,
     interval: Duration,
@@ -137,7 +137,7 @@ impl Checkpoints {
         let store = Arc::new(FinalError::new(store, fail.clone()));
         let (save, saved) = watch::channel(BTreeMap::new());
         let (slots, attached) = (BTreeMap::new(), BTreeMap::new());
-        let (dirt, pulse): (Arc<Dirt>, Arc<Pulse>) = Default::default();
+        let (dirt, pulse): (Arc<DirtyBytes>, Arc<CheckpointerProgress>) = Default::default();
         let page_bytes = Arc::new(AtomicUsize::new(PAGE_BYTES));
         let all_attached: Arc<AtomicBool> = Arc::default();
         let task = Checkpointer {
@@ -148,7 +148,7 @@ impl Checkpoints {
             slots,
             attached,
             outage: None,
-            mends: Vec::new(),
+            repairs: Vec::new(),
             all_attached: all_attached.clone(),
             dirt: dirt.clone(),
             page_bytes: page_bytes.clone(),
@@ -157,7 +157,7 @@ impl Checkpoints {
             save,
         };
         (
-            Self { requests, pulse, condition, saved, pace: Arc::default(), dirt, page_bytes, all_attached, interval },
+            Self { requests, progress: pulse, condition, saved, pace: Arc::default(), dirt, page_bytes, all_attached, interval },
             task.run(received),
         )
     }
@@ -169,7 +169,7 @@ impl Checkpoints {
     }
 
     /// Has the checkpointer do this work, and returns its result.
-    async fn ask<T, W>(&self, work: W) -> io::Result<T>
+    async fn run_job<T, W>(&self, work: W) -> io::Result<T>
     where
         T: Send + 'static,
         W: for<'a> FnOnce(&'a mut Checkpointer) -> BoxFuture<'a, io::Result<T>> + Send + 'static,
@@ -184,12 +184,12 @@ impl Checkpoints {
     }
 
     /// The same for work that needs the store. It fails during an outage, and starts one if the store fails.
-    async fn ask_with_store<T, W>(&self, work: W) -> io::Result<T>
+    async fn run_store_job<T, W>(&self, work: W) -> io::Result<T>
     where
         T: Send + 'static,
         W: for<'a> FnOnce(&'a mut Checkpointer) -> BoxFuture<'a, io::Result<T>> + Send + 'static,
     {
-        self.ask(move |checkpointer| {
+        self.run_job(move |checkpointer| {
             async move {
                 checkpointer.check_store()?;
                 let done = work(checkpointer).await;
@@ -205,21 +205,21 @@ impl Checkpoints {
     }
 
     /// The same, but gives up if the checkpointer makes no progress, with this work or with what is queued before it.
-    async fn ask_while_it_progresses<T, W>(&self, work: W) -> io::Result<T>
+    async fn run_job_unless_stalled<T, W>(&self, work: W) -> io::Result<T>
     where
         T: Send + 'static,
         W: for<'a> FnOnce(&'a mut Checkpointer) -> BoxFuture<'a, io::Result<T>> + Send + 'static,
     {
-        let mut asked = std::pin::pin!(self.ask(work));
-        let mut steps = self.pulse.steps();
+        let mut asked = std::pin::pin!(self.run_job(work));
+        let mut steps = self.progress.steps();
         loop {
             match tokio::time::timeout(HUNG_AFTER, &mut asked).await {
                 Ok(answer) => return answer,
-                Err(_) if self.pulse.steps() == steps => {
-                    self.pulse.note_stalled();
+                Err(_) if self.progress.steps() == steps => {
+                    self.progress.note_stalled();
                     return Err(io::Error::new(io::ErrorKind::TimedOut, NoAnswer::Stalled(HUNG_AFTER)));
                 }
-                Err(_) => steps = self.pulse.steps(),
+                Err(_) => steps = self.progress.steps(),
             }
         }
     }
@@ -242,22 +242,22 @@ impl Checkpoints {
     /// Loads and verifies the checkpoint of a group. `InvalidData` means that it is damaged, and [`NoAnswer::Stopped`]
     /// that it may be. With any other error it may be good.
     pub(crate) async fn load(&self, group: GroupId) -> io::Result<Applied> {
-        self.ask_while_it_progresses(move |checkpointer| checkpointer.load(group).boxed()).await
+        self.run_job_unless_stalled(move |checkpointer| checkpointer.load(group).boxed()).await
     }
 
     /// From now on writes the state's changes, each once its entries are on disk in `log`. The state must have been
     /// loaded from here, or be empty.
     pub async fn attach(&self, state: Arc<GroupState>, log: WalGroup) -> io::Result<()> {
-        self.ask(move |checkpointer| checkpointer.attach(state, log).boxed()).await
+        self.run_job(move |checkpointer| checkpointer.attach(state, log).boxed()).await
     }
 
     /// Makes what the group has applied durable, and returns the resulting checkpoint. It is an older one if somebody
     /// is reading the group's checkpoint, or if the log takes too long to put the entries on disk.
     pub async fn save(&self, group: GroupId) -> io::Result<CheckpointMeta> {
-        let deadline = Instant::now() + LOG_PATIENCE;
+        let deadline = Instant::now() + LOG_TIMEOUT;
         let mut wanted = None;
         loop {
-            let Saved { meta, awaited } = self.ask(move |checkpointer| checkpointer.save(group).boxed()).await?;
+            let Saved { meta, awaited } = self.run_job(move |checkpointer| checkpointer.save(group).boxed()).await?;
             // Do not wait for entries that are applied meanwhile, or this might never end.
             let Some(awaited) = awaited else { return Ok(meta) };
             if next_index(&meta) >= *wanted.get_or_insert(awaited) || Instant::now() > deadline {
@@ -270,25 +270,25 @@ impl Checkpoints {
 
     /// Starts reading the group's durable checkpoint.
     pub async fn begin_read(&self, group: GroupId) -> io::Result<Reading> {
-        let pinned = self.ask(move |checkpointer| checkpointer.begin_read(group).boxed()).await?;
+        let pinned = self.run_job(move |checkpointer| checkpointer.begin_read(group).boxed()).await?;
         Ok(Reading::new(self.clone(), group, pinned))
     }
 
     /// Starts receiving a checkpoint of the group from elsewhere. Refused while another is being received or waits to
     /// be installed.
     pub async fn begin_receive(&self, group: GroupId) -> io::Result<Receiving> {
-        self.ask_with_store(move |checkpointer| checkpointer.begin_receive(group).boxed()).await
+        self.run_store_job(move |checkpointer| checkpointer.begin_receive(group).boxed()).await
     }
 
     /// Writes rows of a checkpoint that is being received. If there is no room, deletes everything received so far.
     pub async fn put_page(&self, receiving: Receiving, rows: Vec<Row>) -> io::Result<Receiving> {
-        self.ask_with_store(move |checkpointer| checkpointer.put_page(receiving, rows).boxed()).await
+        self.run_store_job(move |checkpointer| checkpointer.put_page(receiving, rows).boxed()).await
     }
 
     /// Makes a received checkpoint durable. If the disk has no room, this fails now, when the checkpoint can still be
     /// dropped. Later, openraft would take it for a disk failure if a complete checkpoint could not be installed.
     pub async fn finish_receive(&self, receiving: Receiving) -> io::Result<Receiving> {
-        self.ask_with_store(move |checkpointer| checkpointer.finish_receive(receiving).boxed()).await
+        self.run_store_job(move |checkpointer| checkpointer.finish_receive(receiving).boxed()).await
     }
 
     /// Replaces the group's checkpoint by a received one, atomically and durably, and the attached state by its state.
@@ -300,39 +300,39 @@ impl Checkpoints {
         membership: StoredMembership,
     ) -> io::Result<()> {
         let meta = CheckpointMeta { last, membership, is_received: true, ..receiving.meta.clone() };
-        self.ask_with_store(move |checkpointer| checkpointer.install(receiving, meta).boxed()).await
+        self.run_store_job(move |checkpointer| checkpointer.install(receiving, meta).boxed()).await
     }
 
     /// Stops all readers of the group's checkpoint, so that it can change again. Returns whether there were any.
     pub(crate) async fn unpin(&self, group: GroupId) -> io::Result<bool> {
-        self.ask(move |checkpointer| ready(Ok(checkpointer.unpin(group))).boxed()).await
+        self.run_job(move |checkpointer| ready(Ok(checkpointer.unpin(group))).boxed()).await
     }
 
     /// Deletes the checkpoint of a group that no longer has a replica here, and stops writing its changes.
     pub async fn forget(&self, group: GroupId) -> io::Result<()> {
-        self.ask(move |checkpointer| checkpointer.forget(group).boxed()).await
+        self.run_job(move |checkpointer| checkpointer.forget(group).boxed()).await
     }
 
     /// Replaces a group's damaged checkpoint by an empty one. Those of other groups stay. With `is_kept` the damaged
     /// data is kept until it must make room, because it may be the only copy here.
     pub(crate) async fn set_aside(&self, group: GroupId, is_kept: bool) -> io::Result<()> {
-        self.ask(move |checkpointer| checkpointer.set_aside(group, is_kept).boxed()).await
+        self.run_job(move |checkpointer| checkpointer.set_aside(group, is_kept).boxed()).await
     }
 
     /// Writes all changes and stops the checkpointer. Does not wait for one that was found hung.
     pub async fn close(&self) -> io::Result<()> {
-        if self.pulse.is_stalled() {
+        if self.progress.is_stalled() {
             return Err(io::Error::new(io::ErrorKind::TimedOut, NoAnswer::Stalled(HUNG_AFTER)));
         }
         let late = || {
-            io::Error::new(io::ErrorKind::TimedOut, format!("the checkpointer has not closed in {CLOSE_PATIENCE:?}"))
+            io::Error::new(io::ErrorKind::TimedOut, format!("the checkpointer has not closed in {CLOSE_TIMEOUT:?}"))
         };
         let closed = async {
             let (answer, answered) = oneshot::channel();
             self.send(Request::Close(answer)).await?;
             answered.await.map_err(|_| io::Error::other(NoAnswer::Stopped))?
         };
-        let closed = tokio::time::timeout(CLOSE_PATIENCE, closed).await.map_err(|_| late())?;
+        let closed = tokio::time::timeout(CLOSE_TIMEOUT, closed).await.map_err(|_| late())?;
         closed.map_err(|error| match &*self.condition.borrow() {
             Condition::Failed(reason) => io::Error::other(format!("the checkpoints failed before: {reason}")),
             _ => error,
@@ -343,7 +343,7 @@ impl Checkpoints {
     pub async fn failed(&self) -> String {
         let mut condition = self.condition.clone();
         let mut ended = std::pin::pin!(condition.wait_for(|now| !matches!(now, Condition::Running)));
-        let mut steps = self.pulse.steps();
+        let mut steps = self.progress.steps();
         loop {
             match tokio::time::timeout(self.interval.saturating_add(HUNG_AFTER), &mut ended).await {
                 Ok(Ok(now)) => match &*now {
@@ -352,8 +352,8 @@ impl Checkpoints {
                 },
                 Ok(Err(_)) => return "the checkpointer died".to_owned(),
                 // It takes a step at least once per interval.
-                Err(_) if self.pulse.steps() == steps => return NoAnswer::Stalled(HUNG_AFTER).to_string(),
-                Err(_) => steps = self.pulse.steps(),
+                Err(_) if self.progress.steps() == steps => return NoAnswer::Stalled(HUNG_AFTER).to_string(),
+                Err(_) => steps = self.progress.steps(),
             }
         }
         std::future::pending().await
@@ -365,8 +365,8 @@ impl Checkpoints {
     }
 
     /// The progress of the checkpointer.
-    pub(crate) fn pulse(&self) -> &Pulse {
-        &self.pulse
+    pub(crate) fn progress(&self) -> &CheckpointerProgress {
+        &self.progress
     }
 
     /// The index after the last entry in the group's durable checkpoint.

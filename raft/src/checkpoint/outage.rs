@@ -26,11 +26,11 @@ use vestibule_engine::GroupId;
 const PAUSE: Duration = Duration::from_secs(5);
 
 /// How many times within [`MENDS_SPAN`] the store may be found damaged. Beyond that the disk is not reliable.
-const MENDS_MAX: usize = 3;
-const MENDS_SPAN: Duration = Duration::from_secs(3_600);
+const REPAIRS_MAX: usize = 3;
+const REPAIRS_WINDOW: Duration = Duration::from_secs(3_600);
 
 /// How long making a new store waits for the log. Nothing else is done meanwhile.
-const LOG_PATIENCE: Duration = Duration::from_secs(5);
+const LOG_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The state of an outage: the store cannot be used until it is replaced.
 pub(super) struct Outage {
@@ -40,7 +40,7 @@ pub(super) struct Outage {
 }
 
 /// Whether the node can continue without its store after this error, until the store is replaced.
-pub(super) fn can_be_survived(error: &io::Error) -> bool {
+pub(super) fn is_recoverable(error: &io::Error) -> bool {
     error.kind() == io::ErrorKind::StorageFull || is_damage(error)
 }
 
@@ -55,14 +55,14 @@ impl Checkpointer {
     pub(super) fn survive(&mut self, error: io::Error) -> io::Result<()> {
         let now = Instant::now();
         if is_damage(&error) {
-            self.mends.retain(|mended| now < *mended + MENDS_SPAN);
+            self.repairs.retain(|mended| now < *mended + REPAIRS_WINDOW);
             let is_whole = self.all_attached.load(Ordering::Relaxed);
-            if self.outage.is_some() || !is_whole || self.mends.len() >= MENDS_MAX {
+            if self.outage.is_some() || !is_whole || self.repairs.len() >= REPAIRS_MAX {
                 self.fail.send_replace(Condition::Failed(error.to_string()));
                 return Err(error);
             }
             tracing::error!(%error, "a checkpoint is damaged: all are made anew from memory");
-            self.mends.push(now);
+            self.repairs.push(now);
             self.begin_outage(Outage { not_before: now, needed: 0 });
             return Ok(());
         }
@@ -92,7 +92,7 @@ impl Checkpointer {
     /// Returns a result unchanged. If it is an error of the store, starts an outage first.
     pub(super) fn note_lost<T>(&mut self, done: io::Result<T>) -> io::Result<T> {
         if let Err(error) = &done
-            && can_be_survived(error)
+            && is_recoverable(error)
         {
             self.survive(io::Error::new(error.kind(), error.to_string()))?;
         }
@@ -123,7 +123,7 @@ impl Checkpointer {
     }
 
     /// Makes a new store if there is room, and ends the outage.
-    pub(super) async fn try_anew(&mut self) -> io::Result<()> {
+    pub(super) async fn try_rebuild(&mut self) -> io::Result<()> {
         // The new store gets the whole state, so single changes need not collect in memory.
         for attached in self.attached.values() {
             drop(attached.state.drain());
@@ -142,7 +142,7 @@ impl Checkpointer {
         {
             return Ok(());
         }
-        match self.make_anew().await {
+        match self.rebuild_store().await {
             Ok(()) => {
                 self.outage = None;
                 self.pulse.set_without_store(false);
@@ -156,7 +156,7 @@ impl Checkpointer {
         }
     }
 
-    async fn make_anew(&mut self) -> io::Result<()> {
+    async fn rebuild_store(&mut self) -> io::Result<()> {
         let store = self.store.clone();
         store.begin_anew().await?;
         store.write(CATALOG, vec![(IDENTITY_KEY.to_vec(), Some(identity(self.owner)))]).await?;
@@ -192,11 +192,11 @@ impl Checkpointer {
             }
             return Err(without_store());
         }
-        let deadline = Instant::now() + LOG_PATIENCE;
+        let deadline = Instant::now() + LOG_TIMEOUT;
         while whole.last.is_some_and(|last| attached.log.is_pending(last.index)) {
             if Instant::now() > deadline {
                 // The disk is slow as well as full, so the outage continues.
-                let reason = format!("the log of {group} has not reached the disk in {LOG_PATIENCE:?}");
+                let reason = format!("the log of {group} has not reached the disk in {LOG_TIMEOUT:?}");
                 return Err(io::Error::new(io::ErrorKind::StorageFull, reason));
             }
             tokio::time::sleep(Duration::from_millis(1)).await;

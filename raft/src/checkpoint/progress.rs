@@ -5,7 +5,7 @@ use std::time::Duration;
 use vestibule_sync::distribution::Distribution;
 
 #[derive(Debug, Default)]
-pub(crate) struct Pulse {
+pub(crate) struct CheckpointerProgress {
     steps: AtomicU64,
     /// How long requests waited before they were started.
     pub(crate) waits: Distribution,
@@ -16,7 +16,7 @@ pub(crate) struct Pulse {
     is_without_store: AtomicBool,
 }
 
-impl Pulse {
+impl CheckpointerProgress {
     /// Notes progress: a page was read or written, or a request is done.
     pub(super) fn note_step(&self) {
         self.steps.fetch_add(1, Ordering::Relaxed);

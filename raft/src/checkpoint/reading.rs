@@ -43,7 +43,7 @@ impl Reading {
 
     /// Waits until the node may send `bytes` more.
     pub(crate) async fn pace(&self, bytes: usize) {
-        self.checkpoints.pace.pass(bytes).await;
+        self.checkpoints.pace.acquire(bytes).await;
     }
 
     /// The next rows; empty at the end. `InvalidData` means that the checkpoint is damaged: a row is wrong or, which
@@ -51,7 +51,7 @@ impl Reading {
     pub async fn next_page(&mut self) -> io::Result<Vec<Row>> {
         let (group, cursor) = (self.group, self.cursor.clone());
         let (rows, cursor) =
-            self.checkpoints.ask_with_store(move |checkpointer| checkpointer.read_page(group, cursor).boxed()).await?;
+            self.checkpoints.run_store_job(move |checkpointer| checkpointer.read_page(group, cursor).boxed()).await?;
         self.cursor = cursor;
         Ok(rows)
     }

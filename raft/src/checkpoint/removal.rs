@@ -8,7 +8,7 @@ use std::io;
 /// Deletes the data of a group whose replica has stopped after applying `applied`. If this is interrupted at any point,
 /// the remaining checkpoint still reaches the start of the log. Returns `false`, and changes nothing, if the last
 /// checkpoint cannot be written now.
-pub(crate) async fn forget_data(
+pub(crate) async fn delete_group_data(
     log: &WalGroup,
     checkpoints: &Checkpoints,
     applied: Option<LogPosition>,

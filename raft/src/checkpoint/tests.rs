@@ -157,7 +157,7 @@ impl World {
     /// Waits until an outage has started, or has ended.
     async fn until_out(&self, is_out: bool) {
         let turned = async {
-            while self.checkpoints.pulse().is_without_store() != is_out {
+            while self.checkpoints.progress().is_without_store() != is_out {
                 tokio::time::sleep(INTERVAL).await;
             }
         };
@@ -317,7 +317,7 @@ async fn a_snapshot_without_rows_arrives() {
 async fn an_interrupted_removal_leaves_no_gap() {
     let world = World::with_twenty_entries().await;
     world.store.keeps.store(true, Ordering::Relaxed);
-    let broken_off = forget_data(&world.log, &world.checkpoints, Some(position(19))).await;
+    let broken_off = delete_group_data(&world.log, &world.checkpoints, Some(position(19))).await;
     assert!(broken_off.is_err(), "the checkpoint could not be cleared");
     assert_eq!(world.log.purged(), Some(position(19)));
 
@@ -346,7 +346,7 @@ async fn the_first_error_of_the_store_is_final_for_all_groups() {
 async fn a_replica_is_not_removed_while_its_checkpoint_cannot_be_written() {
     let world = World::with_twenty_entries().await;
     world.store.is_full.store(true, Ordering::Relaxed);
-    let is_forgotten = forget_data(&world.log, &world.checkpoints, Some(position(19))).await;
+    let is_forgotten = delete_group_data(&world.log, &world.checkpoints, Some(position(19))).await;
     assert!(!is_forgotten.expect("a full disk is no error"));
     assert_eq!((world.log.purged(), world.log.len()), (None, 20), "the log has what the checkpoint has not");
 }
@@ -376,7 +376,7 @@ async fn a_row_that_is_found_damaged_is_made_good_from_memory() {
     }
     let error = reading.next_page().await.expect_err("a row is damaged");
     assert!(crate::seams::is_damage(&error), "{error}");
-    assert!(world.checkpoints.pulse().is_without_store(), "operators are told");
+    assert!(world.checkpoints.progress().is_without_store(), "operators are told");
     world.until_out(false).await;
     let mut reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
     assert!(!reading.next_page().await.expect("it is good").is_empty());
@@ -428,7 +428,7 @@ async fn nothing_is_made_anew_before_memory_has_every_group() {
     full.until_out(true).await;
     full.store.is_full.store(false, Ordering::Relaxed);
     tokio::time::sleep(Duration::from_secs(60)).await;
-    assert!(full.checkpoints.pulse().is_without_store());
+    assert!(full.checkpoints.progress().is_without_store());
     full.checkpoints.note_all_attached();
     full.until_out(false).await;
 }
@@ -452,7 +452,7 @@ async fn damage_that_comes_again_and_again_ends_the_node() {
 async fn a_replica_is_removed_even_while_its_checkpoint_is_read() {
     let world = World::with_twenty_entries().await;
     let mut reading = world.checkpoints.begin_read(GROUP).await.expect("it can be read");
-    let is_forgotten = forget_data(&world.log, &world.checkpoints, Some(position(19))).await;
+    let is_forgotten = delete_group_data(&world.log, &world.checkpoints, Some(position(19))).await;
     assert!(is_forgotten.expect("the disk is good"));
     assert_eq!((world.log.purged(), world.log.len()), (Some(position(19)), 0));
     assert!(reading.next_page().await.is_err(), "the reader is told");

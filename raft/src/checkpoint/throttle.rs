@@ -9,25 +9,25 @@ use tokio::time::Instant;
 const DEFAULT: u64 = 64 << 20;
 
 #[derive(Debug)]
-pub(super) struct Pace {
+pub(super) struct Throttle {
     bytes_per_second: AtomicU64,
     /// When everything that was allowed so far will have been sent.
     free_at: Mutex<Option<Instant>>,
 }
 
-impl Default for Pace {
+impl Default for Throttle {
     fn default() -> Self {
         Self { bytes_per_second: AtomicU64::new(DEFAULT), free_at: Mutex::default() }
     }
 }
 
-impl Pace {
+impl Throttle {
     pub(super) fn set(&self, bytes_per_second: u64) {
         self.bytes_per_second.store(bytes_per_second.max(1), Ordering::Relaxed);
     }
 
     /// Waits until everything that was allowed before has been sent. Then allows `bytes` more.
-    pub(super) async fn pass(&self, bytes: usize) {
+    pub(super) async fn acquire(&self, bytes: usize) {
         let rate = self.bytes_per_second.load(Ordering::Relaxed);
         let takes = Duration::from_secs_f64(bytes as f64 / rate as f64);
         let start = {
@@ -46,12 +46,12 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn all_senders_together_keep_the_pace() {
-        let pace = Pace::default();
+        let pace = Throttle::default();
         pace.set(1_000);
         let begun = Instant::now();
         let sender = async || {
             for _ in 0..10 {
-                pace.pass(500).await;
+                pace.acquire(500).await;
             }
         };
         tokio::join!(sender(), sender());

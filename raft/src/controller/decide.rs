@@ -8,7 +8,7 @@
 //! At most [`MOVES_MAX`] groups change their members at a time, one step each. Around the opening of a sale they wait.
 
 use super::leaders::next_transfer;
-use super::view::{Led, SeenGroup, View};
+use super::view::{LeaderView, SeenGroup, View};
 use crate::types::NodeId;
 use std::collections::BTreeSet;
 use vestibule_cluster::placement::{self, Voters};
@@ -85,7 +85,7 @@ pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
         if moving < MOVES_MAX || *id == GroupId::DIRECTORY {
             match next_move(view, *id, group, led) {
                 Next::Settled => {}
-                Next::Step(step) if disturbs_opening(view, *id, group, led, &step) => {
+                Next::Step(step) if is_frozen(view, *id, group, led, &step) => {
                     is_held_back = true;
                     continue;
                 }
@@ -100,7 +100,7 @@ pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
                     continue;
                 }
                 // It does not count as moving, so that other groups can move meanwhile.
-                Next::Stands(reason) => {
+                Next::Blocked(reason) => {
                     decision.obstacles.push(reason);
                     continue;
                 }
@@ -112,7 +112,7 @@ pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
     if decision.steps.iter().all(|step| matches!(step, Step::Drop { .. })) {
         decision.steps.extend(next_transfer(view).map(|(group, leader, to)| Step::Transfer { group, leader, to }));
     }
-    if let Some((group, left)) = view.calm.filter(|_| is_held_back) {
+    if let Some((group, left)) = view.freeze.filter(|_| is_held_back) {
         let minutes = left.as_secs() / 60 + 1;
         decision
             .obstacles
@@ -156,7 +156,7 @@ fn place(view: &View, may_place: bool, decision: &mut Decision) {
         }
     }
     let mut moved = view.zones.repair(&wanted, &active, &open);
-    if moved.is_empty() && changes.is_empty() && view.calm.is_none() {
+    if moved.is_empty() && changes.is_empty() && view.freeze.is_none() {
         moved = view.zones.spread(&wanted, &open);
     }
     // A planned group is formed where it was placed first. Placed anew, it would wait for a node that may be lost for good.
@@ -213,10 +213,10 @@ enum Next {
     /// A change is in progress.
     Waits(String),
     /// No step can help now. Something else must change first.
-    Stands(String),
+    Blocked(String),
 }
 
-fn next_move(view: &View, id: GroupId, group: &SeenGroup, led: &Led) -> Next {
+fn next_move(view: &View, id: GroupId, group: &SeenGroup, led: &LeaderView) -> Next {
     let mut members: BTreeSet<NodeId> = group.wanted.clone();
     if id == GroupId::DIRECTORY {
         // Every node has a copy of the directory.
@@ -227,8 +227,8 @@ fn next_move(view: &View, id: GroupId, group: &SeenGroup, led: &Led) -> Next {
     let next = change_members(view, id, group, led, &members, missing.first().copied());
     match (&next, full.first()) {
         // Take all other steps first.
-        (Next::Settled | Next::Stands(_), Some(node)) => {
-            Next::Stands(format!("{id} waits for room on the disk of node {node}"))
+        (Next::Settled | Next::Blocked(_), Some(node)) => {
+            Next::Blocked(format!("{id} waits for room on the disk of node {node}"))
         }
         _ => next,
     }
@@ -239,7 +239,7 @@ fn change_members(
     view: &View,
     id: GroupId,
     group: &SeenGroup,
-    led: &Led,
+    led: &LeaderView,
     members: &BTreeSet<NodeId>,
     missing: Option<NodeId>,
 ) -> Next {
@@ -257,7 +257,7 @@ fn change_members(
     let can_vote = |node: &&NodeId| view.answers(**node) && group.hosts.get(node) == Some(&true);
     let set = |voters: BTreeSet<NodeId>| match voters.iter().filter(can_vote).count() {
         answering if answering > voters.len() / 2 => step(voters),
-        _ => Next::Stands(format!("{id} would have too few voters that answer")),
+        _ => Next::Blocked(format!("{id} would have too few voters that answer")),
     };
     if let Some(node) = missing.filter(|node| view.nodes.contains_key(node)) {
         return Next::Step(Step::AddLearner { group: id, leader, node, seen });
@@ -276,7 +276,7 @@ fn change_members(
     if !arriving.is_empty() && ready.is_none() {
         let reason = format!("{id} waits for {} to catch up", names(&arriving));
         let is_under_way = arriving.iter().any(|node| view.answers(*node) && led.learners.contains(node));
-        return if is_under_way { Next::Waits(reason) } else { Next::Stands(reason) };
+        return if is_under_way { Next::Waits(reason) } else { Next::Blocked(reason) };
     }
     let mut voters = led.voters.clone();
     if let Some(node) = ready {
@@ -289,7 +289,7 @@ fn change_members(
                 Some(heir) => Next::Step(Step::Transfer { group: id, leader, to: *heir }),
                 // The leader is the only voter that is wanted, so first add the new one.
                 None if ready.is_some() => set(voters),
-                None => Next::Stands(format!("{id} waits for a voter that can take over from node {leader}")),
+                None => Next::Blocked(format!("{id} waits for a voter that can take over from node {leader}")),
             };
         }
         voters.remove(node);
@@ -303,7 +303,7 @@ fn names(nodes: &[NodeId]) -> String {
 }
 
 /// Removes the replicas on nodes that are no longer members.
-fn remove_strays(view: &View, id: GroupId, group: &SeenGroup, led: &Led, decision: &mut Decision) {
+fn remove_strays(view: &View, id: GroupId, group: &SeenGroup, led: &LeaderView, decision: &mut Decision) {
     let is_settled = led.is_agreed && !led.is_joint && led.voters == group.wanted;
     if id == GroupId::DIRECTORY || !is_settled {
         return;
@@ -325,12 +325,12 @@ fn remove_strays(view: &View, id: GroupId, group: &SeenGroup, led: &Led, decisio
 }
 
 /// Whether a step has to wait because a sale opens about now. What keeps a group safe does not wait.
-fn disturbs_opening(view: &View, id: GroupId, group: &SeenGroup, led: &Led, step: &Step) -> bool {
-    let is_lost = |node: &NodeId| view.is_ailing(*node) || group.hosts.get(node) != Some(&true);
+fn is_frozen(view: &View, id: GroupId, group: &SeenGroup, led: &LeaderView, step: &Step) -> bool {
+    let is_lost = |node: &NodeId| view.is_unhealthy(*node) || group.hosts.get(node) != Some(&true);
     let is_needed = led.is_joint || led.voters.len() < group.wanted.len() || led.voters.iter().any(is_lost);
     // A node that joins or leaves takes or gives up its copy of the directory.
     let is_joining = id == GroupId::DIRECTORY && matches!(step, Step::AddLearner { .. } | Step::RemoveLearner { .. });
-    view.calm.is_some() && !is_needed && !is_joining
+    view.freeze.is_some() && !is_needed && !is_joining
 }
 
 /// Counts in the planned groups that are formed and follow the directory's rules, up to the first that is not.

@@ -21,12 +21,12 @@ enum Gain {
     /// The group's company costs so much less there.
     Cost(u64),
     /// The leader should not lead.
-    Relief(std::cmp::Reverse<Burden>),
+    Relief(std::cmp::Reverse<LeaderLoad>),
 }
 
 /// What a node leads.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Burden {
+pub(super) struct LeaderLoad {
     /// Of its busy groups, in microseconds a second.
     pub(super) cost: u64,
     pub(super) groups: usize,
@@ -34,13 +34,13 @@ pub(super) struct Burden {
 
 /// What a group costs or is expected to, if that makes it busy.
 pub(super) fn busy_cost(group: &SeenGroup) -> Option<u64> {
-    let cost = group.led.as_ref()?.cost.max(if group.is_kept { HOT } else { 0 });
+    let cost = group.led.as_ref()?.cost.max(if group.is_reserved { HOT } else { 0 });
     (cost >= BUSY).then_some(cost)
 }
 
 /// The burden of each node.
-pub(super) fn burdens(view: &View) -> BTreeMap<NodeId, Burden> {
-    let mut burdens: BTreeMap<NodeId, Burden> = view.nodes.keys().map(|node| (*node, Burden::default())).collect();
+pub(super) fn leader_loads(view: &View) -> BTreeMap<NodeId, LeaderLoad> {
+    let mut burdens: BTreeMap<NodeId, LeaderLoad> = view.nodes.keys().map(|node| (*node, LeaderLoad::default())).collect();
     for group in view.groups.values() {
         if let Some(burden) = group.led.as_ref().and_then(|led| burdens.get_mut(&led.leader)) {
             burden.cost += busy_cost(group).unwrap_or(0);
@@ -52,10 +52,10 @@ pub(super) fn burdens(view: &View) -> BTreeMap<NodeId, Burden> {
 
 /// The next transfer: which group, from which node to which.
 pub(super) fn next_transfer(view: &View) -> Option<(GroupId, NodeId, NodeId)> {
-    let burdens = &burdens(view);
+    let burdens = &leader_loads(view);
     let settled = view.groups.iter().filter_map(|(id, group)| {
         let led = group.led.as_ref()?;
-        let may_move = view.calm.is_none() || view.is_ailing(led.leader);
+        let may_move = view.freeze.is_none() || view.is_unhealthy(led.leader);
         (!led.is_joint && led.voters == group.wanted && may_move).then_some((*id, group, led))
     });
     let transfers = settled.flat_map(|(id, group, led)| {
@@ -74,7 +74,7 @@ pub(super) fn next_transfer(view: &View) -> Option<(GroupId, NodeId, NodeId)> {
 
 /// What is gained if a group goes from one node to another. Small gains are left alone: costs waver, and an operator's
 /// transfer should not be undone.
-fn gain(group: &SeenGroup, from: Burden, to: Burden) -> Option<Gain> {
+fn gain(group: &SeenGroup, from: LeaderLoad, to: LeaderLoad) -> Option<Gain> {
     match busy_cost(group) {
         Some(cost) => {
             (from.cost - cost).checked_sub(to.cost).filter(|gain| *gain >= BUSY.max(to.cost / 2)).map(Gain::Cost)

@@ -55,12 +55,12 @@ const FOLLOWER_PAUSE: Duration = Duration::from_secs(1);
 /// How long to wait for the next round if there was something to do, or something is in progress.
 const BUSY_INTERVAL: Duration = Duration::from_millis(50);
 /// How long the first placement waits for founding nodes that do not answer.
-const FIRST_PLACEMENT_PATIENCE: Duration = Duration::from_secs(10);
+const FIRST_PLACEMENT_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long the directory or a group may take to answer.
-const PATIENCE: Duration = Duration::from_secs(5);
+const TIMEOUT: Duration = Duration::from_secs(5);
 /// How long a group may take to create a showtime that is being finished. Short, because the controller does nothing
 /// else meanwhile, and a group without a majority may still have a leader. It tries again later.
-const FINISH_PATIENCE: Duration = Duration::from_millis(500);
+const FINISH_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The settings of a controller.
 pub(crate) struct Settings {
@@ -70,7 +70,7 @@ pub(crate) struct Settings {
     /// The number of shard groups of a new cluster.
     pub(crate) group_count: u32,
     /// How long a showtime may stay unfinished before the controller finishes it.
-    pub(crate) showtime_patience: Duration,
+    pub(crate) showtime_timeout: Duration,
     /// How long before and after an opening nothing moves.
     pub(crate) calm: Duration,
 }
@@ -162,19 +162,19 @@ impl Controller {
             return BUSY_INTERVAL;
         };
         let leading_since = *self.leading_since.get_or_insert_with(Instant::now);
-        let view = self.look(&directory).await;
+        let view = self.observe(&directory).await;
         if view.group_count == 0 {
             let command =
                 DirectoryCommand::SetGroups(SetGroups { expected_version: Some(0), count: self.settings.group_count });
-            self.tell_directory("set groups", command).await;
+            self.propose_to_directory("set groups", command).await;
             return BUSY_INTERVAL / 5;
         }
         let everyone_is_here = self.settings.founders.iter().all(|peer| view.nodes.contains_key(peer));
         let everyone_answers = self.settings.founders.iter().all(|peer| view.answers(*peer));
-        let may_place = everyone_answers || leading_since.elapsed() > FIRST_PLACEMENT_PATIENCE;
+        let may_place = everyone_answers || leading_since.elapsed() > FIRST_PLACEMENT_TIMEOUT;
         let Decision { steps, obstacles } = decide::decide(&view, may_place);
         // Around an opening the nodes have better things to do than to be asked all the time.
-        let is_idle = steps.is_empty() && (obstacles.is_empty() || view.calm.is_some());
+        let is_idle = steps.is_empty() && (obstacles.is_empty() || view.freeze.is_some());
         self.notes.send_if_modified(|ControllerNotes { obstacles: known, .. }| {
             let is_news = *known != obstacles;
             let new: Vec<&String> = obstacles.iter().filter(|obstacle| !known.contains(obstacle)).collect();
@@ -192,7 +192,7 @@ impl Controller {
         if is_idle && everyone_is_here && !tried { IDLE_INTERVAL } else { BUSY_INTERVAL }
     }
 
-    async fn look(&self, directory: &Group) -> View {
+    async fn observe(&self, directory: &Group) -> View {
         let desired = read_desired_placement(&directory.state);
         let directory_applied = directory.state.progress().next_index.saturating_sub(1);
         let plan = read_group_plan(&directory.state);
@@ -214,7 +214,7 @@ impl Controller {
             Step::Place { group, voters, expected } => {
                 let voters = voters.into_iter().map(NodeNumber).collect();
                 let ask = SetPlacement { group, voters, expected_version: Some(expected) };
-                return self.tell_directory("place a group", DirectoryCommand::SetPlacement(ask)).await;
+                return self.propose_to_directory("place a group", DirectoryCommand::SetPlacement(ask)).await;
             }
             Step::Remove { node, expected } => {
                 let ask = SetNodeState {
@@ -222,12 +222,12 @@ impl Controller {
                     state: NodeState::Removed,
                     expected_version: Some(expected),
                 };
-                return self.tell_directory("remove a node", DirectoryCommand::SetNodeState(ask)).await;
+                return self.propose_to_directory("remove a node", DirectoryCommand::SetNodeState(ask)).await;
             }
             Step::Raise { group, to } => return self.raise(group, to).await,
             Step::CountIn { from, to } => {
                 let ask = SetGroups { expected_version: Some(from.into()), count: to };
-                return self.tell_directory("count groups in", DirectoryCommand::SetGroups(ask)).await;
+                return self.propose_to_directory("count groups in", DirectoryCommand::SetGroups(ask)).await;
             }
             Step::Form { group, on, voters, placement } => {
                 let voters = voters.into_iter().map(|node| (node, address(node))).collect();
@@ -262,26 +262,26 @@ impl Controller {
     }
 
     async fn raise(&self, group: GroupId, to: Level) {
-        let command = RaiseLevel { to, history: self.draw_history(group) };
+        let command = RaiseLevel { to, history: self.new_history_id(group) };
         if group == GroupId::DIRECTORY {
-            return self.tell_directory("raise its level", DirectoryCommand::RaiseLevel(command)).await;
+            return self.propose_to_directory("raise its level", DirectoryCommand::RaiseLevel(command)).await;
         }
         let envelope = Envelope { request: None, command: ShardCommand::RaiseLevel(command) };
-        let told = (&*self.cluster as &dyn Cluster).propose::<Shard>(group, &envelope, FINISH_PATIENCE).await;
-        note_answer("raise the level of a group", told);
+        let told = (&*self.cluster as &dyn Cluster).propose::<Shard>(group, &envelope, FINISH_TIMEOUT).await;
+        log_failure("raise the level of a group", told);
     }
 
     /// An id that no other history has. It is made from the incarnation of this node's data, the time and the group.
-    fn draw_history(&self, group: GroupId) -> u64 {
+    fn new_history_id(&self, group: GroupId) -> u64 {
         let seed = (self.peers.roster().incarnation(), self.clock.now(), group);
         let hash: [u8; 32] = Sha256::digest(codec::encode(&seed)).into();
         u64::from_be_bytes(*hash.first_chunk().expect("8 is less than 32")).max(1)
     }
 
-    async fn tell_directory(&self, what: &str, command: DirectoryCommand) {
+    async fn propose_to_directory(&self, what: &str, command: DirectoryCommand) {
         let envelope = Envelope { request: None, command };
-        let told = (&*self.cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, PATIENCE).await;
-        note_answer(what, told);
+        let told = (&*self.cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
+        log_failure(what, told);
     }
 
     /// Finishes a showtime that was scheduled but not completed: the group creates it, then the directory activates it.
@@ -294,7 +294,7 @@ impl Controller {
         let now = Instant::now();
         self.unfinished.note(now, &records.iter().map(|record| record.showtime).collect());
         let is_led = |id: GroupId| view.groups.get(&id).is_some_and(|group| group.led.is_some());
-        let due = self.unfinished.due(now, self.settings.showtime_patience, |showtime| is_led(showtime.group()));
+        let due = self.unfinished.due(now, self.settings.showtime_timeout, |showtime| is_led(showtime.group()));
         let Some(record) = records.into_iter().find(|record| Some(record.showtime) == due) else { return false };
         let showtime = record.showtime;
         self.finish_showtime(directory, record).await;
@@ -310,7 +310,7 @@ impl Controller {
             return;
         };
         // It ends the sales that the showtime replaces, so that no seat is sold in both.
-        let inheritance = match inherit(&*self.cluster, showtime, FINISH_PATIENCE).await {
+        let inheritance = match inherit(&*self.cluster, showtime, FINISH_TIMEOUT).await {
             Ok(inheritance) => inheritance,
             Err(error) => return tracing::info!(%showtime, %error, "a showtime in the making has to wait"),
         };
@@ -324,7 +324,7 @@ impl Controller {
         };
         let envelope = Envelope { request: None, command: ShardCommand::CreateShowtime(create) };
         let propose =
-            async |envelope| (&*self.cluster as &dyn Cluster).propose::<Shard>(group, &envelope, FINISH_PATIENCE).await;
+            async |envelope| (&*self.cluster as &dyn Cluster).propose::<Shard>(group, &envelope, FINISH_TIMEOUT).await;
         let mut made = propose(envelope).await;
         if let Ok((reply, _)) = &mut made
             && inheritance.is_created(&reply.result)
@@ -349,7 +349,7 @@ impl Controller {
             Ok((Reply { result: Ok(_), .. }, _)) => {
                 tracing::warn!(%showtime, "a showtime was left half made; it is finished now");
                 let activate = ActivateShowtime { showtime, expected_version: None };
-                self.tell_directory("activate a showtime", DirectoryCommand::ActivateShowtime(activate)).await;
+                self.propose_to_directory("activate a showtime", DirectoryCommand::ActivateShowtime(activate)).await;
             }
             Ok((Reply { result: Err(refusal), .. }, _)) => {
                 tracing::error!(%showtime, %refusal, "a showtime in the making is refused by its group");
@@ -360,7 +360,7 @@ impl Controller {
 }
 
 /// Logs the failure of a command. If it is still needed, the next round tries it again.
-fn note_answer(what: &str, told: Result<(Reply, Position), ProposeError>) {
+fn log_failure(what: &str, told: Result<(Reply, Position), ProposeError>) {
     match told {
         Ok((Reply { result: Err(refusal), .. }, _)) => tracing::info!(what, %refusal, "the group refuses"),
         Ok(_) => {}

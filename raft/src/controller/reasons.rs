@@ -1,7 +1,7 @@
 //! Says for operators why a step moves something.
 
 use super::decide::Step;
-use super::leaders::{burdens, busy_cost};
+use super::leaders::{leader_loads, busy_cost};
 use super::view::View;
 use crate::types::NodeId;
 use std::collections::BTreeSet;
@@ -30,12 +30,12 @@ fn of_node(view: &View, id: NodeId) -> Option<String> {
 }
 
 fn of_transfer(view: &View, id: GroupId, from: NodeId, to: NodeId) -> Option<String> {
-    let (group, burdens) = (view.groups.get(&id)?, burdens(view));
+    let (group, burdens) = (view.groups.get(&id)?, leader_loads(view));
     let (had, has) = (burdens.get(&from)?, burdens.get(&to)?);
     let leads_kept =
-        || view.groups.values().any(|it| it.is_kept && it.led.as_ref().is_some_and(|led| led.leader == from));
+        || view.groups.values().any(|it| it.is_reserved && it.led.as_ref().is_some_and(|led| led.leader == from));
     Some(of_node(view, from).unwrap_or_else(|| match busy_cost(group) {
-        _ if view.is_ailing(from) => format!("node {from} has trouble with its disk, its clock or its certificate"),
+        _ if view.is_unhealthy(from) => format!("node {from} has trouble with its disk, its clock or its certificate"),
         _ if !group.wanted.contains(&from) => format!("node {from} leaves the group"),
         Some(_) if leads_kept() => {
             format!("node {from} leads a group that is kept for a hot sale, and one more that is busy or kept")

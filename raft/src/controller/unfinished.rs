@@ -24,10 +24,10 @@ impl Unfinished {
     pub(super) fn due(
         &self,
         now: Instant,
-        patience: Duration,
+        timeout: Duration,
         can_be: impl Fn(ShowtimeId) -> bool,
     ) -> Option<ShowtimeId> {
-        let due = self.since.iter().filter(|(id, since)| now.duration_since(**since) >= patience && can_be(**id));
+        let due = self.since.iter().filter(|(id, since)| now.duration_since(**since) >= timeout && can_be(**id));
         due.min_by_key(|(id, since)| (**since, **id)).map(|(id, _)| *id)
     }
 
@@ -52,26 +52,26 @@ mod tests {
 
     #[test]
     fn showtimes_take_turns_and_those_of_a_group_without_a_leader_none() {
-        let patience = Duration::from_secs(10);
+        let timeout = Duration::from_secs(10);
         let begun = Instant::now();
         let at = |seconds| begun + Duration::from_secs(seconds);
         let [a, b, c] = [(1, 1), (1, 2), (2, 3)].map(|(group, counter)| ShowtimeId::new(GroupId(group), counter));
         let mut unfinished = Unfinished::default();
         unfinished.note(begun, &BTreeSet::from([a, b]));
         unfinished.note(at(3), &BTreeSet::from([a, b, c]));
-        assert_eq!(unfinished.due(at(9), patience, |_| true), None, "a gateway may still be completing them");
-        assert_eq!(unfinished.due(at(10), patience, |_| true), Some(a));
+        assert_eq!(unfinished.due(at(9), timeout, |_| true), None, "a gateway may still be completing them");
+        assert_eq!(unfinished.due(at(10), timeout, |_| true), Some(a));
         // An attempt may take long. After it the others come first.
         unfinished.tried(at(15), a);
-        assert_eq!(unfinished.due(at(15), patience, |_| true), Some(b));
+        assert_eq!(unfinished.due(at(15), timeout, |_| true), Some(b));
         unfinished.tried(at(20), b);
-        assert_eq!(unfinished.due(at(20), patience, |_| true), Some(c));
+        assert_eq!(unfinished.due(at(20), timeout, |_| true), Some(c));
         unfinished.tried(at(25), c);
-        assert_eq!(unfinished.due(at(24), patience, |_| true), None);
+        assert_eq!(unfinished.due(at(24), timeout, |_| true), None);
         unfinished.tried(at(30), a);
-        assert_eq!(unfinished.due(at(40), patience, |_| true), Some(b));
-        assert_eq!(unfinished.due(at(40), patience, |showtime| showtime.group() == GroupId(2)), Some(c));
+        assert_eq!(unfinished.due(at(40), timeout, |_| true), Some(b));
+        assert_eq!(unfinished.due(at(40), timeout, |showtime| showtime.group() == GroupId(2)), Some(c));
         unfinished.note(at(40), &BTreeSet::from([b]));
-        assert_eq!(unfinished.due(at(40), patience, |_| true), Some(b));
+        assert_eq!(unfinished.due(at(40), timeout, |_| true), Some(b));
     }
 }

@@ -30,7 +30,7 @@ pub(crate) struct SeenNode {
 
 /// A group's membership, as its leader reports it.
 #[derive(Debug, Clone)]
-pub(crate) struct Led {
+pub(crate) struct LeaderView {
     pub(crate) leader: NodeId,
     pub(crate) term: u64,
     pub(crate) voters: BTreeSet<NodeId>,
@@ -65,7 +65,7 @@ fn slow_nodes(reports: &BTreeMap<NodeId, v1::StatusResponse>) -> BTreeSet<NodeId
     reports.iter().filter(|(_, report)| report.log_sync_micros > limit).map(|(node, _)| *node).collect()
 }
 
-impl Led {
+impl LeaderView {
     /// Whether a member is close behind the leader.
     pub(crate) fn has_caught_up(&self, node: NodeId) -> bool {
         node == self.leader
@@ -79,11 +79,11 @@ pub(crate) struct SeenGroup {
     pub(crate) wanted: BTreeSet<NodeId>,
     pub(crate) version: u64,
     /// `None` while it has no leader that answers.
-    pub(crate) led: Option<Led>,
+    pub(crate) led: Option<LeaderView>,
     /// The nodes with a replica, and whether the group is formed there.
     pub(crate) hosts: BTreeMap<NodeId, bool>,
     /// Whether it is kept for a hot sale.
-    pub(crate) is_kept: bool,
+    pub(crate) is_reserved: bool,
 }
 
 /// Everything that the controller bases its decisions on.
@@ -95,7 +95,7 @@ pub(crate) struct View {
     pub(crate) group_count: u32,
     pub(crate) zones: Zones,
     /// The group of a sale that opens about now, and for how much longer nothing moves because of it.
-    pub(crate) calm: Option<(GroupId, Duration)>,
+    pub(crate) freeze: Option<(GroupId, Duration)>,
     /// The last entry of the directory that this node has applied.
     pub(crate) directory_applied: u64,
 }
@@ -127,7 +127,7 @@ impl View {
         let nodes = desired.nodes.into_iter().map(seen_node).collect();
         let seen_group = |id| {
             let is_kept = plan.kept.get(&id).is_some_and(|kept| kept.until > now);
-            (id, SeenGroup { is_kept, ..SeenGroup::default() })
+            (id, SeenGroup { is_reserved: is_kept, ..SeenGroup::default() })
         };
         let mut groups: BTreeMap<GroupId, SeenGroup> = (0..=plan.planned).map(GroupId).map(seen_group).collect();
         for (id, placement) in desired.placements {
@@ -160,7 +160,7 @@ impl View {
         };
         let calm = groups.iter().filter_map(calm_left).max_by_key(|(_, left)| *left);
         let (group_count, zones) = (plan.count, Zones::of(reports.values()));
-        Self { nodes, groups, group_count, zones, calm, directory_applied }
+        Self { nodes, groups, group_count, zones, freeze: calm, directory_applied }
     }
 
     /// Whether a group gets no showtimes yet.
@@ -169,7 +169,7 @@ impl View {
     }
 
     /// Whether a node is lost, or cannot do its work.
-    pub(crate) fn is_ailing(&self, node: NodeId) -> bool {
+    pub(crate) fn is_unhealthy(&self, node: NodeId) -> bool {
         !self.nodes.get(&node).is_some_and(|node| node.answers && node.is_fit)
     }
 
@@ -224,9 +224,9 @@ fn directory_of(report: &v1::StatusResponse) -> Option<u64> {
     status.map(|status| status.applied_index)
 }
 
-fn led(leader: NodeId, status: &v1::GroupStatus) -> Option<Led> {
+fn led(leader: NodeId, status: &v1::GroupStatus) -> Option<LeaderView> {
     let matched = status.followers.iter().map(|follower| (follower.node, follower.matched_index)).collect();
-    Some(Led {
+    Some(LeaderView {
         leader,
         term: status.term,
         voters: status.voters.iter().copied().collect(),
@@ -278,7 +278,7 @@ mod tests {
             let reports = [(1, v1::StatusResponse { node: 1, groups, ..Default::default() })].into();
             let time = (Timestamp(minute * 60_000), Duration::from_secs(300));
             let view = View::new(DesiredPlacement::default(), &reports, &GroupPlan::default(), 0, time);
-            view.calm.map(|(_, left)| left.as_secs() / 60)
+            view.freeze.map(|(_, left)| left.as_secs() / 60)
         };
         assert_eq!([5, 6, 10, 14, 15].map(left), [None, Some(9), Some(5), Some(1), None]);
     }

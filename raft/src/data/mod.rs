@@ -41,7 +41,7 @@ const FORMAT: u32 = format_of_level(1);
 const FORMAT_MAX: u32 = format_of_level(LEVEL_MAX);
 /// How long sled may take to open good files. It calls `sync`, which waits for everything that this machine has to
 /// write to its disks.
-pub(crate) const SLED_PATIENCE: Duration = Duration::from_secs(3_600);
+pub(crate) const SLED_TIMEOUT: Duration = Duration::from_secs(3_600);
 /// The most damaged checkpoint stores that are kept. Each is as large as the node's state was.
 const ASIDE_MAX: usize = 3;
 /// The name of their directories, before the number.
@@ -119,7 +119,7 @@ impl DataDir {
         let io = |path: PathBuf| move |source| DataDirError::Io { path, source };
         create_directory_durably(path).map_err(io(path.into()))?;
         let lock = lock(path)?;
-        close_to_others(path);
+        restrict_permissions(path);
         let identity_path = path.join("identity");
         let wal_path = path.join("wal");
         let incarnation = match std::fs::read_to_string(&identity_path) {
@@ -172,7 +172,7 @@ impl DataDir {
 
     /// The store for checkpoints.
     pub fn checkpoint_store(&self) -> Result<Arc<dyn CheckpointStore>, SledOpenError> {
-        let store = SledStore::open(&self.checkpoint_path(), SLED_PATIENCE)?;
+        let store = SledStore::open(&self.checkpoint_path(), SLED_TIMEOUT)?;
         let path = self.path.clone();
         let store = store.with_shut_out(Box::new(move |level| shut_out_below(&path, level)));
         // sled syncs its files, but not the entry of the directory that it made for them.
@@ -239,7 +239,7 @@ impl Aside {
 
 /// Removes other users' access. The log and the checkpoints contain the keys that sign tokens. Older programs left both
 /// readable for all users, and the directory may have been made by hand.
-fn close_to_others(path: &Path) {
+fn restrict_permissions(path: &Path) {
     match make_private(path) {
         // An empty directory had nothing to protect yet.
         Ok(was_open) if !was_open || !path.join("identity").exists() => {}

@@ -4,9 +4,9 @@
 //! writes to it. Damage is recognised from the content, never from the time that reading takes.
 
 use crate::checkpoint;
-use crate::data::{self, SLED_PATIENCE};
+use crate::data::{self, SLED_TIMEOUT};
 pub use crate::findings::{Finding, Report};
-use crate::seams::sled_store::{SledStore, standing};
+use crate::seams::sled_store::{SledStore, current_path};
 use crate::seams::{CheckpointStore, StoredChanges, StoredRows};
 use crate::wal;
 use futures::future::BoxFuture;
@@ -42,17 +42,17 @@ pub enum VerifyError {
 
 /// Checks the data directory at `path`. `scratch` is an empty directory for a copy of the checkpoints. Gives up if no
 /// progress is made with them for `patience`. Blocks.
-pub fn verify(path: &Path, scratch: &Path, patience: Duration) -> Result<Report, VerifyError> {
+pub fn verify(path: &Path, scratch: &Path, timeout: Duration) -> Result<Report, VerifyError> {
     let io = |path: &Path| {
         let path = path.to_path_buf();
         move |source| VerifyError::Io { path, source }
     };
     let (wal_path, checkpoint_path) = (path.join("wal"), path.join("checkpoint"));
-    if !path.join("identity").exists() && !wal_path.exists() && !standing(&checkpoint_path).exists() {
+    if !path.join("identity").exists() && !wal_path.exists() && !current_path(&checkpoint_path).exists() {
         return Err(VerifyError::NoData(path.into()));
     }
     let _lock = lock(path)?;
-    let checkpoint_path = standing(&checkpoint_path);
+    let checkpoint_path = current_path(&checkpoint_path);
     let mut report = Report::default();
     let owner = match data::read_identity(path) {
         Ok(owner) => Some(owner),
@@ -69,7 +69,7 @@ pub fn verify(path: &Path, scratch: &Path, patience: Duration) -> Result<Report,
     };
     if checkpoint_path.try_exists().map_err(io(&checkpoint_path))? {
         copy_files(&checkpoint_path, scratch).map_err(io(&checkpoint_path))?;
-        report = verify_checkpoints(scratch, owner, patience, report)?;
+        report = verify_checkpoints(scratch, owner, timeout, report)?;
     } else if !report.purged.is_empty() {
         report.add(Finding::damage(
             "checkpoint",
@@ -164,7 +164,7 @@ pub(super) fn copy_files(from: &Path, to: &Path) -> io::Result<()> {
 }
 
 /// What the reading thread reports to the waiting one.
-enum Told {
+enum ReaderMessage {
     /// It has read another part.
     Progress,
     Done(Report),
@@ -173,13 +173,13 @@ enum Told {
 /// A store that reports every read.
 struct Watched {
     store: SledStore,
-    tell: Sender<Told>,
+    tell: Sender<ReaderMessage>,
 }
 
 impl Watched {
     fn note<T>(&self, read: io::Result<T>) -> io::Result<T> {
         // After the timeout nobody receives this.
-        let _ = self.tell.send(Told::Progress);
+        let _ = self.tell.send(ReaderMessage::Progress);
         read
     }
 }
@@ -233,10 +233,10 @@ impl CheckpointStore for Watched {
 fn verify_checkpoints(
     copy: &Path,
     owner: Option<wal::Owner>,
-    patience: Duration,
+    timeout: Duration,
     mut report: Report,
 ) -> Result<Report, VerifyError> {
-    let store = match SledStore::open(copy, SLED_PATIENCE) {
+    let store = match SledStore::open(copy, SLED_TIMEOUT) {
         Ok(store) => store,
         Err(error) if error.is_damage() => {
             report.add(Finding::damage("checkpoint", error.to_string()));
@@ -244,7 +244,7 @@ fn verify_checkpoints(
         }
         Err(error) => return Err(VerifyError::Unread(error.to_string())),
     };
-    read_watched(patience, report, move |report, tell| {
+    read_watched(timeout, report, move |report, tell| {
         let store = Watched { store, tell };
         let names = store.store.namespaces();
         futures::FutureExt::now_or_never(checkpoint::verify(&store, &names, owner, report))
@@ -255,9 +255,9 @@ fn verify_checkpoints(
 
 /// Runs `read` on a separate thread, because sled may panic on a damaged database. Gives up when it reports nothing for
 /// `patience`.
-fn read_watched<F>(patience: Duration, report: Report, read: F) -> Result<Report, VerifyError>
+fn read_watched<F>(timeout: Duration, report: Report, read: F) -> Result<Report, VerifyError>
 where
-    F: FnOnce(&mut Report, Sender<Told>) -> Result<(), String> + Send + 'static,
+    F: FnOnce(&mut Report, Sender<ReaderMessage>) -> Result<(), String> + Send + 'static,
 {
     let (tell, told) = std::sync::mpsc::channel();
     let so_far = report.clone();
@@ -266,7 +266,7 @@ where
         if let Err(reason) = read(&mut report, tell.clone()) {
             report.add(Finding::damage("checkpoint", reason));
         }
-        let _ = tell.send(Told::Done(report));
+        let _ = tell.send(ReaderMessage::Done(report));
     };
     let failed = |reason: String| {
         let mut report = so_far.clone();
@@ -276,12 +276,12 @@ where
     let spawned = std::thread::Builder::new().name("verify-checkpoints".to_owned()).spawn(work);
     spawned.map_err(|error| VerifyError::Unread(error.to_string()))?;
     loop {
-        match told.recv_timeout(patience) {
-            Ok(Told::Progress) => {}
-            Ok(Told::Done(report)) => return Ok(report),
+        match told.recv_timeout(timeout) {
+            Ok(ReaderMessage::Progress) => {}
+            Ok(ReaderMessage::Done(report)) => return Ok(report),
             Err(RecvTimeoutError::Disconnected) => return Ok(failed("sled panicked while it was read".to_owned())),
             Err(RecvTimeoutError::Timeout) => {
-                return Err(VerifyError::Unread(format!("reading them made no progress for {patience:?}")));
+                return Err(VerifyError::Unread(format!("reading them made no progress for {timeout:?}")));
             }
         }
     }
@@ -320,24 +320,24 @@ mod tests {
 
     #[test]
     fn checkpoints_may_take_as_long_as_they_need_while_they_are_read() {
-        const PATIENCE: Duration = Duration::from_secs(1);
-        let slow = read_watched(PATIENCE, Report::default(), |report, tell| {
+        const TIMEOUT: Duration = Duration::from_secs(1);
+        let slow = read_watched(TIMEOUT, Report::default(), |report, tell| {
             for _ in 0..15 {
-                std::thread::sleep(PATIENCE / 10);
-                tell.send(Told::Progress).map_err(|error| error.to_string())?;
+                std::thread::sleep(TIMEOUT / 10);
+                tell.send(ReaderMessage::Progress).map_err(|error| error.to_string())?;
             }
             report.rows = 15;
             Ok(())
         })
         .expect("it gets on");
         assert!(slow.is_clean() && slow.rows == 15, "{slow:?}");
-        let hung = read_watched(PATIENCE / 10, Report::default(), |_, _tell| {
-            std::thread::sleep(PATIENCE);
+        let hung = read_watched(TIMEOUT / 10, Report::default(), |_, _tell| {
+            std::thread::sleep(TIMEOUT);
             Ok(())
         });
         assert!(matches!(&hung, Err(VerifyError::Unread(reason)) if reason.contains("made no progress")), "{hung:?}");
         let broken =
-            read_watched(PATIENCE * 600, Report::default(), |_, _tell| panic!("planted")).expect("it is judged");
+            read_watched(TIMEOUT * 600, Report::default(), |_, _tell| panic!("planted")).expect("it is judged");
         assert!(broken.findings.iter().any(|found| found.reason.contains("panicked")), "{broken:?}");
     }
 

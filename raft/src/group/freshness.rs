@@ -6,13 +6,13 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// When the group's leader was last heard from.
-pub(super) struct Heard {
+pub(super) struct LeaderContact {
     begun: Instant,
     /// Milliseconds since `begun`; [`Heard::NEVER`] before the first time.
     millis: AtomicU64,
 }
 
-impl Heard {
+impl LeaderContact {
     const NEVER: u64 = u64::MAX;
 
     pub(super) fn new() -> Self {
@@ -66,7 +66,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_leader_that_never_called_does_not_count_as_recent() {
-        let (heard, span) = (Heard::new(), Duration::from_secs(1));
+        let (heard, span) = (LeaderContact::new(), Duration::from_secs(1));
         assert!(!heard.is_within(span));
         heard.note();
         assert!(heard.is_within(span));

@@ -11,7 +11,7 @@ pub mod state_machine;
 use crate::config::{Bounds, Timing};
 pub(crate) use proposer::Unproposed;
 
-use crate::group::quiescence::{Quiescence, Sight};
+use crate::group::quiescence::{Quiescence, RaftView};
 use crate::group::state_machine::MachineStore;
 use crate::instruments::Instruments;
 use crate::peers::clock_watch::ClockWatch;
@@ -22,11 +22,11 @@ use crate::stop::{self, Stop};
 use crate::types::{NodeId, TypeConfig};
 use crate::wal::WalGroup;
 use bytes::Bytes;
-use freshness::{CaughtUp, Heard};
+use freshness::{CaughtUp, LeaderContact};
 use openraft::async_runtime::WatchReceiver;
 use openraft::raft::AppendEntriesRequest;
 use openraft::{Instant as _, Raft, ReadPolicy, ServerState};
-use proposer::{Crowds, Proposal, Proposed, Stamps, propose, tick};
+use proposer::{BusyGroups, Proposal, Proposed, ProposerContext, propose, tick};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, RwLock};
@@ -39,7 +39,7 @@ use vestibule_proto::v1;
 use vestibule_sync::proposal_queue::{Asker, ProposalQueue};
 
 /// How long confirming the current leader may take when another node asks for a vote.
-const LEASE_PATIENCE: Duration = Duration::from_millis(50);
+const LEASE_TIMEOUT: Duration = Duration::from_millis(50);
 
 /// What the groups of a node share.
 #[derive(Clone)]
@@ -52,7 +52,7 @@ pub(crate) struct Shared {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) clock_watch: Arc<ClockWatch>,
     pub(crate) instruments: Arc<Instruments>,
-    pub(crate) crowds: Crowds,
+    pub(crate) crowds: BusyGroups,
 }
 
 /// A group with a replica on this node.
@@ -66,7 +66,7 @@ pub(crate) struct Group {
     proposals: Arc<ProposalQueue<Proposal>>,
     pub(crate) quiescence: Quiescence,
     is_timer_running: AtomicBool,
-    heard: Heard,
+    heard: LeaderContact,
     caught_up: Mutex<CaughtUp>,
     /// How many attempts of this node to form the group have started and were not refused.
     forming: AtomicUsize,
@@ -116,7 +116,7 @@ impl Group {
         let proposals = Arc::new(ProposalQueue::new(shared.proposals));
         let queue = proposals.clone();
         let (node, roster) = (shared.node, shared.roster.clone());
-        let (quiescence, heard, removed) = (Quiescence::new(shared.timing), Heard::new(), stop::switch());
+        let (quiescence, heard, removed) = (Quiescence::new(shared.timing), LeaderContact::new(), stop::switch());
         let forming = AtomicUsize::new(0);
         let caught_up = Mutex::default();
         let group = Arc::new(Self {
@@ -135,7 +135,7 @@ impl Group {
             removed,
         });
         let weak = Arc::downgrade(&group);
-        let stamps = Stamps {
+        let stamps = ProposerContext {
             clock: shared.clock.clone(),
             clock_watch: shared.clock_watch.clone(),
             instruments: shared.instruments.clone(),
@@ -240,7 +240,7 @@ impl Group {
     }
 
     /// Why this replica may lack entries that were committed more than `span` ago, if it may.
-    pub(crate) fn lateness(&self, span: Duration) -> Option<String> {
+    pub(crate) fn staleness(&self, span: Duration) -> Option<String> {
         if self.is_current(span) {
             return None;
         }
@@ -280,14 +280,14 @@ impl Group {
         self.raft.metrics().borrow_watched().current_leader == Some(self.node)
     }
 
-    fn sight(&self) -> Sight {
+    fn raft_state(&self) -> RaftView {
         let metrics = self.raft.metrics();
         let metrics = metrics.borrow_watched();
         let is_voter = || {
             let configs = metrics.membership_config.membership().get_joint_config();
             configs.iter().any(|voters| voters.contains(&self.node))
         };
-        Sight {
+        RaftView {
             vote: metrics.vote,
             term: metrics.current_term,
             leads: metrics.state == ServerState::Leader && is_voter(),
@@ -310,7 +310,7 @@ impl Group {
     /// The heartbeat for this group and the members to send it to, if this node leads the group and it is quiet. Notes
     /// that they are asked.
     pub(crate) fn heartbeat(&self, now: Instant) -> Option<(v1::Beat, BTreeSet<NodeId>)> {
-        let sight = self.sight();
+        let sight = self.raft_state();
         let last_index = self.quiescence.heartbeat(now, &sight)?;
         let metrics = self.raft.metrics();
         let metrics = metrics.borrow_watched();
@@ -323,7 +323,7 @@ impl Group {
     /// Handles the heartbeat of node `from`, which leads the group in `term` with a log that ends at `last_index`.
     /// Returns whether this node agrees.
     pub(crate) fn receive_heartbeat(&self, now: Instant, from: NodeId, term: u64, last_index: u64) -> bool {
-        let agrees = self.quiescence.receive(now, from, term, last_index, &self.sight());
+        let agrees = self.quiescence.receive(now, from, term, last_index, &self.raft_state());
         if agrees {
             self.note_heard(Some(last_index));
         }
@@ -332,7 +332,7 @@ impl Group {
 
     /// Whether the group is quiescent on this node.
     pub(crate) fn is_quiescent(&self, now: Instant) -> bool {
-        self.quiescence.may_stop_clock(now, &self.sight(), || self.rank())
+        self.quiescence.may_stop_clock(now, &self.raft_state(), || self.rank())
     }
 
     /// Stops the group's own timer while the group is quiescent, and starts it again after that.
@@ -347,7 +347,7 @@ impl Group {
     /// Tells openraft that there is a leader, which it did not hear while the group was quiescent. Call this before
     /// openraft decides about another node's vote.
     pub(crate) async fn renew_lease(&self) {
-        let sight = self.sight();
+        let sight = self.raft_state();
         if self.quiescence.recently_heard(Instant::now(), &sight) {
             let heartbeat = AppendEntriesRequest {
                 vote: sight.vote,
@@ -356,9 +356,9 @@ impl Group {
                 leader_commit: None,
             };
             // If this fails, the vote may be granted, which is safe.
-            let _ = tokio::time::timeout(LEASE_PATIENCE, self.raft.append_entries(heartbeat)).await;
+            let _ = tokio::time::timeout(LEASE_TIMEOUT, self.raft.append_entries(heartbeat)).await;
         } else if self.quiescence.agreed_ago(Instant::now()).is_some() {
-            let _ = tokio::time::timeout(LEASE_PATIENCE, self.raft.ensure_linearizable(ReadPolicy::ReadIndex)).await;
+            let _ = tokio::time::timeout(LEASE_TIMEOUT, self.raft.ensure_linearizable(ReadPolicy::ReadIndex)).await;
         }
     }
 }

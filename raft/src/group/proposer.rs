@@ -21,18 +21,18 @@ use vestibule_engine::Reply;
 use vestibule_sync::proposal_queue::{ProposalQueue, Waiting};
 
 /// How long an entry may take to be applied. A leader that has lost its majority must not block its proposer for ever.
-const WRITE_PATIENCE: Duration = Duration::from_secs(30);
+const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
 /// How long to wait for a tick to be applied before the next is proposed.
-const TICK_PATIENCE: Duration = Duration::from_secs(5);
+const TICK_TIMEOUT: Duration = Duration::from_secs(5);
 /// How many entries of a group may be under way at once. More would make entries smaller, not faster.
 const IN_FLIGHT_MAX: usize = 2;
 /// From so many commands on, an entry is a crowd's.
-const CROWD_MIN: usize = 16;
+const BUSY_BATCH_MIN: usize = 16;
 /// The longest that a crowd waits for its entry before the next is proposed. One that takes longer is held up by something
 /// else than the processors.
-const CROWD_WAIT_MAX: Duration = Duration::from_millis(50);
+const BUSY_WAIT_MAX: Duration = Duration::from_millis(50);
 /// The longest that a crowd waits, so that those of other groups have their turn.
-const CROWD_PAUSE_MAX: Duration = Duration::from_millis(10);
+const BUSY_PAUSE_MAX: Duration = Duration::from_millis(10);
 /// The shortest time between two ticks.
 const TICK_INTERVAL_MIN: Duration = Duration::from_millis(5);
 /// How long to wait after a refused tick. The reason, such as a wrong clock, a full disk or a full queue, usually lasts
@@ -73,28 +73,28 @@ impl Waiting for Proposal {
 }
 
 /// The parts of the node that the proposer needs. Not the group, which would then never be dropped.
-pub(super) struct Stamps {
+pub(super) struct ProposerContext {
     pub(super) clock: Arc<dyn Clock>,
     pub(super) clock_watch: Arc<ClockWatch>,
     pub(super) instruments: Arc<Instruments>,
-    pub(super) crowds: Crowds,
+    pub(super) crowds: BusyGroups,
 }
 
 /// The groups of a node that are busy with a crowd. An entry costs as much as some fifty commands, so a crowd is served
 /// sooner by fewer and larger entries: one at a time, and on average one for the whole node.
 #[derive(Clone, Default)]
-pub(crate) struct Crowds(Arc<AtomicU32>);
+pub(crate) struct BusyGroups(Arc<AtomicU32>);
 
-impl Crowds {
+impl BusyGroups {
     /// Waits for a crowd's entry. Then waits as long again for each other crowd, unless `is_urgent` says not to. No
     /// group waits for another, which may never finish.
     async fn serve(&self, entry: impl Future<Output = ()>, is_urgent: impl FnOnce() -> bool) {
         let begun = Instant::now();
         self.0.fetch_add(1, Ordering::Relaxed);
-        let has_ended = tokio::time::timeout(CROWD_WAIT_MAX, entry).await.is_ok();
+        let has_ended = tokio::time::timeout(BUSY_WAIT_MAX, entry).await.is_ok();
         let others = self.0.load(Ordering::Relaxed).saturating_sub(1);
         if has_ended && others > 0 && !is_urgent() {
-            tokio::time::sleep(begun.elapsed().saturating_mul(others).min(CROWD_PAUSE_MAX)).await;
+            tokio::time::sleep(begun.elapsed().saturating_mul(others).min(BUSY_PAUSE_MAX)).await;
         }
         self.0.fetch_sub(1, Ordering::Relaxed);
     }
@@ -102,7 +102,7 @@ impl Crowds {
 
 /// Proposes one entry after another, with all commands that have arrived since the last. All of it happens in this task, so
 /// entries reach Raft in the order in which they were taken.
-pub(super) async fn propose(group: std::sync::Weak<Group>, queue: Arc<ProposalQueue<Proposal>>, stamps: Stamps) {
+pub(super) async fn propose(group: std::sync::Weak<Group>, queue: Arc<ProposalQueue<Proposal>>, stamps: ProposerContext) {
     let (group, queue, stamps) = (&group, &queue, &stamps);
     let entries = futures::stream::unfold(None, move |crowd: Option<oneshot::Receiver<()>>| async move {
         if let Some(ended) = crowd {
@@ -110,7 +110,7 @@ pub(super) async fn propose(group: std::sync::Weak<Group>, queue: Arc<ProposalQu
         }
         let proposals = queue.next_batch().await?;
         let (raft, roster) = group.upgrade().map(|group| (group.raft.clone(), group.roster.clone()))?;
-        let is_crowd = proposals.len() >= CROWD_MIN && !queue.has_full_batch();
+        let is_crowd = proposals.len() >= BUSY_BATCH_MIN && !queue.has_full_batch();
         let (end, ended) = oneshot::channel();
         let entry = async move {
             propose_entry(&raft, &roster, proposals, stamps).await;
@@ -125,7 +125,7 @@ async fn propose_entry(
     raft: &Raft<TypeConfig, MachineStore>,
     roster: &Roster,
     proposals: Vec<Proposal>,
-    stamps: &Stamps,
+    stamps: &ProposerContext,
 ) {
     let now = match stamps.clock_watch.stamp(&*stamps.clock) {
         Ok(now) => now,
@@ -133,7 +133,7 @@ async fn propose_entry(
     };
     let commands: Vec<Bytes> = proposals.iter().map(|proposal| proposal.command.clone()).collect();
     stamps.instruments.batch_commands.observe(commands.len() as u64);
-    match tokio::time::timeout(WRITE_PATIENCE, write(raft, Batch::new(now, &commands))).await {
+    match tokio::time::timeout(WRITE_TIMEOUT, write(raft, Batch::new(now, &commands))).await {
         Ok(written) => answer(proposals, written, roster),
         Err(_) => refuse(proposals, &Unproposed::Unknown("the entry was not applied in time".to_owned())),
     }
@@ -223,7 +223,7 @@ pub(super) async fn tick(group: std::sync::Weak<Group>, clock: Arc<dyn Clock>) {
 /// Waits until another tick may be proposed. The result does not matter: whatever is still due shows in the next round.
 async fn settle_tick(proposed: Result<oneshot::Receiver<Proposed>, Unproposed>) {
     let pause = match proposed {
-        Ok(answered) => match tokio::time::timeout(TICK_PATIENCE, answered).await {
+        Ok(answered) => match tokio::time::timeout(TICK_TIMEOUT, answered).await {
             Ok(Ok(Ok(_))) | Err(_) => TICK_INTERVAL_MIN,
             Ok(Ok(Err(_)) | Err(_)) => TICK_REFUSED_PAUSE,
         },
@@ -254,7 +254,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_crowd_pauses_only_beside_others_and_never_waits_for_them() {
-        let crowds = Crowds::default();
+        let crowds = BusyGroups::default();
         let millis = async |entry: u64, is_urgent: bool| {
             let begun = Instant::now();
             crowds.serve(tokio::time::sleep(Duration::from_millis(entry)), || is_urgent).await;
@@ -276,7 +276,7 @@ mod tests {
             "what is due next is not kept waiting"
         );
         let refusals = [
-            Unproposed::NoTime(Distrust::Wild),
+            Unproposed::NoTime(Distrust::Skewed),
             Unproposed::DiskFull,
             Unproposed::Overloaded,
             Unproposed::NotLeader(None),

@@ -29,7 +29,7 @@ const QUIET: Duration = Duration::from_secs(1);
 
 /// The state of a group's Raft, as far as it matters here.
 #[derive(Debug, Clone)]
-pub(crate) struct Sight {
+pub(crate) struct RaftView {
     pub(crate) vote: Vote,
     pub(crate) term: u64,
     /// Whether this node leads, and is a voter.
@@ -38,7 +38,7 @@ pub(crate) struct Sight {
     pub(crate) applied: Option<LogId>,
 }
 
-impl Sight {
+impl RaftView {
     /// The end of the log, if all of it is applied.
     fn end(&self) -> Option<u64> {
         let applied = self.applied.as_ref().map(|applied| applied.index);
@@ -80,7 +80,7 @@ impl Quiescence {
 
     /// The end of the log, if this node leads the group and it has been quiet. Then the other members are asked to
     /// agree.
-    pub(crate) fn heartbeat(&self, now: Instant, sight: &Sight) -> Option<u64> {
+    pub(crate) fn heartbeat(&self, now: Instant, sight: &RaftView) -> Option<u64> {
         let mut known = self.known();
         let own_term = sight.applied.as_ref().is_some_and(|applied| applied.leader_id.term == sight.term);
         let end = sight.end().filter(|_| sight.leads && own_term && known.offered != Some(sight.term));
@@ -123,7 +123,7 @@ impl Quiescence {
     }
 
     /// Whether this member agrees with a heartbeat: node `from` leads the group in `term`, and its log ends at `end`.
-    pub(crate) fn receive(&self, now: Instant, from: NodeId, term: u64, end: u64, sight: &Sight) -> bool {
+    pub(crate) fn receive(&self, now: Instant, from: NodeId, term: u64, end: u64, sight: &RaftView) -> bool {
         let leader = to_vote(Ballot { term, node: from, committed: true });
         let agrees = !sight.leads && sight.vote == leader && sight.end() == Some(end);
         if agrees {
@@ -134,7 +134,7 @@ impl Quiescence {
 
     /// Whether the group's own timer may stop. `rank` is this voter's turn to stand for election among those that do
     /// not lead. It is computed only when it matters.
-    pub(crate) fn may_stop_clock(&self, now: Instant, sight: &Sight, rank: impl FnOnce() -> u32) -> bool {
+    pub(crate) fn may_stop_clock(&self, now: Instant, sight: &RaftView, rank: impl FnOnce() -> u32) -> bool {
         let known = self.known();
         if sight.leads {
             // An agreement can be three heartbeats old on arrival. One older than an election timeout no longer counts.
@@ -142,11 +142,11 @@ impl Quiescence {
         }
         let Some((_, heard)) = known.heard.filter(|(leader, _)| *leader == sight.vote) else { return false };
         let silence = now.duration_since(heard);
-        silence < patience(&self.timing, 0) || silence < patience(&self.timing, rank())
+        silence < heartbeat_timeout(&self.timing, 0) || silence < heartbeat_timeout(&self.timing, rank())
     }
 
     /// Whether a leader's lease is still valid because of node heartbeats.
-    pub(crate) fn recently_heard(&self, now: Instant, sight: &Sight) -> bool {
+    pub(crate) fn recently_heard(&self, now: Instant, sight: &RaftView) -> bool {
         let heard = self.known().heard.filter(|(leader, _)| *leader == sight.vote && !sight.leads);
         heard.is_some_and(|(_, heard)| now.duration_since(heard) < self.timing.election_max)
     }
@@ -172,7 +172,7 @@ impl Known {
 
 /// How long a member waits for the next heartbeat: until the leader's lease has surely expired at the other members
 /// too, which may have heard from it one heartbeat later. After that the members take turns.
-fn patience(timing: &Timing, rank: u32) -> Duration {
+fn heartbeat_timeout(timing: &Timing, rank: u32) -> Duration {
     timing.election_max + timing.heartbeat * 3 / 2 + (timing.election_max - timing.election_min) * rank
 }
 
@@ -185,8 +185,8 @@ mod tests {
     const LEADER: NodeId = 1;
     const TERM: u64 = 4;
 
-    fn sight(leads: bool) -> Sight {
-        Sight {
+    fn sight(leads: bool) -> RaftView {
+        RaftView {
             vote: to_vote(Ballot { term: TERM, node: LEADER, committed: true }),
             term: TERM,
             leads,
@@ -206,16 +206,16 @@ mod tests {
         assert_eq!(quiescence.heartbeat(now, &sight(true)), None, "it was not quiet for long");
         assert_eq!(quiescence.heartbeat(later, &sight(true)), Some(10));
         // A new entry is written.
-        assert_eq!(quiescence.heartbeat(later, &Sight { last_index: Some(11), ..sight(true) }), None);
+        assert_eq!(quiescence.heartbeat(later, &RaftView { last_index: Some(11), ..sight(true) }), None);
         assert_eq!(quiescence.heartbeat(later, &sight(true)), None);
         assert_eq!(quiescence.heartbeat(later + QUIET, &sight(true)), Some(10));
 
         for not_yet in [
             sight(false),
             // No entry of its own term is committed, so it cannot know what is.
-            Sight { term: TERM + 1, ..sight(true) },
-            Sight { applied: None, ..sight(true) },
-            Sight { last_index: None, applied: None, ..sight(true) },
+            RaftView { term: TERM + 1, ..sight(true) },
+            RaftView { applied: None, ..sight(true) },
+            RaftView { last_index: None, applied: None, ..sight(true) },
         ] {
             let (quiescence, now) = start();
             assert_eq!(quiescence.heartbeat(now, &not_yet), None);
@@ -275,7 +275,7 @@ mod tests {
         assert!(!may_stop(late));
         agree(&quiescence, late);
         assert!(may_stop(late));
-        quiescence.heartbeat(late, &Sight { last_index: Some(11), ..sight(true) });
+        quiescence.heartbeat(late, &RaftView { last_index: Some(11), ..sight(true) });
         assert!(!may_stop(late));
         quiescence.ask(late, &BTreeSet::from([2, 3]));
         assert!(!may_stop(late), "earlier agreements no longer count");
@@ -293,9 +293,9 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_member_agrees_with_what_it_knows_and_with_nothing_else() {
         let (quiescence, now) = start();
-        let candidate = Sight { vote: Vote::new(TERM, LEADER), ..sight(false) };
-        let behind = Sight { applied: Some(to_log_id(LogPosition { term: 3, node: 2, index: 9 })), ..sight(false) };
-        let longer = Sight { last_index: Some(11), ..sight(false) };
+        let candidate = RaftView { vote: Vote::new(TERM, LEADER), ..sight(false) };
+        let behind = RaftView { applied: Some(to_log_id(LogPosition { term: 3, node: 2, index: 9 })), ..sight(false) };
+        let longer = RaftView { last_index: Some(11), ..sight(false) };
         for (from, term, end, sight) in [
             (2, TERM, 10, sight(false)),
             (LEADER, TERM - 1, 10, sight(false)),
@@ -315,7 +315,7 @@ mod tests {
         assert!(quiescence.may_stop_clock(now, &sight(false), || 0));
         assert!(quiescence.recently_heard(now, &sight(false)));
         // It has voted for another node since.
-        let elsewhere = Sight { vote: Vote::new(TERM + 1, 2), ..sight(false) };
+        let elsewhere = RaftView { vote: Vote::new(TERM + 1, 2), ..sight(false) };
         assert!(!quiescence.may_stop_clock(now, &elsewhere, || 0));
         assert!(!quiescence.recently_heard(now, &elsewhere));
     }
@@ -327,16 +327,16 @@ mod tests {
         assert!(quiescence.receive(now, LEADER, TERM, 10, &sight(false)));
         for rank in 0..3 {
             let sight = sight(false);
-            let end = now + patience(&timing, rank);
+            let end = now + heartbeat_timeout(&timing, rank);
             assert!(quiescence.may_stop_clock(end - Duration::from_millis(1), &sight, || rank));
             assert!(!quiescence.may_stop_clock(end, &sight, || rank));
             assert!(!quiescence.recently_heard(end, &sight), "the others may vote for this candidate");
-            let turn = patience(&timing, rank + 1) - patience(&timing, rank);
+            let turn = heartbeat_timeout(&timing, rank + 1) - heartbeat_timeout(&timing, rank);
             assert!(turn > timing.heartbeat, "beats come to all, but not at the same time");
         }
         // Its lease has expired even if it received a heartbeat later than others.
         let later = now + timing.heartbeat;
         assert!(quiescence.receive(later, LEADER, TERM, 10, &sight(false)));
-        assert!(!quiescence.recently_heard(now + patience(&timing, 0), &sight(false)));
+        assert!(!quiescence.recently_heard(now + heartbeat_timeout(&timing, 0), &sight(false)));
     }
 }

@@ -49,21 +49,21 @@ const SESSION_BYTES_MAX: usize = 256 << 20;
 /// The most answers of a session that may wait for the network.
 const ANSWERS_MAX: usize = 1_024;
 /// The longest time that a request may take, whatever its sender allows.
-const PATIENCE_MAX: Duration = Duration::from_secs(30);
+const TIMEOUT_MAX: Duration = Duration::from_secs(30);
 /// The longest request id that is logged.
 const REQUEST_ID_LEN_MAX: usize = 64;
 /// The most events in one message of a watch.
 const EVENTS_MAX: usize = 512;
 /// How long the reader of a watch may block before it is disconnected.
-const READER_PATIENCE: Duration = Duration::from_secs(5);
+const READER_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// How long a replica may answer queries that need not be linearizable after it last had everything that its group had
 /// committed. So no answer is older than this.
-pub(crate) const TOUCH_MAX: Duration = Duration::from_secs(5);
+pub(crate) const STALENESS_MAX: Duration = Duration::from_secs(5);
 /// Gateways of older levels do not know what [`Kind::ShortOfMemory`] is, and would repeat the command.
 const SHORT_OF_MEMORY_LEVEL: Level = 3;
 /// How long preparing a backup of a group may take.
-const BACKUP_PATIENCE: Duration = Duration::from_secs(30);
+const BACKUP_TIMEOUT: Duration = Duration::from_secs(30);
 /// How long to wait, while a checkpoint is being read, before trying again.
 const PINNED_PAUSE: Duration = Duration::from_millis(50);
 
@@ -116,8 +116,8 @@ fn position(id: &LogId) -> v1::Position {
 }
 
 /// Has the group apply a command, and counts and logs the result.
-async fn propose(group: &Group, command: bytes::Bytes, asked: &Asked, limits: &Limits) -> Answered {
-    let proposed = try_propose(group, command, asked.patience, limits).await;
+async fn propose(group: &Group, command: bytes::Bytes, asked: &RequestInfo, limits: &Limits) -> Answered {
+    let proposed = try_propose(group, command, asked.timeout, limits).await;
     let outcome = proposed.as_ref().map(|(reply, _)| &reply.result).map_err(v1::Failure::kind);
     let result = limits.instruments.proposed(outcome);
     let (request, group) = (&*asked.request_id, group.id);
@@ -147,7 +147,7 @@ fn refused_by(group: &Group, refusal: Refusal) -> (Reply, LogId) {
 async fn try_propose(
     group: &Group,
     command: bytes::Bytes,
-    patience: Duration,
+    timeout: Duration,
     limits: &Limits,
 ) -> Result<(Reply, LogId), v1::Failure> {
     if command.len() > limits.command_len_max {
@@ -200,8 +200,8 @@ async fn try_propose(
     }
     let explain = |why: Unproposed| match why {
         Unproposed::NotLeader(leader) => not_leader(leader),
-        Unproposed::NoTime(Distrust::Wild) => failure(Kind::Unavailable, "the clock of this node is off"),
-        Unproposed::NoTime(Distrust::Unjudged) => {
+        Unproposed::NoTime(Distrust::Skewed) => failure(Kind::Unavailable, "the clock of this node is off"),
+        Unproposed::NoTime(Distrust::Unchecked) => {
             failure(Kind::Unavailable, "the clock of this node has not been compared with those of the other nodes yet")
         }
         Unproposed::DiskFull => failure(Kind::DiskFull, format!("the disk of node {} is full", group.node)),
@@ -209,7 +209,7 @@ async fn try_propose(
         Unproposed::Unknown(detail) => failure(Kind::UnknownOutcome, detail),
     };
     let answered = group.propose_for(limits.asker, command).map_err(explain)?;
-    match tokio::time::timeout(patience, answered).await {
+    match tokio::time::timeout(timeout, answered).await {
         Ok(Ok(Ok(applied))) => Ok(applied),
         Ok(Ok(Err(why))) => Err(explain(why)),
         Ok(Err(_)) => Err(failure(Kind::UnknownOutcome, "the node is stopping")),
@@ -217,7 +217,7 @@ async fn try_propose(
     }
 }
 
-async fn query(group: &Group, query: v1::Query, patience: Duration, limits: &Limits) -> Answered {
+async fn query(group: &Group, query: v1::Query, timeout: Duration, limits: &Limits) -> Answered {
     // An older gateway would keep showing the seats as they were before the group was raised. This error tells it that
     // it is not ready.
     if let Some(reason) = outdated(limits.asker_level, group.state.progress().level) {
@@ -228,13 +228,13 @@ async fn query(group: &Group, query: v1::Query, patience: Duration, limits: &Lim
     }
     let unavailable = |detail: String| failure(Kind::Unavailable, detail);
     if let Some(v1::query::Consistency::AppliedMin(_)) = query.consistency
-        && let Some(reason) = group.lateness(TOUCH_MAX)
+        && let Some(reason) = group.staleness(STALENESS_MAX)
     {
         return Err(unavailable(format!("node {}: {reason}", group.node)));
     }
     match query.consistency {
         Some(v1::query::Consistency::Linearizable(true)) => {
-            let confirmed = tokio::time::timeout(patience, group.raft.ensure_linearizable(ReadPolicy::ReadIndex)).await;
+            let confirmed = tokio::time::timeout(timeout, group.raft.ensure_linearizable(ReadPolicy::ReadIndex)).await;
             match confirmed {
                 Ok(Ok(_)) => {}
                 Ok(Err(error)) if error.forward_to_leader().is_some() => return Err(not_leader(group.leader())),
@@ -247,7 +247,7 @@ async fn query(group: &Group, query: v1::Query, patience: Duration, limits: &Lim
         }
         Some(v1::query::Consistency::AppliedMin(index)) if index > 0 => {
             let mut progress = group.state.watch();
-            let reached = tokio::time::timeout(patience, progress.wait_for(|now| now.next_index > index)).await;
+            let reached = tokio::time::timeout(timeout, progress.wait_for(|now| now.next_index > index)).await;
             if !matches!(reached, Ok(Ok(_))) {
                 return Err(unavailable(format!("entry {index} was not applied here in the time given")));
             }
@@ -258,15 +258,15 @@ async fn query(group: &Group, query: v1::Query, patience: Duration, limits: &Lim
     // A wrong clock would take deadlines for overdue, and promise buyers time that they do not have.
     let now = limits.clock_watch.trusted(&*limits.clock).unwrap_or_default();
     let answered = group.state.query_now(now, &query.query);
-    let answered = tokio::time::timeout(patience, answered).await;
+    let answered = tokio::time::timeout(timeout, answered).await;
     let answered = answered.map_err(|_| unavailable("the query needs more time than it was given".to_owned()))?;
     let (answer, at) = answered.map_err(|error| failure(Kind::Malformed, error))?;
     Ok((answer, v1::Position { term: at.term, index: at.next_index.saturating_sub(1) }))
 }
 
 /// What every request carries.
-struct Asked {
-    patience: Duration,
+struct RequestInfo {
+    timeout: Duration,
     /// The id of the HTTP request in the gateway's log, if it is fit for ours.
     request_id: String,
 }
@@ -304,33 +304,33 @@ impl Limits {
     }
 }
 
-impl Asked {
+impl RequestInfo {
     fn of(request: &mut v1::Request) -> Self {
         let mut request_id = std::mem::take(&mut request.request_id);
         // Do not let callers write arbitrary text to the log.
         if request_id.len() > REQUEST_ID_LEN_MAX || !request_id.chars().all(|c| c.is_ascii_graphic()) {
             request_id.clear();
         }
-        Self { patience: Duration::from_millis(request.patience_ms.into()).min(PATIENCE_MAX), request_id }
+        Self { timeout: Duration::from_millis(request.patience_ms.into()).min(TIMEOUT_MAX), request_id }
     }
 }
 
 async fn serve(groups: &Groups, forwarding: &Forwarding, mut request: v1::Request, limits: Limits) -> v1::Response {
-    let asked = Asked::of(&mut request);
+    let asked = RequestInfo::of(&mut request);
     let limits = &limits.of_sender(request.sender.as_ref());
     let answered = match groups.get(GroupId(request.group)) {
         Err(status) => Err(failure(Kind::NoSuchGroup, status.message())),
         Ok(group) => {
             let answered = match request.body.clone() {
                 Some(v1::request::Body::Propose(command)) => propose(&group, command, &asked, limits).await,
-                Some(v1::request::Body::Query(body)) => query(&group, body, asked.patience, limits).await,
+                Some(v1::request::Body::Query(body)) => query(&group, body, asked.timeout, limits).await,
                 None => Err(failure(Kind::Malformed, "the request is empty")),
             };
             let is_elsewhere = answered.as_ref().is_err_and(|failure| failure.kind() == Kind::NotLeader);
             if is_elsewhere && request.forward && request.sender.is_none() {
                 let id = request.id;
                 let request = v1::Request { request_id: asked.request_id.clone(), ..request.clone() };
-                if let Some(response) = forwarding.send_on(&group, request, asked.patience, limits.sender()).await {
+                if let Some(response) = forwarding.forward(&group, request, asked.timeout, limits.sender()).await {
                     return v1::Response { id, ..response };
                 }
             }
@@ -469,7 +469,7 @@ impl Access for AccessService {
                 };
                 let is_end = matches!(body, v1::watch_item::Body::Oldest(_));
                 let item = v1::WatchItem { body: Some(body) };
-                match tokio::time::timeout(READER_PATIENCE, items.send(Ok(item))).await {
+                match tokio::time::timeout(READER_TIMEOUT, items.send(Ok(item))).await {
                     Ok(Ok(())) if !is_end => {}
                     // The reader is gone, or was told to start again.
                     Ok(_) => return,
@@ -478,7 +478,7 @@ impl Access for AccessService {
                     Err(_) => {
                         instruments.watches_cut_off.fetch_add(1, Ordering::Relaxed);
                         let reason =
-                            format!("nothing was read for {READER_PATIENCE:?}: watch again from where you are");
+                            format!("nothing was read for {READER_TIMEOUT:?}: watch again from where you are");
                         let _ = end.send(Status::resource_exhausted(reason));
                         return;
                     }
@@ -497,7 +497,7 @@ impl Access for AccessService {
             return Err(Status::failed_precondition(reason));
         }
         let confirmed =
-            tokio::time::timeout(BACKUP_PATIENCE, group.raft.ensure_linearizable(ReadPolicy::ReadIndex)).await;
+            tokio::time::timeout(BACKUP_TIMEOUT, group.raft.ensure_linearizable(ReadPolicy::ReadIndex)).await;
         match confirmed {
             Ok(Ok(_)) => {}
             Ok(Err(error)) => return Err(Status::failed_precondition(error.to_string())),
@@ -530,7 +530,7 @@ impl Access for AccessService {
         let clock = self.clock_watch.verdict();
         let (disk_free_bytes, disk_size_bytes) = self.wal.room();
         let (measured, memory) = self.memory.own();
-        let (terms, now) = (self.peers.connector().terms(), self.clock_watch.told(&*self.clock));
+        let (terms, now) = (self.peers.connector().terms(), self.clock_watch.reported_time(&*self.clock));
         let ControllerNotes { obstacles, moves } = self.notes.borrow().clone();
         Ok(Response::new(v1::StatusResponse {
             node: self.peers.roster().own(),
@@ -539,7 +539,7 @@ impl Access for AccessService {
             members: self.peers.roster().all().into_iter().map(member).collect(),
             incarnation: format!("{:032x}", self.peers.roster().incarnation()),
             clock_ahead_ms: clock.ahead_ms,
-            clock_is_wild: clock.is_wild,
+            clock_is_wild: clock.is_skewed,
             obstacles,
             moves,
             zone: self.zone.clone(),
@@ -556,7 +556,7 @@ impl Access for AccessService {
             memory_limit_bytes: measured.limit_bytes,
             memory: memory.into(),
             now: now.0,
-            forwards_to: self.forwarding.lately(),
+            forwards_to: self.forwarding.recent_targets(),
             clock_leap_ms: self.clock_watch.leap(&*self.clock),
             caller_certificates: self.caller_certificates(&request, now),
         }))
@@ -580,7 +580,7 @@ impl AccessService {
     async fn checkpoint_from(&self, group: &Group) -> Result<Reading, Status> {
         let failed = |error: std::io::Error| Status::internal(error.to_string());
         let wanted = group.state.progress().next_index;
-        let deadline = Instant::now() + BACKUP_PATIENCE;
+        let deadline = Instant::now() + BACKUP_TIMEOUT;
         loop {
             self.checkpoints.save(group.id).await.map_err(failed)?;
             let reading = self.checkpoints.begin_read(group.id).await.map_err(failed)?;
@@ -607,7 +607,7 @@ impl AccessService {
         let stored = &metrics.membership_config;
         let membership = stored.membership();
         let progress = group.state.progress();
-        let (now, leads) = (self.clock_watch.told(&*self.clock), metrics.current_leader == Some(group.node));
+        let (now, leads) = (self.clock_watch.reported_time(&*self.clock), metrics.current_leader == Some(group.node));
         let heard = metrics.heartbeat.unwrap_or_default();
         let agreed_ago = group.quiescence.agreed_ago(Instant::now());
         let follower = |(node, matched): (u64, Option<LogId>)| v1::Follower {
@@ -640,7 +640,7 @@ impl AccessService {
             followers: metrics.replication.unwrap_or_default().into_iter().map(follower).collect(),
             level: progress.level,
             history: progress.history,
-            is_late: group.lateness(TOUCH_MAX).is_some(),
+            is_late: group.staleness(STALENESS_MAX).is_some(),
             time_ahead_ms: group.state.log_time().0.saturating_sub(now.0),
             cost_micros: group.state.cost_micros(now),
             opening: leads.then(|| group.state.opening_near(now)).flatten().map(|opening| opening.0),

@@ -18,7 +18,7 @@ const STEPS_MAX: usize = 200;
 const OVERDUE_MAX: Duration = Duration::from_secs(60 * 60);
 
 /// Runs for ever. What has not changed for `pack_after` is packed.
-pub(crate) async fn keep_tidy(groups: Arc<Groups>, clock: Arc<dyn Clock>, pack_after: Duration) {
+pub(crate) async fn run_compaction(groups: Arc<Groups>, clock: Arc<dyn Clock>, pack_after: Duration) {
     loop {
         sleep(ROUND_PAUSE).await;
         for group in groups.all() {

@@ -6,12 +6,12 @@ use crate::host::heartbeats::Heartbeats;
 use crate::host::replicas::Replicas;
 use crate::host::steps;
 use crate::host::vote_recovery;
-use crate::peers::rollback::Gone;
+use crate::peers::rollback::RolledBack;
 use crate::peers::convert;
 use crate::peers::metadata::{
     CLUSTER_KEY, FROM_ADDRESS_KEY, FROM_INCARNATION_KEY, FROM_KEY, TO_INCARNATION_KEY, TO_KEY,
 };
-use crate::peers::roster::for_good;
+use crate::peers::roster::permanent_rejection;
 use crate::peers::snapshot;
 use crate::types::NodeId;
 use futures::stream::BoxStream;
@@ -39,7 +39,7 @@ fn stopped(error: impl ToString) -> Status {
 impl ConsensusService {
     /// Refuses calls that are meant for another node or cluster, and callers whose data was lost or went back. Returns
     /// the caller.
-    fn check_meant<T>(&self, request: &Request<T>) -> Result<NodeId, Status> {
+    fn check_caller_and_target<T>(&self, request: &Request<T>) -> Result<NodeId, Status> {
         let metadata = request.metadata();
         let value = |key: &str| metadata.get(key).and_then(|value| value.to_str().ok()).unwrap_or_default();
         let (cluster, from, to) = (value(CLUSTER_KEY), value(FROM_KEY), value(TO_KEY));
@@ -57,12 +57,12 @@ impl ConsensusService {
         match (from.parse(), incarnation(FROM_INCARNATION_KEY)) {
             (Ok(from), Some(incarnation)) => {
                 self.replicas.peers.roster().check_caller(from, incarnation)?;
-                self.replicas.peers.ages().hear(from, incarnation, metadata).map_err(|gone| match gone {
-                    Gone::Here(reason) => Status::unavailable(reason),
-                    Gone::There(reason) => for_good(reason),
+                self.replicas.peers.ages().check_metadata(from, incarnation, metadata).map_err(|gone| match gone {
+                    RolledBack::Here(reason) => Status::unavailable(reason),
+                    RolledBack::There(reason) => permanent_rejection(reason),
                 })?;
-                self.check_follows(from, level_of(request))?;
-                self.replicas.peers.roster().hear_of(from, value(FROM_ADDRESS_KEY));
+                self.check_level_support(from, level_of(request))?;
+                self.replicas.peers.roster().record_address(from, value(FROM_ADDRESS_KEY));
                 self.replicas.peers.contacts.note_heard(from);
                 Ok(from)
             }
@@ -71,15 +71,15 @@ impl ConsensusService {
     }
 
     /// Refuses nodes whose program does not support this cluster's level: they would compute different states.
-    fn check_follows(&self, from: NodeId, program_level: Level) -> Result<(), Status> {
+    fn check_level_support(&self, from: NodeId, program_level: Level) -> Result<(), Status> {
         let directory = self.replicas.groups.get(GroupId::DIRECTORY);
         let level = directory.map_or(1, |directory| directory.state.progress().level);
-        let outdated = |reason| for_good(format!("the program of node {from} {reason}"));
+        let outdated = |reason| permanent_rejection(format!("the program of node {from} {reason}"));
         vestibule_engine::check_not_outdated(program_level).map_err(outdated)?;
         if program_level >= level {
             return Ok(());
         }
-        Err(for_good(format!(
+        Err(permanent_rejection(format!(
             "the cluster follows level {level}, and the program of node {from} up to {program_level}: start a newer version \
              there"
         )))
@@ -121,7 +121,7 @@ impl Consensus for ConsensusService {
         &self,
         request: Request<Streaming<v1::AppendRequest>>,
     ) -> Result<Response<Self::AppendStream>, Status> {
-        self.check_meant(&request)?;
+        self.check_caller_and_target(&request)?;
         let (groups, fail) = (self.replicas.groups.clone(), self.replicas.fail.clone());
         let unsettled = self.replicas.unsettled.clone();
         let mut inbound = request.into_inner();
@@ -173,12 +173,12 @@ impl Consensus for ConsensusService {
     }
 
     async fn beat(&self, request: Request<v1::BeatRequest>) -> Result<Response<v1::BeatResponse>, Status> {
-        let from = self.check_meant(&request)?;
+        let from = self.check_caller_and_target(&request)?;
         Ok(Response::new(self.heartbeats.answer(from, request.into_inner())))
     }
 
     async fn vote(&self, request: Request<v1::VoteRequest>) -> Result<Response<v1::VoteResponse>, Status> {
-        self.check_meant(&request)?;
+        self.check_caller_and_target(&request)?;
         let request = request.into_inner();
         let group = self.replicas.groups.get(GroupId(request.group))?;
         if !request.leadership_transfer {
@@ -193,7 +193,7 @@ impl Consensus for ConsensusService {
     }
 
     async fn pre_vote(&self, request: Request<v1::VoteRequest>) -> Result<Response<v1::VoteResponse>, Status> {
-        self.check_meant(&request)?;
+        self.check_caller_and_target(&request)?;
         let request = request.into_inner();
         let group = self.replicas.groups.get(GroupId(request.group))?;
         group.renew_lease().await;
@@ -209,7 +209,7 @@ impl Consensus for ConsensusService {
         &self,
         request: Request<Streaming<v1::SnapshotChunk>>,
     ) -> Result<Response<v1::SnapshotResponse>, Status> {
-        self.check_meant(&request)?;
+        self.check_caller_and_target(&request)?;
         let begun = Instant::now();
         let received = self.receive(request.into_inner()).await;
         self.replicas.shared.instruments.transferred(
@@ -224,7 +224,7 @@ impl Consensus for ConsensusService {
         &self,
         request: Request<v1::TransferLeaderRequest>,
     ) -> Result<Response<v1::TransferLeaderResponse>, Status> {
-        self.check_meant(&request)?;
+        self.check_caller_and_target(&request)?;
         let request = request.into_inner();
         let group = self.replicas.groups.get(GroupId(request.group))?;
         if !self.replicas.unsettled.may_stand(&group) {
@@ -240,7 +240,7 @@ impl Consensus for ConsensusService {
         &self,
         request: Request<v1::FetchSnapshotRequest>,
     ) -> Result<Response<Self::FetchSnapshotStream>, Status> {
-        self.check_meant(&request)?;
+        self.check_caller_and_target(&request)?;
         let group = self.replicas.groups.get(GroupId(request.into_inner().group))?;
         let failed = |error: std::io::Error| Status::internal(error.to_string());
         // Make it as new as possible, because the caller's log must reach back to it.
@@ -260,16 +260,16 @@ impl Consensus for ConsensusService {
         Ok(Response::new(tokio_stream::wrappers::ReceiverStream::new(outbound).map(Ok).boxed()))
     }
     async fn ping(&self, request: Request<v1::PingRequest>) -> Result<Response<v1::PingResponse>, Status> {
-        self.check_meant(&request)?;
+        self.check_caller_and_target(&request)?;
         let shared = &self.replicas.shared;
-        Ok(Response::new(v1::PingResponse { now: shared.clock_watch.told(&*shared.clock).0 }))
+        Ok(Response::new(v1::PingResponse { now: shared.clock_watch.reported_time(&*shared.clock).0 }))
     }
 
     async fn change_group(
         &self,
         request: Request<v1::ChangeGroupRequest>,
     ) -> Result<Response<v1::ChangeGroupResponse>, Status> {
-        self.check_meant(&request)?;
+        self.check_caller_and_target(&request)?;
         let request = request.into_inner();
         let step = request.step.ok_or_else(|| Status::invalid_argument("the step is missing"))?;
         steps::take(&self.replicas, GroupId(request.group), step).await.map_err(Status::failed_precondition)?;

@@ -22,13 +22,13 @@ use vestibule_proto::v1::failure::Kind;
 /// The first level whose programs send requests on.
 const SINCE: Level = 3;
 /// The most requests that are sent on at once. The callers of others try another node.
-const UNDER_WAY_MAX: usize = 4_096;
+const IN_FLIGHT_MAX: usize = 4_096;
 /// The leader gives up this much earlier than this node, so that its answer arrives in time.
 const HEAD_START: Duration = Duration::from_millis(50);
 /// How often to look whether the group has another leader by now.
-const LOOK_INTERVAL: Duration = Duration::from_millis(50);
+const POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// How long a node counts as one that callers do not reach, after the last request that was sent on to it.
-const LATELY: Duration = Duration::from_secs(10);
+const RECENT_WINDOW: Duration = Duration::from_secs(10);
 
 /// The way from this node to the leaders of groups.
 pub(crate) struct Forwarding {
@@ -47,7 +47,7 @@ struct Link {
 
 impl Forwarding {
     pub(crate) fn new(program_level: Level, peers: Arc<Peers>, instruments: Arc<Instruments>) -> Self {
-        let under_way = Semaphore::new(UNDER_WAY_MAX);
+        let under_way = Semaphore::new(IN_FLIGHT_MAX);
         Self { program_level, peers, instruments, under_way, links: Mutex::default() }
     }
 
@@ -56,17 +56,17 @@ impl Forwarding {
     }
 
     /// Nodes to which requests were sent on lately.
-    pub(crate) fn lately(&self) -> Vec<NodeId> {
-        self.links().iter().filter(|(_, link)| link.used.elapsed() < LATELY).map(|(node, _)| *node).collect()
+    pub(crate) fn recent_targets(&self) -> Vec<NodeId> {
+        self.links().iter().filter(|(_, link)| link.used.elapsed() < RECENT_WINDOW).map(|(node, _)| *node).collect()
     }
 
     /// Sends a request on to the leader of its group, and returns the answer. `None` if this node knows no other
     /// leader, or has too many requests to send on.
-    pub(crate) async fn send_on(
+    pub(crate) async fn forward(
         &self,
         group: &Group,
         request: v1::Request,
-        patience: Duration,
+        timeout: Duration,
         sender: v1::Sender,
     ) -> Option<v1::Response> {
         let (leader, address) = group.leader()?;
@@ -77,10 +77,10 @@ impl Forwarding {
         let session = self.session(leader, &address)?;
         self.instruments.requests_forwarded.fetch_add(1, Ordering::Relaxed);
         let is_command = matches!(request.body, Some(v1::request::Body::Propose(_)));
-        let patience_ms = u32::try_from(patience.saturating_sub(HEAD_START).as_millis()).unwrap_or(u32::MAX);
-        let request = v1::Request { patience_ms, forward: false, sender: Some(sender), ..request };
+        let timeout_ms = u32::try_from(timeout.saturating_sub(HEAD_START).as_millis()).unwrap_or(u32::MAX);
+        let request = v1::Request { patience_ms: timeout_ms, forward: false, sender: Some(sender), ..request };
         let answered = tokio::select! {
-            answered = session.ask(request, patience) => answered,
+            answered = session.ask(request, timeout) => answered,
             // The old leader may never answer. The caller finds the new one.
             () = has_another_leader(group, leader) => Err(SessionError::Lost),
         };
@@ -113,6 +113,6 @@ impl Forwarding {
 /// Waits until this node knows that `leader` does not lead the group any more.
 async fn has_another_leader(group: &Group, leader: NodeId) {
     while group.leader().is_some_and(|(now, _)| now == leader) {
-        tokio::time::sleep(LOOK_INTERVAL).await;
+        tokio::time::sleep(POLL_INTERVAL).await;
     }
 }

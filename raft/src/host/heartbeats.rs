@@ -62,7 +62,7 @@ struct Answer {
 
 /// The last answer from a node that this one calls.
 #[derive(Debug, Default)]
-struct Heard {
+struct PeerResponse {
     answer: u64,
     leads: bool,
     agreed: Vec<u32>,
@@ -118,7 +118,7 @@ impl Heartbeats {
 
     /// Calls every node with a higher number, and returns the answers. Unless `all` is set, leaves out nodes where
     /// neither side has a heartbeat to send.
-    async fn call_all(&self, mut heard: BTreeMap<NodeId, Heard>, all: bool) -> BTreeMap<NodeId, Heard> {
+    async fn call_all(&self, mut heard: BTreeMap<NodeId, PeerResponse>, all: bool) -> BTreeMap<NodeId, PeerResponse> {
         let now = Instant::now();
         let mut beats = self.beats(now);
         let higher = self.peers.roster().present().into_keys().filter(|node| *node > self.node);
@@ -137,15 +137,15 @@ impl Heartbeats {
     }
 
     /// Calls a node, and returns its answer.
-    async fn call(&self, node: NodeId, now: Instant, beats: Vec<v1::Beat>, last: Heard) -> Option<Heard> {
+    async fn call(&self, node: NodeId, now: Instant, beats: Vec<v1::Beat>, last: PeerResponse) -> Option<PeerResponse> {
         let groups: Vec<u32> = beats.iter().map(|beat| beat.group).collect();
-        let Heard { answer, agreed, ahead_ms, .. } = last;
+        let PeerResponse { answer, agreed, ahead_ms, .. } = last;
         let reading = Reading::begin(&*self.clock);
-        let patience = self.interval * 9 / 10;
+        let time_limit = self.interval * 9 / 10;
         let memory = self.memory.own().1.into();
         let asked = self.peers.send_heartbeats(node, v1::BeatRequest { beats, agreed, answer, ahead_ms, memory });
         // No answer in time means no agreement.
-        let answer = timeout(patience, asked).await.ok().flatten();
+        let answer = timeout(time_limit, asked).await.ok().flatten();
         self.note_agreement(node, now, &groups, answer.as_ref().map_or(&[], |answer| &answer.agreed));
         let answer = answer?;
         self.memory.note(node, answer.memory());
@@ -156,11 +156,11 @@ impl Heartbeats {
             let _ = self.peers.ages().note(node, incarnation, age.into());
         }
         if let Some(known) = answer.known {
-            self.peers.ages().hear_known(known);
+            self.peers.ages().check_known(known);
         }
         let agreed = self.agree(node, &answer.beats);
         let ahead_ms = self.without_leap(ahead_ms);
-        Some(Heard { answer: answer.answer, leads: !answer.beats.is_empty(), agreed, ahead_ms })
+        Some(PeerResponse { answer: answer.answer, leads: !answer.beats.is_empty(), agreed, ahead_ms })
     }
 
     /// A difference between two clocks, unless ours has leapt: then the two nodes do not mean the same time by it.
@@ -170,7 +170,7 @@ impl Heartbeats {
 
     /// Answers another node's call.
     pub(crate) fn answer(&self, from: NodeId, request: v1::BeatRequest) -> v1::BeatResponse {
-        self.clock_watch.note_told(from, self.without_leap(request.ahead_ms).map(i64::saturating_neg));
+        self.clock_watch.record_peer_sample(from, self.without_leap(request.ahead_ms).map(i64::saturating_neg));
         self.memory.note(from, request.memory());
         let agreed = self.agree(from, &request.beats);
         if let Some(last) = self.answers.lock().expect("no holder of this lock panics").last.remove(&from) {
@@ -178,7 +178,7 @@ impl Heartbeats {
             self.note_agreement(from, last.at, &last.groups, agreed);
         }
         let (now, age, known) = (
-            self.clock_watch.told(&*self.clock).0,
+            self.clock_watch.reported_time(&*self.clock).0,
             Some(self.peers.ages().own().into()),
             self.peers.ages().known_of(from),
         );

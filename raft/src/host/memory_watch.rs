@@ -24,11 +24,11 @@ use vestibule_engine::Growth;
 use vestibule_proto::v1::MemoryState;
 
 /// From which share of its memory on, in percent, a node is in which state.
-const STEPS: [(MemoryState, u64); 3] = [(MemoryState::Spent, 90), (MemoryState::Short, 80), (MemoryState::Scarce, 70)];
+const THRESHOLDS: [(MemoryState, u64); 3] = [(MemoryState::Spent, 90), (MemoryState::Short, 80), (MemoryState::Scarce, 70)];
 /// By how much the share must be below a step to leave it. So a node does not change its mind all the time.
-const RELIEF: u64 = 5;
+const HYSTERESIS: u64 = 5;
 /// How long the last word of a silent node counts. A node that was killed for want of memory is mostly back by then.
-const WORD_AGE_MAX: Duration = Duration::from_secs(600);
+const REPORT_TTL: Duration = Duration::from_secs(600);
 
 /// What a node knows of its own memory and of the others'.
 pub(crate) struct MemoryWatch {
@@ -74,7 +74,7 @@ impl MemoryWatch {
             Growth::Line => MemoryState::Spent,
         };
         let others = lock(&self.others);
-        let told = others.iter().filter(|(_, (_, at))| at.elapsed() < WORD_AGE_MAX);
+        let told = others.iter().filter(|(_, (_, at))| at.elapsed() < REPORT_TTL);
         let told = told.map(|(node, (state, _))| (*node, *state));
         told.chain([(self.node, self.own().1)]).filter(|(_, state)| *state >= limit).map(|(node, _)| node).collect()
     }
@@ -100,8 +100,8 @@ impl MemoryWatch {
 }
 
 /// From how many bytes on a node with this limit is in a state.
-pub(crate) fn from_bytes(state: MemoryState, limit_bytes: u64) -> u64 {
-    let percent = STEPS.iter().find(|(step, _)| *step == state).map_or(0, |(_, percent)| *percent);
+pub(crate) fn threshold_bytes(state: MemoryState, limit_bytes: u64) -> u64 {
+    let percent = THRESHOLDS.iter().find(|(step, _)| *step == state).map_or(0, |(_, percent)| *percent);
     limit_bytes / 100 * percent
 }
 
@@ -109,10 +109,10 @@ pub(crate) fn from_bytes(state: MemoryState, limit_bytes: u64) -> u64 {
 fn judge(measured: MemoryUse, before: MemoryState) -> MemoryState {
     let MemoryUse { used_bytes, limit_bytes } = measured;
     let reaches = |(state, percent): &&(MemoryState, u64)| {
-        let percent = if before >= *state { percent - RELIEF } else { *percent };
+        let percent = if before >= *state { percent - HYSTERESIS } else { *percent };
         limit_bytes > 0 && u128::from(used_bytes) * 100 >= u128::from(limit_bytes) * u128::from(percent)
     };
-    STEPS.iter().find(reaches).map_or(MemoryState::Enough, |(state, _)| *state)
+    THRESHOLDS.iter().find(reaches).map_or(MemoryState::Enough, |(state, _)| *state)
 }
 
 #[cfg(test)]
@@ -166,9 +166,9 @@ mod tests {
         watch.note(3, MemoryState::Spent);
         assert_eq!(watch.lacking(Growth::Line), [3]);
         // It was killed. When it is back, it has as little as before.
-        tokio::time::advance(WORD_AGE_MAX / 2).await;
+        tokio::time::advance(REPORT_TTL / 2).await;
         assert_eq!(watch.lacking(Growth::Catalogue), [3]);
-        tokio::time::advance(WORD_AGE_MAX).await;
+        tokio::time::advance(REPORT_TTL).await;
         assert!(watch.lacking(Growth::Catalogue).is_empty());
     }
 }

@@ -12,7 +12,7 @@
 //! node must not forget its vote if the group comes back.
 
 use crate::checkpoint::{Checkpoints, is_damage_of_group};
-use crate::checkpoint::{drop_superseded, forget_data};
+use crate::checkpoint::{drop_superseded, delete_group_data};
 use crate::config::StartError;
 use crate::group::Shared;
 use crate::group::log_store::LogStore;
@@ -42,9 +42,9 @@ use vestibule_engine::{GroupId, Level};
 /// How long a group without a usable checkpoint waits before it asks the other nodes again.
 const FETCH_INTERVAL: Duration = Duration::from_millis(500);
 /// How long closing the log may take when the node stops. A disk can hang.
-const CLOSE_PATIENCE: Duration = Duration::from_secs(60);
+const CLOSE_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long a node waits until its directory has applied as much as the controller's.
-const DIRECTORY_PATIENCE: Duration = Duration::from_secs(5);
+const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The replicas on one node.
 #[derive(Clone)]
@@ -233,7 +233,7 @@ impl Replicas {
         let directory = self.groups.get(GroupId::DIRECTORY).map_err(|status| status.message().to_owned())?;
         let mut progress = directory.state.watch();
         let reached = progress.wait_for(|now| now.next_index > directory_applied);
-        if !matches!(tokio::time::timeout(DIRECTORY_PATIENCE, reached).await, Ok(Ok(_))) {
+        if !matches!(tokio::time::timeout(DIRECTORY_TIMEOUT, reached).await, Ok(Ok(_))) {
             return Err("the directory here is behind".to_owned());
         }
         let group = self.groups.get(id).map_err(|status| status.message().to_owned())?;
@@ -260,7 +260,7 @@ impl Replicas {
         group.announce_removal();
         group.raft.shutdown().await.map_err(|error| error.to_string())?;
         let applied = group.state.applied().0.as_ref().map(to_position);
-        let is_forgotten = forget_data(&self.wal.group(group.id), &self.checkpoints, applied).await;
+        let is_forgotten = delete_group_data(&self.wal.group(group.id), &self.checkpoints, applied).await;
         if is_forgotten.map_err(|error| error.to_string())? {
             return Ok(());
         }
@@ -290,7 +290,7 @@ impl Replicas {
                     match self.start_replica(*group).await {
                         Ok(is_in_transition) => again |= is_in_transition,
                         // Checkpoints cannot be used until the disk has room or is faster.
-                        Err(error) if error.may_pass() => {
+                        Err(error) if error.is_transient() => {
                             tracing::warn!(%group, %error, "the replica cannot be started yet");
                             again = true;
                         }
@@ -315,16 +315,16 @@ impl Replicas {
     pub(crate) async fn close(&self) -> io::Result<()> {
         let stops = self.groups.all().into_iter().map(|group| async move {
             // The group's task may wait for a disk that hangs.
-            match tokio::time::timeout(CLOSE_PATIENCE, group.raft.shutdown()).await {
+            match tokio::time::timeout(CLOSE_TIMEOUT, group.raft.shutdown()).await {
                 Ok(Ok(())) => {}
                 Ok(Err(error)) => tracing::warn!(group = %group.id, %error, "the group did not stop cleanly"),
-                Err(_) => tracing::warn!(group = %group.id, "the group has not stopped in {CLOSE_PATIENCE:?}"),
+                Err(_) => tracing::warn!(group = %group.id, "the group has not stopped in {CLOSE_TIMEOUT:?}"),
             }
         });
         futures::future::join_all(stops).await;
         let saved = self.checkpoints.close().await;
-        let late = || io::Error::new(io::ErrorKind::TimedOut, format!("the log has not closed in {CLOSE_PATIENCE:?}"));
-        let closed = tokio::time::timeout(CLOSE_PATIENCE, self.wal.close()).await.map_err(|_| late());
+        let late = || io::Error::new(io::ErrorKind::TimedOut, format!("the log has not closed in {CLOSE_TIMEOUT:?}"));
+        let closed = tokio::time::timeout(CLOSE_TIMEOUT, self.wal.close()).await.map_err(|_| late());
         saved.and(closed)
     }
 }

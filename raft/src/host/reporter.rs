@@ -2,7 +2,7 @@
 //! however many calls fail and however many groups there are.
 
 use crate::group::Groups;
-use crate::host::memory_watch::{MemoryWatch, from_bytes};
+use crate::host::memory_watch::{MemoryWatch, threshold_bytes};
 use crate::instruments::Instruments;
 use crate::peers::Peers;
 use crate::seams::MemoryUse;
@@ -19,11 +19,11 @@ use vestibule_engine::GroupId;
 use vestibule_proto::v1::MemoryState;
 
 /// How often to look for changes.
-const LOOK_INTERVAL: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How long a node must be silent before it counts as lost.
 pub(crate) const LOST_AFTER: Duration = Duration::from_secs(3);
 /// How long a node that has just started waits for the others and for leaders before it logs its first summary.
-const START_PATIENCE: Duration = Duration::from_secs(5);
+const START_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long groups may be without a leader before it is logged. Elections take about a second.
 const LEADERLESS_MAX: Duration = Duration::from_secs(5);
 /// How long new leaders are collected for one line while more are elected.
@@ -31,7 +31,7 @@ const GATHER_MAX: Duration = Duration::from_secs(5);
 /// A disk is slow if a sync takes this long. Buyers wait for two of them.
 const SLOW_SYNC: Duration = Duration::from_millis(50);
 /// How many looks in a row a disk must be slow before it is logged, and then fast again.
-const SLOW_LOOKS: u32 = 5;
+const SLOW_CHECKS: u32 = 5;
 /// How long nothing more is logged of memory, unless less is left than before.
 const MEMORY_PAUSE: Duration = Duration::from_secs(3_600);
 /// With more groups than this, only their number is logged.
@@ -39,7 +39,7 @@ const NAMED_MAX: usize = 8;
 
 /// How a node comes to be part of a cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) enum WayIn {
+pub(crate) enum JoinMode {
     /// It forms a new one, alone or with others.
     Founds,
     /// It asks the nodes at these addresses.
@@ -50,9 +50,9 @@ pub(crate) enum WayIn {
 }
 
 /// The parts that show the other nodes and the groups.
-pub(crate) struct Outlook {
+pub(crate) struct ReporterContext {
     pub(crate) node: NodeId,
-    pub(crate) way_in: WayIn,
+    pub(crate) way_in: JoinMode,
     /// How long a leader may be silent before it counts as gone.
     pub(crate) silence_max: Duration,
     pub(crate) groups: Arc<Groups>,
@@ -63,20 +63,20 @@ pub(crate) struct Outlook {
 }
 
 /// Looks for changes regularly, and logs them.
-pub(crate) async fn run(outlook: Outlook) {
+pub(crate) async fn run(outlook: ReporterContext) {
     let node = outlook.node;
     let mut reporter = Reporter::new(Instant::now(), outlook.way_in.clone());
-    let mut clock = interval(LOOK_INTERVAL);
+    let mut clock = interval(POLL_INTERVAL);
     clock.set_missed_tick_behavior(MissedTickBehavior::Delay);
     loop {
         clock.tick().await;
-        let news = reporter.note(Instant::now(), &Sight::new(&outlook));
+        let news = reporter.note(Instant::now(), &ClusterView::new(&outlook));
         outlook.instruments.disk_slow.store(reporter.disk.1, Ordering::Relaxed);
         for news in news {
             match news {
-                News::Good(text) => tracing::info!(node, "{text}"),
-                News::Notable(text) => tracing::warn!(node, "{text}"),
-                News::Bad(text) => tracing::error!(node, "{text}"),
+                LogLine::Good(text) => tracing::info!(node, "{text}"),
+                LogLine::Notable(text) => tracing::warn!(node, "{text}"),
+                LogLine::Bad(text) => tracing::error!(node, "{text}"),
             }
         }
     }
@@ -84,7 +84,7 @@ pub(crate) async fn run(outlook: Outlook) {
 
 /// The state of the cluster as one node sees it.
 #[derive(Debug, Clone, Default)]
-struct Sight {
+struct ClusterView {
     peers: BTreeMap<NodeId, Peer>,
     /// The leader of each group that has a replica here and was formed.
     leaders: BTreeMap<GroupId, Option<NodeId>>,
@@ -111,8 +111,8 @@ struct Peer {
     silence: Option<Unreached>,
 }
 
-impl Sight {
-    fn new(outlook: &Outlook) -> Self {
+impl ClusterView {
+    fn new(outlook: &ReporterContext) -> Self {
         let others = outlook.peers.roster().present().into_iter().filter(|(node, _)| *node != outlook.node);
         let silence = |node| outlook.peers.contacts.silence(node, LOST_AFTER);
         let mut groups = outlook.groups.all();
@@ -170,7 +170,7 @@ impl Sight {
 
 /// Something to log, by severity.
 #[derive(Debug, Clone, PartialEq, Eq)]
-enum News {
+enum LogLine {
     Good(String),
     Notable(String),
     Bad(String),
@@ -179,7 +179,7 @@ enum News {
 /// What was logged so far.
 struct Reporter {
     begun: Instant,
-    way_in: WayIn,
+    way_in: JoinMode,
     /// Whether the first summary was logged.
     has_begun: bool,
     /// Whether each other node was present.
@@ -191,15 +191,15 @@ struct Reporter {
     /// Since when groups have had no leader although a majority of nodes is present.
     leaderless: Option<Instant>,
     /// Whether that was logged.
-    told_leaderless: bool,
+    logged_leaderless: bool,
     /// What was last logged of memory, and when.
-    told_memory: (MemoryState, Instant),
+    logged_memory: (MemoryState, Instant),
     /// The syncs of the disk at the last look, whether it counts as slow, and how many looks in a row have said otherwise.
     disk: ((u64, Duration), bool, u32),
 }
 
 impl Reporter {
-    fn new(begun: Instant, way_in: WayIn) -> Self {
+    fn new(begun: Instant, way_in: JoinMode) -> Self {
         Self {
             begun,
             way_in,
@@ -209,16 +209,16 @@ impl Reporter {
             leaders: BTreeMap::new(),
             elected: None,
             leaderless: None,
-            told_leaderless: false,
-            told_memory: (MemoryState::Enough, begun),
+            logged_leaderless: false,
+            logged_memory: (MemoryState::Enough, begun),
             disk: Default::default(),
         }
     }
 
     /// Everything new since the last look.
-    fn note(&mut self, now: Instant, sight: &Sight) -> Vec<News> {
+    fn note(&mut self, now: Instant, sight: &ClusterView) -> Vec<LogLine> {
         let own = self.note_memory(now, sight).into_iter().chain(self.note_disk(sight));
-        let own: Vec<News> = own.collect();
+        let own: Vec<LogLine> = own.collect();
         if !self.has_begun {
             return own.into_iter().chain(self.begin(now, sight)).collect();
         }
@@ -231,7 +231,7 @@ impl Reporter {
     }
 
     /// Whether the disk has become slow, or fast again.
-    fn note_disk(&mut self, sight: &Sight) -> Option<News> {
+    fn note_disk(&mut self, sight: &ClusterView) -> Option<LogLine> {
         let Disk { name, syncs: (count, total), under_way } = &sight.disk;
         let ((last_count, last_total), was_slow, doubts) = &mut self.disk;
         let new = u32::try_from(*count - *last_count).unwrap_or(u32::MAX);
@@ -244,46 +244,46 @@ impl Reporter {
         }
         let is_slow = takes >= SLOW_SYNC;
         *doubts = if is_slow == *was_slow { 0 } else { *doubts + 1 };
-        if *doubts < SLOW_LOOKS {
+        if *doubts < SLOW_CHECKS {
             return None;
         }
         (*was_slow, *doubts) = (is_slow, 0);
         let millis = takes.as_millis();
         Some(if is_slow {
-            News::Notable(format!(
+            LogLine::Notable(format!(
                 "the disk is slow: a sync of {name} takes {millis} ms, and whatever this node confirms waits for one. Others \
                  lead where they can"
             ))
         } else {
-            News::Good(format!("the disk is fast enough again: a sync of {name} takes {millis} ms"))
+            LogLine::Good(format!("the disk is fast enough again: a sync of {name} takes {millis} ms"))
         })
     }
 
     /// How much memory is left: at once if less than before, and otherwise rarely.
-    fn note_memory(&mut self, now: Instant, sight: &Sight) -> Option<News> {
+    fn note_memory(&mut self, now: Instant, sight: &ClusterView) -> Option<LogLine> {
         let (MemoryUse { used_bytes, limit_bytes }, state) = sight.memory;
-        let (told, at) = self.told_memory;
+        let (told, at) = self.logged_memory;
         if state == told && state == MemoryState::Enough || state <= told && now.duration_since(at) < MEMORY_PAUSE {
             return None;
         }
-        self.told_memory = (state, now);
+        self.logged_memory = (state, now);
         let mib = |bytes: u64| bytes >> 20;
         let (used, limit) = (mib(used_bytes), mib(limit_bytes));
         let uses = format!("this node uses {used} of {limit} MiB of memory");
         Some(match state {
-            MemoryState::Enough => News::Good(format!("there is enough memory again: {uses}")),
+            MemoryState::Enough => LogLine::Good(format!("there is enough memory again: {uses}")),
             MemoryState::Scarce => {
-                let from = mib(from_bytes(MemoryState::Short, limit_bytes));
-                News::Notable(format!(
+                let from = mib(threshold_bytes(MemoryState::Short, limit_bytes));
+                LogLine::Notable(format!(
                     "memory runs short: {uses}. From {from} MiB on, the cluster takes no new venues, drafts and shows. Give \
                      the node more"
                 ))
             }
-            MemoryState::Short => News::Bad(format!(
+            MemoryState::Short => LogLine::Bad(format!(
                 "memory is short: {uses}. The cluster takes no new venues, drafts and shows until the node has more; what \
                  is on sale sells on"
             )),
-            MemoryState::Spent => News::Bad(format!(
+            MemoryState::Spent => LogLine::Bad(format!(
                 "memory is nearly spent: {uses}. Its groups take nobody new into a line, and the cluster no new venues, \
                  drafts and shows, until the node has more; what is on sale sells on"
             )),
@@ -291,56 +291,56 @@ impl Reporter {
     }
 
     /// The first summary: as soon as everything is present, or after waiting long enough.
-    fn begin(&mut self, now: Instant, sight: &Sight) -> Option<News> {
+    fn begin(&mut self, now: Instant, sight: &ClusterView) -> Option<LogLine> {
         let leaderless = sight.leaderless();
         let (there, all) = sight.nodes();
         // A node that forms a cluster or joins one has groups a moment later. Only one that is to be added waits long.
         let is_outside = all == 1 && sight.leaders.is_empty();
-        let is_settled = !is_outside || self.way_in == WayIn::Waits;
+        let is_settled = !is_outside || self.way_in == JoinMode::Waits;
         let is_whole = there == all && leaderless.is_empty() && sight.waiting == 0 && is_settled;
-        if !is_whole && now.duration_since(self.begun) < START_PATIENCE {
+        if !is_whole && now.duration_since(self.begun) < START_TIMEOUT {
             return None;
         }
         self.has_begun = true;
         self.peers = sight.peers.iter().map(|(node, peer)| (*node, peer.silence.is_none())).collect();
         self.had_majority = sight.has_majority();
         self.leaders = sight.leaders.iter().filter_map(|(group, leader)| Some((*group, (*leader)?))).collect();
-        self.told_leaderless = !leaderless.is_empty();
+        self.logged_leaderless = !leaderless.is_empty();
 
         let (heard, others, led) = (there - 1, all - 1, sight.led());
         let counts = format!("the node is up: it hears {heard} of {others} other nodes, and {led}");
         let outside = match &self.way_in {
             _ if !is_outside => None,
-            WayIn::Waits => Some(
+            JoinMode::Waits => Some(
                 "the node is up: it knows of no other node, and waits until `vestibule ctl add-node` makes it part of a cluster"
                     .to_owned(),
             ),
-            WayIn::Joins(addresses) => {
+            JoinMode::Joins(addresses) => {
                 Some(format!("the node is up, and has not been let in yet: it asks at {addresses}"))
             }
-            WayIn::Founds => None,
+            JoinMode::Founds => None,
         };
         if let Some(outside) = outside {
-            return Some(News::Notable(outside));
+            return Some(LogLine::Notable(outside));
         }
         Some(match (heard, others) {
-            _ if is_whole => News::Good(counts),
-            (0, 1..) => News::Bad(format!("the node is up, and reaches none of the others: {}; {led}", sight.silent())),
-            _ if heard == others => News::Notable(counts),
-            _ => News::Notable(format!("{counts}; {}", sight.silent())),
+            _ if is_whole => LogLine::Good(counts),
+            (0, 1..) => LogLine::Bad(format!("the node is up, and reaches none of the others: {}; {led}", sight.silent())),
+            _ if heard == others => LogLine::Notable(counts),
+            _ => LogLine::Notable(format!("{counts}; {}", sight.silent())),
         })
     }
 
-    fn note_peers(&mut self, sight: &Sight) -> Vec<News> {
+    fn note_peers(&mut self, sight: &ClusterView) -> Vec<LogLine> {
         // Removed nodes are dropped silently, because that was intended.
         self.peers.retain(|node, _| sight.peers.contains_key(node));
         let mut news = Vec::new();
         for (&node, Peer { address, silence }) in &sight.peers {
             let was_there = self.peers.get(&node).copied();
             match (was_there, silence) {
-                (Some(true), Some(why)) => news.push(News::Notable(format!("node {node} at {address} is lost: {why}"))),
-                (Some(false), None) => news.push(News::Notable(format!("node {node} at {address} is there again"))),
-                (None, None) => news.push(News::Good(format!("node {node} at {address} has come"))),
+                (Some(true), Some(why)) => news.push(LogLine::Notable(format!("node {node} at {address} is lost: {why}"))),
+                (Some(false), None) => news.push(LogLine::Notable(format!("node {node} at {address} is there again"))),
+                (None, None) => news.push(LogLine::Good(format!("node {node} at {address} has come"))),
                 // A node that was just added is about to call.
                 (None, Some(_)) => continue,
                 _ => {}
@@ -350,17 +350,17 @@ impl Reporter {
         news
     }
 
-    fn note_majority(&mut self, sight: &Sight) -> Option<News> {
+    fn note_majority(&mut self, sight: &ClusterView) -> Option<LogLine> {
         let has_majority = sight.has_majority();
         if std::mem::replace(&mut self.had_majority, has_majority) == has_majority {
             return None;
         }
         let (there, all) = sight.nodes();
         Some(if has_majority {
-            News::Notable(format!("a majority of the nodes is there again: {there} of {all}"))
+            LogLine::Notable(format!("a majority of the nodes is there again: {there} of {all}"))
         } else {
             let led = sight.led();
-            News::Bad(format!(
+            LogLine::Bad(format!(
                 "a majority of the nodes is gone: {there} of {all} can be reached from here, and {led}. What needs a leader is \
                  refused until more nodes are back"
             ))
@@ -368,7 +368,7 @@ impl Reporter {
     }
 
     /// New leaders, once no more are being elected.
-    fn note_elected(&mut self, now: Instant, sight: &Sight) -> Option<News> {
+    fn note_elected(&mut self, now: Instant, sight: &ClusterView) -> Option<LogLine> {
         self.leaders.retain(|group, _| sight.leaders.contains_key(group));
         let leaders = sight.leaders.iter().filter_map(|(group, leader)| Some((*group, (*leader)?)));
         let elected: BTreeMap<GroupId, NodeId> =
@@ -388,29 +388,29 @@ impl Reporter {
             self.leaders.insert(group, leader);
         }
         let parts = of_leader.iter().map(|(leader, groups)| format!("node {leader} leads {}", named(groups)));
-        Some(News::Good(format!("new leaders: {}", parts.collect::<Vec<_>>().join("; "))))
+        Some(LogLine::Good(format!("new leaders: {}", parts.collect::<Vec<_>>().join("; "))))
     }
 
     /// Groups without a leader, unless the lack of a majority already explains it.
-    fn note_leaderless(&mut self, now: Instant, sight: &Sight) -> Option<News> {
+    fn note_leaderless(&mut self, now: Instant, sight: &ClusterView) -> Option<LogLine> {
         let leaderless = sight.leaderless();
         if leaderless.is_empty() {
             self.leaderless = None;
-            return std::mem::take(&mut self.told_leaderless)
-                .then(|| News::Notable("all groups here have a leader again".to_owned()));
+            return std::mem::take(&mut self.logged_leaderless)
+                .then(|| LogLine::Notable("all groups here have a leader again".to_owned()));
         }
         if !sight.has_majority() {
             // The missing majority was logged.
-            (self.leaderless, self.told_leaderless) = (None, true);
+            (self.leaderless, self.logged_leaderless) = (None, true);
             return None;
         }
         let since = *self.leaderless.get_or_insert(now);
-        if self.told_leaderless || now.duration_since(since) < LEADERLESS_MAX {
+        if self.logged_leaderless || now.duration_since(since) < LEADERLESS_MAX {
             return None;
         }
-        self.told_leaderless = true;
+        self.logged_leaderless = true;
         let (groups, seconds) = (named(&leaderless), LEADERLESS_MAX.as_secs());
-        Some(News::Bad(format!(
+        Some(LogLine::Bad(format!(
             "no leader for {seconds} s: {groups}. Most of the nodes that keep them are gone, or cannot reach each other"
         )))
     }
@@ -429,30 +429,30 @@ mod tests {
     use super::*;
 
     /// A node that sees two others, and this many groups with leaders in turn.
-    fn sight(groups: u32) -> Sight {
+    fn sight(groups: u32) -> ClusterView {
         let peer = |node: u64| (node, Peer { address: format!("host-{node}:1"), silence: None });
         let leaders = (0..groups).map(|group| (GroupId(group), Some(u64::from(group % 3) + 1)));
-        Sight { peers: [peer(2), peer(3)].into(), leaders: leaders.collect(), ..Sight::default() }
+        ClusterView { peers: [peer(2), peer(3)].into(), leaders: leaders.collect(), ..ClusterView::default() }
     }
 
-    fn without(mut sight: Sight, nodes: &[NodeId]) -> Sight {
+    fn without(mut sight: ClusterView, nodes: &[NodeId]) -> ClusterView {
         for node in nodes {
             sight.peers.get_mut(node).expect("it is known").silence = Some(Unreached::Refused);
         }
         sight
     }
 
-    fn leaderless(mut sight: Sight) -> Sight {
+    fn leaderless(mut sight: ClusterView) -> ClusterView {
         sight.leaders.values_mut().for_each(|leader| *leader = None);
         sight
     }
 
     /// Everything that is logged while nothing changes for `span`.
-    fn told(reporter: &mut Reporter, now: &mut Instant, sight: &Sight, span: Duration) -> Vec<News> {
+    fn told(reporter: &mut Reporter, now: &mut Instant, sight: &ClusterView, span: Duration) -> Vec<LogLine> {
         let end = *now + span;
         let mut news = Vec::new();
         while *now < end {
-            *now += LOOK_INTERVAL;
+            *now += POLL_INTERVAL;
             news.extend(reporter.note(*now, sight));
         }
         news
@@ -460,9 +460,9 @@ mod tests {
 
     const MINUTE: Duration = Duration::from_secs(60);
 
-    fn begun(sight: &Sight) -> (Reporter, Instant, Vec<News>) {
+    fn begun(sight: &ClusterView) -> (Reporter, Instant, Vec<LogLine>) {
         let mut now = Instant::now();
-        let mut reporter = Reporter::new(now, WayIn::Founds);
+        let mut reporter = Reporter::new(now, JoinMode::Founds);
         let news = told(&mut reporter, &mut now, sight, MINUTE);
         (reporter, now, news)
     }
@@ -471,47 +471,47 @@ mod tests {
     fn a_start_is_one_line_that_says_how_much_is_there() {
         let (_, _, news) = begun(&sight(1_000));
         let all = "the node is up: it hears 2 of 2 other nodes, and 1000 of 1000 groups here have a leader";
-        assert_eq!(news, [News::Good(all.to_owned())]);
+        assert_eq!(news, [LogLine::Good(all.to_owned())]);
 
         let (_, _, news) = begun(&leaderless(without(sight(3), &[2, 3])));
-        let [News::Bad(text)] = &news[..] else { panic!("{news:?}") };
+        let [LogLine::Bad(text)] = &news[..] else { panic!("{news:?}") };
         assert!(
             text.starts_with("the node is up, and reaches none of the others: node 2 at host-2:1: the connection is")
         );
         assert!(text.contains("node 3 at host-3:1") && text.ends_with("0 of 3 groups here have a leader"), "{text}");
 
         let (_, _, news) = begun(&without(sight(3), &[3]));
-        let [News::Notable(text)] = &news[..] else { panic!("{news:?}") };
+        let [LogLine::Notable(text)] = &news[..] else { panic!("{news:?}") };
         assert!(
             text.contains("hears 1 of 2 other nodes, and 3 of 3 groups") && text.contains("node 3 at host-3:1"),
             "{text}"
         );
 
-        let alone = Sight { peers: BTreeMap::new(), ..sight(2) };
-        assert!(matches!(&begun(&alone).2[..], [News::Good(text)] if text.contains("0 of 0 other nodes")));
+        let alone = ClusterView { peers: BTreeMap::new(), ..sight(2) };
+        assert!(matches!(&begun(&alone).2[..], [LogLine::Good(text)] if text.contains("0 of 0 other nodes")));
         let elects = leaderless(alone);
         assert!(
-            matches!(&begun(&elects).2[..], [News::Notable(text)] if text.contains("0 of 2 groups")),
+            matches!(&begun(&elects).2[..], [LogLine::Notable(text)] if text.contains("0 of 2 groups")),
             "it was formed"
         );
     }
 
     #[test]
     fn a_node_outside_a_cluster_says_how_it_gets_in() {
-        let joins = WayIn::Joins("host-1:1, host-2:1".to_owned());
-        for (way_in, says) in [(WayIn::Waits, "ctl add-node"), (joins.clone(), "it asks at host-1:1, host-2:1")] {
+        let joins = JoinMode::Joins("host-1:1, host-2:1".to_owned());
+        for (way_in, says) in [(JoinMode::Waits, "ctl add-node"), (joins.clone(), "it asks at host-1:1, host-2:1")] {
             let mut now = Instant::now();
-            let news = told(&mut Reporter::new(now, way_in), &mut now, &Sight::default(), MINUTE);
-            assert!(matches!(&news[..], [News::Notable(text)] if text.contains(says)), "{news:?}");
+            let news = told(&mut Reporter::new(now, way_in), &mut now, &ClusterView::default(), MINUTE);
+            assert!(matches!(&news[..], [LogLine::Notable(text)] if text.contains(says)), "{news:?}");
         }
         // It is let in, or has formed its cluster, a moment after the first look.
-        for way_in in [joins, WayIn::Founds] {
+        for way_in in [joins, JoinMode::Founds] {
             let mut now = Instant::now();
             let mut reporter = Reporter::new(now, way_in);
-            assert_eq!(told(&mut reporter, &mut now, &Sight::default(), LOOK_INTERVAL), []);
+            assert_eq!(told(&mut reporter, &mut now, &ClusterView::default(), POLL_INTERVAL), []);
             let news = told(&mut reporter, &mut now, &sight(3), MINUTE);
             assert!(
-                matches!(&news[..], [News::Good(text)] if text.contains("it hears 2 of 2 other nodes")),
+                matches!(&news[..], [LogLine::Good(text)] if text.contains("it hears 2 of 2 other nodes")),
                 "{news:?}"
             );
         }
@@ -520,22 +520,22 @@ mod tests {
     #[test]
     fn a_lost_or_returned_node_is_logged_once() {
         let (mut reporter, mut now, _) = begun(&sight(3));
-        let mut told = |sight: &Sight| told(&mut reporter, &mut now, sight, MINUTE);
+        let mut told = |sight: &ClusterView| told(&mut reporter, &mut now, sight, MINUTE);
         let lost = "node 3 at host-3:1 is lost: the connection is refused: no node listens there";
-        assert_eq!(told(&without(sight(3), &[3])), [News::Notable(lost.to_owned())]);
+        assert_eq!(told(&without(sight(3), &[3])), [LogLine::Notable(lost.to_owned())]);
 
         let news = told(&leaderless(without(sight(3), &[2, 3])));
-        let [News::Notable(lost), News::Bad(gone)] = &news[..] else { panic!("{news:?}") };
+        let [LogLine::Notable(lost), LogLine::Bad(gone)] = &news[..] else { panic!("{news:?}") };
         assert!(lost.starts_with("node 2 at"), "{lost}");
         assert!(gone.contains("1 of 3 can be reached from here, and 0 of 3 groups here have a leader"), "{gone}");
 
         let news = told(&sight(3));
-        let again = |node| News::Notable(format!("node {node} at host-{node}:1 is there again"));
+        let again = |node| LogLine::Notable(format!("node {node} at host-{node}:1 is there again"));
         assert_eq!(news[..2], [again(2), again(3)]);
-        assert_eq!(news[2], News::Notable("a majority of the nodes is there again: 3 of 3".to_owned()));
+        assert_eq!(news[2], LogLine::Notable("a majority of the nodes is there again: 3 of 3".to_owned()));
         assert_eq!(
             news[3..],
-            [News::Notable("all groups here have a leader again".to_owned())],
+            [LogLine::Notable("all groups here have a leader again".to_owned())],
             "the leaders are the same"
         );
 
@@ -543,7 +543,7 @@ mod tests {
         more.peers.insert(4, Peer { address: "host-4:1".to_owned(), silence: Some(Unreached::Silent) });
         assert_eq!(told(&more), [], "it was added, and has not called");
         more.peers.get_mut(&4).expect("it is known").silence = None;
-        assert_eq!(told(&more), [News::Good("node 4 at host-4:1 has come".to_owned())]);
+        assert_eq!(told(&more), [LogLine::Good("node 4 at host-4:1 has come".to_owned())]);
         assert_eq!(told(&sight(3)), [], "it was removed");
     }
 
@@ -555,19 +555,19 @@ mod tests {
         for group in (0..1_000).filter(|group| group % 3 == 2) {
             next.leaders.insert(GroupId(group), Some(1));
             if group % 100 == 50 {
-                now += LOOK_INTERVAL;
+                now += POLL_INTERVAL;
                 assert_eq!(reporter.note(now, &next), []);
             }
         }
         let news = told(&mut reporter, &mut now, &next, MINUTE);
-        assert_eq!(news, [News::Good("new leaders: node 1 leads 333 groups".to_owned())]);
+        assert_eq!(news, [LogLine::Good("new leaders: node 1 leads 333 groups".to_owned())]);
         next.leaders.extend([(GroupId(1), Some(3)), (GroupId(2), Some(3)), (GroupId(3), Some(2))]);
         let news = told(&mut reporter, &mut now, &next, MINUTE);
-        assert_eq!(news, [News::Good("new leaders: node 2 leads g3; node 3 leads g1, g2".to_owned())]);
+        assert_eq!(news, [LogLine::Good("new leaders: node 2 leads g3; node 3 leads g1, g2".to_owned())]);
 
         next.leaders.insert(GroupId(7), None);
         let news = told(&mut reporter, &mut now, &next, MINUTE);
-        assert!(matches!(&news[..], [News::Bad(text)] if text.starts_with("no leader for 5 s: g7.")), "{news:?}");
+        assert!(matches!(&news[..], [LogLine::Bad(text)] if text.starts_with("no leader for 5 s: g7.")), "{news:?}");
     }
 
     #[test]
@@ -575,12 +575,12 @@ mod tests {
         use MemoryState::{Enough, Scarce, Short, Spent};
         let with = |percent: u64, state| {
             let measured = MemoryUse { used_bytes: percent << 22, limit_bytes: 100 << 22 };
-            Sight { memory: (measured, state), ..sight(3) }
+            ClusterView { memory: (measured, state), ..sight(3) }
         };
         let (mut reporter, mut now, _) = begun(&sight(3));
         let mut told = |percent, state, span| told(&mut reporter, &mut now, &with(percent, state), span);
-        let says = |news: &[News], part: &str| match news {
-            [News::Notable(text) | News::Bad(text) | News::Good(text)] => assert!(text.contains(part), "{text}"),
+        let says = |news: &[LogLine], part: &str| match news {
+            [LogLine::Notable(text) | LogLine::Bad(text) | LogLine::Good(text)] => assert!(text.contains(part), "{text}"),
             _ => panic!("{news:?}"),
         };
         says(&told(72, Scarce, MINUTE), "uses 288 of 400 MiB of memory. From 320 MiB on");
@@ -601,10 +601,10 @@ mod tests {
         let mut told = |millis: u64, seconds: u64| {
             let mut news = Vec::new();
             for _ in 0..seconds {
-                now += LOOK_INTERVAL;
+                now += POLL_INTERVAL;
                 syncs = (syncs.0 + 10, syncs.1 + Duration::from_millis(millis) * 10);
                 let disk = Disk { name: "/data/1/log".to_owned(), syncs, under_way: Duration::ZERO };
-                news.extend(reporter.note(now, &Sight { disk, ..sight(3) }));
+                news.extend(reporter.note(now, &ClusterView { disk, ..sight(3) }));
             }
             news
         };
@@ -613,14 +613,14 @@ mod tests {
         assert_eq!(told(2, 1), []);
         let news = told(120, 60);
         assert!(
-            matches!(&news[..], [News::Notable(text)] if text.contains("a sync of /data/1/log takes 120 ms")),
+            matches!(&news[..], [LogLine::Notable(text)] if text.contains("a sync of /data/1/log takes 120 ms")),
             "{news:?}"
         );
-        assert!(matches!(&told(3, 60)[..], [News::Good(text)] if text.contains("takes 3 ms")));
+        assert!(matches!(&told(3, 60)[..], [LogLine::Good(text)] if text.contains("takes 3 ms")));
 
         // A disk that does not answer at all.
         let disk = Disk { name: "/data/1/log".to_owned(), syncs, under_way: Duration::from_secs(7) };
-        let news = self::told(&mut reporter, &mut now, &Sight { disk, ..sight(3) }, MINUTE);
-        assert!(matches!(&news[..], [News::Notable(text)] if text.contains("takes 7000 ms")), "{news:?}");
+        let news = self::told(&mut reporter, &mut now, &ClusterView { disk, ..sight(3) }, MINUTE);
+        assert!(matches!(&news[..], [LogLine::Notable(text)] if text.contains("takes 7000 ms")), "{news:?}");
     }
 }

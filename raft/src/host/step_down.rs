@@ -23,7 +23,7 @@ use vestibule_proto::v1;
 const OFFER_INTERVAL: Duration = Duration::from_millis(500);
 
 /// How often the expiry of the certificate is checked.
-const TERMS_INTERVAL: Duration = Duration::from_secs(1);
+const EXPIRY_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Whether a node with this status can serve the groups that it leads.
 pub(crate) fn is_fit(report: &v1::StatusResponse) -> bool {
@@ -48,7 +48,7 @@ impl StepDown {
 
     async fn until_cut_off(&self) {
         while !self.is_cut_off() {
-            tokio::time::sleep(TERMS_INTERVAL).await;
+            tokio::time::sleep(EXPIRY_CHECK_INTERVAL).await;
         }
     }
 
@@ -59,7 +59,7 @@ impl StepDown {
             // An error means that the log or the clock's check was dropped, and the node with it.
             let gone = tokio::select! {
                 full = full.wait_for(|full| *full) => full.is_err(),
-                wild = verdict.wait_for(|verdict| verdict.is_wild) => wild.is_err(),
+                wild = verdict.wait_for(|verdict| verdict.is_skewed) => wild.is_err(),
                 () = self.until_cut_off() => false,
             };
             if gone {
@@ -72,7 +72,7 @@ impl StepDown {
                 tracing::error!("this node's certificate has expired, or is about to: leaderships are handed over");
             }
             let mut stuck = BTreeSet::new();
-            while *full.borrow() || verdict.borrow().is_wild || self.is_cut_off() {
+            while *full.borrow() || verdict.borrow().is_skewed || self.is_cut_off() {
                 let left = offer_all(&self.groups, &self.peers).await;
                 // Log each group once.
                 for (group, reason) in left.iter().filter(|(group, _)| !stuck.contains(group)) {

@@ -28,11 +28,11 @@ use vestibule_proto::v1::change_group_request::Step;
 pub(crate) const LAG_MAX: u64 = 200;
 /// How long a transfer waits for the successor to be heard from and to catch up. In a quiescent group the first takes a
 /// heartbeat.
-const READY_PATIENCE: Duration = Duration::from_secs(1);
+const READY_TIMEOUT: Duration = Duration::from_secs(1);
 /// How often that is checked.
 const READY_INTERVAL: Duration = Duration::from_millis(20);
 /// How long a transfer may take until this node knows the new leader.
-const TRANSFER_PATIENCE: Duration = Duration::from_secs(3);
+const TRANSFER_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// Forms a group for a placement. Refused if the directory here has another placement.
 async fn form_for(
@@ -145,8 +145,8 @@ pub(crate) async fn transfer(group: &Group, to: NodeId) -> Result<(), String> {
     if !now.membership_config.membership().voter_ids().any(|voter| voter == to) {
         return Err(format!("node {to} is no voter of {}", group.id));
     }
-    let deadline = Instant::now() + READY_PATIENCE;
-    while let Some(lack) = lack(group, to) {
+    let deadline = Instant::now() + READY_TIMEOUT;
+    while let Some(lack) = transfer_obstacle(group, to) {
         if Instant::now() >= deadline {
             return Err(lack);
         }
@@ -167,8 +167,8 @@ pub(crate) async fn transfer(group: &Group, to: NodeId) -> Result<(), String> {
             }
         }
     };
-    let patience = tokio::time::timeout(TRANSFER_PATIENCE, done).await;
-    patience.unwrap_or_else(|_| Err(format!("node {to} did not take over in {TRANSFER_PATIENCE:?}")))
+    let timeout = tokio::time::timeout(TRANSFER_TIMEOUT, done).await;
+    timeout.unwrap_or_else(|_| Err(format!("node {to} did not take over in {TRANSFER_TIMEOUT:?}")))
 }
 
 /// Whether a member with this `applied_index` was close behind the leader. A member that has just started may have the
@@ -180,7 +180,7 @@ pub(crate) fn is_close(next_index: u64, applied_index: u64) -> bool {
 /// Like [`transfer`], but first asks the node whether it has applied enough.
 pub(crate) async fn transfer_if_ready(peers: &Arc<Peers>, group: &Group, to: NodeId) -> Result<(), String> {
     // If the node was not heard from, `transfer` reports that below.
-    if group.is_leader() && heard_of(group).contains_key(&to) {
+    if group.is_leader() && responsive_voters(group).contains_key(&to) {
         let next_index = group.state.progress().next_index;
         let status = peers.status(to).await.ok_or_else(|| format!("node {to} gives no answer"))?;
         let applied = status.groups.iter().find(|status| status.group == group.id.0).map(|status| status.applied_index);
@@ -192,10 +192,10 @@ pub(crate) async fn transfer_if_ready(peers: &Arc<Peers>, group: &Group, to: Nod
 }
 
 /// Why a voter cannot take over a group that this node leads, if it cannot.
-fn lack(group: &Group, to: NodeId) -> Option<String> {
+fn transfer_obstacle(group: &Group, to: NodeId) -> Option<String> {
     let len = |last: Option<u64>| last.map_or(0, |last| last + 1);
     let last = group.raft.metrics().borrow_watched().last_log_index;
-    let Some(matched) = heard_of(group).remove(&to) else {
+    let Some(matched) = responsive_voters(group).remove(&to) else {
         return Some(format!("node {to} was not heard of lately: it cannot take {} over", group.id));
     };
     let behind = len(last).saturating_sub(len(matched.map(|matched| matched.index)));
@@ -204,7 +204,7 @@ fn lack(group: &Group, to: NodeId) -> Option<String> {
 
 /// The other voters of a group that this node leads and that were heard from recently, with the last entry that each is
 /// known to have.
-fn heard_of(group: &Group) -> BTreeMap<NodeId, Option<LogId>> {
+fn responsive_voters(group: &Group) -> BTreeMap<NodeId, Option<LogId>> {
     let metrics = group.raft.metrics().borrow_watched().clone();
     let heard = metrics.heartbeat.unwrap_or_default();
     let is_fresh = |age: Duration| age < Duration::from_secs(1);
@@ -219,7 +219,7 @@ fn heard_of(group: &Group) -> BTreeMap<NodeId, Option<LogId>> {
 
 /// The voters that can take over a group that this node leads. The one with the longest log comes first.
 pub(crate) fn successors(group: &Group) -> Vec<NodeId> {
-    let mut successors: Vec<(NodeId, Option<LogId>)> = heard_of(group).into_iter().collect();
+    let mut successors: Vec<(NodeId, Option<LogId>)> = responsive_voters(group).into_iter().collect();
     successors.sort_by_key(|(node, matched)| (std::cmp::Reverse(matched.map(|matched| matched.index)), *node));
     successors.into_iter().map(|(node, _)| node).collect()
 }

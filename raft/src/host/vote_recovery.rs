@@ -38,19 +38,19 @@ use vestibule_engine::GroupId;
 /// How often to check whether anything is settled.
 const INTERVAL: Duration = Duration::from_millis(100);
 /// How long this node's Raft may take to save a vote.
-const VOTE_PATIENCE: Duration = Duration::from_secs(5);
+const VOTE_TIMEOUT: Duration = Duration::from_secs(5);
 /// After this time the nodes that have not answered are logged.
 const SILENCE: Duration = Duration::from_secs(10);
 
 /// The groups where this node may have forgotten something.
 pub(crate) struct Unsettled {
     wal: Wal,
-    cases: Mutex<BTreeMap<GroupId, Case>>,
+    cases: Mutex<BTreeMap<GroupId, GroupRecovery>>,
 }
 
 /// How far one group is settled.
 #[derive(Debug, Default)]
-struct Case {
+struct GroupRecovery {
     is_caught_up: bool,
     /// What the first leader that called in this run had committed, or believed this node to have.
     heard: Option<LogId>,
@@ -66,7 +66,7 @@ impl Unsettled {
         Self { wal, cases: Mutex::default() }
     }
 
-    fn cases(&self) -> MutexGuard<'_, BTreeMap<GroupId, Case>> {
+    fn cases(&self) -> MutexGuard<'_, BTreeMap<GroupId, GroupRecovery>> {
         self.cases.lock().expect("no holder of this lock panics")
     }
 
@@ -78,7 +78,7 @@ impl Unsettled {
     /// Whether this node may vote for a candidate whose log ends at `last`. With its own end: whether it may stand
     /// itself.
     pub(crate) fn may_vote(&self, group: GroupId, last: Option<LogId>) -> bool {
-        let reaches = |case: &Case| case.is_caught_up || case.farthest.is_some_and(|farthest| last >= farthest);
+        let reaches = |case: &GroupRecovery| case.is_caught_up || case.farthest.is_some_and(|farthest| last >= farthest);
         !self.is_any() || self.cases().get(&group).is_some_and(reaches)
     }
 
@@ -115,7 +115,7 @@ pub(crate) fn refusal(group: &Group) -> VoteResponse<TypeConfig> {
 }
 
 /// What is needed to settle everything.
-pub(crate) struct Settling {
+pub(crate) struct RecoveryContext {
     pub(crate) node: NodeId,
     /// The nodes that formed the cluster, as far as this one was told.
     pub(crate) founders: BTreeSet<NodeId>,
@@ -126,7 +126,7 @@ pub(crate) struct Settling {
 }
 
 /// Settles everything that is unsettled, and then returns.
-pub(crate) async fn settle(settling: Settling) {
+pub(crate) async fn settle(settling: RecoveryContext) {
     if !settling.unsettled.is_any() {
         return;
     }
@@ -139,7 +139,7 @@ pub(crate) async fn settle(settling: Settling) {
     tracing::info!(node = settling.node, "this node has caught up in all its groups, and takes part in elections");
 }
 
-async fn look_until_settled(settling: &Settling) {
+async fn look_until_settled(settling: &RecoveryContext) {
     let mut complain_at = Instant::now() + SILENCE;
     loop {
         let groups = settling.groups.all();
@@ -168,7 +168,7 @@ async fn look_until_settled(settling: &Settling) {
 }
 
 /// Whether all groups that are placed here have started and caught up.
-fn is_complete(settling: &Settling) -> bool {
+fn is_complete(settling: &RecoveryContext) -> bool {
     let Ok(directory) = settling.groups.get(GroupId::DIRECTORY) else { return false };
     let desired = read_desired_placement(&directory.state);
     let wanted = desired.placements.keys().copied().filter(|group| desired.wants(*group, settling.node));
@@ -180,7 +180,7 @@ fn is_complete(settling: &Settling) -> bool {
 
 /// Checks whether a group is settled, and asks the voters that have not answered yet. Returns those that still have
 /// not.
-async fn look(settling: &Settling, group: &Group) -> BTreeSet<NodeId> {
+async fn look(settling: &RecoveryContext, group: &Group) -> BTreeSet<NodeId> {
     let applied = group.state.applied().0;
     let vote = group.raft.metrics().borrow_watched().vote;
     let leads = group.is_leader() && applied.is_some_and(|applied| applied.leader_id == *vote.leader_id());
@@ -216,7 +216,7 @@ async fn look(settling: &Settling, group: &Group) -> BTreeSet<NodeId> {
 }
 
 /// The other voters of a group; `None` while they are not known.
-fn others(settling: &Settling, group: &Group) -> Option<BTreeSet<NodeId>> {
+fn others(settling: &RecoveryContext, group: &Group) -> Option<BTreeSet<NodeId>> {
     let metrics = group.raft.metrics().borrow_watched().clone();
     let mut voters: BTreeSet<NodeId> = metrics.membership_config.membership().voter_ids().collect();
     if voters.is_empty() {
@@ -243,5 +243,5 @@ async fn take_over_vote(group: &Group, answers: impl Iterator<Item = &VoteRespon
     let vote = Vote::new(highest.leader_id().term, highest.leader_id().node_id);
     let last_log_id = group.log.last().map(to_log_id);
     let granted = group.raft.vote(VoteRequest { vote, last_log_id, leadership_transfer: true });
-    matches!(tokio::time::timeout(VOTE_PATIENCE, granted).await, Ok(Ok(answer)) if answer.vote >= vote)
+    matches!(tokio::time::timeout(VOTE_TIMEOUT, granted).await, Ok(Ok(answer)) if answer.vote >= vote)
 }

@@ -5,7 +5,7 @@
 
 use crate::checkpoint::Checkpoints;
 use crate::group::{Group, Groups};
-use crate::host::access_service::TOUCH_MAX;
+use crate::host::access_service::STALENESS_MAX;
 use crate::host::desired_placement::read_desired_placement;
 use crate::host::memory_watch::MemoryWatch;
 use crate::host::reporter::LOST_AFTER;
@@ -24,7 +24,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_cluster::tls::CertificateFigures;
+use vestibule_cluster::tls::CertificateMetrics;
 use vestibule_engine::GroupId;
 use vestibule_proto::v1::MemoryState;
 use vestibule_sync::distribution::Distribution;
@@ -33,11 +33,11 @@ use vestibule_sync::distribution::Distribution;
 #[derive(Clone)]
 pub struct NodeMetrics {
     registry: Arc<Registry>,
-    parts: Arc<Measured>,
+    parts: Arc<MetricSources>,
 }
 
 /// The parts of the node that the metrics are read from.
-pub(crate) struct Measured {
+pub(crate) struct MetricSources {
     pub(crate) wal: Wal,
     pub(crate) checkpoints: Checkpoints,
     pub(crate) peers: Arc<Peers>,
@@ -49,14 +49,14 @@ pub(crate) struct Measured {
     pub(crate) silence_max: Duration,
 }
 
-impl fmt::Debug for Measured {
+impl fmt::Debug for MetricSources {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str("Measured")
     }
 }
 
 impl NodeMetrics {
-    pub(crate) fn new(parts: Measured, certificates: CertificateFigures) -> Self {
+    pub(crate) fn new(parts: MetricSources, certificates: CertificateMetrics) -> Self {
         let parts = Arc::new(parts);
         let mut registry = Registry::with_prefix("vestibule_node");
         registry.register_collector(Box::new(parts.clone()));
@@ -92,7 +92,7 @@ impl NodeMetrics {
                 groups.len()
             ));
         }
-        groups.iter().find_map(|group| group.lateness(TOUCH_MAX))
+        groups.iter().find_map(|group| group.staleness(STALENESS_MAX))
     }
 
     /// What this node should have but has neither in its log nor in its checkpoints, if anything.
@@ -166,7 +166,7 @@ fn signed(value: u64) -> i64 {
     i64::try_from(value).unwrap_or(i64::MAX)
 }
 
-impl Collector for Measured {
+impl Collector for MetricSources {
     fn encode(&self, encoder: DescriptorEncoder<'_>) -> fmt::Result {
         let mut scrape = Scrape(encoder);
         self.encode_log(&mut scrape)?;
@@ -176,7 +176,7 @@ impl Collector for Measured {
     }
 }
 
-impl Measured {
+impl MetricSources {
     /// The other nodes that are silent, and why.
     fn silent_peers(&self) -> Vec<String> {
         let roster = self.peers.roster();
@@ -221,10 +221,10 @@ impl Measured {
         )?;
         scrape.times("checkpoint_flush", "Making the checkpoints durable", &instruments.checkpoint_flush)?;
         let help = "Whether no checkpoint can be written, because the disk was full or a row was damaged";
-        scrape.gauge("checkpoints_out", help, i64::from(self.checkpoints.pulse().is_without_store()))?;
+        scrape.gauge("checkpoints_out", help, i64::from(self.checkpoints.progress().is_without_store()))?;
         let queue_len = signed(self.checkpoints.queue_len() as u64);
         scrape.gauge("checkpoint_queue_requests", "Requests that wait for the checkpointer", queue_len)?;
-        let pulse = self.checkpoints.pulse();
+        let pulse = self.checkpoints.progress();
         scrape.times("checkpoint_wait", "From a request to the checkpointer to its beginning", &pulse.waits)?;
         let help = "The longest that a request has waited for the checkpointer, in milliseconds";
         let longest = i64::try_from(pulse.longest_wait().as_millis()).unwrap_or(i64::MAX);
@@ -242,7 +242,7 @@ impl Measured {
         let clock = self.clock_watch.verdict();
         let help = "How far the clock is ahead of the median of all, in milliseconds";
         scrape.gauge("clock_ahead_milliseconds", help, clock.ahead_ms)?;
-        scrape.gauge("clock_off", "Whether the clock is too far off to be used", i64::from(clock.is_wild))?;
+        scrape.gauge("clock_off", "Whether the clock is too far off to be used", i64::from(clock.is_skewed))?;
         let waiting = signed(count(&instruments.groups_waiting));
         scrape.gauge("groups_waiting", "Groups that wait for a peer's checkpoint", waiting)
     }
@@ -277,8 +277,8 @@ impl Measured {
     }
 
     fn encode_groups(&self, scrape: &mut Scrape<'_>) -> fmt::Result {
-        let groups: Vec<_> = self.groups.all().into_iter().map(|group| self.figures(&group)).collect();
-        let each = |figure: fn(&Figures) -> i64| {
+        let groups: Vec<_> = self.groups.all().into_iter().map(|group| self.group_stats(&group)).collect();
+        let each = |figure: fn(&GroupStats) -> i64| {
             groups.iter().map(|group| ([("group", group.id)], figure(group))).collect::<Vec<_>>()
         };
         scrape.gauges("group_leader", "The node that leads the group, 0 if unknown", each(|group| group.leader))?;
@@ -301,14 +301,14 @@ impl Measured {
         scrape.gauges("group_replication_lag", help, replication.collect())
     }
 
-    fn figures(&self, group: &Group) -> Figures {
+    fn group_stats(&self, group: &Group) -> GroupStats {
         let metrics = group.raft.metrics().borrow_watched().clone();
         let next_applied = group.state.progress().next_index;
         let next_log = metrics.last_log_index.map_or(0, |last| last + 1);
         let next_purged = metrics.purged.map_or(0, |purged| purged.index + 1);
         let replication = metrics.replication.into_iter().flatten();
         let leader = group.confirmed_leader(self.silence_max);
-        Figures {
+        GroupStats {
             id: group.id.0,
             leader: signed(leader.unwrap_or(0)),
             leads: i64::from(leader == Some(group.node)),
@@ -328,7 +328,7 @@ impl Measured {
 }
 
 /// The metrics of one group.
-struct Figures {
+struct GroupStats {
     id: u32,
     leader: i64,
     leads: i64,

@@ -21,14 +21,14 @@ use crate::host::heartbeats::Heartbeats;
 use crate::host::log_retention::keep_log_short;
 use crate::host::memory_watch::MemoryWatch;
 use crate::host::replicas::Replicas;
-use crate::host::reporter::{self, Outlook, WayIn};
+use crate::host::reporter::{self, ReporterContext, JoinMode};
 use crate::host::step_down::{self, StepDown};
-use crate::host::compaction::keep_tidy;
-use crate::host::vote_recovery::{self, Settling, Unsettled};
+use crate::host::compaction::run_compaction;
+use crate::host::vote_recovery::{self, RecoveryContext, Unsettled};
 use crate::instruments::{Instruments, TimedStore};
 use crate::node::formation::form_directory;
 use crate::node::incoming::{Incoming, erased};
-use crate::node::metrics::{Measured, NodeMetrics};
+use crate::node::metrics::{MetricSources, NodeMetrics};
 use crate::node::registration::register;
 use crate::peers::Peers;
 use crate::peers::rollback::Ages;
@@ -55,7 +55,7 @@ use tonic::service::interceptor::InterceptedService;
 use tonic::transport::server::Connected;
 use vestibule_cluster::GrpcCluster;
 pub use vestibule_cluster::placement::{GROUPS_MAX, REPLICAS};
-use vestibule_cluster::tls::{CertificateFigures, accept};
+use vestibule_cluster::tls::{CertificateMetrics, accept};
 use vestibule_cluster::wire::MESSAGE_LEN_MAX;
 use vestibule_engine::GroupId;
 use vestibule_proto::v1::access_server::AccessServer;
@@ -151,7 +151,7 @@ impl Node {
         seams.spawner.spawn_blocking_task("checkpointer", Box::pin(task))?;
         let roster = Arc::new(Roster::new(config.id, owner.incarnation, &config.peers));
         // This gives callers the node's own address before the directory has it.
-        roster.hear_of(config.id, &config.address);
+        roster.record_address(config.id, &config.address);
         // Shorter than the time until an election, which is the lease and the wait after it.
         let deadline = config.timing.election_max.mul_f64(0.8);
         let ages = Arc::new(Ages::new(roster.clone(), wal.clone(), seams.clock.now()));
@@ -217,9 +217,9 @@ impl Node {
         let Replicas { wal, checkpoints, peers, groups, shared, memory, .. } = self.replicas.clone();
         let Shared { timing, clock, clock_watch, instruments, .. } = shared;
         let silence_max = timing.silence_max();
-        let certificates = CertificateFigures::new(clock);
+        let certificates = CertificateMetrics::new(clock);
         certificates.add("own", peers.connector().clone());
-        let parts = Measured { wal, checkpoints, peers, groups, clock_watch, instruments, memory, silence_max };
+        let parts = MetricSources { wal, checkpoints, peers, groups, clock_watch, instruments, memory, silence_max };
         NodeMetrics::new(parts, certificates)
     }
 
@@ -310,7 +310,7 @@ fn start_parts(
         node,
         founders: founders.clone(),
         group_count: config.groups,
-        showtime_patience: config.showtime_patience,
+        showtime_timeout: config.showtime_patience,
         calm: options.calm,
     };
     let (controller, notes) = Controller::new(settings, groups.clone(), peers.clone(), clock.clone(), cluster.clone());
@@ -318,7 +318,7 @@ fn start_parts(
 
     let run = |name, task: BoxFuture<'static, ()>| supervise(fail.clone(), name, task);
     run("watch over the clock", clock_watch.clone().run(peers.clone(), clock.clone(), stop.clone()).boxed());
-    let settling = Settling {
+    let settling = RecoveryContext {
         node,
         founders,
         unsettled: unsettled.clone(),
@@ -332,7 +332,7 @@ fn start_parts(
     let formation = form_directory(config.clone(), groups.clone(), unsettled);
     run("formation of the directory", stop.clone().bound(formation).boxed());
     run("registration", stop.clone().bound(register(config.clone(), peers.clone(), cluster)).boxed());
-    run("tidying", stop.clone().bound(keep_tidy(groups.clone(), clock.clone(), options.pack_after)).boxed());
+    run("tidying", stop.clone().bound(run_compaction(groups.clone(), clock.clone(), options.pack_after)).boxed());
     let step_down = StepDown { wal: wal.clone(), clock, clock_watch, groups: groups.clone(), peers: peers.clone() };
     run("step-down", stop.clone().bound(step_down.run()).boxed());
     run("controller", stop.clone().bound(controller.run()).boxed());
@@ -341,12 +341,12 @@ fn start_parts(
     run("log retention", retention.boxed());
     run("heartbeats", stop.clone().bound(async move { heartbeats.run().await }).boxed());
     let way_in = match (config.peers.is_empty(), config.join.is_empty()) {
-        (false, _) => WayIn::Founds,
-        (true, false) => WayIn::Joins(config.join.join(", ")),
-        (true, true) => WayIn::Waits,
+        (false, _) => JoinMode::Founds,
+        (true, false) => JoinMode::Joins(config.join.join(", ")),
+        (true, true) => JoinMode::Waits,
     };
     let silence_max = timing.silence_max();
-    let outlook = Outlook { node, way_in, silence_max, groups, peers, instruments, memory, wal };
+    let outlook = ReporterContext { node, way_in, silence_max, groups, peers, instruments, memory, wal };
     run("reporter", stop.bound(reporter::run(outlook)).boxed());
     server
 }

@@ -9,7 +9,7 @@ use vestibule_cluster::{Cluster, GrpcCluster};
 use vestibule_engine::{Directory, DirectoryCommand, Envelope, GroupId, NodeNumber, RegisterNode, Reply};
 
 /// How long the directory may take to register this node before the next attempt.
-const REGISTER_PATIENCE: Duration = Duration::from_secs(5);
+const REGISTER_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Registers this node with the directory, with its address and the incarnation of its data, unless it is registered
 /// already. A node that knows no others waits to be added.
@@ -33,7 +33,7 @@ pub(super) async fn register(config: NodeConfig, peers: Arc<Peers>, cluster: Arc
         cluster.add_seeds(roster.present().into_values().map(|known| known.address));
         if is_known || is_ours(&cluster, &config, &mut foreign).await {
             let registered =
-                (&*cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, REGISTER_PATIENCE);
+                (&*cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, REGISTER_TIMEOUT);
             match registered.await {
                 Ok((Reply { result: Err(refusal), .. }, _)) => {
                     let id = config.id;

@@ -32,9 +32,9 @@ use tokio::time::Instant;
 use vestibule_engine::Timestamp;
 
 /// How far the clock may differ from the median, in milliseconds.
-pub(crate) const WILD_MS: i64 = 500;
+pub(crate) const SKEW_MAX_MS: i64 = 500;
 /// How close it must be to the median to be trusted again, in milliseconds.
-const TAME_MS: i64 = 250;
+const SKEW_RECOVERED_MS: i64 = 250;
 /// A step beyond this is a leap, in milliseconds. Time services make smaller ones when they correct a clock that drifted.
 const LEAP_MS: i64 = 60_000;
 /// How often the clock is checked, and how old a sample may be before the node is asked again.
@@ -52,16 +52,16 @@ pub(crate) struct Verdict {
     /// How far the clock is ahead of the median, in milliseconds.
     pub(crate) ahead_ms: i64,
     /// Whether it is too far off to be used.
-    pub(crate) is_wild: bool,
+    pub(crate) is_skewed: bool,
 }
 
 /// Why the clock may not be used for log time.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Distrust {
     /// It is too far off.
-    Wild,
+    Skewed,
     /// It has not been checked since the node started, or since the clock stepped.
-    Unjudged,
+    Unchecked,
 }
 
 /// Checks one node's clock.
@@ -126,7 +126,7 @@ impl Judged {
 }
 
 fn has_stepped(said: Timestamp, at: Instant, now: Timestamp) -> bool {
-    step(said, at, now).saturating_abs() > WILD_MS
+    step(said, at, now).saturating_abs() > SKEW_MAX_MS
 }
 
 /// How many milliseconds more than the monotonic clock a clock has moved, which `said` a time `at` some moment.
@@ -145,7 +145,7 @@ impl ClockWatch {
     /// The time for a log entry, if the clock can be trusted.
     pub(crate) fn stamp(&self, clock: &dyn Clock) -> Result<Timestamp, Distrust> {
         let now = self.trusted(clock);
-        if now == Err(Distrust::Unjudged) {
+        if now == Err(Distrust::Unchecked) {
             self.stepped.notify_one();
         }
         now
@@ -156,9 +156,9 @@ impl ClockWatch {
         let now = clock.now();
         let is_judged = self.lock().judged.is_some_and(|judged| !judged.has_stepped(now));
         if !is_judged {
-            return Err(Distrust::Unjudged);
+            return Err(Distrust::Unchecked);
         }
-        if self.verdict().is_wild { Err(Distrust::Wild) } else { Ok(now) }
+        if self.verdict().is_skewed { Err(Distrust::Skewed) } else { Ok(now) }
     }
 
     /// By how many milliseconds the clock has leapt ahead, while no other clock confirms it.
@@ -167,7 +167,7 @@ impl ClockWatch {
     }
 
     /// The time to tell others: that of the clock, without a leap that nobody has confirmed.
-    pub(crate) fn told(&self, clock: &dyn Clock) -> Timestamp {
+    pub(crate) fn reported_time(&self, clock: &dyn Clock) -> Timestamp {
         let now = clock.now();
         Timestamp(now.0.saturating_add_signed(self.lock().leap(now).unwrap_or(0).saturating_neg()))
     }
@@ -193,7 +193,7 @@ impl ClockWatch {
     }
 
     /// The same, measured by the other node some time ago. Ignored if our clock may have stepped since.
-    pub(crate) fn note_told(&self, node: NodeId, ahead: Option<i64>) {
+    pub(crate) fn record_peer_sample(&self, node: NodeId, ahead: Option<i64>) {
         if self.lock().lost.elapsed() > SAMPLE_AGE_MAX {
             self.note(node, ahead);
         }
@@ -256,9 +256,9 @@ impl ClockWatch {
             let others: Vec<i64> = seen.samples.values().map(|(ahead, _)| *ahead).collect();
             // One node that a supervisor has restarted has forgotten the leap, and confirms nothing alone.
             let is_confirmed =
-                others.iter().filter(|ahead| ahead.saturating_abs() <= WILD_MS).count() * 2 > others.len();
+                others.iter().filter(|ahead| ahead.saturating_abs() <= SKEW_MAX_MS).count() * 2 > others.len();
             self.judge(&others, seen.leap(now).filter(|_| !is_confirmed));
-            if !self.verdict().is_wild {
+            if !self.verdict().is_skewed {
                 seen.trusted = begun.is_steady.then_some(begun);
             }
         }
@@ -270,15 +270,15 @@ impl ClockWatch {
 
     fn judge(&self, others: &[i64], leap: Option<i64>) {
         self.verdict.send_if_modified(|verdict| {
-            let next = leap.map_or_else(|| judge(others, verdict.is_wild), |ahead_ms| Verdict { ahead_ms, is_wild: true });
-            if next.is_wild != verdict.is_wild {
+            let next = leap.map_or_else(|| judge(others, verdict.is_skewed), |ahead_ms| Verdict { ahead_ms, is_skewed: true });
+            if next.is_skewed != verdict.is_skewed {
                 let ahead_ms = next.ahead_ms;
                 if leap.is_some() {
                     tracing::error!(
                         ahead_ms,
                         "this node's clock has leapt: it leads no group until the clock is back, or the nodes are restarted"
                     );
-                } else if next.is_wild {
+                } else if next.is_skewed {
                     tracing::error!(ahead_ms, "this node's clock is off: it leads no group until that is mended");
                 } else {
                     tracing::warn!(ahead_ms, "this node's clock is right again");
@@ -317,13 +317,13 @@ impl Reading {
 }
 
 /// Judges our clock by how far the others are ahead of it.
-fn judge(others_ahead: &[i64], was_wild: bool) -> Verdict {
+fn judge(others_ahead: &[i64], was_skewed: bool) -> Verdict {
     let mut ahead: Vec<i64> = others_ahead.iter().copied().chain([0]).collect();
     ahead.sort_unstable();
     let median = ahead[(ahead.len() - 1) / 2];
     let ahead_ms = median.saturating_neg();
-    let limit = if was_wild { TAME_MS } else { WILD_MS };
-    Verdict { ahead_ms, is_wild: ahead_ms.saturating_abs() > limit }
+    let limit = if was_skewed { SKEW_RECOVERED_MS } else { SKEW_MAX_MS };
+    Verdict { ahead_ms, is_skewed: ahead_ms.saturating_abs() > limit }
 }
 
 #[cfg(test)]
@@ -349,7 +349,7 @@ mod tests {
             (&[5, -5, 3_600_000, -3_600_000], false),
             (&[i64::MIN, i64::MIN], true),
         ] {
-            assert_eq!(judge(others, false).is_wild, is_wild, "{others:?}");
+            assert_eq!(judge(others, false).is_skewed, is_wild, "{others:?}");
         }
     }
 
@@ -373,13 +373,13 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_clock_that_has_stepped_stamps_nothing_until_it_is_judged_anew() {
         let (watch, clock) = (ClockWatch::new(), Wall(Instant::now(), AtomicI64::new(0)));
-        assert_eq!(watch.stamp(&clock), Err(Distrust::Unjudged));
+        assert_eq!(watch.stamp(&clock), Err(Distrust::Unchecked));
         assert!(!close(&watch, &clock, false), "there are no samples");
         watch.note(2, Some(0));
         assert!(close(&watch, &clock, false));
         tokio::time::advance(Duration::from_secs(3)).await;
         assert_eq!(watch.stamp(&clock), Ok(Timestamp(1_003_000)));
-        for (step, is_small) in [(WILD_MS, true), (WILD_MS + 1, false), (-WILD_MS, true), (-WILD_MS - 1, false)] {
+        for (step, is_small) in [(SKEW_MAX_MS, true), (SKEW_MAX_MS + 1, false), (-SKEW_MAX_MS, true), (-SKEW_MAX_MS - 1, false)] {
             clock.1.store(step, Ordering::SeqCst);
             assert_eq!(watch.stamp(&clock).is_ok(), is_small, "{step}");
         }
@@ -388,15 +388,15 @@ mod tests {
         let now = clock.now();
         assert!(watch.lock().judged.is_some_and(|judged| judged.has_stepped(now)));
         watch.lock().lose();
-        watch.note_told(3, Some(0));
+        watch.record_peer_sample(3, Some(0));
         assert!(!close(&watch, &clock, false), "there are no samples since the step");
-        assert_eq!(watch.stamp(&clock), Err(Distrust::Unjudged));
+        assert_eq!(watch.stamp(&clock), Err(Distrust::Unchecked));
         watch.note(2, Some(600));
         assert!(close(&watch, &clock, false));
         assert_eq!(watch.stamp(&clock), Ok(clock.now()), "of two the one that is behind counts");
         watch.note(2, Some(-600));
         close(&watch, &clock, false);
-        assert_eq!(watch.stamp(&clock), Err(Distrust::Wild));
+        assert_eq!(watch.stamp(&clock), Err(Distrust::Skewed));
     }
 
     #[tokio::test(start_paused = true)]
@@ -416,7 +416,7 @@ mod tests {
     async fn a_corrected_clock_is_trusted_again_without_samples() {
         let (watch, clock) = (ClockWatch::new(), Wall(Instant::now(), AtomicI64::new(0)));
         watch.note(2, Some(-600));
-        assert!(close(&watch, &clock, false) && watch.verdict().is_wild);
+        assert!(close(&watch, &clock, false) && watch.verdict().is_skewed);
         watch.lock().lose();
         tokio::time::advance(SAMPLE_AGE_MAX + Duration::from_millis(1)).await;
         assert!(close(&watch, &clock, false) && watch.stamp(&clock).is_ok());
@@ -426,9 +426,9 @@ mod tests {
     async fn a_clock_that_is_off_stays_distrusted_while_there_are_no_samples() {
         let (watch, clock) = (ClockWatch::new(), Wall(Instant::now(), AtomicI64::new(0)));
         watch.note(2, Some(-600));
-        assert!(close(&watch, &clock, false) && watch.verdict().is_wild);
+        assert!(close(&watch, &clock, false) && watch.verdict().is_skewed);
         tokio::time::advance(SAMPLE_AGE_MAX).await;
-        assert!(close(&watch, &clock, false) && watch.verdict().is_wild);
+        assert!(close(&watch, &clock, false) && watch.verdict().is_skewed);
     }
 
     #[tokio::test(start_paused = true)]
@@ -463,7 +463,7 @@ mod tests {
             };
             assert!(set(0, None));
             assert!(!set(leap, None), "it is alone");
-            assert_eq!((watch.told(&clock), watch.leap(&clock)), (Timestamp(1_000_000), Some(leap)));
+            assert_eq!((watch.reported_time(&clock), watch.leap(&clock)), (Timestamp(1_000_000), Some(leap)));
             assert!(!set(leap, Some(-leap)), "the other tells the time from before");
             watch.note(3, Some(0));
             assert!(close(&watch, &clock, false) && watch.stamp(&clock).is_err(), "one of two was restarted");
@@ -475,10 +475,10 @@ mod tests {
 
     #[test]
     fn a_clock_is_trusted_again_only_when_it_is_well_within_the_limit() {
-        assert!(judge(&[-501, -501], false).is_wild);
-        assert!(!judge(&[-499, -499], false).is_wild);
-        assert!(judge(&[-251, -251], true).is_wild);
-        assert!(!judge(&[-250, -250], true).is_wild);
+        assert!(judge(&[-501, -501], false).is_skewed);
+        assert!(!judge(&[-499, -499], false).is_skewed);
+        assert!(judge(&[-251, -251], true).is_skewed);
+        assert!(!judge(&[-250, -250], true).is_skewed);
         assert_eq!(judge(&[-251, -251], true).ahead_ms, 251);
     }
 }

@@ -42,12 +42,12 @@ use vestibule_proto::v1::access_client::AccessClient;
 use vestibule_proto::v1::consensus_client::ConsensusClient;
 
 /// How long a node may take to answer a request for its status.
-const LOOK_PATIENCE: Duration = Duration::from_millis(1_000);
+const STATUS_TIMEOUT: Duration = Duration::from_millis(1_000);
 /// How long a step of the controller may take. It can include two changes of membership.
-const STEP_PATIENCE: Duration = Duration::from_secs(10);
+const STEP_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long a node may take to start sending a checkpoint. It first makes a new one, for which its own log may have to
 /// catch up.
-const FETCH_PATIENCE: Duration = Duration::from_secs(45);
+const FETCH_TIMEOUT: Duration = Duration::from_secs(45);
 fn hexadecimal(incarnation: u128) -> MetadataValue<Ascii> {
     format!("{incarnation:032x}").parse().expect("hexadecimal digits make metadata")
 }
@@ -167,11 +167,11 @@ impl Peers {
     }
 
     /// The time at a node, in milliseconds since the Unix epoch.
-    pub(crate) async fn ping(self: &Arc<Self>, node: NodeId, patience: Duration) -> Option<u64> {
+    pub(crate) async fn ping(self: &Arc<Self>, node: NodeId, timeout: Duration) -> Option<u64> {
         let call = self.call(node, String::new());
         let mut client = call.client(Lane::Appends).ok()?;
         let asked = client.ping(call.request(v1::PingRequest {}));
-        match tokio::time::timeout(patience, asked).await.ok()? {
+        match tokio::time::timeout(timeout, asked).await.ok()? {
             Ok(response) => {
                 self.contacts.note_heard(node);
                 Some(response.into_inner().now)
@@ -215,7 +215,7 @@ impl Peers {
         let address = self.roster.address(node)?;
         let mut client = AccessClient::new(self.channel(node, &address, Lane::Bulk).ok()?);
         let asked = client.status(with_level(v1::StatusRequest {}));
-        let status = tokio::time::timeout(LOOK_PATIENCE, asked).await.ok()?.ok()?.into_inner();
+        let status = tokio::time::timeout(STATUS_TIMEOUT, asked).await.ok()?.ok()?.into_inner();
         // Another node, or another cluster, may be listening at that address by now.
         (status.node == node && self.cluster == status.cluster).then_some(status)
     }
@@ -230,7 +230,7 @@ impl Peers {
         let call = self.call(node, String::new());
         let mut client = call.client(Lane::Bulk).map_err(|error| error.to_string())?;
         let request = call.request(v1::ChangeGroupRequest { group: group.0, step: Some(step) });
-        match tokio::time::timeout(STEP_PATIENCE, client.change_group(request)).await {
+        match tokio::time::timeout(STEP_TIMEOUT, client.change_group(request)).await {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(status)) => Err(status.message().to_owned()),
             Err(_) => Err("no answer in the time given".to_owned()),
@@ -249,8 +249,8 @@ impl Peers {
         let call = self.call(from, address.to_owned());
         let mut client = call.client(Lane::Bulk).map_err(|error| Status::unavailable(error.to_string()))?;
         let request = call.request(v1::FetchSnapshotRequest { group: group.0 });
-        let opened = tokio::time::timeout(FETCH_PATIENCE, client.fetch_snapshot(request)).await;
-        let silent = |_| Status::deadline_exceeded(format!("no checkpoint arrived in {FETCH_PATIENCE:?}"));
+        let opened = tokio::time::timeout(FETCH_TIMEOUT, client.fetch_snapshot(request)).await;
+        let silent = |_| Status::deadline_exceeded(format!("no checkpoint arrived in {FETCH_TIMEOUT:?}"));
         let chunks = opened.map_err(silent)??.into_inner();
         let is_wanted = |found: GroupId, last: Option<LogId>| {
             if found != group {
@@ -310,7 +310,7 @@ impl Call {
         if let Some(incarnation) = self.peers.roster.registered(self.to) {
             metadata.insert(TO_INCARNATION_KEY, hexadecimal(incarnation));
         }
-        self.peers.ages.tell(self.to, &mut request);
+        self.peers.ages.add_metadata(self.to, &mut request);
         request
     }
 

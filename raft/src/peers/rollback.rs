@@ -97,7 +97,7 @@ impl Ages {
     }
 
     /// Adds to a call the age of this node's data, and what is known about the callee's.
-    pub(crate) fn tell<T>(&self, to: NodeId, request: &mut Request<T>) {
+    pub(crate) fn add_metadata<T>(&self, to: NodeId, request: &mut Request<T>) {
         let Age { run, opened, frames } = self.own();
         let mut say = |key: &'static str, text: String| {
             request.metadata_mut().insert(key, text.parse().expect("numbers make metadata"));
@@ -110,17 +110,17 @@ impl Ages {
 
     /// Checks what a caller reports about both nodes' data. `Err` says whose data went back, and is returned to the
     /// caller. Nodes of earlier versions report nothing.
-    pub(crate) fn hear(&self, from: NodeId, incarnation: u128, metadata: &MetadataMap) -> Result<(), Gone> {
+    pub(crate) fn check_metadata(&self, from: NodeId, incarnation: u128, metadata: &MetadataMap) -> Result<(), RolledBack> {
         if from == self.roster.own() {
             return Ok(());
         }
         if let Some([incarnation, run, frames]) = numbers(metadata, TO_AGE_KEY) {
-            self.check_own(incarnation, number(run), number(frames)).map_err(Gone::Here)?;
+            self.check_own(incarnation, number(run), number(frames)).map_err(RolledBack::Here)?;
         }
         match numbers(metadata, FROM_AGE_KEY) {
             Some([run, opened, frames]) => {
                 let age = Age { run: number(run), opened: number(opened), frames: number(frames) };
-                self.note(from, incarnation, age).map_err(Gone::There)
+                self.note(from, incarnation, age).map_err(RolledBack::There)
             }
             None => Ok(()),
         }
@@ -133,7 +133,7 @@ impl Ages {
     }
 
     /// Checks what a node that was called knows about this one. If this node's data went back, it leaves the cluster.
-    pub(crate) fn hear_known(&self, known: v1::Age) {
+    pub(crate) fn check_known(&self, known: v1::Age) {
         let _ = self.check_own(self.roster.incarnation(), known.run, known.frames);
     }
 
@@ -207,7 +207,7 @@ impl Ages {
 
 /// Whose data went back, and how that is known.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Gone {
+pub(crate) enum RolledBack {
     /// The callee's data.
     Here(String),
     /// The caller's data.

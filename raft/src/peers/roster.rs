@@ -78,7 +78,7 @@ impl Roster {
         if own.state == Some(NodeState::Removed) {
             self.shut(format!("node {} was removed from the cluster", self.own));
         } else if own.incarnation != Some(self.incarnation) {
-            self.shut(is_a_stranger(self.own));
+            self.shut(incarnation_mismatch(self.own));
         }
     }
 
@@ -109,19 +109,19 @@ impl Roster {
         let mut nodes = self.write();
         let known = nodes.entry(node).or_default();
         if known.state == Some(NodeState::Removed) {
-            return Err(for_good(format!("node {node} was removed from the cluster")));
+            return Err(permanent_rejection(format!("node {node} was removed from the cluster")));
         }
         if *known.incarnation.get_or_insert(incarnation) == incarnation {
             return Ok(());
         }
         match known.state {
-            Some(_) => Err(for_good(is_a_stranger(node))),
+            Some(_) => Err(permanent_rejection(incarnation_mismatch(node))),
             None => Err(Status::unavailable(format!("node {node} was met with other data before it was registered"))),
         }
     }
 
     /// Notes the address that a node reports, unless one is known already.
-    pub(crate) fn hear_of(&self, node: NodeId, address: &str) {
+    pub(crate) fn record_address(&self, node: NodeId, address: &str) {
         if self.read().get(&node).is_some_and(|known| !known.address.is_empty()) {
             return;
         }
@@ -138,7 +138,7 @@ impl Roster {
         if incarnation == self.incarnation {
             return Ok(());
         }
-        let reason = is_a_stranger(self.own);
+        let reason = incarnation_mismatch(self.own);
         self.shut(reason.clone());
         Err(Status::unavailable(reason))
     }
@@ -162,13 +162,13 @@ impl Roster {
 }
 
 /// A refusal after which the caller must leave the cluster.
-pub(crate) fn for_good(reason: String) -> Status {
+pub(crate) fn permanent_rejection(reason: String) -> Status {
     let mut status = Status::failed_precondition(reason);
     status.metadata_mut().insert(SHUT_OUT_KEY, MetadataValue::from_static("yes"));
     status
 }
 
-fn is_a_stranger(node: NodeId) -> String {
+fn incarnation_mismatch(node: NodeId) -> String {
     format!(
         "node {node} is registered with other data than it has now; a node that lost its data has to come back under a \
          new id"
@@ -201,9 +201,9 @@ mod tests {
     #[test]
     fn a_caller_is_believed_where_it_listens_until_the_directory_says_so() {
         let roster = Roster::new(1, 10, &BTreeMap::from([(2, "b:1".to_owned())]));
-        roster.hear_of(2, "c:1");
-        roster.hear_of(3, "d:1");
-        roster.hear_of(3, "e:1");
+        roster.record_address(2, "c:1");
+        roster.record_address(3, "d:1");
+        roster.record_address(3, "e:1");
         assert_eq!(roster.address(2).as_deref(), Some("b:1"));
         assert_eq!(roster.address(3).as_deref(), Some("d:1"));
         roster.update(&[record(3, 30, NodeState::Active)]);

@@ -48,8 +48,8 @@ pub(crate) async fn send(
         let chunk = v1::SnapshotChunk { header: header.take(), rows: rows.collect(), row_count, digest };
         // Time for reading and for this node's own limit does not count against the receiver.
         let begun = Instant::now();
-        let patience = (IDLE_MAX + Duration::from_secs(taken_bytes / TAKEN_A_SECOND_MIN)).saturating_sub(waited);
-        match tokio::time::timeout(patience.min(IDLE_MAX), chunks.send(chunk)).await {
+        let timeout = (IDLE_MAX + Duration::from_secs(taken_bytes / TAKEN_A_SECOND_MIN)).saturating_sub(waited);
+        match tokio::time::timeout(timeout.min(IDLE_MAX), chunks.send(chunk)).await {
             Ok(Ok(())) => {}
             Ok(Err(_)) => return Err(Status::unavailable("the receiver of the snapshot has gone")),
             Err(_) => {

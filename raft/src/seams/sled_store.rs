@@ -46,7 +46,7 @@ pub struct SledStore {
     directory: PathBuf,
     /// Marks the data directory of the database, if it has one, so that older programs refuse it.
     shut_out: Option<ShutOut>,
-    patience: Duration,
+    timeout: Duration,
     /// Behind a lock because a sled handle cannot be shared between threads. There is only one user anyway.
     database: Mutex<Database>,
 }
@@ -134,10 +134,10 @@ impl SledOpenError {
 impl SledStore {
     /// Opens or creates the database in `directory`. Blocks. Damage is reported at once. With good files sled may take
     /// up to `patience`; after that the files stay as they are.
-    pub fn open(directory: &Path, patience: Duration) -> Result<Self, SledOpenError> {
-        settle(directory)?;
-        let database = Mutex::new(open(directory, patience)?);
-        Ok(Self { directory: directory.into(), shut_out: None, patience, database })
+    pub fn open(directory: &Path, timeout: Duration) -> Result<Self, SledOpenError> {
+        finish_replacement(directory)?;
+        let database = Mutex::new(open(directory, timeout)?);
+        Ok(Self { directory: directory.into(), shut_out: None, timeout, database })
     }
 
     /// Makes the store part of a node's data directory. `shut_out` marks that so that older programs refuse it.
@@ -214,27 +214,27 @@ impl SledStore {
 
     fn begin_anew_now(&self) -> io::Result<()> {
         let mut database = self.lock();
-        settle(&self.directory)?;
-        *database = open(&beside(&self.directory, NEW), self.patience).map_err(to_io)?;
+        finish_replacement(&self.directory)?;
+        *database = open(&with_suffix(&self.directory, NEW), self.timeout).map_err(to_io)?;
         Ok(())
     }
 
     fn abandon_anew_now(&self) -> io::Result<()> {
         *self.lock() = Database::new(None);
-        settle(&self.directory)
+        finish_replacement(&self.directory)
     }
 
     fn commit_anew_now(&self) -> io::Result<()> {
         let mut database = self.lock();
         // sled creates files by path, so it must be closed before the directories are renamed.
         *database = Database::new(None);
-        let (new, old) = (beside(&self.directory, NEW), beside(&self.directory, OLD));
+        let (new, old) = (with_suffix(&self.directory, NEW), with_suffix(&self.directory, OLD));
         remove(&old)?;
         std::fs::rename(&self.directory, &old)?;
         std::fs::rename(&new, &self.directory)?;
         sync_parent(&self.directory)?;
         remove(&old)?;
-        *database = open(&self.directory, self.patience).map_err(to_io)?;
+        *database = open(&self.directory, self.timeout).map_err(to_io)?;
         Ok(())
     }
 }
@@ -259,27 +259,27 @@ fn remove_some(db: &Db, namespace: &str) -> io::Result<bool> {
 const NEW: &str = ".new";
 const OLD: &str = ".old";
 
-fn beside(directory: &Path, suffix: &str) -> PathBuf {
+fn with_suffix(directory: &Path, suffix: &str) -> PathBuf {
     let mut name = directory.as_os_str().to_owned();
     name.push(suffix);
     name.into()
 }
 
 /// Finishes a replacement that a crash interrupted between its two renames, and removes any other leftovers.
-fn settle(directory: &Path) -> io::Result<()> {
-    let found = standing(directory);
+fn finish_replacement(directory: &Path) -> io::Result<()> {
+    let found = current_path(directory);
     if found != directory {
         std::fs::rename(&found, directory)?;
         sync_parent(directory)?;
     }
-    remove(&beside(directory, NEW))?;
-    remove(&beside(directory, OLD))
+    remove(&with_suffix(directory, NEW))?;
+    remove(&with_suffix(directory, OLD))
 }
 
 /// The directory that holds the database now. It has another name after a crash between the two renames of a
 /// replacement.
-pub(crate) fn standing(directory: &Path) -> PathBuf {
-    let (new, old) = (beside(directory, NEW), beside(directory, OLD));
+pub(crate) fn current_path(directory: &Path) -> PathBuf {
+    let (new, old) = (with_suffix(directory, NEW), with_suffix(directory, OLD));
     match (directory.exists(), old.exists(), new.exists()) {
         (false, true, true) => new,
         (false, true, false) => old,
@@ -319,7 +319,7 @@ fn to_io(error: SledOpenError) -> io::Error {
 
 /// Opens the database on a separate thread. sled calls `sync`, which does not return while other programs keep writing
 /// much.
-fn open(directory: &Path, patience: Duration) -> Result<Database, SledOpenError> {
+fn open(directory: &Path, timeout: Duration) -> Result<Database, SledOpenError> {
     sled_files::check(directory)?;
     sled_files::keep_snapshot(directory)?;
     let path: PathBuf = directory.into();
@@ -337,8 +337,8 @@ fn open(directory: &Path, patience: Duration) -> Result<Database, SledOpenError>
         let _ = tell.send(opened);
     })?;
     let mut waited = Duration::ZERO;
-    while waited < patience {
-        let step = NOTICE_INTERVAL.min(patience - waited);
+    while waited < timeout {
+        let step = NOTICE_INTERVAL.min(timeout - waited);
         match told.recv_timeout(step) {
             Ok(Ok(Ok(db))) => return Ok(Database::new(Some(db))),
             Ok(Ok(Err(error))) => return Err(SledOpenError::Io(error)),
@@ -352,7 +352,7 @@ fn open(directory: &Path, patience: Duration) -> Result<Database, SledOpenError>
              its disks: this takes long while other programs write much"
         );
     }
-    Err(SledOpenError::Hung(patience))
+    Err(SledOpenError::Hung(timeout))
 }
 
 impl CheckpointStore for SledStore {

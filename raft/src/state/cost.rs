@@ -8,7 +8,7 @@ use vestibule_engine::Timestamp;
 const ENTRY_MICROS: f64 = 1_000.0;
 const COMMAND_MICROS: f64 = 14.0;
 /// After so many seconds, an entry counts about a third.
-const FADING_SECS: f64 = 10.0;
+const DECAY_SECS: f64 = 10.0;
 
 /// A mean in which old entries fade.
 #[derive(Debug, Default)]
@@ -20,16 +20,16 @@ pub(super) struct Cost {
 impl Cost {
     pub(super) fn add_entry(&mut self, at: Timestamp, commands: usize) {
         let micros = ENTRY_MICROS + COMMAND_MICROS * commands as f64;
-        *self = Self { micros_a_second: self.faded(at) + micros / FADING_SECS, at };
+        *self = Self { micros_a_second: self.decayed(at) + micros / DECAY_SECS, at };
     }
 
     pub(super) fn micros_a_second(&self, now: Timestamp) -> u64 {
-        self.faded(now) as u64
+        self.decayed(now) as u64
     }
 
-    fn faded(&self, now: Timestamp) -> f64 {
+    fn decayed(&self, now: Timestamp) -> f64 {
         let secs = now.0.saturating_sub(self.at.0) as f64 / 1_000.0;
-        self.micros_a_second * (-secs / FADING_SECS).exp()
+        self.micros_a_second * (-secs / DECAY_SECS).exp()
     }
 }
 

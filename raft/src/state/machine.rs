@@ -5,8 +5,8 @@ use std::any::Any;
 use std::marker::PhantomData;
 use vestibule_engine::codec::{self, DecodeError};
 use vestibule_engine::{
-    CorruptRow, Directory, DirectoryCommand, DirtyRows, Envelope, GroupId, Growth, LEVEL_MAX, Level, Loader, Look,
-    Needs, Reply, Rest, Row, Sequence, Shard, ShardCommand, StateMachine, Timestamp,
+    CorruptRow, Directory, DirectoryCommand, DirtyRows, Envelope, GroupId, Growth, LEVEL_MAX, Level, Loader, QueryStep,
+    Needs, Reply, QueryContinuation, Row, Sequence, Shard, ShardCommand, StateMachine, Timestamp,
 };
 
 /// A state machine that works on encoded commands, queries and events.
@@ -16,9 +16,9 @@ pub(crate) trait Machine: Send + Sync {
     /// What a command would add to the state for good, if anything.
     fn growth(&self, command: &[u8]) -> Result<Option<Growth>, DecodeError>;
     /// Begins to answer a query: see [`StateMachine::look`]. With a time the answer is [as of](StateMachine::as_of) that.
-    fn look(&self, at: Option<Timestamp>, query: &[u8]) -> Result<Looked, DecodeError>;
+    fn look(&self, at: Option<Timestamp>, query: &[u8]) -> Result<QueryProgress, DecodeError>;
     /// Takes the next look for a query.
-    fn look_on(&self, at: Option<Timestamp>, rest: Unfinished) -> Looked;
+    fn look_on(&self, at: Option<Timestamp>, rest: Unfinished) -> QueryProgress;
     fn now(&self) -> Timestamp;
     fn next_due(&self) -> Option<Timestamp>;
     fn has_expired(&self, at: Timestamp) -> bool;
@@ -49,7 +49,7 @@ impl<T> Unencoded<T> {
 }
 
 /// What one look at a machine gave for a query.
-pub(crate) enum Looked {
+pub(crate) enum QueryProgress {
     Answer(Unencoded<Vec<u8>>),
     More(Unfinished),
 }
@@ -63,13 +63,13 @@ struct Typed<M> {
 }
 
 impl<M: StateMachine> Typed<M> {
-    fn looked(&self, at: Option<Timestamp>, look: Look<M>) -> Looked {
+    fn looked(&self, at: Option<Timestamp>, look: QueryStep<M>) -> QueryProgress {
         match look {
-            Look::Answer(answer) => {
+            QueryStep::Answer(answer) => {
                 let answer = if let Some(at) = at { self.machine.as_of(at, answer) } else { answer };
-                Looked::Answer(Unencoded(Box::new(move || codec::encode(&answer))))
+                QueryProgress::Answer(Unencoded(Box::new(move || codec::encode(&answer))))
             }
-            Look::More(rest) => Looked::More(Unfinished(Box::new(rest))),
+            QueryStep::More(rest) => QueryProgress::More(Unfinished(Box::new(rest))),
         }
     }
 }
@@ -82,12 +82,12 @@ impl<M: StateMachine> Machine for Typed<M> {
         Ok(self.machine.apply(at, &batch))
     }
 
-    fn look(&self, at: Option<Timestamp>, query: &[u8]) -> Result<Looked, DecodeError> {
+    fn look(&self, at: Option<Timestamp>, query: &[u8]) -> Result<QueryProgress, DecodeError> {
         Ok(self.looked(at, self.machine.look(&codec::decode(query)?)))
     }
 
-    fn look_on(&self, at: Option<Timestamp>, rest: Unfinished) -> Looked {
-        let rest: Box<Rest<M>> = rest.0.downcast().expect("the machine of a group is always of the same kind");
+    fn look_on(&self, at: Option<Timestamp>, rest: Unfinished) -> QueryProgress {
+        let rest: Box<QueryContinuation<M>> = rest.0.downcast().expect("the machine of a group is always of the same kind");
         self.looked(at, rest(&self.machine))
     }
 
@@ -163,8 +163,8 @@ impl dyn Machine + '_ {
         let mut looked = self.look(None, query)?;
         loop {
             match looked {
-                Looked::Answer(answer) => return Ok(answer.encode()),
-                Looked::More(rest) => looked = self.look_on(None, rest),
+                QueryProgress::Answer(answer) => return Ok(answer.encode()),
+                QueryProgress::More(rest) => looked = self.look_on(None, rest),
             }
         }
     }

@@ -4,7 +4,7 @@ mod cost;
 pub(crate) mod machine;
 mod seat_maps;
 
-use crate::state::machine::{Looked, Machine, Unfinished};
+use crate::state::machine::{QueryProgress, Machine, Unfinished};
 use crate::types::{Batch, Entry, LogId, Replies, StoredMembership};
 use bytes::Bytes;
 use std::io;
@@ -16,9 +16,9 @@ use vestibule_engine::{DirtyRows, GroupId, Growth, Level, Sequence, Timestamp};
 
 /// After this many commands, changes are moved from the machine to a backlog, until they are written. So a checkpoint
 /// never has to take many at once, and applying never pauses for long.
-const COMMANDS_A_SLICE: usize = 512;
+const COMMANDS_PER_SLICE: usize = 512;
 /// The most events copied at once. Applying waits meanwhile.
-const EVENTS_A_LOOK: usize = 64;
+const EVENTS_PER_READ: usize = 64;
 
 /// What has not changed for so long is packed, unless a node is told otherwise.
 pub(crate) const PACK_AFTER: Duration = Duration::from_secs(7 * 24 * 60 * 60);
@@ -53,25 +53,25 @@ pub struct GroupState {
     /// Queries that need more than one look take turns. So however many there are, they use one processor.
     turns: Semaphore,
     /// Counts the changes, once the group is written to checkpoints.
-    dirt: OnceLock<Arc<Dirt>>,
+    dirt: OnceLock<Arc<DirtyBytes>>,
 }
 
 /// Bytes of log applied, by all groups together, since their changes were last taken for a checkpoint. Limits how much
 /// must be applied again after a crash.
 #[derive(Debug)]
-pub(crate) struct Dirt {
+pub(crate) struct DirtyBytes {
     bytes: AtomicU64,
     bytes_max: AtomicU64,
     due: Notify,
 }
 
-impl Default for Dirt {
+impl Default for DirtyBytes {
     fn default() -> Self {
         Self { bytes: AtomicU64::new(0), bytes_max: AtomicU64::new(u64::MAX), due: Notify::new() }
     }
 }
 
-impl Dirt {
+impl DirtyBytes {
     pub(crate) fn set_max(&self, bytes: u64) {
         self.bytes_max.store(bytes, Ordering::Relaxed);
     }
@@ -120,7 +120,7 @@ impl Applied {
     /// Counts the commands, and takes the changes from the machine once there were [`COMMANDS_A_SLICE`].
     fn note_changes(&mut self, commands: usize) {
         self.backlog.commands += commands;
-        if self.backlog.commands >= COMMANDS_A_SLICE {
+        if self.backlog.commands >= COMMANDS_PER_SLICE {
             self.backlog.commands = 0;
             self.backlog.slices.push(self.machine.drain_dirty());
         }
@@ -193,8 +193,8 @@ impl GroupState {
         let (mut looked, progress) = self.look(None, query)?;
         loop {
             match looked {
-                Looked::Answer(answer) => return Ok((answer.encode(), progress)),
-                Looked::More(rest) => looked = self.look_on(None, rest),
+                QueryProgress::Answer(answer) => return Ok((answer.encode(), progress)),
+                QueryProgress::More(rest) => looked = self.look_on(None, rest),
             }
         }
     }
@@ -205,8 +205,8 @@ impl GroupState {
         let (mut looked, progress) = self.look(Some(now), query)?;
         loop {
             match looked {
-                Looked::Answer(answer) => return Ok((answer.encode(), progress)),
-                Looked::More(rest) => {
+                QueryProgress::Answer(answer) => return Ok((answer.encode(), progress)),
+                QueryProgress::More(rest) => {
                     tokio::task::yield_now().await;
                     let _turn = self.turns.acquire().await;
                     looked = self.look_on(Some(now), rest);
@@ -215,12 +215,12 @@ impl GroupState {
         }
     }
 
-    fn look(&self, at: Option<Timestamp>, query: &[u8]) -> Result<(Looked, Progress), String> {
+    fn look(&self, at: Option<Timestamp>, query: &[u8]) -> Result<(QueryProgress, Progress), String> {
         let applied = self.read();
         Ok((applied.machine.look(at, query).map_err(|error| error.to_string())?, applied.progress()))
     }
 
-    fn look_on(&self, at: Option<Timestamp>, rest: Unfinished) -> Looked {
+    fn look_on(&self, at: Option<Timestamp>, rest: Unfinished) -> QueryProgress {
         self.read().machine.look_on(at, rest)
     }
 
@@ -235,7 +235,7 @@ impl GroupState {
         let mut events = Vec::new();
         loop {
             let next = from + events.len() as u64;
-            let wanted = EVENTS_A_LOOK.min(count_max - events.len());
+            let wanted = EVENTS_PER_READ.min(count_max - events.len());
             let looked = self.read().machine.events(next, wanted);
             let found = match looked {
                 Ok(found) => found.encode(),
@@ -243,7 +243,7 @@ impl GroupState {
                 Err(_) if !events.is_empty() => return Ok(events),
                 Err(oldest) => return Err(oldest),
             };
-            let is_last = found.len() < EVENTS_A_LOOK;
+            let is_last = found.len() < EVENTS_PER_READ;
             events.extend(found);
             if is_last || events.len() >= count_max {
                 return Ok(events);
@@ -293,7 +293,7 @@ impl GroupState {
     }
 
     /// From now on, counts what is applied in `dirt`.
-    pub(crate) fn count_dirt(&self, dirt: Arc<Dirt>) {
+    pub(crate) fn count_dirt(&self, dirt: Arc<DirtyBytes>) {
         // A group that is attached again keeps its counter.
         let _ = self.dirt.set(dirt);
     }
@@ -411,7 +411,7 @@ mod tests {
         let left = state.write().machine.drain_dirty();
         let drained = state.drain();
         assert!(drained.rows.0.len() > 10_000, "{} rows in all", drained.rows.0.len());
-        assert!(left.0.len() < 4 * COMMANDS_A_SLICE, "{} rows at once", left.0.len());
+        assert!(left.0.len() < 4 * COMMANDS_PER_SLICE, "{} rows at once", left.0.len());
         // Together they are the state after the last entry.
         let mut rows = drained.rows;
         rows.merge(left);
@@ -436,8 +436,8 @@ mod tests {
         let mut looks = 1;
         let answer = loop {
             match looked {
-                Looked::Answer(answer) => break answer.encode(),
-                Looked::More(rest) => {
+                QueryProgress::Answer(answer) => break answer.encode(),
+                QueryProgress::More(rest) => {
                     state.apply(&entry(60 + looks)).expect("nobody holds the state");
                     looked = state.look_on(None, rest);
                     looks += 1;
@@ -461,7 +461,7 @@ mod tests {
         let last = state.progress().last_sequence;
         let all = state.events(1, usize::MAX).expect("none is forgotten");
         assert_eq!(all.len() as u64, last);
-        for count_max in [0, 1, EVENTS_A_LOOK - 1, EVENTS_A_LOOK, EVENTS_A_LOOK + 1, 300] {
+        for count_max in [0, 1, EVENTS_PER_READ - 1, EVENTS_PER_READ, EVENTS_PER_READ + 1, 300] {
             assert_eq!(state.events(7, count_max).expect("none is forgotten"), all[6..6 + count_max], "{count_max}");
         }
         assert_eq!(state.events(last + 1, 10).expect("there will be some"), Vec::<Bytes>::new());

@@ -9,21 +9,21 @@ use tokio::sync::{mpsc, oneshot};
 const JOBS_MAX: usize = 64;
 
 /// A place in a segment.
-pub(super) struct Spot {
+pub(super) struct SegmentRange {
     pub(super) segment: Segment,
     pub(super) offset: u64,
     pub(super) len: usize,
 }
 
 struct Job {
-    spots: Vec<Spot>,
+    spots: Vec<SegmentRange>,
     answer: oneshot::Sender<Vec<io::Result<Vec<u8>>>>,
 }
 
 /// Reads the spots in order, until `is_wanted` returns false.
-pub(super) async fn read_all(spots: Vec<Spot>, is_wanted: impl Fn() -> bool) -> Vec<io::Result<Vec<u8>>> {
+pub(super) async fn read_all(spots: Vec<SegmentRange>, is_wanted: impl Fn() -> bool) -> Vec<io::Result<Vec<u8>>> {
     let mut found = Vec::with_capacity(spots.len());
-    for Spot { segment, offset, len } in spots {
+    for SegmentRange { segment, offset, len } in spots {
         if !is_wanted() {
             break;
         }
@@ -50,7 +50,7 @@ impl ColdReader {
     }
 
     /// Reads the spots.
-    pub(super) async fn read(&self, spots: Vec<Spot>) -> io::Result<Vec<io::Result<Vec<u8>>>> {
+    pub(super) async fn read(&self, spots: Vec<SegmentRange>) -> io::Result<Vec<io::Result<Vec<u8>>>> {
         let ended = || io::Error::other("the reader of the log has ended");
         let (answer, answered) = oneshot::channel();
         self.0.send(Job { spots, answer }).await.map_err(|_| ended())?;

@@ -44,7 +44,7 @@ pub(crate) use verify::verify;
 pub use vestibule_cluster::LogPosition;
 
 use crate::seams::{Disk, Spawner};
-use cold_reader::{ColdReader, Spot};
+use cold_reader::{ColdReader, SegmentRange};
 use group_log::{Found, GroupLog, Place};
 use record::RecordBody;
 use segment::Segment;
@@ -570,7 +570,7 @@ impl WalGroup {
         bytes_max: usize,
     ) -> io::Result<Vec<(LogPosition, EntryBody)>> {
         let found = lock(&self.log).find(start, end, bytes_max);
-        let spots: Vec<io::Result<Spot>> = found
+        let spots: Vec<io::Result<SegmentRange>> = found
             .iter()
             .filter_map(|entry| match entry {
                 Found::Here(..) => None,
@@ -603,17 +603,17 @@ impl WalGroup {
         Ok(entries)
     }
 
-    fn spot(&self, position: LogPosition, place: Place) -> io::Result<Spot> {
+    fn spot(&self, position: LogPosition, place: Place) -> io::Result<SegmentRange> {
         let gone = || io::Error::other(format!("segment {} of entry {} is gone", place.segment, position.index));
         let segment = lock(&self.shared.segments).get(&place.segment).cloned().ok_or_else(gone)?;
-        Ok(Spot { segment, offset: u64::from(place.offset), len: place.len as usize })
+        Ok(SegmentRange { segment, offset: u64::from(place.offset), len: place.len as usize })
     }
 
     /// Reads the spots. A spot whose segment is gone gives an error in its place.
     async fn read_spots(
         &self,
         reader: Option<&ColdReader>,
-        spots: Vec<io::Result<Spot>>,
+        spots: Vec<io::Result<SegmentRange>>,
     ) -> io::Result<Vec<io::Result<Vec<u8>>>> {
         let mut there = Vec::with_capacity(spots.len());
         let mut results = Vec::with_capacity(spots.len());

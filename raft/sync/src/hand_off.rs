@@ -15,10 +15,10 @@ use std::collections::VecDeque;
 /// A queue of work from many threads to one worker. Its users have to limit its length.
 #[derive(Debug)]
 pub struct HandOff<T> {
-    desk: Monitor<Desk<T>>,
+    state: Monitor<QueueState<T>>,
 }
 
-struct Desk<T> {
+struct QueueState<T> {
     items: VecDeque<T>,
     /// No more work is accepted.
     is_finishing: bool,
@@ -26,49 +26,49 @@ struct Desk<T> {
 
 impl<T> Default for HandOff<T> {
     fn default() -> Self {
-        Self { desk: Monitor::new(Desk { items: VecDeque::new(), is_finishing: false }) }
+        Self { state: Monitor::new(QueueState { items: VecDeque::new(), is_finishing: false }) }
     }
 }
 
 impl<T> HandOff<T> {
     /// Queues `item` and wakes the worker. Gives it back once the end has begun.
     pub fn push(&self, item: T) -> Result<(), T> {
-        self.desk.change(|desk| {
-            if desk.is_finishing {
+        self.state.change(|state| {
+            if state.is_finishing {
                 return Err(item);
             }
-            desk.items.push_back(item);
+            state.items.push_back(item);
             Ok(())
         })
     }
 
     /// Changes the queued work, without waking the worker. `None` once the end has begun.
     pub fn amend<R>(&self, amend: impl FnOnce(&mut VecDeque<T>) -> R) -> Option<R> {
-        self.desk.look(|desk| (!desk.is_finishing).then(|| amend(&mut desk.items)))
+        self.state.look(|state| (!state.is_finishing).then(|| amend(&mut state.items)))
     }
 
     /// For the worker: waits until `pick` takes something from the queue, and gives that. `pick` is told whether the
     /// end has begun, and then has to take something while anything is left. `None` once the end has begun and `pick`
     /// took nothing.
     pub async fn take<R>(&self, mut pick: impl FnMut(&mut VecDeque<T>, bool) -> Option<R>) -> Option<R> {
-        self.desk
-            .wait_for(|desk| match pick(&mut desk.items, desk.is_finishing) {
+        self.state
+            .wait_for(|state| match pick(&mut state.items, state.is_finishing) {
                 Some(taken) => Some(Some(taken)),
-                None => desk.is_finishing.then_some(None),
+                None => state.is_finishing.then_some(None),
             })
             .await
     }
 
     /// Accepts no more work. Queued work can still be taken.
     pub fn finish(&self) {
-        self.desk.change(|desk| desk.is_finishing = true);
+        self.state.change(|state| state.is_finishing = true);
     }
 
     /// Accepts no more work, and gives back what was not taken.
     pub fn close(&self) -> VecDeque<T> {
-        self.desk.change(|desk| {
-            desk.is_finishing = true;
-            std::mem::take(&mut desk.items)
+        self.state.change(|state| {
+            state.is_finishing = true;
+            std::mem::take(&mut state.items)
         })
     }
 }

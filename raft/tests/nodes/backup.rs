@@ -16,7 +16,7 @@ use vestibule_raft::data::backup::{self, BackupHead, BackupWriter, GroupHead, Ve
 use vestibule_raft::node::{Node, NodeConfig, NodeSeams, Version};
 use vestibule_raft::seams::{SystemClock, SystemIds, TcpConnector, ThreadSpawner};
 
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 const GROUPS: u32 = 2;
 
 type Addresses = BTreeMap<u64, String>;
@@ -85,7 +85,7 @@ impl Nodes {
         let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name });
         let envelope = Envelope { request: Some(RequestId(request)), command };
         let cluster: &dyn Cluster = &*self.cluster;
-        let proposed = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, PATIENCE).await;
+        let proposed = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
         let (reply, position) = proposed.expect("a reply comes");
         assert!(reply.result.is_ok(), "{reply:?}");
         position
@@ -99,7 +99,7 @@ impl Nodes {
             let before = eventually("all have the group", async || self.agreed_digest(group)).await;
             let sink = format!("ledger of {group}");
             let envelope = Envelope { request: None, command: ShardCommand::RegisterSink(RegisterSink { sink }) };
-            let proposed = cluster.propose::<Shard>(group, &envelope, PATIENCE).await;
+            let proposed = cluster.propose::<Shard>(group, &envelope, TIMEOUT).await;
             assert!(proposed.expect("a reply comes").0.result.is_ok());
             let applied = async || self.agreed_digest(group).filter(|now| *now != before);
             eventually("all have applied it", applied).await;
@@ -109,7 +109,7 @@ impl Nodes {
     async fn organisations(&self) -> usize {
         let cluster: &dyn Cluster = &*self.cluster;
         let query = DirectoryQuery::Organisations;
-        let asked = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, PATIENCE).await;
+        let asked = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
         match asked.expect("an answer comes").0 {
             DirectoryAnswer::Organisations(organisations) => organisations.len(),
             other => panic!("{other:?} is no answer to that"),
@@ -145,12 +145,12 @@ impl Nodes {
 }
 
 async fn eventually<T>(what: &str, mut attempt: impl AsyncFnMut() -> Option<T>) -> T {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     loop {
         if let Some(found) = attempt().await {
             return found;
         }
-        assert!(Instant::now() < deadline, "not within {PATIENCE:?}: {what}");
+        assert!(Instant::now() < deadline, "not within {TIMEOUT:?}: {what}");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
 }

@@ -1,6 +1,6 @@
 //! Calls that are cancelled do not disturb other calls on the same connection, which all groups share.
 
-use crate::support::{PATIENCE, World, create};
+use crate::support::{TIMEOUT, World, create};
 use futures::future::join_all;
 use std::sync::{Arc, mpsc};
 use std::time::Duration;
@@ -45,7 +45,7 @@ fn many_cancelled_calls_during_a_stall_do_not_end_the_connection() {
         let mut request = Request::new(v1::WatchRequest { group: GroupId::DIRECTORY.0, from: 1 });
         request.metadata_mut().insert("vestibule-level-max", LEVEL_MAX.into());
         let mut watch = client.clone().watch(request).await.expect("it is served").into_inner();
-        let first = timeout(PATIENCE, watch.message()).await.expect("in time").expect("it is whole");
+        let first = timeout(TIMEOUT, watch.message()).await.expect("in time").expect("it is whole");
         assert!(first.is_some(), "there are events");
 
         let (let_go, until) = mpsc::channel::<()>();
@@ -60,12 +60,12 @@ fn many_cancelled_calls_during_a_stall_do_not_end_the_connection() {
         tokio::time::sleep(Duration::from_millis(100)).await;
         drop(let_go);
 
-        let status = timeout(PATIENCE, client.clone().status(v1::StatusRequest {})).await.expect("in time");
+        let status = timeout(TIMEOUT, client.clone().status(v1::StatusRequest {})).await.expect("in time");
         status.expect("the connection is there");
         // A command on another connection must show on the first watch.
         let cluster = GrpcCluster::new(vec![address], Arc::new(TcpConnector));
         assert!(create(&*cluster, 2).await.result.is_ok());
-        let item = timeout(PATIENCE, watch.message()).await.expect("in time");
+        let item = timeout(TIMEOUT, watch.message()).await.expect("in time");
         assert!(matches!(item, Ok(Some(_))), "the watch was cut off: {item:?}");
     });
     drop(hold_up);

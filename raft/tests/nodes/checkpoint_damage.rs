@@ -20,7 +20,7 @@ const OWNER: Owner = Owner { cluster: 1, node: 1, incarnation: 100 };
 const GROUP: GroupId = GroupId::DIRECTORY;
 const FLIPS: u64 = 60;
 /// How long sled may take to open, and a checkpoint to load.
-const PATIENCE: Duration = Duration::from_secs(60);
+const TIMEOUT: Duration = Duration::from_secs(60);
 /// The number of entries in a checkpoint, and the digest of its state.
 type Loaded = (u64, [u8; 32]);
 
@@ -34,7 +34,7 @@ fn fill(directory: &Path, log: &Path) -> BTreeMap<u64, [u8; 32]> {
         let disk = Arc::new(StdDisk::open(log).expect("a directory"));
         let config = WalConfig { segment_len: 256 << 10, ballast_len: 0, ..WalConfig::default() };
         let (wal, _) = Wal::open(disk, OWNER, config, &ThreadSpawner).await.expect("an empty log");
-        let store = SledStore::open(directory, PATIENCE).expect("sled opens");
+        let store = SledStore::open(directory, TIMEOUT).expect("sled opens");
         let (checkpoints, task) = Checkpoints::new(Arc::new(store), OWNER, Duration::from_secs(1_000));
         let task = tokio::spawn(task);
         let state = Arc::new(GroupState::open(GROUP, &checkpoints).await.expect("it is empty"));
@@ -63,7 +63,7 @@ fn fill(directory: &Path, log: &Path) -> BTreeMap<u64, [u8; 32]> {
 
 /// Loads what a node would start with. `Err` says why it would put the database aside.
 fn load(directory: PathBuf) -> Result<Loaded, String> {
-    let store = SledStore::open(&directory, PATIENCE).map_err(|error| error.to_string())?;
+    let store = SledStore::open(&directory, TIMEOUT).map_err(|error| error.to_string())?;
     let (tell, told) = std::sync::mpsc::channel();
     // As on a node, the checkpointer has its own thread, which may hang or die.
     std::thread::spawn(move || {
@@ -80,7 +80,7 @@ fn load(directory: PathBuf) -> Result<Loaded, String> {
             }
         });
     });
-    told.recv_timeout(PATIENCE).unwrap_or_else(|error| Err(format!("loading: {error}")))
+    told.recv_timeout(TIMEOUT).unwrap_or_else(|error| Err(format!("loading: {error}")))
 }
 
 fn copy(from: &Path, to: &Path) {

@@ -1,6 +1,6 @@
 //! Three nodes in one process, with real sockets and files.
 
-use crate::support::{GROUPS, PATIENCE, World, create, eventually, figure, try_create};
+use crate::support::{GROUPS, TIMEOUT, World, create, eventually, metric_value, try_create};
 use futures::future::join_all;
 use futures::{StreamExt, TryStreamExt};
 use std::sync::atomic::Ordering;
@@ -12,7 +12,7 @@ use vestibule_engine::{
 
 async fn group_count(cluster: &dyn Cluster) -> usize {
     let query =
-        cluster.query::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Groups, Consistency::Linearizable, PATIENCE);
+        cluster.query::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Groups, Consistency::Linearizable, TIMEOUT);
     match query.await.expect("an answer comes").0 {
         DirectoryAnswer::Groups(groups) => groups.len(),
         other => panic!("{other:?} is no answer to that"),
@@ -34,7 +34,7 @@ async fn three_nodes_agree_survive_one_and_remember_across_a_restart() {
     let by = UserId(7);
     let long = DirectoryCommand::CreateOrganisation(CreateOrganisation { by, name: "x".repeat(600_000) });
     let long = Envelope { request: Some(RequestId(1_000)), command: long };
-    match (&*cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &long, PATIENCE).await {
+    match (&*cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &long, TIMEOUT).await {
         Err(ProposeError::TooLarge(detail)) => assert!(detail.contains(" takes 524224 "), "{detail}"),
         other => panic!("{other:?} is no refusal"),
     }
@@ -101,7 +101,7 @@ async fn what_finds_a_full_queue_is_refused_at_once_and_nothing_of_it_is_done() 
         refused.iter().all(|(_, answer)| *answer == Err(ProposeError::Overloaded(GroupId::DIRECTORY))),
         "{refused:?}"
     );
-    let counted = figure(&world.nodes[&leader].node, "vestibule_node_proposals_total{result=\"overloaded\"}");
+    let counted = metric_value(&world.nodes[&leader].node, "vestibule_node_proposals_total{result=\"overloaded\"}");
     assert!(counted >= refused.len() as u64, "{counted} of {} are counted", refused.len());
 
     // Nothing that was refused took effect, and there is room again.

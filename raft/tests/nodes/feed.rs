@@ -1,6 +1,6 @@
 //! The feed of a group's events, with readers that are slow or start too late.
 
-use crate::support::{GROUPS, PATIENCE, World, create, eventually};
+use crate::support::{GROUPS, TIMEOUT, World, create, eventually};
 use futures::{StreamExt, TryStreamExt};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -116,7 +116,7 @@ async fn a_reader_is_told_that_the_replica_was_removed_and_does_not_keep_it() {
                 };
             }
         };
-        let ended = tokio::time::timeout(PATIENCE, ended).await;
+        let ended = tokio::time::timeout(TIMEOUT, ended).await;
         let status = ended.unwrap_or_else(|_| panic!("the reader of {group} on node {id} waits for ever"));
         assert_eq!(status.code(), Code::Unavailable, "{status}");
         assert!(status.message().contains("no longer"), "{status}");
@@ -126,7 +126,7 @@ async fn a_reader_is_told_that_the_replica_was_removed_and_does_not_keep_it() {
 }
 
 async fn organisations(cluster: &dyn Cluster, consistency: Consistency) -> BTreeSet<OrganisationId> {
-    let answer = cluster.query::<Directory>(GROUP, &DirectoryQuery::Organisations, consistency, PATIENCE).await;
+    let answer = cluster.query::<Directory>(GROUP, &DirectoryQuery::Organisations, consistency, TIMEOUT).await;
     match answer.expect("an answer comes").0 {
         DirectoryAnswer::Organisations(all) => all.iter().map(|record| record.organisation).collect(),
         other => panic!("{other:?} is no answer to that"),
@@ -144,7 +144,7 @@ async fn a_reader_that_comes_too_late_begins_with_the_state_and_misses_nothing()
     let limits = SetLimits { events_max: Some(1_000), ..SetLimits::default() };
     let envelope = Envelope { request: None, command: DirectoryCommand::SetLimits(limits) };
     let cluster: &dyn Cluster = &*all;
-    cluster.propose::<Directory>(GROUP, &envelope, PATIENCE).await.expect("it is limited").0.result.expect("it may be");
+    cluster.propose::<Directory>(GROUP, &envelope, TIMEOUT).await.expect("it is limited").0.result.expect("it may be");
     create_many(cluster, 1..2_501).await;
     let follower = *world.nodes.keys().find(|id| **id != leader).expect("there are followers");
     let state = world.nodes[&follower].node.state(GROUP).expect("every node hosts the directory");
@@ -154,7 +154,7 @@ async fn a_reader_that_comes_too_late_begins_with_the_state_and_misses_nothing()
     let mut times_late = 0;
     let (mut known, mut read) = (BTreeSet::new(), Vec::<EventRecord>::new());
     let mut more = None;
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     while known.len() < ALL {
         assert!(Instant::now() < deadline, "{} of {ALL} are known", known.len());
         let mut feed = cluster.watch(GROUP, from);

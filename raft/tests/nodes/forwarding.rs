@@ -1,6 +1,6 @@
 //! A client that does not reach the leader of a group goes through the other nodes.
 
-use crate::support::{World, create, eventually, figure};
+use crate::support::{World, create, eventually, metric_value};
 use std::io;
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
@@ -11,9 +11,9 @@ use vestibule_raft::seams::{Connector, TcpConnector};
 
 /// Reaches every node but one.
 #[derive(Default)]
-struct Blind(Mutex<String>);
+struct PartitionedConnector(Mutex<String>);
 
-impl Connector for Blind {
+impl Connector for PartitionedConnector {
     fn channel(&self, address: &str) -> io::Result<Channel> {
         if *self.0.lock().expect("nobody panics") == address {
             return Err(io::Error::other("there is no way there"));
@@ -26,19 +26,19 @@ impl Connector for Blind {
 async fn a_client_that_does_not_reach_the_leader_goes_through_another_node() {
     let world = World::of(3).await;
     let leader = world.leader(GroupId::DIRECTORY).await;
-    let blind = Arc::new(Blind(Mutex::new(world.addresses[&leader].clone())));
+    let blind = Arc::new(PartitionedConnector(Mutex::new(world.addresses[&leader].clone())));
     let client = GrpcCluster::new(world.addresses.values().cloned().collect(), blind.clone());
     let begun = Instant::now();
     for request in 1..=20 {
         assert!(create(&*client, request).await.result.is_ok());
         let query = DirectoryQuery::Organisations;
-        let (asked, patience) = (Consistency::Linearizable, Duration::from_secs(5));
-        let answer = (&*client as &dyn Cluster).query::<Directory>(GroupId::DIRECTORY, &query, asked, patience);
+        let (asked, timeout) = (Consistency::Linearizable, Duration::from_secs(5));
+        let answer = (&*client as &dyn Cluster).query::<Directory>(GroupId::DIRECTORY, &query, asked, timeout);
         answer.await.expect("the leader answers through another node");
     }
     assert!(begun.elapsed() < Duration::from_secs(10), "it took {:?}", begun.elapsed());
     assert_eq!(world.leader(GroupId::DIRECTORY).await, leader, "it led all the time");
-    let forwarded = |node: u64| figure(&world.nodes[&node].node, "vestibule_node_requests_forwarded_total");
+    let forwarded = |node: u64| metric_value(&world.nodes[&node].node, "vestibule_node_requests_forwarded_total");
     assert!((1..=3).map(forwarded).sum::<u64>() >= 40);
     let unreached = || client.nodes().into_iter().filter(|node| node.unreached.is_some()).map(|node| node.node);
     eventually("it knows whom it does not reach", || async { unreached().eq([leader]).then_some(()) }).await;

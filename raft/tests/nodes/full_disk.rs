@@ -1,6 +1,6 @@
 //! A follower whose disk is full does not disturb the others, and does not stop.
 
-use crate::support::{World, create, eventually, figure};
+use crate::support::{World, create, eventually, metric_value};
 use futures::FutureExt;
 use std::sync::atomic::Ordering;
 use vestibule_engine::GroupId;
@@ -20,9 +20,9 @@ async fn long_a_follower_without_room_for_its_log_waits_for_room() {
     let next = |id: u64| world.nodes[&id].node.state(GroupId::DIRECTORY).map(|state| state.progress().next_index);
 
     world.rooms[&follower].store(0, Ordering::SeqCst);
-    eventually("it notices", || async { (figure(node, "vestibule_node_disk_full") == 1).then_some(()) }).await;
+    eventually("it notices", || async { (metric_value(node, "vestibule_node_disk_full") == 1).then_some(()) }).await;
     let mut requests = 1..;
-    while figure(node, "vestibule_node_log_out_of_room") == 0 {
+    while metric_value(node, "vestibule_node_log_out_of_room") == 0 {
         let request = requests.next().expect("there are enough");
         assert!(request < 5_000, "it takes entries without end");
         assert!(create(&*cluster, request).await.result.is_ok());
@@ -37,6 +37,6 @@ async fn long_a_follower_without_room_for_its_log_waits_for_room() {
     world.rooms[&follower].store(u64::MAX, Ordering::SeqCst);
     let target = next(leader);
     eventually("it catches up", || async { (next(follower) >= target).then_some(()) }).await;
-    assert_eq!(figure(node, "vestibule_node_log_out_of_room"), 0);
+    assert_eq!(metric_value(node, "vestibule_node_log_out_of_room"), 0);
     world.stop_all().await;
 }

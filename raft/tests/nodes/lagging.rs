@@ -1,6 +1,6 @@
 //! A follower that was away for long catches up from the log, as long as it has the entries.
 
-use crate::support::{PATIENCE, World, create, eventually, figure};
+use crate::support::{TIMEOUT, World, create, eventually, metric_value};
 use futures::FutureExt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -32,9 +32,9 @@ async fn a_follower_catches_up_from_entries_that_are_on_disk_only() {
         .await;
     assert!(state(away).expect("it is here").progress().next_index > 400);
     let node = &world.nodes[&away].node;
-    assert_eq!(figure(node, "vestibule_node_snapshot_receive_seconds_count"), 0, "no snapshot was needed");
+    assert_eq!(metric_value(node, "vestibule_node_snapshot_receive_seconds_count"), 0, "no snapshot was needed");
     assert!(
-        figure(node, "vestibule_node_apply_seconds_count") > 0,
+        metric_value(node, "vestibule_node_apply_seconds_count") > 0,
         "it applied the entries itself, in however many goes"
     );
     world.stop_all().await;
@@ -53,7 +53,7 @@ async fn no_replica_answers_from_before_an_answer_of_the_leader() {
     let reader: Arc<dyn Cluster> = GrpcCluster::new(addresses, Arc::new(TcpConnector));
     let query = DirectoryQuery::Groups;
     let ask = async |consistency| {
-        let asked = reader.query::<Directory>(GroupId::DIRECTORY, &query, consistency, PATIENCE).await;
+        let asked = reader.query::<Directory>(GroupId::DIRECTORY, &query, consistency, TIMEOUT).await;
         asked.expect("it is answered").1.index
     };
     ask(Consistency::AppliedMin(0)).await;
@@ -116,8 +116,8 @@ async fn long_a_replica_that_catches_up_is_neither_read_from_nor_ready() {
     eventually("an answer, and readiness", || async {
         let reason = world.nodes[&away].node.metrics().not_ready();
         assert!(reason.is_some() || next(away) >= agreed, "it is ready with {} of {agreed} entries", next(away));
-        let patience = Duration::from_millis(200);
-        let answer = reader.query::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Groups, anywhere, patience).await;
+        let timeout = Duration::from_millis(200);
+        let answer = reader.query::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Groups, anywhere, timeout).await;
         let answered = answer.ok().map(|answer| answer.1.index + 1);
         assert!(answered.is_none_or(|next| next >= agreed), "{answered:?} of {agreed} entries are served");
         (answered.is_some() && reason.is_none()).then_some(())
@@ -147,7 +147,7 @@ async fn a_follower_without_room_goes_on_and_takes_its_snapshot_later() {
             assert!(create(&*cluster, request).await.result.is_ok());
         }
         eventually("they are purged", || async {
-            let overview = world.admin().glance().await;
+            let overview = world.admin().quick_overview().await;
             overview.led().remove(&GroupId::DIRECTORY)?.filter(|led| led.status.purged_index > left_at).map(drop)
         })
         .await;
@@ -157,7 +157,7 @@ async fn a_follower_without_room_goes_on_and_takes_its_snapshot_later() {
             let node = &world.nodes[&away].node;
             // It has no room for the entries after the snapshot either, so it need not get as far as the leader.
             let has_it = applied(node) > left_at;
-            (figure(node, failed) > 3).then_some(true).or(has_it.then_some(false))
+            (metric_value(node, failed) > 3).then_some(true).or(has_it.then_some(false))
         })
         .await;
         if was_refused {
@@ -167,7 +167,7 @@ async fn a_follower_without_room_goes_on_and_takes_its_snapshot_later() {
     }
     let node = &world.nodes[&away].node;
     assert_eq!(node.failed().now_or_never(), None, "it goes on");
-    assert!(figure(node, failed) < 200, "it is not sent as fast as it is refused");
+    assert!(metric_value(node, failed) < 200, "it is not sent as fast as it is refused");
 
     world.rooms[&away].store(u64::MAX, Ordering::SeqCst);
     let state = |id: u64| world.nodes[&id].node.state(GroupId::DIRECTORY);

@@ -1,6 +1,6 @@
 //! Nodes join and leave a running cluster.
 
-use crate::support::{GROUPS, PATIENCE, World, create, eventually, figure};
+use crate::support::{GROUPS, TIMEOUT, World, create, eventually, metric_value};
 use std::collections::BTreeSet;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -80,7 +80,7 @@ async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
     assert_eq!(world.admin().remove_node(1, false).await.expect("it is gone").state, NodeState::Removed);
     assert!(world.admin().drain(1, false).await.is_err(), "what is gone cannot be drained");
     let reason =
-        tokio::time::timeout(PATIENCE, world.nodes[&1].node.failed()).await.expect("it learns that it was removed");
+        tokio::time::timeout(TIMEOUT, world.nodes[&1].node.failed()).await.expect("it learns that it was removed");
     assert!(reason.contains("removed"), "{reason}");
     world.stop(1).await;
     settled(&world).await;
@@ -170,7 +170,7 @@ async fn a_dead_node_is_replaced_under_a_new_number_and_cannot_come_back_without
 
     // Under its old number it is refused, because it has forgotten its votes.
     world.start_again(3).await;
-    let reason = tokio::time::timeout(PATIENCE, world.nodes[&3].node.failed()).await.expect("it is told");
+    let reason = tokio::time::timeout(TIMEOUT, world.nodes[&3].node.failed()).await.expect("it is told");
     assert!(reason.contains("new id"), "{reason}");
     world.stop(3).await;
 
@@ -210,8 +210,8 @@ async fn a_node_with_a_wild_clock_hands_over_and_stamps_nothing() {
     assert_eq!(report.node, leader);
     assert!((3_590_000..3_610_000).contains(&report.clock_ahead_ms), "{}", report.clock_ahead_ms);
     let node = &world.nodes[&leader].node;
-    assert_eq!(figure(node, "vestibule_node_clock_off"), 1);
-    assert!((3_590_000..3_610_000).contains(&figure(node, "vestibule_node_clock_ahead_milliseconds")));
+    assert_eq!(metric_value(node, "vestibule_node_clock_off"), 1);
+    assert!((3_590_000..3_610_000).contains(&metric_value(node, "vestibule_node_clock_ahead_milliseconds")));
 
     world.clocks[&leader].0.store(0, Ordering::SeqCst);
     eventually("it is trusted again", || async {
@@ -263,7 +263,7 @@ async fn long_a_node_that_was_started_without_others_can_lead_the_directory() {
         let ask = DirectoryCommand::SetPlacement(SetPlacement { group, expected_version: None, voters });
         let envelope = Envelope { request: Some(RequestId(u128::from(group.0) + 77)), command: ask };
         let cluster: &dyn Cluster = &*cluster;
-        let placed = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, PATIENCE).await;
+        let placed = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
         assert!(placed.expect("it is applied").0.result.is_ok());
     };
     place(GroupId::DIRECTORY, [1, 2, 4]).await;
@@ -324,7 +324,7 @@ async fn a_showtime_whose_gateway_died_is_finished() {
         async move {
             let envelope = Envelope { request: Some(RequestId(request)), command };
             let cluster: &dyn Cluster = &*cluster;
-            let proposed = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, PATIENCE).await;
+            let proposed = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await;
             proposed.expect("a reply comes").0.result.expect("it is not refused")
         }
     };
@@ -366,7 +366,7 @@ async fn a_showtime_whose_gateway_died_is_finished() {
     // This works once the directory has reached the level that knows the command.
     let outcome = eventually("a showtime is scheduled", || async {
         let cluster: &dyn Cluster = &*cluster;
-        cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, PATIENCE).await.ok()?.0.result.ok()
+        cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await.ok()?.0.result.ok()
     });
     let Outcome::ShowtimeStored { showtime } = outcome.await else { panic!("a showtime is scheduled") };
     assert_eq!(showtime.state, ShowtimeState::Provisioning);
@@ -374,7 +374,7 @@ async fn a_showtime_whose_gateway_died_is_finished() {
     eventually("the showtime is active", || async {
         let cluster: &dyn Cluster = &*cluster;
         let query = DirectoryQuery::Showtime(showtime.showtime);
-        let asked = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, PATIENCE).await;
+        let asked = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
         match asked.ok()?.0 {
             DirectoryAnswer::Showtime(Some(found)) => (found.state == ShowtimeState::Active).then_some(()),
             _ => None,
@@ -384,7 +384,7 @@ async fn a_showtime_whose_gateway_died_is_finished() {
     // Its group has the setting too.
     let (of, asked) = (showtime.showtime, ShardQuery::AccessibleHours(showtime.showtime));
     let cluster: &dyn Cluster = &*cluster;
-    let hours = cluster.query::<Shard>(of.group(), &asked, Consistency::Linearizable, PATIENCE).await;
+    let hours = cluster.query::<Shard>(of.group(), &asked, Consistency::Linearizable, TIMEOUT).await;
     assert_eq!(hours.expect("an answer").0, ShardAnswer::AccessibleHours(Some(48)));
     tokio::time::timeout(Duration::from_secs(30), world.stop_all()).await.expect("they stop");
 }
@@ -396,18 +396,18 @@ async fn clocks_that_all_leap_together_do_not_move_log_time() {
     let cluster = world.client_of_all();
     assert!(create(&*cluster, 1).await.result.is_ok());
     let set = |ms: i64| world.clocks.values().for_each(|clock| clock.0.store(ms, Ordering::SeqCst));
-    let ailments = async || world.admin().glance().await.ailments().iter().map(ToString::to_string).collect::<Vec<_>>();
+    let ailments = async || world.admin().quick_overview().await.ailments().iter().map(ToString::to_string).collect::<Vec<_>>();
 
     set(7_200_000);
     let said = eventually("all three say so", || async { Some(ailments().await).filter(|said| said.len() == 3) }).await;
     assert!(said[0].starts_with("the clock of node 1 has leapt by +120 min"), "{said:?}");
 
     // The command is repeated until the clocks are back.
-    let mend = async {
+    let fix_clocks = async {
         ailments().await;
         set(0);
     };
-    assert!(tokio::join!(create(&*cluster, 2), mend).0.result.is_ok());
+    assert!(tokio::join!(create(&*cluster, 2), fix_clocks).0.result.is_ok());
     eventually("no log time is ahead", || async { ailments().await.is_empty().then_some(()) }).await;
     world.stop_all().await;
 }

@@ -1,6 +1,6 @@
 //! Nodes that run short of memory: nothing new is taken in that stays for good, and what is on sale sells on.
 
-use crate::support::{PATIENCE, World, eventually, figure};
+use crate::support::{TIMEOUT, World, eventually, metric_value};
 use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 use vestibule_cluster::{Cluster, Consistency, GrpcCluster, ProposeError};
@@ -29,7 +29,7 @@ fn venue() -> DirectoryCommand {
 
 async fn tell(cluster: &GrpcCluster, request: u128, command: DirectoryCommand) -> Result<Reply, ProposeError> {
     let envelope = Envelope { request: Some(RequestId(request)), command };
-    Ok((cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, PATIENCE).await?.0)
+    Ok((cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await?.0)
 }
 
 /// Makes a house with a venue, and schedules a show there. Nobody finishes it but the cluster itself.
@@ -74,7 +74,7 @@ async fn schedule(cluster: &GrpcCluster) -> ShowtimeRecord {
 async fn join(cluster: &GrpcCluster, showtime: ShowtimeId, user: u128) -> Result<Outcome, ProposeError> {
     let command = ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(user) });
     let envelope = Envelope { request: None, command };
-    let proposed = (cluster as &dyn Cluster).propose::<Shard>(showtime.group(), &envelope, PATIENCE).await?;
+    let proposed = (cluster as &dyn Cluster).propose::<Shard>(showtime.group(), &envelope, TIMEOUT).await?;
     Ok(proposed.0.result.expect("it is not refused"))
 }
 
@@ -86,7 +86,7 @@ async fn one_node_that_runs_short_stops_what_is_new_and_no_sale() {
     let short = (1..=3).find(|id| Some(*id) != world.nodes[&1].node.leader(GroupId::DIRECTORY)).expect("two others");
     world.memories[&short].0.store(85, Ordering::SeqCst);
     eventually("its metrics say so", || async {
-        (figure(&world.nodes[&short].node, "vestibule_node_memory_short") == 1).then_some(())
+        (metric_value(&world.nodes[&short].node, "vestibule_node_memory_short") == 1).then_some(())
     })
     .await;
 
@@ -94,7 +94,7 @@ async fn one_node_that_runs_short_stops_what_is_new_and_no_sale() {
     eventually("the showtime is active", || async {
         let query = DirectoryQuery::Showtime(accepted.showtime);
         let cluster: &dyn Cluster = &*cluster;
-        let asked = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, PATIENCE).await;
+        let asked = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await;
         match asked.ok()?.0 {
             DirectoryAnswer::Showtime(Some(found)) => (found.state == ShowtimeState::Active).then_some(()),
             _ => None,
@@ -108,7 +108,7 @@ async fn one_node_that_runs_short_stops_what_is_new_and_no_sale() {
         async move {
             let begun = Instant::now();
             let refused = tell(&cluster, request, venue()).await.err()?;
-            assert!(begun.elapsed() < PATIENCE / 2, "it is not repeated");
+            assert!(begun.elapsed() < TIMEOUT / 2, "it is not repeated");
             Some(refused)
         }
     });
@@ -122,7 +122,7 @@ async fn one_node_that_runs_short_stops_what_is_new_and_no_sale() {
     // Lines are last.
     let (showtime, shard) = (accepted.showtime, accepted.showtime.group());
     let open = Envelope { request: None, command: ShardCommand::OpenQueue(OpenQueue { showtime }) };
-    let opened = (&*cluster as &dyn Cluster).propose::<Shard>(shard, &open, PATIENCE).await;
+    let opened = (&*cluster as &dyn Cluster).propose::<Shard>(shard, &open, TIMEOUT).await;
     assert!(opened.is_ok_and(|(reply, _)| reply.result.is_ok()));
     assert!(matches!(join(&cluster, showtime, 1).await, Ok(Outcome::Queued { joined: true, .. })));
     world.memories[&short].0.store(95, Ordering::SeqCst);

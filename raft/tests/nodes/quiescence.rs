@@ -1,6 +1,6 @@
 //! Quiescent groups: they send nothing, and wake when needed.
 
-use crate::support::{GROUPS, PATIENCE, World, create, eventually};
+use crate::support::{GROUPS, TIMEOUT, World, create, eventually};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::time::Instant;
@@ -8,7 +8,7 @@ use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{Directory, DirectoryQuery, GroupId};
 
 /// The values of one metric on all running nodes, by node and group.
-fn figures(world: &World, name: &str) -> BTreeMap<(u64, u32), u64> {
+fn metric_values(world: &World, name: &str) -> BTreeMap<(u64, u32), u64> {
     let mut found = BTreeMap::new();
     for (node, running) in &world.nodes {
         for line in running.node.metrics().render().lines() {
@@ -21,8 +21,8 @@ fn figures(world: &World, name: &str) -> BTreeMap<(u64, u32), u64> {
     found
 }
 
-fn all_rest(world: &World) -> Option<()> {
-    let rests = figures(world, "group_rests");
+fn all_quiescent(world: &World) -> Option<()> {
+    let rests = metric_values(world, "group_rests");
     let expected = world.nodes.len() * (GROUPS as usize + 1);
     (rests.len() == expected && rests.values().all(|rests| *rests == 1)).then_some(())
 }
@@ -32,36 +32,36 @@ async fn groups_quiesce_wake_for_a_command_and_outlive_their_leaders() {
     let mut world = World::of(3).await;
     let cluster = world.client_of_all();
     assert!(create(&*cluster, 1).await.result.is_ok());
-    eventually("all groups at rest on all nodes", || async { all_rest(&world) }).await;
+    eventually("all groups at rest on all nodes", || async { all_quiescent(&world) }).await;
 
     // Wait longer than an election timeout: all groups stay quiescent and nobody is elected.
-    let terms = figures(&world, "group_term");
+    let terms = metric_values(&world, "group_term");
     let until = Instant::now() + Duration::from_secs(2);
     let mut samples = 0_u32;
     let mut at_rest = 0_u32;
     while Instant::now() < until {
         tokio::time::sleep(Duration::from_millis(20)).await;
         samples += 1;
-        at_rest += u32::from(all_rest(&world).is_some());
+        at_rest += u32::from(all_quiescent(&world).is_some());
         assert!(world.nodes.values().all(|running| running.node.metrics().not_ready().is_none()));
     }
-    assert_eq!(figures(&world, "group_term"), terms);
+    assert_eq!(metric_values(&world, "group_term"), terms);
     assert!(at_rest * 2 > samples, "quiescent in {at_rest} of {samples} samples");
 
     // A command is applied by the same leader, although its lease has expired. Then the groups quiesce again.
     assert!(create(&*cluster, 2).await.result.is_ok());
-    eventually("all groups at rest on all nodes again", || async { all_rest(&world) }).await;
+    eventually("all groups at rest on all nodes again", || async { all_quiescent(&world) }).await;
     // The same holds for a read.
     let cluster_of_all: &dyn Cluster = &*cluster;
     let (question, now) = (DirectoryQuery::Groups, Consistency::Linearizable);
-    let groups = cluster_of_all.query::<Directory>(GroupId::DIRECTORY, &question, now, PATIENCE);
+    let groups = cluster_of_all.query::<Directory>(GroupId::DIRECTORY, &question, now, TIMEOUT);
     groups.await.expect("an answer comes");
-    assert_eq!(figures(&world, "group_term"), terms);
+    assert_eq!(metric_values(&world, "group_term"), terms);
 
     // The leader of quiescent groups dies without warning: the others wake and elect a new one.
     let leader = world.leader(GroupId::DIRECTORY).await;
     world.nodes.remove(&leader).expect("it runs").node.fall_silent().await;
-    let led = |world: &World| figures(world, "group_leader");
+    let led = |world: &World| metric_values(world, "group_leader");
     eventually("other leaders that all know", || async {
         let led = led(&world);
         let leaders: BTreeSet<(u32, u64)> = led.iter().map(|((_, group), leader)| (*group, *leader)).collect();
@@ -70,8 +70,8 @@ async fn groups_quiesce_wake_for_a_command_and_outlive_their_leaders() {
     })
     .await;
     assert!(create(&*cluster, 3).await.result.is_ok());
-    let rests = figures(&world, "group_rests");
-    let leads = figures(&world, "group_leads");
+    let rests = metric_values(&world, "group_rests");
+    let leads = metric_values(&world, "group_leads");
     assert!(
         rests.iter().all(|(at, rests)| *rests == 0 || leads[at] == 0),
         "no leader is quiescent while a member does not answer: {rests:?}"

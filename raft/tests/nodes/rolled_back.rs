@@ -8,12 +8,12 @@ use vestibule_raft::data;
 /// The reason why a node ends.
 async fn end_of(world: &World, id: u64) -> String {
     let failed = world.nodes[&id].node.failed();
-    tokio::time::timeout(support::PATIENCE, failed).await.expect("it ends")
+    tokio::time::timeout(support::TIMEOUT, failed).await.expect("it ends")
 }
 
 /// A stopped cluster of three. Node 3 has data from before the last houses were created, and node 2 does not know of
 /// them. Returns the node that led when they were created, too.
-async fn with_an_old_copy(houses: std::ops::Range<u128>) -> (World, Option<u64>) {
+async fn with_an_old_copy(organisations: std::ops::Range<u128>) -> (World, Option<u64>) {
     let mut world = World::of(3).await;
     let cluster = world.client_of_all();
     assert!(create(&*cluster, 0).await.result.is_ok());
@@ -27,8 +27,8 @@ async fn with_an_old_copy(houses: std::ops::Range<u128>) -> (World, Option<u64>)
         || async { (world.nodes[&2].node.frames_known_of(3)? >= world.nodes[&3].node.frames()).then_some(()) };
     eventually("node 2 hears of node 3", is_known).await;
     world.stop(2).await;
-    for house in houses {
-        assert!(create(&*cluster, house).await.result.is_ok());
+    for organisation in organisations {
+        assert!(create(&*cluster, organisation).await.result.is_ok());
     }
     // Node 1 may have the last entry and not know yet that it is committed.
     let all = next(&world, 1).max(next(&world, 3));
@@ -56,8 +56,8 @@ async fn an_old_copy_of_a_nodes_data_is_refused_and_no_committed_entry_is_lost()
     world.start_again(1).await;
     let cluster = world.client_of_all();
     // Sent again under their request ids, all of them are still known.
-    for house in 0..6 {
-        assert!(create(&*cluster, house).await.replayed, "house {house} is gone");
+    for organisation in 0..6 {
+        assert!(create(&*cluster, organisation).await.replayed, "house {organisation} is gone");
     }
     world.start_again(3).await;
     assert!(end_of(&world, 3).await.contains("older than it was"), "it is refused again");

@@ -9,7 +9,7 @@ use std::time::Duration;
 use vestibule_raft::seams::CheckpointStore;
 use vestibule_raft::seams::sled_store::SledStore;
 
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 /// A small file system in memory, unmounted when dropped.
 struct Tmpfs(tempfile::TempDir);
@@ -94,7 +94,7 @@ fn a_full_disk_costs_a_database_and_nothing_else() {
     // On another thread, because sled may wait for ever.
     std::thread::spawn(move || {
         let directory = disk.path().join("checkpoint");
-        let store = SledStore::open(&directory, PATIENCE).expect("it opens");
+        let store = SledStore::open(&directory, TIMEOUT).expect("it opens");
         write(&store, 0).expect("there is room");
         disk.fill(1 << 20);
         let error = write(&store, 1 << 32).expect_err("there is none");
@@ -105,7 +105,7 @@ fn a_full_disk_costs_a_database_and_nothing_else() {
         drop(store);
         std::fs::remove_file(disk.filler()).expect("the filler can be removed");
         // The failed database keeps its lock until this process ends.
-        let store = SledStore::open(&disk.path().join("other"), PATIENCE).expect("another opens");
+        let store = SledStore::open(&disk.path().join("other"), TIMEOUT).expect("another opens");
         write(&store, 0).expect("there is room");
         disk.fill(1 << 20);
         // Only one write, so that the flush is the first to notice the full disk.
@@ -125,21 +125,21 @@ fn a_full_disk_costs_a_database_and_nothing_else() {
         assert!(disk.free() + (6 << 20) > before, "{} bytes were free, and {} are", before, disk.free());
         write(&store, 1 << 36).expect("it goes on");
         drop(store);
-        let store = SledStore::open(&disk.path().join("other"), PATIENCE).expect("it opens again");
+        let store = SledStore::open(&disk.path().join("other"), TIMEOUT).expect("it opens again");
         assert_eq!(count(&store), 8_192);
         assert!(!disk.path().join("other.new").exists() && !disk.path().join("other.old").exists());
         tell.send(()).expect("the test waits");
     });
-    told.recv_timeout(4 * PATIENCE).expect("it comes to its end, without a panic and in time");
+    told.recv_timeout(4 * TIMEOUT).expect("it comes to its end, without a panic and in time");
 }
 
 #[test]
 fn a_replacement_that_was_cut_short_is_finished_or_undone() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let [here, new, old] = ["store", "store.new", "store.old"].map(|name| root.path().join(name));
-    let make = |path: &Path, from: u64| write(&SledStore::open(path, PATIENCE).expect("it opens"), from).expect("room");
+    let make = |path: &Path, from: u64| write(&SledStore::open(path, TIMEOUT).expect("it opens"), from).expect("room");
     let first_key = |path: &Path| {
-        let store = SledStore::open(path, PATIENCE).expect("it opens");
+        let store = SledStore::open(path, TIMEOUT).expect("it opens");
         now(store.scan("rows", None, 1)).expect("it can be read").remove(0).0
     };
     // A crash before the first rename.

@@ -18,7 +18,7 @@ const SLOW: Duration = Duration::from_millis(300);
 const ATTEMPTS: u128 = 4;
 
 /// The number of concurrent clients in a steady load. With one, the log would be idle between two commits.
-const ASKERS: u128 = 8;
+const CLIENTS: u128 = 8;
 /// The most entries in the log under a steady load: a few times the number after which a snapshot is made.
 const LOG_ENTRIES_MAX: u64 = 1_000;
 
@@ -81,7 +81,7 @@ async fn long_a_slow_disk_on_one_follower_does_not_slow_commits() {
 }
 
 /// The value of a metric of the directory on a node.
-fn figure(node: &Node, name: &str) -> u64 {
+fn directory_metric(node: &Node, name: &str) -> u64 {
     let text = node.metrics().render();
     let name = format!("vestibule_node_group_{name}{{group=\"0\"}} ");
     text.lines().find_map(|line| line.strip_prefix(&name)?.parse().ok()).unwrap_or(0)
@@ -90,13 +90,13 @@ fn figure(node: &Node, name: &str) -> u64 {
 /// Sends commands all the time, until told to stop.
 fn load(world: &World, first: u128) -> (Arc<AtomicBool>, Vec<tokio::task::JoinHandle<()>>) {
     let is_over = Arc::<AtomicBool>::default();
-    let askers = (0..ASKERS).map(|asker| {
+    let askers = (0..CLIENTS).map(|asker| {
         let (cluster, is_over) = (world.client_of_all(), is_over.clone());
         tokio::spawn(async move {
             let mut request = first + asker;
             while !is_over.load(Ordering::Relaxed) {
                 assert!(create(&*cluster, request).await.result.is_ok());
-                request += ASKERS;
+                request += CLIENTS;
             }
         })
     });
@@ -117,13 +117,13 @@ async fn long_a_slow_disk_under_steady_load_starves_no_checkpoint() {
         let node = &world.nodes[&slow].node;
         world.delays[&slow].store(u64::try_from(SLOWER.as_millis()).expect("short"), Ordering::SeqCst);
         let (is_over, askers) = load(&world, 1_000_000 * (turn as u128 + 1));
-        let saved = || (figure(node, "applied_index") + 1).saturating_sub(figure(node, "checkpoint_lag"));
+        let saved = || (directory_metric(node, "applied_index") + 1).saturating_sub(directory_metric(node, "checkpoint_lag"));
         let longest_log = AtomicU64::new(0);
         for round in 0..ROUNDS {
             // More entries than a snapshot is made after.
-            let target = figure(node, "applied_index") + 100;
+            let target = directory_metric(node, "applied_index") + 100;
             eventually("what was applied is saved under load", || async {
-                longest_log.fetch_max(figure(node, "log_entries"), Ordering::Relaxed);
+                longest_log.fetch_max(directory_metric(node, "log_entries"), Ordering::Relaxed);
                 assert_eq!(node.failed().now_or_never(), None, "round {round}: the node goes on");
                 (saved() > target).then_some(())
             })

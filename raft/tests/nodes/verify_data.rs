@@ -14,11 +14,11 @@ use vestibule_raft::node::{Node, NodeConfig, NodeSeams};
 use vestibule_raft::seams::{SystemClock, SystemIds, TcpConnector, ThreadSpawner};
 use vestibule_raft::wal::{LogPosition, Wal, WalConfig};
 
-const PATIENCE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Opens a directory that no node uses, with retries like [`look`].
 fn open(path: &Path) -> DataDir {
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     loop {
         match DataDir::open(path, "test", 1, &SystemIds) {
             Err(DataDirError::InUse(_)) if Instant::now() < deadline => std::thread::yield_now(),
@@ -47,17 +47,17 @@ async fn fill(path: &Path, snapshot_entries: u64, commands: u128) {
         owner: data.owner(),
     };
     let node = Node::start(config, seams, TcpListenerStream::new(listener)).await.expect("the node starts");
-    assert!(matches!(look_once(path), Err(VerifyError::InUse(_))), "a node that runs must be left alone");
+    assert!(matches!(verify_once(path), Err(VerifyError::InUse(_))), "a node that runs must be left alone");
     let cluster: Arc<dyn Cluster> = GrpcCluster::new(vec![address], Arc::new(TcpConnector));
     for request in 1..commands {
         let name = format!("House {request} {}", "x".repeat(150));
         let command = DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name });
         let envelope = Envelope { request: Some(RequestId(request)), command };
-        let reply = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, PATIENCE).await.expect("a reply");
+        let reply = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await.expect("a reply");
         assert!(reply.0.result.is_ok(), "{reply:?}");
     }
     // The shards are formed beside all that, and may take longer.
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + TIMEOUT;
     while ![1, 2].iter().all(|&shard| node.state(GroupId(shard)).is_some_and(|state| state.progress().next_index > 0)) {
         assert!(Instant::now() < deadline, "the shards are not formed");
         tokio::time::sleep(Duration::from_millis(10)).await;
@@ -65,10 +65,10 @@ async fn fill(path: &Path, snapshot_entries: u64, commands: u128) {
     node.shutdown().await.expect("it stops cleanly");
 }
 
-fn look(path: &Path) -> Result<Report, VerifyError> {
-    let deadline = Instant::now() + PATIENCE;
+fn verify_with_retry(path: &Path) -> Result<Report, VerifyError> {
+    let deadline = Instant::now() + TIMEOUT;
     loop {
-        match look_once(path) {
+        match verify_once(path) {
             // The sled of another test may have just started the program `sync`. Until that runs, it has inherited the
             // lock.
             Err(VerifyError::InUse(_)) if Instant::now() < deadline => std::thread::yield_now(),
@@ -77,7 +77,7 @@ fn look(path: &Path) -> Result<Report, VerifyError> {
     }
 }
 
-fn look_once(path: &Path) -> Result<Report, VerifyError> {
+fn verify_once(path: &Path) -> Result<Report, VerifyError> {
     let scratch = tempfile::tempdir().expect("a temporary directory");
     verify(path, scratch.path(), Duration::from_secs(5))
 }
@@ -100,7 +100,7 @@ fn with_flip(path: &Path, file: &Path, bytes: &[u8], offset: usize) -> Report {
     let mut bad = bytes.to_vec();
     bad[offset] ^= 0x10;
     std::fs::write(file, bad).expect("files can be written");
-    let report = look(path).expect("it can be looked through");
+    let report = verify_with_retry(path).expect("it can be looked through");
     std::fs::write(file, bytes).expect("files can be written");
     report
 }
@@ -111,7 +111,7 @@ async fn damage_is_named_or_harms_nothing() {
     let path = dir.path().join("node1");
     fill(&path, 5_000, 150).await;
     let before = files(&path);
-    let whole = look(&path).expect("it can be looked through");
+    let whole = verify_with_retry(&path).expect("it can be looked through");
     assert_eq!(whole.findings, []);
     assert!(whole.segments >= 2 && whole.records > 150 && whole.rows > 150, "{whole:?}");
     assert_eq!(whole.checkpoints.len(), 3, "the directory and two shards");
@@ -135,7 +135,7 @@ async fn damage_is_named_or_harms_nothing() {
 
     // Without checkpoints the node has only its log, which has everything here. And checking is faster.
     std::fs::rename(path.join("checkpoint"), dir.path().join("elsewhere")).expect("directories can be renamed");
-    let whole = look(&path).expect("it can be looked through");
+    let whole = verify_with_retry(&path).expect("it can be looked through");
     assert_eq!((&whole.findings, whole.rows), (&vec![], 0));
     for (file, bytes) in logs {
         let name = file.strip_prefix(&path).expect("it is in there").to_str().expect("plain names").to_owned();
@@ -183,12 +183,12 @@ async fn damage_is_named_or_harms_nothing() {
     for name in ["identity", "wal/manifest", "wal/0000000000000001.wal"] {
         let bytes = std::fs::read(path.join(name)).expect("it is there");
         std::fs::remove_file(path.join(name)).expect("files can be removed");
-        let report = look(&path).expect("it can be looked through");
+        let report = verify_with_retry(&path).expect("it can be looked through");
         assert!(report.findings.iter().any(|found| found.is_damage && found.file == name), "{name}: {report:?}");
         std::fs::write(path.join(name), bytes).expect("files can be written");
     }
-    assert_eq!(look(&path).expect("it can be looked through"), whole);
-    assert!(matches!(look(dir.path()), Err(VerifyError::NoData(_))));
+    assert_eq!(verify_with_retry(&path).expect("it can be looked through"), whole);
+    assert!(matches!(verify_with_retry(dir.path()), Err(VerifyError::NoData(_))));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -205,7 +205,7 @@ async fn all_of_several_damages_are_named_with_group_and_entry() {
         flipped.push(at);
     }
     std::fs::write(&first, bytes).expect("it can be written");
-    let report = look(dir.path()).expect("it can be looked through");
+    let report = verify_with_retry(dir.path()).expect("it can be looked through");
     let entries: Vec<_> = report.findings.iter().filter(|found| found.index.is_some()).collect();
     assert_eq!(entries.len(), 3, "{:?}", report.findings);
     for (found, at) in entries.iter().zip(flipped) {
@@ -219,11 +219,11 @@ async fn all_of_several_damages_are_named_with_group_and_entry() {
 async fn a_checkpoint_that_the_log_does_not_reach_back_to_is_named() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     fill(dir.path(), 20, 600).await;
-    let report = look(dir.path()).expect("it can be looked through");
+    let report = verify_with_retry(dir.path()).expect("it can be looked through");
     assert_eq!(report.findings, []);
     assert!(report.purged.contains_key(&GroupId::DIRECTORY), "{report:?}");
     std::fs::remove_dir_all(dir.path().join("checkpoint")).expect("directories can be removed");
-    let report = look(dir.path()).expect("it can be looked through");
+    let report = verify_with_retry(dir.path()).expect("it can be looked through");
     assert!(
         report.findings.iter().any(|found| found.is_damage && found.group == Some(GroupId::DIRECTORY)),
         "{report:?}"
@@ -237,14 +237,14 @@ async fn a_log_that_ends_before_the_checkpoint_is_named() {
     fill(&path, 5_000, 20).await;
     let earlier = files(&path.join("wal"));
     fill(&path, 5_000, 60).await;
-    assert_eq!(look(&path).expect("it can be looked through").findings, []);
+    assert_eq!(verify_with_retry(&path).expect("it can be looked through").findings, []);
     // An older log with the newer checkpoint.
     std::fs::remove_dir_all(path.join("wal")).expect("directories can be removed");
     std::fs::create_dir(path.join("wal")).expect("directories can be made");
     for (file, bytes) in earlier {
         std::fs::write(file, bytes).expect("files can be written");
     }
-    let report = look(&path).expect("it can be looked through");
+    let report = verify_with_retry(&path).expect("it can be looked through");
     let (end, next) = (report.log_ends[&GroupId::DIRECTORY], report.checkpoints[&GroupId::DIRECTORY]);
     assert!(end < next, "{report:?}");
     let of_group = report.findings.iter().filter(|found| found.group == Some(GroupId::DIRECTORY));
@@ -261,12 +261,12 @@ async fn missing_checkpoints_of_a_purged_log_are_damage() {
     let opening = Wal::open(disk, data.owner(), WalConfig::default(), &ThreadSpawner);
     let (wal, _) = opening.await.expect("an empty log");
     drop(data);
-    assert_eq!(look(dir.path()).expect("it can be looked through").findings, [], "it was never started");
+    assert_eq!(verify_with_retry(dir.path()).expect("it can be looked through").findings, [], "it was never started");
     let data = open(dir.path());
     wal.group(GroupId(3)).purge(LogPosition { term: 0, node: 0, index: 77 }).await.expect("it is written");
     wal.close().await;
     drop(data);
-    let report = look(dir.path()).expect("it can be looked through");
+    let report = verify_with_retry(dir.path()).expect("it can be looked through");
     assert!(report.findings.iter().any(|found| found.is_damage && found.reason.contains("missing")), "{report:?}");
 }
 
@@ -276,15 +276,15 @@ async fn checkpoints_are_found_where_a_replacement_was_cut_short() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let path = dir.path().join("node1");
     fill(&path, 20, 600).await;
-    let whole = look(&path).expect("it can be looked through");
+    let whole = verify_with_retry(&path).expect("it can be looked through");
     assert!(whole.findings.is_empty() && whole.rows > 600, "{whole:?}");
 
     let (there, old, new) = (path.join("checkpoint"), path.join("checkpoint.old"), path.join("checkpoint.new"));
     std::fs::rename(&there, &old).expect("directories can be renamed");
-    assert_eq!(look(&path).expect("it can be looked through"), whole, "the new one is gone, the old one counts");
+    assert_eq!(verify_with_retry(&path).expect("it can be looked through"), whole, "the new one is gone, the old one counts");
     std::fs::rename(&old, &new).expect("directories can be renamed");
     std::fs::create_dir(&old).expect("directories can be made");
-    assert_eq!(look(&path).expect("it can be looked through"), whole, "the new one is complete");
+    assert_eq!(verify_with_retry(&path).expect("it can be looked through"), whole, "the new one is complete");
 
     // A start uses the same directory, and removes the other.
     std::fs::remove_dir(&old).expect("directories can be removed");
@@ -293,5 +293,5 @@ async fn checkpoints_are_found_where_a_replacement_was_cut_short() {
     drop(data.checkpoint_store().expect("sled opens"));
     drop(data);
     assert!(there.exists() && !old.exists());
-    assert_eq!(look(&path).expect("it can be looked through"), whole);
+    assert_eq!(verify_with_retry(&path).expect("it can be looked through"), whole);
 }

@@ -1,7 +1,7 @@
 //! What each kind of broker must be able to do. Deadlines and reuse of connections are the pool's work.
 
 use crate::message::Message;
-use crate::pool::PATIENCE;
+use crate::pool::PUBLISH_TIMEOUT;
 
 /// Speaks one broker's protocol.
 pub(crate) trait Client: Send + Sync + 'static {
@@ -32,7 +32,7 @@ pub(crate) enum Failure {
 }
 
 impl Failure {
-    pub(crate) fn rubbish() -> Self {
+    pub(crate) fn protocol_error() -> Self {
         Self::Broken("the answer makes no sense: check the port, and whether it needs TLS".to_owned())
     }
 
@@ -40,7 +40,7 @@ impl Failure {
         Self::Broken("the broker closed the connection".to_owned())
     }
 
-    pub(crate) fn late() -> Self {
-        Self::Broken(format!("the broker did not confirm within {} seconds", PATIENCE.as_secs()))
+    pub(crate) fn timed_out() -> Self {
+        Self::Broken(format!("the broker did not confirm within {} seconds", PUBLISH_TIMEOUT.as_secs()))
     }
 }

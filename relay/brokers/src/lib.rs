@@ -25,6 +25,7 @@
 #![cfg_attr(not(all(feature = "nats", feature = "kafka", feature = "rabbitmq")), allow(dead_code, unused_imports))]
 
 mod broker;
+mod compat;
 mod client;
 mod endpoint;
 #[cfg(feature = "kafka")]
@@ -41,5 +42,8 @@ mod settings;
 
 pub use broker::{Broker, BrokerError};
 pub use message::{BODY_LEN_MAX, Message, Unpublished};
-pub use pool::PATIENCE;
+pub use pool::PUBLISH_TIMEOUT;
 pub use settings::{BrokerSettings, KafkaSettings, Mechanism, NatsSettings, RabbitmqSettings, Sasl, Secret};
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

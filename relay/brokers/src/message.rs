@@ -33,7 +33,7 @@ pub struct Unpublished {
 
 impl Message {
     /// Why no broker could take it.
-    pub(crate) fn flaw(&self) -> Option<&'static str> {
+    pub(crate) fn validation_error(&self) -> Option<&'static str> {
         if self.body.len() > BODY_LEN_MAX {
             Some("the message is too large for any broker")
         } else if !is_dotted_name(&self.name) {

@@ -7,7 +7,7 @@ use crate::broker::BrokerError;
 use crate::client::{Client, Failure};
 use crate::endpoint::{Endpoint, Tls, tls};
 use crate::message::{CONTENT_TYPE, Message, is_dotted_name};
-use crate::pool::PATIENCE;
+use crate::pool::PUBLISH_TIMEOUT;
 use crate::settings::NatsSettings;
 use async_nats::{ConnectOptions, HeaderMap, HeaderValue, Request, RequestError, RequestErrorKind};
 use serde::Deserialize;
@@ -63,7 +63,7 @@ impl Client for Nats {
             headers.insert(name, value.parse::<HeaderValue>().map_err(|error| Failure::Final(error.to_string()))?);
         }
         // Half, so that a link that died unnoticed leaves time for a new one.
-        let request = Request::new().headers(headers).payload(message.body.clone().into()).timeout(Some(PATIENCE / 2));
+        let request = Request::new().headers(headers).payload(message.body.clone().into()).timeout(Some(PUBLISH_TIMEOUT / 2));
         let reply = link.send_request(subject.clone(), request).await.map_err(|error| failure(&error, &subject))?;
         match serde_json::from_slice(&reply.payload) {
             Ok(PublishReply::Error { error }) if error.err_code == MESSAGE_TOO_LARGE => {

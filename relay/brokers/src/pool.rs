@@ -12,13 +12,13 @@ use tokio::sync::Semaphore;
 use tokio::time::{Instant, timeout};
 
 /// How long a call may take, from waiting for a connection to the last confirmation.
-pub const PATIENCE: Duration = Duration::from_secs(10);
+pub const PUBLISH_TIMEOUT: Duration = Duration::from_secs(10);
 /// The most calls that talk to the broker at once. Others wait.
-const LINKS_MAX: usize = 16;
+const CONNECTIONS_MAX: usize = 16;
 /// A link that has carried nothing for so long is not used again: routers forget quiet connections and tell nobody.
 const IDLE_MAX: Duration = Duration::from_secs(180);
 /// The longest reason, in characters. A part of it may be the broker's own words.
-const WHY_LEN_MAX: usize = 400;
+const REASON_LEN_MAX: usize = 400;
 
 /// A pool, whatever its kind of broker.
 pub(crate) trait Publish: Send + Sync {
@@ -27,7 +27,7 @@ pub(crate) trait Publish: Send + Sync {
 
 pub(crate) struct Pool<C: Client> {
     client: C,
-    turns: Semaphore,
+    permits: Semaphore,
     /// Each with the time of its last confirmation.
     idle: Mutex<Vec<(C::Link, Instant)>>,
 }
@@ -36,11 +36,11 @@ impl<C: Client> Publish for Pool<C> {
     fn publish<'a>(&'a self, messages: &'a [Message]) -> BoxFuture<'a, Result<(), Unpublished>> {
         Box::pin(async move {
             let mut published = 0;
-            let sent = timeout(PATIENCE, self.send_all(messages, &mut published)).await;
-            sent.unwrap_or_else(|_| Err(Failure::late())).map_err(|failure| {
+            let sent = timeout(PUBLISH_TIMEOUT, self.send_all(messages, &mut published)).await;
+            sent.unwrap_or_else(|_| Err(Failure::timed_out())).map_err(|failure| {
                 let is_final = matches!(failure, Failure::Final(_));
                 let (Failure::Broken(why) | Failure::Refused(why) | Failure::Final(why)) = failure;
-                let why = why.chars().filter(|letter| !letter.is_control()).take(WHY_LEN_MAX).collect();
+                let why = why.chars().filter(|letter| !letter.is_control()).take(REASON_LEN_MAX).collect();
                 Unpublished { published, why, is_final }
             })
         })
@@ -49,27 +49,27 @@ impl<C: Client> Publish for Pool<C> {
 
 impl<C: Client> Pool<C> {
     pub(crate) fn boxed(client: C) -> Box<dyn Publish> {
-        Box::new(Self { client, turns: Semaphore::new(LINKS_MAX), idle: Mutex::default() })
+        Box::new(Self { client, permits: Semaphore::new(CONNECTIONS_MAX), idle: Mutex::default() })
     }
 
     async fn send_all(&self, messages: &[Message], published: &mut usize) -> Result<(), Failure> {
-        let flawed = messages.iter().enumerate().find_map(|(index, message)| Some((index, message.flaw()?)));
-        let sound = &messages[..flawed.map_or(messages.len(), |(index, _)| index)];
-        if !sound.is_empty() {
-            let _turn = self.turns.acquire().await;
+        let invalid = messages.iter().enumerate().find_map(|(index, message)| Some((index, message.validation_error()?)));
+        let valid = &messages[..invalid.map_or(messages.len(), |(index, _)| index)];
+        if !valid.is_empty() {
+            let _permit = self.permits.acquire().await;
             let sent = match self.take_idle() {
-                Some((link, used_at)) => Some(self.send_on(link, used_at, sound, published).await),
+                Some((link, used_at)) => Some(self.send_on(link, used_at, valid, published).await),
                 None => None,
             };
             match sent {
                 // The broker may have closed a link while it was idle. That is no trouble to report yet.
                 None | Some(Err(Failure::Broken(_))) => {
-                    self.send_on(self.client.connect().await?, Instant::now(), sound, published).await?;
+                    self.send_on(self.client.connect().await?, Instant::now(), valid, published).await?;
                 }
                 Some(sent) => sent?,
             }
         }
-        flawed.map_or(Ok(()), |(_, why)| Err(Failure::Final(why.to_owned())))
+        invalid.map_or(Ok(()), |(_, why)| Err(Failure::Final(why.to_owned())))
     }
 
     async fn send_on(

@@ -6,7 +6,7 @@
 use crate::address;
 use crate::header::one_line;
 use crate::mail::{TAG_HEADER, is_tag};
-use crate::send_error::WHY_CHARS_MAX;
+use crate::send_error::REASON_CHARS_MAX;
 use mail_parser::{Message, MessageParser, MimeHeaders};
 
 /// Anybody can write to the mailbox, and thousands of messages inside each other would overflow the stack.
@@ -38,7 +38,7 @@ impl Bounce {
             None => from_exim(&message).or_else(|| from_qmail(&message))?,
         };
         let address = failure.address.and_then(|text| address::parse(text.trim().trim_matches(['<', '>'])));
-        let why = failure.why.map(|why| one_line(&why, WHY_CHARS_MAX)).filter(|why| !why.is_empty());
+        let why = failure.why.map(|why| one_line(&why, REASON_CHARS_MAX)).filter(|why| !why.is_empty());
         Some(Self {
             // The quoted header comes first: the mailbox may have a plus sign of its own.
             tag: quoted_tag(&message).or_else(|| recipient_tag(&message))?,

@@ -8,8 +8,8 @@ use crate::bounce::Bounce;
 use crate::header::one_line;
 use crate::server::Server;
 use crate::settings::{ImapSettings, MailError, Security};
-use crate::smtp::PATIENCE;
-use crate::send_error::WHY_CHARS_MAX;
+use crate::smtp::MAIL_TIMEOUT;
+use crate::send_error::REASON_CHARS_MAX;
 use async_imap::Client;
 use async_imap::error::Error as ImapError;
 use async_imap::types::Flag;
@@ -44,7 +44,7 @@ struct Cursor {
     uid_validity: Option<u32>,
     /// The lowest UID that this walk has not looked at.
     next: u32,
-    first_left: Option<u32>,
+    first_unprocessed: Option<u32>,
     is_at_end: bool,
 }
 
@@ -70,43 +70,43 @@ impl Inbox {
     /// also come again if the connection breaks just after `note`. The future may be dropped at any moment.
     pub async fn read<F: Future<Output = bool> + Send>(
         &self,
-        note: impl Fn(Bounce) -> F + Send + Sync,
+        record: impl Fn(Bounce) -> F + Send + Sync,
     ) -> Result<usize, MailError> {
         let mut cursor = self.cursor.try_lock().map_err(|_| unreadable("another read is under way"))?;
         let started_at = Instant::now();
-        let mut session = step(Box::pin(self.log_in())).await?;
-        let folder = step(session.select(&self.settings.folder)).await?;
+        let mut session = with_timeout(Box::pin(self.log_in())).await?;
+        let folder = with_timeout(session.select(&self.settings.folder)).await?;
         let has_keywords = folder.permanent_flags.contains(&Flag::MayCreate);
         cursor.start(folder.uid_validity);
-        let uids = step(search(&mut session, cursor.next, has_keywords)).await?;
+        let uids = with_timeout(search(&mut session, cursor.next, has_keywords)).await?;
         cursor.is_at_end = uids.is_empty();
 
-        let mut dealt_with = 0;
+        let mut processed = 0;
         for &uid in uids.iter().take(MESSAGES_PER_READ_MAX).take_while(|_| started_at.elapsed() < READ_TIME_MAX) {
             // The message counts as left until it is dealt with, since any wait below may be the last.
-            let left_before = cursor.first_left;
-            cursor.first_left = left_before.or(Some(uid));
+            let unprocessed_before = cursor.first_unprocessed;
+            cursor.first_unprocessed = unprocessed_before.or(Some(uid));
             cursor.next = uid.saturating_add(1);
             cursor.is_at_end = uids.last() == Some(&uid);
 
-            let Some(message) = step(fetch(&mut session, uid)).await? else { continue };
+            let Some(message) = with_timeout(fetch(&mut session, uid)).await? else { continue };
             let mut flags = if has_keywords { vec![KEYWORD] } else { Vec::new() };
             if let Some(bounce) = Bounce::parse(&message) {
-                if timeout(PATIENCE, note(bounce)).await != Ok(true) {
+                if timeout(MAIL_TIMEOUT, record(bounce)).await != Ok(true) {
                     continue;
                 }
                 flags.push("\\Seen");
             }
             if !flags.is_empty() {
-                step(session.run_command_and_check_ok(format!("UID STORE {uid} +FLAGS.SILENT ({})", flags.join(" "))))
+                with_timeout(session.run_command_and_check_ok(format!("UID STORE {uid} +FLAGS.SILENT ({})", flags.join(" "))))
                     .await?;
             }
-            cursor.first_left = left_before;
-            dealt_with += 1;
+            cursor.first_unprocessed = unprocessed_before;
+            processed += 1;
         }
         // The work is done, whether or not the server says goodbye.
         let _ = timeout(Duration::from_secs(2), session.logout()).await;
-        Ok(dealt_with)
+        Ok(processed)
     }
 
     async fn log_in(&self) -> Result<Session, Box<dyn std::error::Error + Send + Sync>> {
@@ -120,7 +120,7 @@ impl Inbox {
             stream = client.into_inner();
         }
         let stream: Box<dyn AsyncTokioStream> = match self.server.security {
-            Security::Tls | Security::StartTls => Box::new(self.server.secure(stream).await?),
+            Security::Tls | Security::StartTls => Box::new(self.server.tls_handshake(stream).await?),
             Security::None => Box::new(stream),
         };
         let mut client = Client::new(stream);
@@ -141,7 +141,7 @@ impl Cursor {
             *self = Self { uid_validity, ..Self::default() };
         }
         if self.is_at_end {
-            self.next = self.first_left.take().unwrap_or(self.next);
+            self.next = self.first_unprocessed.take().unwrap_or(self.next);
         }
     }
 }
@@ -170,10 +170,10 @@ async fn fetch(session: &mut Session, uid: u32) -> Result<Option<Vec<u8>>, ImapE
     Ok(message)
 }
 
-async fn step<T, E: Display>(work: impl Future<Output = Result<T, E>>) -> Result<T, MailError> {
-    timeout(PATIENCE, work).await.map_err(|_| unreadable("the server did not answer in time"))?.map_err(unreadable)
+async fn with_timeout<T, E: Display>(work: impl Future<Output = Result<T, E>>) -> Result<T, MailError> {
+    timeout(MAIL_TIMEOUT, work).await.map_err(|_| unreadable("the server did not answer in time"))?.map_err(unreadable)
 }
 
 fn unreadable(why: impl Display) -> MailError {
-    MailError::Unreadable(one_line(&why.to_string(), WHY_CHARS_MAX))
+    MailError::Unreadable(one_line(&why.to_string(), REASON_CHARS_MAX))
 }

@@ -11,6 +11,7 @@
 //! a report says.
 
 mod address;
+mod compat;
 mod bounce;
 mod header;
 mod inbox;
@@ -24,5 +25,8 @@ pub use bounce::Bounce;
 pub use inbox::{Inbox, MESSAGES_PER_READ_MAX};
 pub use mail::{Mail, Part, TAG_LEN_MAX};
 pub use settings::{ImapSettings, MailError, Security, SmtpSettings};
-pub use smtp::{PATIENCE, Smtp};
+pub use smtp::{MAIL_TIMEOUT, Smtp};
 pub use send_error::Unsent;
+
+#[doc(hidden)]
+pub use crate::compat::root::*;

@@ -9,10 +9,10 @@ use std::error::Error;
 use std::fmt::Display;
 
 /// The longest reason that is handed on.
-pub(crate) const WHY_CHARS_MAX: usize = 200;
+pub(crate) const REASON_CHARS_MAX: usize = 200;
 
 /// Parts of words that show that a refusal is about our account, our address or our machine.
-const ABOUT_US: &[&str] = &[
+const SENDER_KEYWORDS: &[&str] = &[
     "relay",
     "auth",
     "login",
@@ -44,7 +44,7 @@ const ABOUT_US: &[&str] = &[
     "submissionquota",
 ];
 /// These are about us when the server has not yet seen the message. Afterwards they are about its content.
-const ABOUT_POLICY: &[&str] = &["spam", "blocked", "banned", "policy", "denied", "prohibit", "not permitted", "listed"];
+const POLICY_KEYWORDS: &[&str] = &["spam", "blocked", "banned", "policy", "denied", "prohibit", "not permitted", "listed"];
 
 /// Why a mail was not sent. The reason is one line of up to 200 characters.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -62,28 +62,28 @@ pub enum Unsent {
 
 impl Unsent {
     pub(crate) fn later(why: impl Display) -> Self {
-        Self::Later(one_line(&why.to_string(), WHY_CHARS_MAX))
+        Self::Later(one_line(&why.to_string(), REASON_CHARS_MAX))
     }
 
     /// A failure before the recipient was named, or one that says nothing about this mail.
     pub(crate) fn of_server(error: SmtpError) -> Self {
-        Self::judge(&error, |_| Self::Later)
+        Self::classify(&error, |_| Self::Later)
     }
 
     /// A failure in reply to `RCPT`.
     pub(crate) fn of_recipient(error: SmtpError) -> Self {
-        Self::judge(&error, |reply| if reply.blames_recipient() { Self::Bounced } else { Self::Later })
+        Self::classify(&error, |reply| if reply.blames_recipient() { Self::Bounced } else { Self::Later })
     }
 
     /// A failure in reply to the message itself.
     pub(crate) fn of_message(error: SmtpError) -> Self {
-        Self::judge(&error, |reply| if reply.blames_message() { Self::Refused } else { Self::Later })
+        Self::classify(&error, |reply| if reply.blames_message() { Self::Refused } else { Self::Later })
     }
 
-    fn judge(error: &SmtpError, kind: impl Fn(&Reply<'_>) -> fn(String) -> Self) -> Self {
+    fn classify(error: &SmtpError, kind: impl Fn(&Reply<'_>) -> fn(String) -> Self) -> Self {
         let Some(code) = error.status().map(u16::from) else { return Self::later(error) };
         let text = error.source().map(ToString::to_string).unwrap_or_default();
-        kind(&Reply { code, text: &text })(one_line(&format!("{code} {text}"), WHY_CHARS_MAX))
+        kind(&Reply { code, text: &text })(one_line(&format!("{code} {text}"), REASON_CHARS_MAX))
     }
 }
 
@@ -100,11 +100,11 @@ impl Reply<'_> {
             Some((1, 1..=3 | 10)) => true,
             // These two are about the sender's address.
             Some((1, 7 | 8)) => false,
-            Some((1 | 2, _)) => !self.mentions(ABOUT_US),
+            Some((1 | 2, _)) => !self.mentions(SENDER_KEYWORDS),
             None | Some((0 | 5, 0)) => {
                 matches!(self.code, 501 | 550 | 551 | 553 | 556)
-                    && !self.mentions(ABOUT_US)
-                    && !self.mentions(ABOUT_POLICY)
+                    && !self.mentions(SENDER_KEYWORDS)
+                    && !self.mentions(POLICY_KEYWORDS)
             }
             Some(_) => false,
         }
@@ -114,7 +114,7 @@ impl Reply<'_> {
         match (self.code, self.status()) {
             (..550, _) | (_, Some((1, 7 | 8) | (7, 8 | 20..=27))) => false,
             (552, _) | (_, Some((3, 4) | (2, 3))) => true,
-            _ => !self.mentions(ABOUT_US),
+            _ => !self.mentions(SENDER_KEYWORDS),
         }
     }
 

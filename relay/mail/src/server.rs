@@ -23,13 +23,13 @@ pub(crate) struct Server {
     pub(crate) security: Security,
     name: ServerName<'static>,
     /// The operator's own. If there are none, those that browsers trust count.
-    authorities: Vec<CertificateDer<'static>>,
+    ca_certs: Vec<CertificateDer<'static>>,
     connector: TlsConnector,
 }
 
 /// A connection with TLS, in the form that lettre takes.
 #[derive(Debug)]
-pub(crate) struct Secured(TlsStream<TcpStream>);
+pub(crate) struct TlsConnection(TlsStream<TcpStream>);
 
 impl Server {
     pub(crate) fn new(
@@ -49,20 +49,20 @@ impl Server {
             return Err(MailError::setting("security", problem));
         }
 
-        let authorities = ca_file.map(read_authorities).transpose()?.unwrap_or_default();
+        let ca_certs = ca_file.map(read_ca_certs).transpose()?.unwrap_or_default();
         let mut roots = RootCertStore::empty();
-        if authorities.is_empty() {
+        if ca_certs.is_empty() {
             roots.extend(webpki_roots::TLS_SERVER_ROOTS.iter().cloned());
         }
-        for authority in &authorities {
-            roots.add(authority.clone()).map_err(bad_authority)?;
+        for ca_cert in &ca_certs {
+            roots.add(ca_cert.clone()).map_err(invalid_ca_file)?;
         }
         let config = ClientConfig::builder_with_provider(Arc::new(crypto::aws_lc_rs::default_provider()))
             .with_safe_default_protocol_versions()
             .map_err(|error| MailError::setting("security", format!("is not supported: {error}")))?
             .with_root_certificates(roots)
             .with_no_client_auth();
-        Ok(Self { host: host.to_owned(), port, security, name, authorities, connector: Arc::new(config).into() })
+        Ok(Self { host: host.to_owned(), port, security, name, ca_certs, connector: Arc::new(config).into() })
     }
 
     pub(crate) async fn connect(&self) -> io::Result<TcpStream> {
@@ -72,34 +72,34 @@ impl Server {
         Ok(stream)
     }
 
-    pub(crate) async fn secure(&self, stream: TcpStream) -> io::Result<Secured> {
-        self.connector.connect(self.name.clone(), stream).await.map(Secured)
+    pub(crate) async fn tls_handshake(&self, stream: TcpStream) -> io::Result<TlsConnection> {
+        self.connector.connect(self.name.clone(), stream).await.map(TlsConnection)
     }
 
     /// The same trust for lettre, which does the handshake after STARTTLS itself.
     pub(crate) fn tls_parameters(&self) -> Result<TlsParameters, MailError> {
-        let store = if self.authorities.is_empty() { CertificateStore::WebpkiRoots } else { CertificateStore::None };
+        let store = if self.ca_certs.is_empty() { CertificateStore::WebpkiRoots } else { CertificateStore::None };
         let mut builder = TlsParameters::builder(self.host.clone()).certificate_store(store);
-        for authority in &self.authorities {
-            builder = builder.add_root_certificate(Certificate::from_der(authority.to_vec()).map_err(bad_authority)?);
+        for ca_cert in &self.ca_certs {
+            builder = builder.add_root_certificate(Certificate::from_der(ca_cert.to_vec()).map_err(invalid_ca_file)?);
         }
-        builder.build_rustls().map_err(bad_authority)
+        builder.build_rustls().map_err(invalid_ca_file)
     }
 }
 
-impl AsyncTokioStream for Secured {
+impl AsyncTokioStream for TlsConnection {
     fn peer_addr(&self) -> io::Result<SocketAddr> {
         self.0.get_ref().0.peer_addr()
     }
 }
 
-impl AsyncRead for Secured {
+impl AsyncRead for TlsConnection {
     fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buffer: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         Pin::new(&mut self.0).poll_read(cx, buffer)
     }
 }
 
-impl AsyncWrite for Secured {
+impl AsyncWrite for TlsConnection {
     fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
         Pin::new(&mut self.0).poll_write(cx, bytes)
     }
@@ -117,11 +117,11 @@ fn is_loopback(host: &str) -> bool {
     host.eq_ignore_ascii_case("localhost") || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
 }
 
-fn read_authorities(path: &Path) -> Result<Vec<CertificateDer<'static>>, MailError> {
-    let found: Vec<_> = CertificateDer::pem_file_iter(path).and_then(Iterator::collect).map_err(bad_authority)?;
-    if found.is_empty() { Err(bad_authority("it holds no certificate")) } else { Ok(found) }
+fn read_ca_certs(path: &Path) -> Result<Vec<CertificateDer<'static>>, MailError> {
+    let found: Vec<_> = CertificateDer::pem_file_iter(path).and_then(Iterator::collect).map_err(invalid_ca_file)?;
+    if found.is_empty() { Err(invalid_ca_file("it holds no certificate")) } else { Ok(found) }
 }
 
-fn bad_authority(error: impl std::fmt::Display) -> MailError {
+fn invalid_ca_file(error: impl std::fmt::Display) -> MailError {
     MailError::setting("ca_file", format!("cannot be used: {error}"))
 }

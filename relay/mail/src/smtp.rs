@@ -19,11 +19,11 @@ use std::time::Duration;
 use tokio::time::{Instant, timeout};
 
 /// How long a send may take, and each step of reading the mailbox.
-pub const PATIENCE: Duration = Duration::from_secs(30);
+pub const MAIL_TIMEOUT: Duration = Duration::from_secs(30);
 /// A connection that has been idle for longer is not tried: servers and firewalls forget them.
 const IDLE_MAX: Duration = Duration::from_secs(30);
 /// How long an idle connection has to show that it is alive. The rest of the time is for a new one.
-const IDLE_PATIENCE: Duration = Duration::from_secs(5);
+const REUSE_TIMEOUT: Duration = Duration::from_secs(5);
 const CONNECTIONS_MAX: usize = 64;
 /// A local part has at most 64 bytes, with the plus sign and the tag.
 const BOUNCES_LOCAL_LEN_MAX: usize = 64 - 1 - TAG_LEN_MAX;
@@ -58,8 +58,8 @@ impl Smtp {
         let server = Server::new(&settings.host, port, settings.security, ca_file, credentials.is_some())?;
         let starttls = (settings.security == Security::StartTls).then(|| server.tls_parameters()).transpose()?;
 
-        let from = own_address("from", &settings.from)?;
-        let bounces_to = settings.bounces_to.as_deref().map(|text| own_address("bounces_to", text)).transpose()?;
+        let from = parse_address_setting("from", &settings.from)?;
+        let bounces_to = settings.bounces_to.as_deref().map(|text| parse_address_setting("bounces_to", text)).transpose()?;
         if bounces_to.as_ref().is_some_and(|address| address.user().len() > BOUNCES_LOCAL_LEN_MAX) {
             let problem = format!("may have {BOUNCES_LOCAL_LEN_MAX} characters before the @, to leave room for a tag");
             return Err(MailError::setting("bounces_to", problem));
@@ -118,7 +118,7 @@ impl Smtp {
             (None, _) => self.from.clone(),
         };
         // Boxed, because the state of a TLS handshake would make every caller's future many kilobytes larger.
-        let sent = timeout(PATIENCE, Box::pin(self.deliver(&sender, to, message))).await;
+        let sent = timeout(MAIL_TIMEOUT, Box::pin(self.deliver(&sender, to, message))).await;
         sent.unwrap_or_else(|_| Err(Unsent::later("the server did not answer in time")))
     }
 
@@ -130,10 +130,10 @@ impl Smtp {
     ) -> Result<(), Unsent> {
         let mut connection = self.begin(sender, to).await?;
         let recipient = commands::Rcpt::new(to.clone(), Vec::new());
-        expect(connection.command(recipient).await.map_err(Unsent::of_recipient)?, &[250, 251, 252])?;
+        require_code(connection.command(recipient).await.map_err(Unsent::of_recipient)?, &[250, 251, 252])?;
         let message = message.await?;
-        expect(connection.command(commands::Data).await.map_err(Unsent::of_server)?, &[354])?;
-        expect(connection.message(&message).await.map_err(Unsent::of_message)?, &[250])?;
+        require_code(connection.command(commands::Data).await.map_err(Unsent::of_server)?, &[354])?;
+        require_code(connection.message(&message).await.map_err(Unsent::of_message)?, &[250])?;
 
         let mut idle = self.idle.lock();
         if idle.len() < self.connections {
@@ -146,12 +146,12 @@ impl Smtp {
     async fn begin(&self, sender: &Address, to: &Address) -> Result<AsyncSmtpConnection, Unsent> {
         // The server may have closed an idle connection. Nothing of the mail has gone yet, so starting again is safe.
         if let Some(mut connection) = self.take_idle()
-            && let Ok(Ok(())) = timeout(IDLE_PATIENCE, name_sender(&mut connection, sender, to)).await
+            && let Ok(Ok(())) = timeout(REUSE_TIMEOUT, send_mail_from(&mut connection, sender, to)).await
         {
             return Ok(connection);
         }
         let mut connection = self.connect().await?;
-        name_sender(&mut connection, sender, to).await?;
+        send_mail_from(&mut connection, sender, to).await?;
         Ok(connection)
     }
 
@@ -165,7 +165,7 @@ impl Smtp {
         let unreachable = |error| Unsent::later(format_args!("the server cannot be reached: {error}"));
         let stream = self.server.connect().await.map_err(unreachable)?;
         let stream: Box<dyn AsyncTokioStream> = match self.server.security {
-            Security::Tls => Box::new(self.server.secure(stream).await.map_err(unreachable)?),
+            Security::Tls => Box::new(self.server.tls_handshake(stream).await.map_err(unreachable)?),
             Security::StartTls | Security::None => Box::new(stream),
         };
         let mut connection =
@@ -193,7 +193,7 @@ fn recipient(text: &str) -> Result<Address, Unsent> {
 }
 
 /// Sends `MAIL FROM`, which also has to announce a recipient that is not ASCII.
-async fn name_sender(connection: &mut AsyncSmtpConnection, sender: &Address, to: &Address) -> Result<(), Unsent> {
+async fn send_mail_from(connection: &mut AsyncSmtpConnection, sender: &Address, to: &Address) -> Result<(), Unsent> {
     let mut parameters = Vec::new();
     if !to.user().is_ascii() {
         if !connection.server_info().supports_feature(Extension::SmtpUtfEight) {
@@ -203,18 +203,18 @@ async fn name_sender(connection: &mut AsyncSmtpConnection, sender: &Address, to:
         parameters = vec![MailParameter::SmtpUtfEight, MailParameter::Body(MailBodyParameter::EightBitMime)];
     }
     let command = commands::Mail::new(Some(sender.clone()), parameters);
-    expect(connection.command(command).await.map_err(Unsent::of_server)?, &[250])
+    require_code(connection.command(command).await.map_err(Unsent::of_server)?, &[250])
 }
 
 /// lettre takes any 2xx or 3xx for a yes. The wrong one means that the two sides are out of step.
-fn expect(reply: Response, codes: &[u16]) -> Result<(), Unsent> {
+fn require_code(reply: Response, codes: &[u16]) -> Result<(), Unsent> {
     if codes.iter().any(|&code| reply.has_code(code)) {
         return Ok(());
     }
     Err(Unsent::later(format_args!("the server answered {} out of turn", reply.code())))
 }
 
-fn own_address(key: &'static str, text: &str) -> Result<Address, MailError> {
+fn parse_address_setting(key: &'static str, text: &str) -> Result<Address, MailError> {
     address::parse_ascii(text)
         .ok_or_else(|| MailError::setting(key, "must be an address such as tickets@house.example, without a name"))
 }

@@ -3,20 +3,20 @@
 //! Each such order gives the events that say how it stands now. They have the sequence of the first missed event and a part
 //! of their own, so their ids are the same whichever relay makes them. They are in no chain.
 
-use super::Post;
-use super::reader::{Read, route};
+use super::GroupSink;
+use super::reader::{ReadBatch, route};
 use tokio::sync::mpsc::Sender;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    Cancellation, Event, EventRecord, Gap, News, OrderFilter, OrderState, OrderView, Parcel, PaymentOutcome,
+    Cancellation, Event, EventRecord, Gap, News, OrderFilter, OrderState, OrderView, OutboxMessage, PaymentOutcome,
     ShardAnswer, ShardQuery, Timestamp,
 };
 
 /// An order gives fewer events than this.
 const PARTS: u64 = 4;
 
-pub(super) async fn catch_up(post: &Post, gap: Gap, out: &Sender<Read>) -> Result<(), CallError> {
-    let (cluster, group) = (&post.context.cluster, post.group);
+pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatch>) -> Result<(), CallError> {
+    let (cluster, group) = (&target.context.cluster, target.group);
     let ask = async |query| Ok::<_, CallError>(cluster.ask_shard(group, &query, Consistency::Linearizable).await?.0);
     let ShardAnswer::Showtimes(showtimes) = ask(ShardQuery::Showtimes).await? else { return Err(CallError::Upgrading) };
     for id in showtimes {
@@ -24,24 +24,24 @@ pub(super) async fn catch_up(post: &Post, gap: Gap, out: &Sender<Read>) -> Resul
         if view.updated_at < gap.from {
             continue;
         }
-        let cancellation = cluster.particulars(id, Consistency::Linearizable).await?.and_then(|it| it.cancellation);
+        let cancellation = cluster.showtime_terms(id, Consistency::Linearizable).await?.and_then(|it| it.cancellation);
         let filter =
             OrderFilter { organisation: view.organisation, showtime: Some(id), limit: 200, ..OrderFilter::default() };
         let mut before = None;
         loop {
             let (orders, next) = cluster.orders(group, OrderFilter { before, ..filter.clone() }).await?;
-            let mut read = Read::default();
+            let mut read = ReadBatch::default();
             for bought in orders {
                 let first = bought.order.order.counter() * PARTS;
                 for (part, (at, event)) in (first..)
-                    .zip(events_of(&bought.order, cancellation.as_ref()))
+                    .zip(synthesise_events(&bought.order, cancellation.as_ref()))
                     .filter_map(|(part, it)| Some((part, it?)))
                 {
                     if (gap.from..=gap.to).contains(&at) {
                         let record =
                             EventRecord { sequence: gap.sequence, at, showtime: Some(id), event, chain: [0; 32] };
-                        let lanes = route(post, &record).await.into_iter();
-                        read.parcels.extend(lanes.map(|(lane, _)| (lane, Parcel { record: record.clone(), part })));
+                        let lanes = route(target, &record).await.into_iter();
+                        read.messages.extend(lanes.map(|(lane, _)| (lane, OutboxMessage { record: record.clone(), part })));
                     }
                 }
             }
@@ -56,7 +56,7 @@ pub(super) async fn catch_up(post: &Post, gap: Gap, out: &Sender<Read>) -> Resul
 
 /// How an order has ended, that money was to go back, that it has, and that the show is off: each with its time, as near
 /// as the order tells it.
-fn events_of(view: &OrderView, cancellation: Option<&Cancellation>) -> [Option<(Timestamp, Event)>; PARTS as usize] {
+fn synthesise_events(view: &OrderView, cancellation: Option<&Cancellation>) -> [Option<(Timestamp, Event)>; PARTS as usize] {
     let (order, user, places, total) = (view.order, view.user, view.places.clone(), view.total);
     let mut succeeded = view.payments.iter().filter(|payment| payment.outcome == PaymentOutcome::Succeeded);
     let paid = succeeded.clone().rfind(|payment| !payment.refund);

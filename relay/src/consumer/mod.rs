@@ -17,23 +17,23 @@ mod sending;
 mod worker;
 mod standby;
 
-pub(crate) use standby::stand_by;
+pub(crate) use standby::serve_sink;
 
 use crate::context::Context;
-use crate::deliverer::Courier;
+use crate::deliverer::Deliverer;
 use std::sync::Arc;
 use vestibule_engine::GroupId;
 
 /// One sink of one group.
 #[derive(Clone)]
-pub(crate) struct Post {
+pub(crate) struct GroupSink {
     pub(crate) context: Arc<Context>,
-    pub(crate) courier: Arc<dyn Courier>,
+    pub(crate) deliverer: Arc<dyn Deliverer>,
     pub(crate) group: GroupId,
 }
 
-impl Post {
+impl GroupSink {
     fn sink(&self) -> String {
-        self.courier.sink().to_owned()
+        self.deliverer.sink().to_owned()
     }
 }

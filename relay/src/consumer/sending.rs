@@ -1,8 +1,8 @@
 //! One job: hands the parcels of a lane to the courier, while the lease lasts.
 
-use super::Post;
+use super::GroupSink;
 use super::backlog::{JOB_LEN_MAX, Job};
-use crate::deliverer::{Delivery, Failure, Sent, shortened};
+use crate::deliverer::{Delivery, Failure, Sent, truncate_response};
 use parking_lot::Mutex;
 use std::future::poll_fn;
 use std::pin::pin;
@@ -11,13 +11,13 @@ use std::task::Poll;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_api::since::Since;
-use vestibule_engine::{Lane, Parcel, ParcelId, Sequence, Try};
+use vestibule_engine::{Lane, OutboxMessage, OutboxMessageId, Sequence, DeliveryAttempt};
 
 /// A job that has taken so long calls the courier no more, so that what it has done is acknowledged soon.
 const JOB_TIME: Duration = Duration::from_millis(500);
 
 /// What the jobs of a shift know of its lease.
-pub(super) struct Terms {
+pub(super) struct LeaseState {
     /// Until when no other relay can have the sink.
     pub(super) until: Mutex<Instant>,
     /// The first event and the name of each history, the oldest first.
@@ -25,47 +25,47 @@ pub(super) struct Terms {
 }
 
 /// What a job has done.
-pub(super) struct Report {
+pub(super) struct JobReport {
     pub(super) lane: Lane,
     /// Of a parked lane: how often it has failed there.
     pub(super) parked: Option<u32>,
     /// The first parcels of the lane.
-    pub(super) delivered: Vec<ParcelId>,
+    pub(super) delivered: Vec<OutboxMessageId>,
     /// Why the next one has not arrived.
     pub(super) failure: Option<Failure>,
-    pub(super) tries: Vec<Try>,
+    pub(super) tries: Vec<DeliveryAttempt>,
 }
 
 /// Does a job. `None` if the lease is over: a relay that was frozen must not go on where another has taken over.
-pub(super) async fn send(post: Post, terms: Arc<Terms>, job: Job) -> Option<Report> {
-    let mut work = pin!(work(&post, &terms, job));
+pub(super) async fn send(target: GroupSink, lease_state: Arc<LeaseState>, job: Job) -> Option<JobReport> {
+    let mut work = pin!(work(&target, &lease_state, job));
     poll_fn(
-        |cx| if Instant::now() < *terms.until.lock() { work.as_mut().poll(cx).map(Some) } else { Poll::Ready(None) },
+        |cx| if Instant::now() < *lease_state.until.lock() { work.as_mut().poll(cx).map(Some) } else { Poll::Ready(None) },
     )
     .await
 }
 
-async fn work(post: &Post, terms: &Terms, Job { lane, parcels }: Job) -> Report {
-    let (context, courier, manner) = (&post.context, &post.courier, post.courier.manner());
-    let mut report = Report { lane, parked: None, delivered: Vec::new(), failure: None, tries: Vec::new() };
-    let parcels = match parcels {
-        Some(parcels) => parcels,
+async fn work(target: &GroupSink, lease_state: &LeaseState, Job { lane, messages }: Job) -> JobReport {
+    let (context, deliverer, options) = (&target.context, &target.deliverer, target.deliverer.manner());
+    let mut report = JobReport { lane, parked: None, delivered: Vec::new(), failure: None, tries: Vec::new() };
+    let messages = match messages {
+        Some(messages) => messages,
         None => loop {
             // That the cluster gives no answer is no failure of the receiver. If it lasts, the lease ends.
-            match context.cluster.parked(post.group, courier.sink(), lane, JOB_LEN_MAX as u32).await {
+            match context.cluster.parked(target.group, deliverer.sink(), lane, JOB_LEN_MAX as u32).await {
                 Ok(view) => {
                     report.parked = Some(view.failures);
                     break view.parcels;
                 }
-                Err(_) => tokio::time::sleep(crate::context::PAUSE).await,
+                Err(_) => tokio::time::sleep(crate::context::RETRY_DELAY).await,
             }
         },
     };
-    let deliveries: Vec<_> = parcels.into_iter().map(|parcel| Delivery { id: terms.id_of(&parcel), parcel }).collect();
+    let deliveries: Vec<_> = messages.into_iter().map(|message| Delivery { id: lease_state.delivery_id(&message), parcel: message }).collect();
     let begun = Instant::now();
-    for batch in deliveries.chunks(manner.batch.max(1)) {
+    for batch in deliveries.chunks(options.batch.max(1)) {
         let (at, called_at) = (context.clock.now(), Instant::now());
-        let sent = courier.send(post.group, lane, batch).await;
+        let sent = deliverer.send(target.group, lane, batch).await;
         let (count, said) = match &sent {
             Sent::All(said) | Sent::Lost(said) => (batch.len(), Some(said.as_str())),
             Sent::Moot => (batch.len(), None),
@@ -74,12 +74,12 @@ async fn work(post: &Post, terms: &Terms, Job { lane, parcels }: Job) -> Report 
         report.delivered.extend(batch[..count].iter().map(|delivery| delivery.parcel.id()));
         if let Some(said) = said {
             let arrived = if matches!(sent, Sent::Lost(_)) { 0 } else { count };
-            context.metrics.sent(courier.sink(), arrived, arrived < batch.len());
+            context.metrics.record_sent(deliverer.sink(), arrived, arrived < batch.len());
             let took = u32::try_from(called_at.elapsed().as_millis()).unwrap_or(u32::MAX);
-            let tried = batch.iter().take(count + 1).enumerate().filter(|_| manner.is_shared);
-            report.tries.extend(tried.map(|(index, Delivery { parcel, .. })| {
+            let tried = batch.iter().take(count + 1).enumerate().filter(|_| options.is_shared);
+            report.tries.extend(tried.map(|(index, Delivery { parcel: message, .. })| {
                 let (receiver, is_delivered) = (lane.receiver, index < arrived);
-                Try { receiver, parcel: parcel.clone(), at, took, is_delivered, said: shortened(said) }
+                DeliveryAttempt { receiver, parcel: message.clone(), at, took, is_delivered, said: truncate_response(said) }
             }));
         }
         if let Sent::Until(_, failure) = sent {
@@ -92,11 +92,11 @@ async fn work(post: &Post, terms: &Terms, Job { lane, parcels }: Job) -> Report 
     report
 }
 
-impl Terms {
-    fn id_of(&self, parcel: &Parcel) -> String {
-        let sequence = parcel.record.sequence;
+impl LeaseState {
+    fn delivery_id(&self, message: &OutboxMessage) -> String {
+        let sequence = message.record.sequence;
         let history = self.histories.iter().rfind(|(from, _)| *from <= sequence).or(self.histories.first());
         let id = Since::new(history.map_or(0, |(_, name)| *name), sequence);
-        if parcel.part == 0 { id.to_string() } else { format!("{id}-{}", parcel.part) }
+        if message.part == 0 { id.to_string() } else { format!("{id}-{}", message.part) }
     }
 }

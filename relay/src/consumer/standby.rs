@@ -1,8 +1,8 @@
 //! Waits until a sink has work that no other relay does, and takes its lease.
 
-use super::Post;
-use super::worker::Shift;
-use crate::context::{LEASE, PAUSE};
+use super::GroupSink;
+use super::worker::SinkWorker;
+use crate::context::{LEASE_DURATION, RETRY_DELAY};
 use futures::StreamExt;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -11,51 +11,51 @@ use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{LeaseSink, Outcome, ShardCommand, Timestamp};
 
 /// How often an idle sink is looked at. Events wake it at once, but a watch can hang.
-const LOOK_AGAIN: Duration = Duration::from_secs(30);
+const POLL_INTERVAL: Duration = Duration::from_secs(30);
 /// A relay waits so long for each lease that it has before it asks for another. So the least busy one gets it.
-const MODESTY: Duration = Duration::from_millis(50);
-const MODESTY_MAX: Duration = Duration::from_secs(1);
+const DELAY_PER_LEASE: Duration = Duration::from_millis(50);
+const ACQUIRE_DELAY_MAX: Duration = Duration::from_secs(1);
 
 /// Serves a sink until the relay stops.
-pub(crate) async fn stand_by(post: Post) {
+pub(crate) async fn serve_sink(target: GroupSink) {
     let mut is_failing = false;
     loop {
         let taken = tokio::select! {
             biased;
-            () = post.context.stopped() => return,
-            taken = take(&post) => taken,
+            () = target.context.stopped() => return,
+            taken = acquire_lease(&target) => taken,
         };
         let result = match taken {
-            Ok(shift) => shift.work().await,
+            Ok(worker) => worker.run().await,
             Err(error) => Err(error),
         };
         if let Err(error) = &result {
             if !is_failing && *error != CallError::Upgrading {
-                tracing::warn!(group = %post.group, sink = post.courier.sink(), %error, "a sink is not served from here now");
+                tracing::warn!(group = %target.group, sink = target.deliverer.sink(), %error, "a sink is not served from here now");
             }
-            sleep(PAUSE).await;
+            sleep(RETRY_DELAY).await;
         }
         is_failing = result.is_err();
     }
 }
 
-async fn take(post: &Post) -> Result<Shift, CallError> {
-    let context = &post.context;
+async fn acquire_lease(target: &GroupSink) -> Result<SinkWorker, CallError> {
+    let context = &target.context;
     // The lease of another, and since when it has not changed. This relay's clock may be behind.
     let mut seen = (Timestamp::default(), Instant::now());
     loop {
-        let view = context.cluster.sinks(post.group, Some(post.courier.sink()), Consistency::AppliedMin(0)).await?;
+        let view = context.cluster.sinks(target.group, Some(target.deliverer.sink()), Consistency::AppliedMin(0)).await?;
         let Some(sink) = view.sinks.first() else {
-            lease(post, Duration::ZERO).await?;
+            lease(target, Duration::ZERO).await?;
             continue;
         };
         let now = context.clock.now();
         if sink.waits_since.is_none() && sink.next_at.is_none_or(|at| at > now) {
-            let latest = Instant::now() + LOOK_AGAIN;
+            let latest = Instant::now() + POLL_INTERVAL;
             let until = sink.next_at.map_or(latest, |at| context.instant_of(at).min(latest));
-            let mut events = context.cluster.watch(post.group, view.sequence + 1);
+            let mut events = context.cluster.watch(target.group, view.sequence + 1);
             if let Ok(None | Some(Err(_))) = timeout_at(until, events.next()).await {
-                sleep(PAUSE).await;
+                sleep(RETRY_DELAY).await;
             }
             // The replica that answers next may not have the event yet.
             sleep(Duration::from_millis(20)).await;
@@ -64,25 +64,25 @@ async fn take(post: &Post) -> Result<Shift, CallError> {
         if seen.0 != sink.leased_until {
             seen = (sink.leased_until, Instant::now());
         }
-        if sink.leased_until <= now || seen.1.elapsed() > LEASE {
-            sleep((MODESTY * context.leases.load(Ordering::Relaxed)).min(MODESTY_MAX)).await;
-            if let Some(shift) = lease(post, LEASE).await? {
-                return Ok(shift);
+        if sink.leased_until <= now || seen.1.elapsed() > LEASE_DURATION {
+            sleep((DELAY_PER_LEASE * context.leases.load(Ordering::Relaxed)).min(ACQUIRE_DELAY_MAX)).await;
+            if let Some(worker) = lease(target, LEASE_DURATION).await? {
+                return Ok(worker);
             }
         }
-        sleep(PAUSE).await;
+        sleep(RETRY_DELAY).await;
     }
 }
 
-async fn lease(post: &Post, length: Duration) -> Result<Option<Shift>, CallError> {
-    let (owner, asked_at) = (post.context.ids.draw(), Instant::now());
-    let ask = LeaseSink { sink: post.sink(), owner, seconds: length.as_secs() as u32 };
-    Ok(match post.context.cluster.tell_shard(post.group, ShardCommand::LeaseSink(ask)).await?.outcome()? {
+async fn lease(target: &GroupSink, length: Duration) -> Result<Option<SinkWorker>, CallError> {
+    let (owner, asked_at) = (target.context.ids.draw(), Instant::now());
+    let ask = LeaseSink { sink: target.sink(), owner, seconds: length.as_secs() as u32 };
+    Ok(match target.context.cluster.tell_shard(target.group, ShardCommand::LeaseSink(ask)).await?.outcome()? {
         // A group that was restored has no name for its history until it is raised again, and ids need that name.
         Outcome::Leased { lease }
             if !length.is_zero() && lease.histories.last().is_some_and(|(_, name)| *name != 0) =>
         {
-            Some(Shift::new(post.clone(), owner, *lease, asked_at))
+            Some(SinkWorker::new(target.clone(), owner, *lease, asked_at))
         }
         _ => None,
     })

@@ -2,12 +2,12 @@
 //!
 //! *Invariant:* an event is acknowledged only when each of its parcels has arrived or is parked in the group.
 
-use super::Post;
+use super::GroupSink;
 use super::backlog::Backlog;
-use super::reader::{Read, read};
-use super::sending::{Report, Terms, send};
-use crate::context::{LEASE, PAUSE};
-use crate::deliverer::{Failure, shortened};
+use super::reader::{ReadBatch, read};
+use super::sending::{JobReport, LeaseState, send};
+use crate::context::{LEASE_DURATION, RETRY_DELAY};
+use crate::deliverer::{Failure, truncate_response};
 use parking_lot::Mutex;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -18,60 +18,60 @@ use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep_until, timeout_at};
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    AcknowledgeLeased, Gap, Lane, LaneFilter, LaneProgress, Lanes, Lease, Outcome, PARCELS_PER_COMMAND_MAX,
-    PARKED_PER_ANSWER_MAX, ParkDeliveries, Refusal, Sequence, Setback, ShardCommand, Try, codec,
+    AcknowledgeLeased, Gap, Lane, LaneFilter, LaneProgress, Lanes, Lease, Outcome, MESSAGES_PER_COMMAND_MAX,
+    PARKED_PER_ANSWER_MAX, ParkDeliveries, Refusal, Sequence, DeliveryFailure, ShardCommand, DeliveryAttempt, codec,
 };
 
 /// The least time between two acknowledgements. What was sent in it is sent again after a crash.
-const BEAT: Duration = Duration::from_millis(200);
+const ACK_INTERVAL: Duration = Duration::from_millis(200);
 /// The most time between two of them: each renews the lease.
-const RENEWAL: Duration = Duration::from_secs(4);
+const RENEWAL_INTERVAL: Duration = Duration::from_secs(4);
 /// A relay stops sending so long before its lease ends, since clocks run at different speeds.
-const MARGIN: Duration = Duration::from_secs(2);
+const CLOCK_DRIFT_MARGIN: Duration = Duration::from_secs(2);
 /// The lease is given back after so long without work.
-const IDLE: Duration = Duration::from_secs(10);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long jobs may go on when the relay stops.
-const GRACE: Duration = Duration::from_secs(3);
+const SHUTDOWN_GRACE: Duration = Duration::from_secs(3);
 /// The longest pause of a live lane that fails.
-const RETRY_MAX: Duration = Duration::from_secs(15);
+const BACKOFF_MAX: Duration = Duration::from_secs(15);
 /// The most tries that one acknowledgement logs, and their bytes. A log keeps only its last ones anyway.
-const TRIES_MAX: usize = 500;
-const TRIES_LEN_MAX: usize = 256 << 10;
+const ATTEMPTS_MAX: usize = 500;
+const ATTEMPTS_LEN_MAX: usize = 256 << 10;
 
-pub(super) struct Shift {
-    post: Post,
+pub(super) struct SinkWorker {
+    target: GroupSink,
     owner: u128,
-    terms: Arc<Terms>,
+    lease_state: Arc<LeaseState>,
     backlog: Backlog,
     /// Sends that are under way, and calls to the courier whose end nobody waits for.
-    jobs: JoinSet<Option<Report>>,
-    asides: JoinSet<()>,
+    jobs: JoinSet<Option<JobReport>>,
+    background_tasks: JoinSet<()>,
     gap: Option<Gap>,
     /// The last event that was read; `None` until all that stands for the gap is.
     read: Option<Sequence>,
     acknowledged: Sequence,
     /// What the group has yet to hear. These lanes have no other job until it has.
     progress: VecDeque<LaneProgress>,
-    tries: VecDeque<Try>,
+    tries: VecDeque<DeliveryAttempt>,
     /// Whether the parked lanes have to be read.
     is_stale: bool,
     /// When the lease was last asked for with success, and when the group was last asked anything.
     renewed_at: Instant,
-    told_at: Instant,
+    flushed_at: Instant,
     /// Parking is not tried before this.
     full_until: Instant,
 }
 
-impl Shift {
-    pub(super) fn new(post: Post, owner: u128, lease: Lease, asked_at: Instant) -> Self {
-        post.context.leases.fetch_add(1, Ordering::Relaxed);
+impl SinkWorker {
+    pub(super) fn new(target: GroupSink, owner: u128, lease: Lease, asked_at: Instant) -> Self {
+        target.context.leases.fetch_add(1, Ordering::Relaxed);
         Self {
-            post,
+            target,
             owner,
-            terms: Arc::new(Terms { until: Mutex::new(asked_at + LEASE - MARGIN), histories: lease.histories }),
+            lease_state: Arc::new(LeaseState { until: Mutex::new(asked_at + LEASE_DURATION - CLOCK_DRIFT_MARGIN), histories: lease.histories }),
             backlog: Backlog::default(),
             jobs: JoinSet::new(),
-            asides: JoinSet::new(),
+            background_tasks: JoinSet::new(),
             gap: lease.gap,
             read: None,
             acknowledged: lease.acknowledged,
@@ -79,35 +79,35 @@ impl Shift {
             tries: VecDeque::new(),
             is_stale: true,
             renewed_at: asked_at,
-            told_at: asked_at,
+            flushed_at: asked_at,
             full_until: asked_at,
         }
     }
 
     /// Works until there is nothing to do, the relay stops, or the lease is lost.
-    pub(super) async fn work(mut self) -> Result<(), CallError> {
-        let (post, at_once) = (self.post.clone(), self.post.courier.manner().at_once);
+    pub(super) async fn run(mut self) -> Result<(), CallError> {
+        let (target, concurrency) = (self.target.clone(), self.target.deliverer.manner().at_once);
         self.read_parked().await?;
         let (out, mut reads) = mpsc::channel(4);
-        self.asides.spawn(read(post.clone(), self.gap, self.acknowledged, out));
+        self.background_tasks.spawn(read(target.clone(), self.gap, self.acknowledged, out));
         let mut active_at = Instant::now();
         loop {
-            while let Some(job) = self.backlog.next_job(Instant::now(), at_once) {
-                self.jobs.spawn(send(post.clone(), Arc::clone(&self.terms), job));
+            while let Some(job) = self.backlog.next_job(Instant::now(), concurrency) {
+                self.jobs.spawn(send(target.clone(), Arc::clone(&self.lease_state), job));
             }
-            let beat = self.told_at + if self.has_news() { BEAT } else { RENEWAL };
+            let flush_at = self.flushed_at + if self.needs_flush() { ACK_INTERVAL } else { RENEWAL_INTERVAL };
             tokio::select! {
                 biased;
-                () = post.context.stopped() => break,
-                () = sleep_until(beat) => {
-                    self.beat().await?;
-                    if self.is_idle(at_once) && active_at.elapsed() >= IDLE {
+                () = target.context.stopped() => break,
+                () = sleep_until(flush_at) => {
+                    self.flush().await?;
+                    if self.is_idle(concurrency) && active_at.elapsed() >= IDLE_TIMEOUT {
                         break;
                     }
                 }
                 Some(ended) = self.jobs.join_next() => {
                     let report = ended.map_err(|error| CallError::Bug(error.to_string()))?;
-                    self.take_report(report.ok_or_else(lost)?);
+                    self.handle_report(report.ok_or_else(lease_lost)?);
                     active_at = Instant::now();
                 }
                 found = reads.recv(), if self.backlog.has_room() => {
@@ -116,23 +116,23 @@ impl Shift {
                     if self.read != found.through {
                         active_at = Instant::now();
                     }
-                    self.take_read(found);
+                    self.handle_batch(found);
                 }
-                () = sleep_until(self.backlog.next_due(at_once).unwrap_or(beat)) => {}
+                () = sleep_until(self.backlog.next_due(concurrency).unwrap_or(flush_at)) => {}
             }
         }
-        let end = Instant::now() + GRACE;
+        let end = Instant::now() + SHUTDOWN_GRACE;
         while let Ok(Some(Ok(Some(report)))) = timeout_at(end, self.jobs.join_next()).await {
-            self.take_report(report);
+            self.handle_report(report);
         }
         self.jobs.shutdown().await;
         self.acknowledge(Duration::ZERO).await
     }
 
-    fn is_idle(&self, at_once: usize) -> bool {
-        let is_far = |due: Instant| due > Instant::now() + IDLE;
-        let is_done = self.read.is_some() && self.backlog.is_empty() && self.jobs.is_empty() && !self.has_news();
-        is_done && self.backlog.next_due(at_once).is_none_or(is_far)
+    fn is_idle(&self, concurrency: usize) -> bool {
+        let is_far = |due: Instant| due > Instant::now() + IDLE_TIMEOUT;
+        let is_done = self.read.is_some() && self.backlog.is_empty() && self.jobs.is_empty() && !self.needs_flush();
+        is_done && self.backlog.next_due(concurrency).is_none_or(is_far)
     }
 
     /// Up to this event everything has arrived or is parked.
@@ -145,166 +145,166 @@ impl Shift {
         self.gap.is_some_and(|gap| self.read.is_some() && self.backlog.first_open() != Some(gap.sequence))
     }
 
-    fn has_news(&self) -> bool {
+    fn needs_flush(&self) -> bool {
         let is_parking = self.backlog.has_to_park() && self.full_until <= Instant::now();
         let has_done = self.done_through() > self.acknowledged || self.closes_gap();
         has_done || is_parking || self.is_stale || !self.progress.is_empty() || !self.tries.is_empty()
     }
 
-    fn take_read(&mut self, Read { parcels, through, is_mended }: Read) {
+    fn handle_batch(&mut self, ReadBatch { messages, through, dead_letters_changed }: ReadBatch) {
         let now = Instant::now();
-        parcels.into_iter().for_each(|(lane, parcel)| self.backlog.add(lane, parcel, now));
+        messages.into_iter().for_each(|(lane, message)| self.backlog.add(lane, message, now));
         self.read = through.or(self.read);
-        self.is_stale |= is_mended;
+        self.is_stale |= dead_letters_changed;
     }
 
-    fn take_report(&mut self, Report { lane, parked, delivered, failure, tries }: Report) {
-        let (now, context, manner) = (Instant::now(), Arc::clone(&self.post.context), self.post.courier.manner());
-        self.backlog.free(lane);
+    fn handle_report(&mut self, JobReport { lane, parked, delivered, failure, tries }: JobReport) {
+        let (now, context, options) = (Instant::now(), Arc::clone(&self.target.context), self.target.deliverer.manner());
+        self.backlog.release_slot(lane);
         self.tries.extend(tries);
-        self.tries.drain(..self.tries.len().saturating_sub(TRIES_MAX));
+        self.tries.drain(..self.tries.len().saturating_sub(ATTEMPTS_MAX));
         if let Some(failures) = parked {
             if delivered.is_empty() && failure.is_none() {
-                return self.backlog.drained(lane, now);
+                return self.backlog.finish_drained(lane, now);
             }
             // A receiver that has taken some is asked for the next at once.
-            let setback = failure.filter(|_| delivered.is_empty()).map(|it| self.setback(lane, &it, failures + 1));
-            return self.progress.push_back(LaneProgress { lane, delivered, setback });
+            let retry = failure.filter(|_| delivered.is_empty()).map(|it| self.schedule_retry(lane, &it, failures + 1));
+            return self.progress.push_back(LaneProgress { lane, delivered, setback: retry });
         }
 
-        self.backlog.settle(lane, delivered.len());
-        let is_in_the_way = manner.is_shared && self.backlog.is_in_the_way(lane, now, context.park_after);
+        self.backlog.remove_completed(lane, delivered.len());
+        let blocks_others = options.is_shared && self.backlog.blocks_others(lane, now, context.park_after);
         let (failing_for, before) = failure.as_ref().map(|_| self.backlog.count_failure(lane, now)).unwrap_or_default();
         if let Some(Failure::Later(why)) = &failure
-            && !manner.is_shared
-            && context.may_complain(self.post.courier.sink())
+            && !options.is_shared
+            && context.should_log_failure(self.target.deliverer.sink())
         {
-            tracing::warn!(sink = self.post.courier.sink(), why, "a receiver fails: its deliveries wait");
+            tracing::warn!(sink = self.target.deliverer.sink(), why, "a receiver fails: its deliveries wait");
         }
-        let setback = match &failure {
-            None if is_in_the_way => Setback { next_at: Some(context.clock.now()), why: "it is slow".to_owned() },
-            None => return self.backlog.go_on(lane, Some(now)),
-            Some(Failure::Later(_)) if failing_for < context.park_after && !is_in_the_way => {
-                let pause = (PAUSE * (1 << before.min(4))).min(RETRY_MAX);
-                return self.backlog.go_on(lane, Some(context.instant_of(context.about(pause))));
+        let retry = match &failure {
+            None if blocks_others => DeliveryFailure { next_at: Some(context.clock.now()), why: "it is slow".to_owned() },
+            None => return self.backlog.finish_job(lane, Some(now)),
+            Some(Failure::Later(_)) if failing_for < context.park_after && !blocks_others => {
+                let pause = (RETRY_DELAY * (1 << before.min(4))).min(BACKOFF_MAX);
+                return self.backlog.finish_job(lane, Some(context.instant_of(context.jittered_deadline(pause))));
             }
-            Some(failure) => self.setback(lane, failure, 0),
+            Some(failure) => self.schedule_retry(lane, failure, 0),
         };
         // Parking may take a moment, and until then the lane would be found empty.
-        let due = setback.next_at.map(|at| context.instant_of(at).max(now + 2 * BEAT));
-        self.backlog.park(lane, setback, None);
-        self.backlog.go_on(lane, due);
+        let due = retry.next_at.map(|at| context.instant_of(at).max(now + 2 * ACK_INTERVAL));
+        self.backlog.park(lane, retry, None);
+        self.backlog.finish_job(lane, due);
     }
 
     /// When a lane is tried again that has failed so often while it was parked.
-    fn setback(&mut self, lane: Lane, failure: &Failure, failures: u32) -> Setback {
-        let pause = (self.post.courier.manner().pause)(failures).filter(|_| matches!(failure, Failure::Later(_)));
+    fn schedule_retry(&mut self, lane: Lane, failure: &Failure, failures: u32) -> DeliveryFailure {
+        let pause = (self.target.deliverer.manner().pause)(failures).filter(|_| matches!(failure, Failure::Later(_)));
         if pause.is_none() {
-            let (group, sink, why) = (self.post.group, self.post.courier.sink(), failure.why());
+            let (group, sink, why) = (self.target.group, self.target.deliverer.sink(), failure.why());
             tracing::warn!(%group, sink, why, "a delivery is given up: it waits as a dead letter");
         }
         if pause.is_none() && matches!(failure, Failure::Later(_)) {
             self.give_up(lane);
         }
-        Setback { next_at: pause.map(|pause| self.post.context.about(pause)), why: shortened(failure.why()) }
+        DeliveryFailure { next_at: pause.map(|pause| self.target.context.jittered_deadline(pause)), why: truncate_response(failure.why()) }
     }
 
     fn give_up(&mut self, lane: Lane) {
-        while self.asides.try_join_next().is_some() {}
-        let post = self.post.clone();
-        self.asides.spawn(async move { post.courier.give_up(post.group, lane).await });
+        while self.background_tasks.try_join_next().is_some() {}
+        let target = self.target.clone();
+        self.background_tasks.spawn(async move { target.deliverer.give_up(target.group, lane).await });
     }
 
     /// Tells the group what is new. If it gives no answer, that is tried again while the lease lasts.
-    async fn beat(&mut self) -> Result<(), CallError> {
+    async fn flush(&mut self) -> Result<(), CallError> {
         let mut result = self.park().await;
         if result.is_ok() {
-            result = self.acknowledge(LEASE).await;
+            result = self.acknowledge(LEASE_DURATION).await;
         }
         if result.is_ok() && self.is_stale {
             result = self.read_parked().await;
         }
-        self.told_at = Instant::now();
+        self.flushed_at = Instant::now();
         match result {
             Err(error @ (CallError::Refused { .. } | CallError::Bug(_))) => Err(error),
-            Err(error) if Instant::now() >= *self.terms.until.lock() => Err(error),
+            Err(error) if Instant::now() >= *self.lease_state.until.lock() => Err(error),
             _ => Ok(()),
         }
     }
 
     async fn park(&mut self) -> Result<(), CallError> {
-        while self.full_until <= Instant::now() && self.renewed_at.elapsed() < RENEWAL + PAUSE {
+        while self.full_until <= Instant::now() && self.renewed_at.elapsed() < RENEWAL_INTERVAL + RETRY_DELAY {
             let lanes = self.backlog.begin_parking();
             if lanes.is_empty() {
                 break;
             }
             let counts: Vec<_> = lanes.iter().map(|it| (it.lane, it.parcels.len())).collect();
-            let ask = ParkDeliveries { sink: self.post.sink(), owner: self.owner, lanes };
-            let Outcome::Parked { parked } = self.tell(ShardCommand::ParkDeliveries(ask)).await? else {
+            let ask = ParkDeliveries { sink: self.target.sink(), owner: self.owner, lanes };
+            let Outcome::Parked { parked } = self.submit(ShardCommand::ParkDeliveries(ask)).await? else {
                 return Err(CallError::Bug("parking gave something else".to_owned()));
             };
-            counts.into_iter().zip(parked).for_each(|((lane, count), has_room)| self.parked(lane, count, has_room));
+            counts.into_iter().zip(parked).for_each(|((lane, count), has_room)| self.handle_park_result(lane, count, has_room));
         }
         Ok(())
     }
 
-    fn parked(&mut self, lane: Lane, count: usize, has_room: bool) {
-        let post = self.post.clone();
-        let (metrics, group, sink) = (&post.context.metrics, post.group, post.courier.sink());
+    fn handle_park_result(&mut self, lane: Lane, count: usize, has_room: bool) {
+        let target = self.target.clone();
+        let (metrics, group, sink) = (&target.context.metrics, target.group, target.deliverer.sink());
         if has_room {
             metrics.parked(sink, count);
-        } else if post.courier.manner().is_shared {
+        } else if target.deliverer.manner().is_shared {
             tracing::warn!(%group, sink, count, "there is no room to park deliveries: they are dropped, and their receiver is switched off");
             metrics.dropped(sink, count);
             self.give_up(lane);
         } else {
-            self.full_until = Instant::now() + RENEWAL;
+            self.full_until = Instant::now() + RENEWAL_INTERVAL;
             return;
         }
-        self.backlog.settle(lane, count);
+        self.backlog.remove_completed(lane, count);
     }
 
     async fn acknowledge(&mut self, lease: Duration) -> Result<(), CallError> {
         let (mut count, mut len) = (0, 0);
         let progress = self.progress.iter().take_while(|progress| {
             count += progress.delivered.len().max(1);
-            count <= PARCELS_PER_COMMAND_MAX
+            count <= MESSAGES_PER_COMMAND_MAX
         });
         let progress: Vec<_> = progress.cloned().collect();
         let tries = self.tries.iter().take_while(|tried| {
-            let fits = len < TRIES_LEN_MAX;
+            let fits = len < ATTEMPTS_LEN_MAX;
             len += codec::encode(tried).len();
             fits
         });
         let tries: Vec<_> = tries.cloned().collect();
         // A log is not worth a second command, which could write it twice.
         self.tries.drain(..tries.len());
-        let (asked_at, sequence, closes_gap, told) =
+        let (asked_at, sequence, closes_gap, reported) =
             (Instant::now(), self.done_through(), self.closes_gap(), progress.len());
-        let (sink, owner, seconds) = (self.post.sink(), self.owner, lease.as_secs() as u32);
+        let (sink, owner, seconds) = (self.target.sink(), self.owner, lease.as_secs() as u32);
         let ask = AcknowledgeLeased { sink, owner, seconds, sequence, closes_gap, progress, tries };
-        match self.tell(ShardCommand::AcknowledgeLeased(ask)).await {
+        match self.submit(ShardCommand::AcknowledgeLeased(ask)).await {
             // A sink that has lapsed cannot give its lease back. It runs out.
             Err(CallError::Refused { refusal: Refusal::SinkLapsed { .. }, .. }) if lease.is_zero() => return Ok(()),
             result => result?,
         };
 
         (self.acknowledged, self.renewed_at) = (sequence, asked_at);
-        *self.terms.until.lock() = asked_at + lease.saturating_sub(MARGIN);
+        *self.lease_state.until.lock() = asked_at + lease.saturating_sub(CLOCK_DRIFT_MARGIN);
         self.gap = self.gap.filter(|_| !closes_gap);
-        for LaneProgress { lane, setback, .. } in self.progress.drain(..told) {
-            let due = setback.map_or(Some(asked_at), |it| it.next_at.map(|at| self.post.context.instant_of(at)));
-            self.backlog.go_on(lane, due);
+        for LaneProgress { lane, setback: retry, .. } in self.progress.drain(..reported) {
+            let due = retry.map_or(Some(asked_at), |it| it.next_at.map(|at| self.target.context.instant_of(at)));
+            self.backlog.finish_job(lane, due);
         }
         Ok(())
     }
 
     /// Reads which lanes are parked, and when each is due.
     async fn read_parked(&mut self) -> Result<(), CallError> {
-        let (context, mut missing, mut after) = (&self.post.context, self.backlog.parked_lanes(), None);
+        let (context, mut missing, mut after) = (&self.target.context, self.backlog.parked_lanes(), None);
         loop {
-            let filter = LaneFilter { sink: self.post.sink(), lanes: Lanes::All, after, limit: PARKED_PER_ANSWER_MAX };
-            let lanes = context.cluster.lanes(self.post.group, filter).await?;
+            let filter = LaneFilter { sink: self.target.sink(), lanes: Lanes::All, after, limit: PARKED_PER_ANSWER_MAX };
+            let lanes = context.cluster.lanes(self.target.group, filter).await?;
             after = lanes.last().filter(|_| lanes.len() == PARKED_PER_ANSWER_MAX as usize).map(|last| last.lane);
             for view in lanes {
                 missing.remove(&view.lane);
@@ -316,22 +316,22 @@ impl Shift {
             }
         }
         // Their next jobs find that they were dropped.
-        missing.into_iter().for_each(|lane| self.backlog.hurry(lane, Instant::now()));
+        missing.into_iter().for_each(|lane| self.backlog.schedule_now(lane, Instant::now()));
         self.is_stale = false;
         Ok(())
     }
 
-    async fn tell(&self, command: ShardCommand) -> Result<Outcome, CallError> {
-        self.post.context.cluster.tell_shard(self.post.group, command).await?.outcome()
+    async fn submit(&self, command: ShardCommand) -> Result<Outcome, CallError> {
+        self.target.context.cluster.tell_shard(self.target.group, command).await?.outcome()
     }
 }
 
-impl Drop for Shift {
+impl Drop for SinkWorker {
     fn drop(&mut self) {
-        self.post.context.leases.fetch_sub(1, Ordering::Relaxed);
+        self.target.context.leases.fetch_sub(1, Ordering::Relaxed);
     }
 }
 
-fn lost() -> CallError {
+fn lease_lost() -> CallError {
     CallError::Refused { refusal: Refusal::NotLeased, replayed: false }
 }

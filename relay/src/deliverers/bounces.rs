@@ -2,18 +2,18 @@
 //!
 //! Every relay does it, without a lease: a group does not make the same note twice.
 
-use crate::deliverer::shortened;
+use crate::deliverer::truncate_response;
 use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{NoteMailBounce, ShardCommand};
-use vestibule_notifications::{LetterError, Writer};
+use vestibule_notifications::{ComposeError, Composer};
 use vestibule_mail::{Bounce, Inbox, MESSAGES_PER_READ_MAX};
 
 /// The reader of a mailbox for bounces.
 pub struct Bounces {
     pub(crate) inbox: Inbox,
-    pub(crate) writer: Arc<Writer>,
-    pub(crate) pause: Duration,
+    pub(crate) composer: Arc<Composer>,
+    pub(crate) poll_interval: Duration,
 }
 
 impl Bounces {
@@ -21,23 +21,23 @@ impl Bounces {
     pub async fn run(&self) {
         let mut is_failing = false;
         loop {
-            let read = self.inbox.read(|bounce| async { self.note(bounce).await.is_ok() }).await;
+            let read = self.inbox.read(|bounce| async { self.record(bounce).await.is_ok() }).await;
             if let Some(error) = read.as_ref().err().filter(|_| !is_failing) {
                 tracing::warn!(%error, "the mailbox for bounces cannot be read");
             }
             is_failing = read.is_err();
             if !read.is_ok_and(|count| count >= MESSAGES_PER_READ_MAX) {
-                tokio::time::sleep(self.pause).await;
+                tokio::time::sleep(self.poll_interval).await;
             }
         }
     }
 
-    async fn note(&self, Bounce { tag, address, why }: Bounce) -> Result<(), LetterError> {
+    async fn record(&self, Bounce { tag, address, why }: Bounce) -> Result<(), ComposeError> {
         // Anybody can write to the mailbox. Only who had the mail knows its tag.
-        if let Some(order) = self.writer.order_of_tag(&tag).await? {
+        if let Some(order) = self.composer.order_of_tag(&tag).await? {
             let address = address.filter(|address| (1..=254).contains(&address.len()));
-            let note = ShardCommand::NoteMailBounce(NoteMailBounce { order, address, why: shortened(&why) });
-            self.writer.cluster().tell_shard(order.group(), note).await?;
+            let note = ShardCommand::NoteMailBounce(NoteMailBounce { order, address, why: truncate_response(&why) });
+            self.composer.cluster().tell_shard(order.group(), note).await?;
         }
         Ok(())
     }

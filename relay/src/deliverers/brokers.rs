@@ -1,34 +1,34 @@
 //! Events for a broker of the operator's, as CloudEvents in structured mode. It gets those of all houses.
 
-use crate::deliverer::{Courier, Delivery, Failure, Manner, Sent};
+use crate::deliverer::{Deliverer, Delivery, Failure, DeliveryOptions, Sent};
 use futures::future::BoxFuture;
 use std::sync::Arc;
 use vestibule_api::events::{Audience, EVENT_TYPES, EventEnvelope};
 use vestibule_brokers::{Broker, Message, Unpublished};
 use vestibule_cluster::CallError;
 use vestibule_engine::{EventRecord, GroupId, Lane};
-use vestibule_notifications::Writer;
+use vestibule_notifications::Composer;
 
-pub(crate) struct BrokerCourier {
+pub(crate) struct BrokerDeliverer {
     pub(crate) sink: String,
     pub(crate) broker: Broker,
     /// What the type of each event begins with: a domain, reversed.
     pub(crate) type_prefix: String,
-    pub(crate) writer: Arc<Writer>,
+    pub(crate) composer: Arc<Composer>,
 }
 
-impl BrokerCourier {
+impl BrokerDeliverer {
     async fn deliver(&self, lane: Lane, deliveries: &[Delivery]) -> Result<Sent, Failure> {
         let Some(showtime) = lane.showtime else { return Ok(Sent::Moot) };
-        let stage = self.writer.reader().stage(showtime).await?;
-        let source = self.writer.url(&format!("/showtimes/{showtime}"));
-        let message = |Delivery { id, parcel }: &Delivery| {
-            let envelope = EventEnvelope::of(&parcel.record, 0, &stage.map, &stage.index, Audience::House)?;
+        let seating = self.composer.reader().showtime_seats(showtime).await?;
+        let source = self.composer.url(&format!("/showtimes/{showtime}"));
+        let message = |Delivery { id, parcel: outbox_message }: &Delivery| {
+            let envelope = EventEnvelope::of(&outbox_message.record, 0, &seating.map, &seating.index, Audience::House)?;
             let body =
-                serde_json::to_vec(&envelope.with_id(id).in_cloud(&source, &self.type_prefix, stage.house)).ok()?;
+                serde_json::to_vec(&envelope.with_id(id).in_cloud(&source, &self.type_prefix, seating.house)).ok()?;
             Some(Message {
                 id: id.clone(),
-                name: parcel.record.event.kind().to_owned(),
+                name: outbox_message.record.event.kind().to_owned(),
                 key: showtime.to_string(),
                 body,
             })
@@ -43,18 +43,18 @@ impl BrokerCourier {
     }
 }
 
-impl Courier for BrokerCourier {
+impl Deliverer for BrokerDeliverer {
     fn sink(&self) -> &str {
         &self.sink
     }
 
-    fn manner(&self) -> Manner {
-        Manner { batch: 256, ..Manner::OWN }
+    fn manner(&self) -> DeliveryOptions {
+        DeliveryOptions { batch: 256, ..DeliveryOptions::OWN }
     }
 
     fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
-        let is_told = record.showtime.is_some() && EVENT_TYPES.contains(&record.event.kind());
-        let lanes = is_told.then_some((Lane { receiver: 0, showtime: record.showtime, key: 0 }, 0));
+        let is_published = record.showtime.is_some() && EVENT_TYPES.contains(&record.event.kind());
+        let lanes = is_published.then_some((Lane { receiver: 0, showtime: record.showtime, key: 0 }, 0));
         Box::pin(async move { Ok(lanes.into_iter().collect()) })
     }
 

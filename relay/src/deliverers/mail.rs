@@ -3,15 +3,15 @@
 
 use super::quota::Quota;
 use super::turns;
-use crate::deliverer::{Courier, Delivery, Failure, Manner, Sent, shortened};
+use crate::deliverer::{Deliverer, Delivery, Failure, DeliveryOptions, Sent, truncate_response};
 use futures::future::BoxFuture;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 use vestibule_cluster::CallError;
 use vestibule_engine::{
-    ERASED_ADDRESS, Errand, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, OrganisationId, ShardCommand,
+    ERASED_ADDRESS, RelayJob, Event, EventRecord, GroupId, Lane, NoteMailBounce, OrderId, OrganisationId, ShardCommand,
 };
-use vestibule_notifications::{Letter, LetterError, Mailbox, Writer, sinks};
+use vestibule_notifications::{Email, ComposeError, Mailbox, Composer, sinks};
 use vestibule_mail::{Mail, Part, Smtp, Unsent};
 
 const RESENT_PER_HOUR: usize = 300;
@@ -20,7 +20,7 @@ const INVITED_PER_HOUR: usize = 50;
 
 /// Where mail goes.
 #[derive(Clone)]
-pub enum Outlet {
+pub enum EmailTransport {
     /// To a mail server.
     Server(Arc<Smtp>),
     /// Nowhere: it is kept to be looked at.
@@ -32,17 +32,17 @@ enum Stream {
     /// What somebody waits for: tickets, refunds, trials.
     Orders,
     /// What all who have tickets are told.
-    News,
+    Announcements,
     Turns,
     /// Links for accounts, and invitations.
     Accounts,
 }
 
-pub(crate) struct MailCourier {
+pub(crate) struct MailDeliverer {
     stream: Stream,
-    writer: Arc<Writer>,
-    outlet: Outlet,
-    at_once: usize,
+    composer: Arc<Composer>,
+    transport: EmailTransport,
+    concurrency: usize,
     /// Shared by all groups.
     slots: Semaphore,
     /// For addresses that are not those of orders.
@@ -51,17 +51,17 @@ pub(crate) struct MailCourier {
     resent: Quota,
 }
 
-impl MailCourier {
-    pub(crate) fn all(writer: &Arc<Writer>, outlet: &Outlet) -> [Arc<dyn Courier>; 4] {
-        let at_once = if let Outlet::Server(smtp) = outlet { smtp.connections() } else { 2 };
-        [(Stream::Orders, 30), (Stream::News, 0), (Stream::Turns, 3), (Stream::Accounts, INVITED_PER_HOUR)].map(
+impl MailDeliverer {
+    pub(crate) fn all(composer: &Arc<Composer>, transport: &EmailTransport) -> [Arc<dyn Deliverer>; 4] {
+        let concurrency = if let EmailTransport::Server(smtp) = transport { smtp.connections() } else { 2 };
+        [(Stream::Orders, 30), (Stream::Announcements, 0), (Stream::Turns, 3), (Stream::Accounts, INVITED_PER_HOUR)].map(
             |(stream, per_hour)| {
-                let (writer, outlet, slots) = (Arc::clone(writer), outlet.clone(), Semaphore::new(at_once));
+                let (composer, transport, slots) = (Arc::clone(composer), transport.clone(), Semaphore::new(concurrency));
                 Arc::new(Self {
                     stream,
-                    writer,
-                    outlet,
-                    at_once,
+                    composer,
+                    transport,
+                    concurrency,
                     slots,
                     quota: Quota::new(per_hour),
                     resent: Quota::new(RESENT_PER_HOUR),
@@ -71,9 +71,9 @@ impl MailCourier {
     }
 
     /// The key of the lane of an event, if this stream tells of it.
-    fn key_of(&self, event: &Event) -> Option<u64> {
+    fn lane_key(&self, event: &Event) -> Option<u64> {
         match (self.stream, event) {
-            (Stream::News, Event::BuyerInformed { order, .. }) => Some(order.counter()),
+            (Stream::Announcements, Event::BuyerInformed { order, .. }) => Some(order.counter()),
             (
                 Stream::Orders,
                 Event::OrderCompleted { order, .. }
@@ -83,11 +83,11 @@ impl MailCourier {
                 | Event::OrderCanceled { order, .. }
                 | Event::OrderExpired { order, .. },
             ) => Some(order.counter()),
-            (stream, Event::ErrandAsked { organisation, errand }) => match (stream, &**errand) {
-                (Stream::Orders, Errand::TrialMail { .. } | Errand::EndpointOff(_)) => Some(organisation.0),
+            (stream, Event::ErrandAsked { organisation, errand: job }) => match (stream, &**job) {
+                (Stream::Orders, RelayJob::TrialMail { .. } | RelayJob::EndpointOff(_)) => Some(organisation.0),
                 // These bits of its id are random.
-                (Stream::Accounts, Errand::AccountMail(user, _)) => Some(user.0 as u64),
-                (Stream::Accounts, Errand::Invitation(id)) => Some(id ^ organisation.0.rotate_left(32)),
+                (Stream::Accounts, RelayJob::AccountMail(user, _)) => Some(user.0 as u64),
+                (Stream::Accounts, RelayJob::Invitation(id)) => Some(id ^ organisation.0.rotate_left(32)),
                 _ => None,
             },
             _ => None,
@@ -95,27 +95,27 @@ impl MailCourier {
     }
 
     /// The letter, as things stand now. `None` if there is nothing to say any more.
-    async fn letter(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<Option<Letter>, Failure> {
+    async fn compose(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<Option<Email>, Failure> {
         let (record, id) = (&delivery.parcel.record, &delivery.id);
         Ok(match (&record.event, turns::ticket_of(lane).filter(|_| self.stream == Stream::Turns)) {
             (_, Some(ticket)) => {
-                let letter = self.writer.turn(ticket).await?.and_then(|turn| turn.letter);
-                letter.filter(|letter| self.quota.allows(&letter.to, id))
+                let email = self.composer.turn(ticket).await?.and_then(|turn| turn.letter);
+                email.filter(|email| self.quota.allows(&email.to, id))
             }
-            (Event::ErrandAsked { organisation, errand }, _) => self.errand(*organisation, errand, id).await?,
+            (Event::ErrandAsked { organisation, errand: job }, _) => self.compose_for_job(*organisation, job, id).await?,
             (Event::TicketsRequested { .. }, _) if !self.resent.allows(&format!("{:?}", lane.showtime), id) => {
                 return Err(Failure::Later(format!("tickets were sent again {RESENT_PER_HOUR} times in an hour")));
             }
-            _ => self.writer.about_order(OrderId::new(group, lane.key), record).await?,
+            _ => self.composer.about_order(OrderId::new(group, lane.key), record).await?,
         })
     }
 
-    async fn errand(&self, house: OrganisationId, errand: &Errand, id: &str) -> Result<Option<Letter>, Failure> {
-        let is_allowed = || self.quota.allows(&house.to_string(), id);
-        Ok(match errand {
-            Errand::AccountMail(user, mail) => self.writer.about_account(*user, mail).await?,
-            &Errand::Invitation(number) => match self.writer.invitation(house, number).await? {
-                Some(invitation) if is_allowed() => self.writer.invite(house, number, invitation).await?,
+    async fn compose_for_job(&self, organisation: OrganisationId, job: &RelayJob, id: &str) -> Result<Option<Email>, Failure> {
+        let is_allowed = || self.quota.allows(&organisation.to_string(), id);
+        Ok(match job {
+            RelayJob::AccountMail(user, mail) => self.composer.about_account(*user, mail).await?,
+            &RelayJob::Invitation(number) => match self.composer.invitation(organisation, number).await? {
+                Some(invitation) if is_allowed() => self.composer.invite(organisation, number, invitation).await?,
                 Some(_) => {
                     return Err(Failure::Later(format!(
                         "the house has sent {INVITED_PER_HOUR} invitations in an hour"
@@ -123,25 +123,25 @@ impl MailCourier {
                 }
                 None => None,
             },
-            Errand::TrialMail { .. } => self.writer.errand(house, errand).await?.filter(|_| is_allowed()),
-            _ => self.writer.errand(house, errand).await?,
+            RelayJob::TrialMail { .. } => self.composer.about_job(organisation, job).await?.filter(|_| is_allowed()),
+            _ => self.composer.about_job(organisation, job).await?,
         })
     }
 
     async fn deliver(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<Sent, Failure> {
         let _slot = self.slots.acquire().await;
-        let letter = self.letter(group, lane, delivery).await?;
-        let Some(letter) = letter.filter(|letter| letter.to != ERASED_ADDRESS) else { return Ok(Sent::Moot) };
-        let smtp = match &self.outlet {
-            Outlet::Server(smtp) => smtp,
-            Outlet::Mailbox(mailbox) => {
-                mailbox.put(&delivery.id, letter);
+        let email = self.compose(group, lane, delivery).await?;
+        let Some(email) = email.filter(|email| email.to != ERASED_ADDRESS) else { return Ok(Sent::Moot) };
+        let smtp = match &self.transport {
+            EmailTransport::Server(smtp) => smtp,
+            EmailTransport::Mailbox(mailbox) => {
+                mailbox.put(&delivery.id, email);
                 return Ok(Sent::All(String::new()));
             }
         };
-        let ((order, tag), to, id) = (letter.order.clone().unzip(), letter.to.clone(), delivery.id.clone());
+        let ((order, tag), to, id) = (email.order.clone().unzip(), email.to.clone(), delivery.id.clone());
         let make = async {
-            let made = tokio::task::spawn_blocking(move || mail_of(id, letter)).await;
+            let made = tokio::task::spawn_blocking(move || build_mail(id, email)).await;
             made.map_err(|error| Unsent::Refused(error.to_string()))?
                 .map_err(|error| Unsent::Refused(error.to_string()))
         };
@@ -152,8 +152,8 @@ impl MailCourier {
             // That is no dead letter: only the box office can mend it, with another address.
             Err(Unsent::Bounced(why)) => {
                 if let Some(order) = order {
-                    let note = NoteMailBounce { order, address: Some(to), why: shortened(&why) };
-                    self.writer.cluster().tell_shard(group, ShardCommand::NoteMailBounce(note)).await?;
+                    let note = NoteMailBounce { order, address: Some(to), why: truncate_response(&why) };
+                    self.composer.cluster().tell_shard(group, ShardCommand::NoteMailBounce(note)).await?;
                 }
                 Ok(Sent::Lost(why))
             }
@@ -162,19 +162,19 @@ impl MailCourier {
 }
 
 /// Makes the files of a letter, which takes some milliseconds.
-fn mail_of(id: String, letter: Letter) -> Result<Mail, LetterError> {
+fn build_mail(id: String, email: Email) -> Result<Mail, ComposeError> {
     let parts = |files: Vec<vestibule_notifications::File>| {
         files.into_iter().map(|file| Part { name: file.name, media_type: file.media_type, bytes: file.bytes }).collect()
     };
-    let (inline, attachments) = (parts(letter.pictures()?), parts(letter.attachments()?));
-    let Letter { to, to_name, house, reply_to, language, subject, text, html, order, written_at, .. } = letter;
+    let (inline, attachments) = (parts(email.pictures()?), parts(email.attachments()?));
+    let Email { to, to_name, house: organisation, reply_to, language, subject, text, html, order, written_at, .. } = email;
     let (tag, date_secs, language) = (order.map(|(_, tag)| tag), written_at.0 / 1_000, language.code().to_owned());
     Ok(Mail {
         id,
         tag,
         date_secs,
         language,
-        from_name: house,
+        from_name: organisation,
         reply_to,
         to_name,
         to,
@@ -186,28 +186,28 @@ fn mail_of(id: String, letter: Letter) -> Result<Mail, LetterError> {
     })
 }
 
-impl Courier for MailCourier {
+impl Deliverer for MailDeliverer {
     fn sink(&self) -> &str {
         match self.stream {
             Stream::Orders => sinks::MAIL,
-            Stream::News => sinks::MAIL_NEWS,
+            Stream::Announcements => sinks::MAIL_NEWS,
             Stream::Turns => sinks::MAIL_TURNS,
             Stream::Accounts => sinks::MAIL_ACCOUNTS,
         }
     }
 
-    fn manner(&self) -> Manner {
-        Manner { at_once: self.at_once, ..Manner::OWN }
+    fn manner(&self) -> DeliveryOptions {
+        DeliveryOptions { at_once: self.concurrency, ..DeliveryOptions::OWN }
     }
 
     fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
         Box::pin(async move {
-            self.writer.hear(record);
+            self.composer.invalidate_for(record);
             if self.stream == Stream::Turns {
-                return turns::route(self.writer.cluster(), record).await;
+                return turns::route(self.composer.cluster(), record).await;
             }
             let lane = |key| (Lane { receiver: 0, showtime: record.showtime, key }, 0);
-            Ok(self.key_of(&record.event).map(lane).into_iter().collect())
+            Ok(self.lane_key(&record.event).map(lane).into_iter().collect())
         })
     }
 

@@ -19,8 +19,8 @@ mod turns;
 mod webhooks;
 
 pub use bounces::Bounces;
-pub(crate) use brokers::BrokerCourier;
-pub(crate) use mail::MailCourier;
-pub use mail::Outlet;
-pub(crate) use sms_push::{TextCourier, TextSettings, Way};
-pub(crate) use webhooks::WebhookCourier;
+pub(crate) use brokers::BrokerDeliverer;
+pub(crate) use mail::MailDeliverer;
+pub use mail::EmailTransport;
+pub(crate) use sms_push::{TextDeliverer, TextSettings, TextChannel};
+pub(crate) use webhooks::WebhookDeliverer;

@@ -2,7 +2,7 @@
 
 use super::quota::Quota;
 use super::turns;
-use crate::deliverer::{Courier, Delivery, Failure, Manner, Sent};
+use crate::deliverer::{Deliverer, Delivery, Failure, DeliveryOptions, Sent};
 use futures::future::BoxFuture;
 use http::header::CONTENT_TYPE;
 use http::{HeaderMap, HeaderName, HeaderValue, Method};
@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_cluster::CallError;
 use vestibule_engine::{EventRecord, GroupId, Lane};
-use vestibule_notifications::{Writer, fill, sinks, unknown_placeholder};
+use vestibule_notifications::{Composer, fill, sinks, unknown_placeholder};
 use vestibule_outbound::{Address, Outbound};
 
 /// What the texts of a body may name.
@@ -42,36 +42,36 @@ enum Format {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Way {
+pub(crate) enum TextChannel {
     Sms,
     Push,
 }
 
-pub(crate) struct TextCourier {
-    way: Way,
+pub(crate) struct TextDeliverer {
+    channel: TextChannel,
     address: Address,
     headers: HeaderMap,
     settings: TextSettings,
-    writer: Arc<Writer>,
+    composer: Arc<Composer>,
     outbound: Outbound,
     quota: Quota,
 }
 
 /// A value with each of its texts changed.
-fn with_texts(value: &Value, change: &mut impl FnMut(&str) -> String) -> Value {
+fn map_strings(value: &Value, change: &mut impl FnMut(&str) -> String) -> Value {
     match value {
         Value::String(text) => change(text).into(),
-        Value::Array(all) => all.iter().map(|value| with_texts(value, change)).collect(),
-        Value::Object(all) => all.iter().map(|(name, value)| (name.clone(), with_texts(value, change))).collect(),
+        Value::Array(all) => all.iter().map(|value| map_strings(value, change)).collect(),
+        Value::Object(all) => all.iter().map(|(name, value)| (name.clone(), map_strings(value, change))).collect(),
         other => other.clone(),
     }
 }
 
-impl TextCourier {
+impl TextDeliverer {
     pub(crate) fn new(
-        way: Way,
+        channel: TextChannel,
         settings: TextSettings,
-        writer: Arc<Writer>,
+        composer: Arc<Composer>,
         outbound: Outbound,
     ) -> Result<Self, String> {
         let address = Address::of_operator(&settings.url).map_err(|error| format!("url: {error}"))?;
@@ -84,7 +84,7 @@ impl TextCourier {
             headers.insert(name, value);
         }
         let (mut unknown, mut has_recipient) = (None, false);
-        with_texts(&settings.body.clone().into(), &mut |text| {
+        map_strings(&settings.body.clone().into(), &mut |text| {
             unknown = unknown.take().or(unknown_placeholder(text, &PLACEHOLDERS));
             has_recipient |= text.contains("{to}");
             String::new()
@@ -96,9 +96,9 @@ impl TextCourier {
             _ if settings.format == Format::Form && !settings.body.values().all(Value::is_string) => {
                 return Err("body: a form has only texts".to_owned());
             }
-            Some(all) if way == Way::Sms && !all.is_empty() && all.iter().all(is_prefix) => {}
-            None if way == Way::Push => {}
-            _ if way == Way::Push => return Err("countries: that is only for SMS".to_owned()),
+            Some(all) if channel == TextChannel::Sms && !all.is_empty() && all.iter().all(is_prefix) => {}
+            None if channel == TextChannel::Push => {}
+            _ if channel == TextChannel::Push => return Err("countries: that is only for SMS".to_owned()),
             _ => {
                 return Err(
                     r#"countries: name how the numbers begin that you pay for, such as ["+44", "+353"]"#.to_owned()
@@ -107,14 +107,14 @@ impl TextCourier {
         }
         match unknown {
             Some(name) => Err(format!("body: {{{name}}} is none of {}", PLACEHOLDERS.join(", "))),
-            None => Ok(Self { way, address, headers, settings, writer, outbound, quota: Quota::new(3) }),
+            None => Ok(Self { channel, address, headers, settings, composer, outbound, quota: Quota::new(3) }),
         }
     }
 
     async fn deliver(&self, lane: Lane, delivery: &Delivery) -> Result<Sent, Failure> {
         let Some(ticket) = turns::ticket_of(lane) else { return Ok(Sent::Moot) };
-        let Some(turn) = self.writer.turn(ticket).await? else { return Ok(Sent::Moot) };
-        let to = if self.way == Way::Sms { &turn.contact.phone } else { &turn.contact.push };
+        let Some(turn) = self.composer.turn(ticket).await? else { return Ok(Sent::Moot) };
+        let to = if self.channel == TextChannel::Sms { &turn.contact.phone } else { &turn.contact.push };
         let Some(to) = to.as_deref() else { return Ok(Sent::Moot) };
         if self.settings.countries.as_ref().is_some_and(|all| !all.iter().any(|prefix| to.starts_with(prefix))) {
             return Ok(Sent::Lost("the number is of none of the countries".to_owned()));
@@ -124,7 +124,7 @@ impl TextCourier {
         }
         let values = [to, &turn.text, &turn.title, &turn.link, turn.contact.language.as_str(), &delivery.id];
         let values: Vec<_> = PLACEHOLDERS.into_iter().zip(values).collect();
-        let body = with_texts(&self.settings.body.clone().into(), &mut |text| fill(text, &values));
+        let body = map_strings(&self.settings.body.clone().into(), &mut |text| fill(text, &values));
         let body = match (self.settings.format, &body) {
             (Format::Form, Value::Object(fields)) => {
                 let fields = fields.iter().map(|(name, value)| (name, value.as_str().unwrap_or_default()));
@@ -143,17 +143,17 @@ impl TextCourier {
     }
 }
 
-impl Courier for TextCourier {
+impl Deliverer for TextDeliverer {
     fn sink(&self) -> &str {
-        if self.way == Way::Sms { sinks::SMS } else { sinks::PUSH }
+        if self.channel == TextChannel::Sms { sinks::SMS } else { sinks::PUSH }
     }
 
-    fn manner(&self) -> Manner {
-        Manner { at_once: 8, ..Manner::OWN }
+    fn manner(&self) -> DeliveryOptions {
+        DeliveryOptions { at_once: 8, ..DeliveryOptions::OWN }
     }
 
     fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
-        Box::pin(turns::route(self.writer.cluster(), record))
+        Box::pin(turns::route(self.composer.cluster(), record))
     }
 
     fn send<'a>(&'a self, _: GroupId, lane: Lane, deliveries: &'a [Delivery]) -> BoxFuture<'a, Sent> {

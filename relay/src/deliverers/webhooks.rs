@@ -1,6 +1,6 @@
 //! Webhooks to the endpoints of houses, signed as Standard Webhooks says.
 
-use crate::deliverer::{Courier, Delivery, Failure, Manner, Sent};
+use crate::deliverer::{Deliverer, Delivery, Failure, DeliveryOptions, Sent};
 use aws_lc_rs::hmac;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -11,17 +11,17 @@ use std::time::Duration;
 use vestibule_api::events::{Audience, EVENT_TYPES, EventEnvelope, TRIAL_TYPE};
 use vestibule_api::time::time_text;
 use vestibule_cluster::CallError;
-use vestibule_engine::{AskErrand, Errand, Event, EventRecord, GroupId, Lane, OrganisationId, ShardCommand};
-use vestibule_notifications::{Endpoint, Off, OwnHosts, Writer, endpoint_name, sinks};
+use vestibule_engine::{AskErrand, RelayJob, Event, EventRecord, GroupId, Lane, OrganisationId, ShardCommand};
+use vestibule_notifications::{Endpoint, DisabledReason, PrivateHostAllowlist, Composer, endpoint_name, sinks};
 use vestibule_outbound::{Outbound, OutboundError};
 
 /// The pauses of a parked lane, in minutes: three days in all.
-const PAUSES: [u64; 8] = [5, 30, 2 * 60, 5 * 60, 10 * 60, 14 * 60, 20 * 60, 24 * 60];
+const BACKOFF_MINUTES: [u64; 8] = [5, 30, 2 * 60, 5 * 60, 10 * 60, 14 * 60, 20 * 60, 24 * 60];
 
-pub(crate) struct WebhookCourier {
-    pub(crate) writer: Arc<Writer>,
+pub(crate) struct WebhookDeliverer {
+    pub(crate) composer: Arc<Composer>,
     pub(crate) outbound: Outbound,
-    pub(crate) own_hosts: OwnHosts,
+    pub(crate) own_hosts: PrivateHostAllowlist,
 }
 
 /// The header `webhook-signature`, with one signature for each secret.
@@ -33,37 +33,37 @@ fn signature<'a>(secrets: impl Iterator<Item = &'a str>, id: &str, seconds: u64,
 }
 
 /// The house and the endpoint for which an event is a trial.
-fn trial_of(event: &Event) -> Option<(OrganisationId, u64)> {
-    let Event::ErrandAsked { organisation, errand } = event else { return None };
-    if let Errand::TrialWebhook(endpoint) = **errand { Some((*organisation, endpoint)) } else { None }
+fn test_webhook_target(event: &Event) -> Option<(OrganisationId, u64)> {
+    let Event::ErrandAsked { organisation, errand: job } = event else { return None };
+    if let RelayJob::TrialWebhook(endpoint) = **job { Some((*organisation, endpoint)) } else { None }
 }
 
-impl WebhookCourier {
-    async fn deliver(&self, group: GroupId, lane: Lane, Delivery { id, parcel }: &Delivery) -> Result<Sent, Failure> {
-        let (reader, record, trial) = (self.writer.reader(), &parcel.record, trial_of(&parcel.record.event));
-        let (house, body) = match (trial, record.showtime) {
-            (Some((house, endpoint)), _) => {
+impl WebhookDeliverer {
+    async fn deliver(&self, group: GroupId, lane: Lane, Delivery { id, parcel: message }: &Delivery) -> Result<Sent, Failure> {
+        let (reader, record, trial) = (self.composer.reader(), &message.record, test_webhook_target(&message.record.event));
+        let (organisation, body) = match (trial, record.showtime) {
+            (Some((organisation, endpoint)), _) => {
                 let data = serde_json::json!({ "endpointId": endpoint_name(endpoint) });
                 let body =
                     serde_json::json!({ "id": id, "type": TRIAL_TYPE, "at": time_text(record.at), "data": data });
-                (reader.house_now(house).await?, serde_json::to_vec(&body))
+                (reader.organisation_uncached(organisation).await?, serde_json::to_vec(&body))
             }
             (None, Some(showtime)) => {
-                let stage = reader.stage(showtime).await?;
-                let Some(envelope) = EventEnvelope::of(record, 0, &stage.map, &stage.index, Audience::House) else {
+                let seating = reader.showtime_seats(showtime).await?;
+                let Some(envelope) = EventEnvelope::of(record, 0, &seating.map, &seating.index, Audience::House) else {
                     return Ok(Sent::Moot);
                 };
-                let mut house = reader.house(stage.house).await?;
+                let mut organisation = reader.organisation(seating.house).await?;
                 // It may have been switched on a moment ago.
-                if house.endpoint(lane.receiver).is_none_or(|endpoint| endpoint.off.is_some()) {
-                    house = reader.house_now(stage.house).await?;
+                if organisation.endpoint(lane.receiver).is_none_or(|endpoint| endpoint.off.is_some()) {
+                    organisation = reader.organisation_uncached(seating.house).await?;
                 }
-                (house, serde_json::to_vec(&envelope.with_id(id)))
+                (organisation, serde_json::to_vec(&envelope.with_id(id)))
             }
             (None, None) => return Ok(Sent::Moot),
         };
         let body = body.map_err(|error| Failure::Final(error.to_string()))?;
-        let Some(endpoint) = house.endpoint(lane.receiver) else { return Ok(Sent::Moot) };
+        let Some(endpoint) = organisation.endpoint(lane.receiver) else { return Ok(Sent::Moot) };
         if endpoint.off.is_some() && trial.is_none() {
             return Err(Failure::Final("the endpoint is switched off".to_owned()));
         }
@@ -73,7 +73,7 @@ impl WebhookCourier {
             Ok(status) if trial.is_some() => Ok(Sent::Lost(format!("it answered {status}"))),
             Err(why) if trial.is_some() => Ok(Sent::Lost(why)),
             Ok(410) => {
-                self.switch_off(group, house.id, lane.receiver, Off::Gone).await?;
+                self.disable_endpoint(group, organisation.id, lane.receiver, DisabledReason::Gone).await?;
                 Err(Failure::Final("it answered 410".to_owned()))
             }
             Ok(status) => Err(Failure::Later(format!("it answered {status}"))),
@@ -84,7 +84,7 @@ impl WebhookCourier {
     /// Gives the status of the answer. Its body is nobody's business.
     async fn call(&self, endpoint: &Endpoint, id: &str, body: Vec<u8>) -> Result<u16, String> {
         let address = self.own_hosts.address(&endpoint.url).map_err(|error| error.to_string())?;
-        let now = self.writer.now();
+        let now = self.composer.now();
         let headers = [
             ("content-type", "application/json".to_owned()),
             ("user-agent", "Vestibule".to_owned()),
@@ -102,42 +102,42 @@ impl WebhookCourier {
     }
 
     /// Switches an endpoint off, and has its house told.
-    async fn switch_off(&self, group: GroupId, house: OrganisationId, id: u64, why: Off) -> Result<(), CallError> {
-        let (cluster, found) = (self.writer.cluster(), self.writer.reader().house_now(house).await?);
+    async fn disable_endpoint(&self, group: GroupId, organisation: OrganisationId, id: u64, why: DisabledReason) -> Result<(), CallError> {
+        let (cluster, found) = (self.composer.cluster(), self.composer.reader().organisation_uncached(organisation).await?);
         let Some(endpoint) = found.endpoint(id).filter(|endpoint| endpoint.off.is_none()) else { return Ok(()) };
         let mut endpoint = endpoint.clone();
-        endpoint.switch(Some(why), self.writer.now());
-        if cluster.directory(self.writer.request(), endpoint.stored(house)).await?.result.is_ok() {
-            let errand = AskErrand { organisation: house, errand: Errand::EndpointOff(id) };
-            cluster.shard(group, self.writer.request(), ShardCommand::AskErrand(errand)).await?;
+        endpoint.switch(Some(why), self.composer.now());
+        if cluster.directory(self.composer.request(), endpoint.stored(organisation)).await?.result.is_ok() {
+            let job = AskErrand { organisation: organisation, errand: RelayJob::EndpointOff(id) };
+            cluster.shard(group, self.composer.request(), ShardCommand::AskErrand(job)).await?;
         }
         Ok(())
     }
 }
 
-impl Courier for WebhookCourier {
+impl Deliverer for WebhookDeliverer {
     fn sink(&self) -> &str {
         sinks::WEBHOOKS
     }
 
-    fn manner(&self) -> Manner {
-        let pause = |failures| PAUSES.get(failures as usize).map(|minutes| Duration::from_secs(60 * minutes));
-        Manner { batch: 1, at_once: 4, is_shared: true, pause }
+    fn manner(&self) -> DeliveryOptions {
+        let pause = |failures| BACKOFF_MINUTES.get(failures as usize).map(|minutes| Duration::from_secs(60 * minutes));
+        DeliveryOptions { batch: 1, at_once: 4, is_shared: true, pause }
     }
 
     fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {
         Box::pin(async move {
-            let (reader, kind) = (self.writer.reader(), record.event.kind());
+            let (reader, kind) = (self.composer.reader(), record.event.kind());
             let lane = |receiver| (Lane { receiver, showtime: record.showtime, key: 0 }, 0);
             let Some(showtime) = record.showtime.filter(|_| EVENT_TYPES.contains(&kind)) else {
-                return Ok(trial_of(&record.event).map(|(_, endpoint)| lane(endpoint)).into_iter().collect());
+                return Ok(test_webhook_target(&record.event).map(|(_, endpoint)| lane(endpoint)).into_iter().collect());
             };
-            let house = match reader.house(reader.house_of(showtime).await?).await {
+            let organisation = match reader.organisation(reader.organisation_of(showtime).await?).await {
                 // A restored directory may lack a house. It has no endpoints then, and must not hold up the others.
                 Err(CallError::Bug(_)) => return Ok(Vec::new()),
-                house => house?,
+                organisation => organisation?,
             };
-            Ok(house.endpoints.iter().filter(|it| it.wants(kind, record.at)).map(|it| lane(it.id)).collect())
+            Ok(organisation.endpoints.iter().filter(|it| it.wants(kind, record.at)).map(|it| lane(it.id)).collect())
         })
     }
 
@@ -151,8 +151,8 @@ impl Courier for WebhookCourier {
     fn give_up<'a>(&'a self, group: GroupId, lane: Lane) -> BoxFuture<'a, ()> {
         Box::pin(async move {
             let Some(showtime) = lane.showtime else { return };
-            let house = self.writer.reader().house_of(showtime).await;
-            let switched = async { self.switch_off(group, house?, lane.receiver, Off::Failing).await };
+            let organisation = self.composer.reader().organisation_of(showtime).await;
+            let switched = async { self.disable_endpoint(group, organisation?, lane.receiver, DisabledReason::Failing).await };
             if let Err(error) = switched.await {
                 tracing::warn!(%error, "an endpoint that fails could not be switched off");
             }

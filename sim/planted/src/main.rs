@@ -14,7 +14,7 @@ vestibule-planted tests [WORDS]           runs the engine's tests with each bug 
 vestibule-planted simulator [ARGUMENTS]   does `vestibule-sim mutants ARGUMENTS` in the copy";
 
 /// How long the tests may take without a bug, at most.
-const PATIENCE_MAX: Duration = Duration::from_secs(3600);
+const TIMEOUT_MAX: Duration = Duration::from_secs(3600);
 
 /// How many random commands the engine's tests play.
 const RANDOM_COMMANDS: &str = "20000";
@@ -47,17 +47,17 @@ fn run_tests(words: &str) -> io::Result<bool> {
         tests.ok_or_else(|| io::Error::other(format!("no tests: {}", String::from_utf8_lossy(&built.stderr))))?;
 
     let begun = Instant::now();
-    let healthy = copy.judge(tests, "", PATIENCE_MAX)?;
+    let healthy = copy.judge(tests, "", TIMEOUT_MAX)?;
     if healthy != Judged::Passed {
         return Err(io::Error::other(format!("without a bug the tests fail: {healthy:?}")));
     }
     // Tests that go on for much longer than without a bug do not end: nobody would see them fail.
-    let patience = 3 * begun.elapsed() + Duration::from_secs(60);
+    let timeout = 3 * begun.elapsed() + Duration::from_secs(60);
     println!("| Planted | Noticed by | Seconds |\n|---|---|---|");
     let (mut noticed, mut unnoticed) = (0, 0);
     for Bug { name, .. } in bugs().iter().filter(|bug| bug.watcher == Watcher::Tests && bug.name.contains(words)) {
         let begun = Instant::now();
-        let by = match copy.judge(tests, name, patience)? {
+        let by = match copy.judge(tests, name, timeout)? {
             Judged::Failed(test) => format!("`{test}`"),
             Judged::Passed => "NOBODY".to_owned(),
             Judged::Endless => "NOBODY: the tests do not end".to_owned(),
@@ -147,7 +147,7 @@ impl Copy {
     }
 
     /// Runs tests with a bug until the first of them fails.
-    fn judge(&self, tests: &str, bug: &str, patience: Duration) -> io::Result<Judged> {
+    fn judge(&self, tests: &str, bug: &str, timeout: Duration) -> io::Result<Judged> {
         let mut child = Command::new(tests)
             .arg("--include-ignored")
             .args(["--skip", "shard::tests::random::long_"])
@@ -170,7 +170,7 @@ impl Copy {
             // Nobody listens any more if it took too long.
             let _ = tell.send(failed);
         });
-        let failed = told.recv_timeout(patience);
+        let failed = told.recv_timeout(timeout);
         if !matches!(failed, Ok(None)) {
             child.kill()?;
         }

@@ -16,7 +16,7 @@ pub fn bent_files(root: &Path, bugs: &[Bug]) -> Vec<Result<(&'static str, String
     let bent = files.into_iter().map(|(file, edits)| {
         let text =
             std::fs::read_to_string(root.join(file)).map_err(|error| format!("{}: {file}: {error}", edits[0].0))?;
-        bend(&text, &edits).map(|text| (file, text)).map_err(|error| format!("{error} in {file}"))
+        mutate(&text, &edits).map(|text| (file, text)).map_err(|error| format!("{error} in {file}"))
     });
     bent.collect()
 }
@@ -29,7 +29,7 @@ struct Cut<'a> {
 }
 
 /// The text in which every edit is made as soon as its bug is switched on.
-fn bend(text: &str, edits: &[(&str, &Edit)]) -> Result<String, String> {
+fn mutate(text: &str, edits: &[(&str, &Edit)]) -> Result<String, String> {
     let cut = |&(bug, edit)| match locate(text, edit) {
         Ok(range) => Ok(Cut { range, bug, edit }),
         Err(error) => Err(format!("{bug}: `{}` {error}", edit.old.trim())),
@@ -41,12 +41,12 @@ fn bend(text: &str, edits: &[(&str, &Edit)]) -> Result<String, String> {
     let mut cuts: Vec<Cut<'_>> = cuts.into_iter().flatten().collect();
     cuts.sort_by_key(|cut| (cut.range.start, Reverse(cut.range.end)));
     let mut bent = String::with_capacity(2 * text.len());
-    write_bent(text, 0..text.len(), &cuts, &mut bent)?;
+    write_mutated(text, 0..text.len(), &cuts, &mut bent)?;
     Ok(bent)
 }
 
 /// Writes a part of the text with the cuts in it, which are in order. A piece may be within another one.
-fn write_bent(text: &str, part: Range<usize>, mut cuts: &[Cut<'_>], bent: &mut String) -> Result<(), String> {
+fn write_mutated(text: &str, part: Range<usize>, mut cuts: &[Cut<'_>], bent: &mut String) -> Result<(), String> {
     let mut at = part.start;
     while let Some((Cut { range, bug, edit }, others)) = cuts.split_first() {
         let (inner, behind) = others.split_at(others.partition_point(|other| other.range.start < range.end));
@@ -58,7 +58,7 @@ fn write_bent(text: &str, part: Range<usize>, mut cuts: &[Cut<'_>], bent: &mut S
         let is_expression = !edit.old.ends_with([';', '}']);
         let (open, close) = if is_expression { ("(", ")") } else { ("", "") };
         let _ = write!(bent, "{open}if ::vestibule_planted::is({bug:?}) {{{} }} else {{ ", edit.new);
-        write_bent(text, range.clone(), inner, bent)?;
+        write_mutated(text, range.clone(), inner, bent)?;
         let _ = write!(bent, " }}{close}");
         (at, cuts) = (range.end, behind);
     }
@@ -121,7 +121,7 @@ mod tests {
     fn a_piece_stands_behind_its_switch_and_may_be_within_another() {
         let (whole, part, call) =
             (edit(None, " mistaken\n+1", " 0"), edit(None, " mistaken", " 7"), edit(Some("fn two"), " go();", ""));
-        let bent = bend(TEXT, &[("part", &part), ("call", &call), ("whole", &whole)]).expect("all are there once");
+        let bent = mutate(TEXT, &[("part", &part), ("call", &call), ("whole", &whole)]).expect("all are there once");
         let expected = TEXT
             .replace(
                 "mistaken + 1",
@@ -134,7 +134,7 @@ mod tests {
 
     #[test]
     fn a_piece_that_is_not_there_exactly_once_is_refused_with_the_bugs_name() {
-        let refused = |edits: &[(&str, &Edit)]| bend(TEXT, edits).expect_err("it does not apply");
+        let refused = |edits: &[(&str, &Edit)]| mutate(TEXT, edits).expect_err("it does not apply");
         assert_eq!(refused(&[("a", &edit(None, " go();", ""))]), "a: `go();` is there 2 times");
         assert_eq!(refused(&[("a", &edit(None, " stop()", ""))]), "a: `stop()` is not there");
         assert_eq!(refused(&[("a", &edit(Some("fn three"), " go()", ""))]), "a: `go()` (fn three) is not there");

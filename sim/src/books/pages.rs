@@ -10,7 +10,7 @@ use crate::names::PROVIDER;
 use crate::visits::Charged;
 use std::time::Duration;
 use vestibule_engine::{Money, OrderId, PaymentId, PaymentOutcome};
-use vestibule_payments::{Begin, Cancel, Notice, Status};
+use vestibule_payments::{BeginRequest, Cancel, WebhookEvent, Status};
 
 /// What a buyer does on the page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -47,7 +47,7 @@ pub(super) fn charge_of(reference: &str) -> String {
 impl Books {
     /// Makes a page that takes this amount, and gives its reference. `None` is an error. A key that is known gets its first
     /// answer again, an error too.
-    pub(crate) fn open_page(&self, begin: &Begin, amount: Money, fails: bool) -> Option<String> {
+    pub(crate) fn open_page(&self, begin: &BeginRequest, amount: Money, fails: bool) -> Option<String> {
         let (mut inner, key) = (self.lock(), (begin.payment, begin.begun_at));
         if let Some(known) = inner.page_keys.get(&key) {
             return known.clone();
@@ -76,7 +76,7 @@ impl Books {
             Choice::Later(outcome, after) => {
                 (page.status, page.bank) = (Status::Pending, Some((self.trace.now() + after, outcome)));
                 inner.count("page-pending");
-                inner.news.push(Notice { reference: reference.to_owned(), of_returns: false });
+                inner.news.push(WebhookEvent { reference: reference.to_owned(), of_returns: false });
             }
             Choice::LastMoment => page.pays_at_cancel = true,
         }
@@ -101,7 +101,7 @@ impl Books {
         page.status = Status::Expired;
         self.trace.note(PROVIDER, format!("{reference} is ended"));
         inner.count("page-ended");
-        inner.news.push(Notice { reference: reference.to_owned(), of_returns: false });
+        inner.news.push(WebhookEvent { reference: reference.to_owned(), of_returns: false });
         Cancel::Canceled
     }
 
@@ -131,7 +131,7 @@ impl Books {
         };
         inner.count(if outcome == PaymentOutcome::Succeeded { what } else { "page-declined" });
         inner.charges.insert(charged.payment, charged);
-        inner.news.push(Notice { reference: reference.to_owned(), of_returns: false });
+        inner.news.push(WebhookEvent { reference: reference.to_owned(), of_returns: false });
         self.visits.note_charge(PROVIDER, charged);
     }
 }

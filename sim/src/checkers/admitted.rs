@@ -4,7 +4,7 @@
 use super::outages::Move;
 use super::{Checker, Look};
 use crate::history::{Ask, Happening};
-use crate::visits::{Deed, Event, Said};
+use crate::visits::{HttpAction, Event, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use vestibule_engine::{Method, Millis, ShardCommand, ShowtimeId, TicketNumber, Timestamp, UserId};
@@ -79,7 +79,7 @@ impl Checker for Admitted {
             let Event::Ended { visit, said, at, .. } = event else { continue };
             let Some(user) = visit.user else { continue };
             match (&visit.deed, said) {
-                (Deed::Claim(ticket), Said::Admitted(until)) => {
+                (HttpAction::Claim(ticket), Said::Admitted(until)) => {
                     self.admissions.entry((ticket.showtime, user)).or_default().push(Admission {
                         ticket: ticket.number,
                         asked: visit.at,
@@ -87,7 +87,7 @@ impl Checker for Admitted {
                         until: *until,
                     });
                 }
-                (Deed::Hold(showtime, _), Said::Hold(hold)) if self.lines.contains(showtime) => {
+                (HttpAction::Hold(showtime, _), Said::Hold(hold)) if self.lines.contains(showtime) => {
                     let said = |what: String| format!("visit @{}: {user} holds {}: {what}", visit.number, hold.hold);
                     let Some(admissions) = self.admissions.get(&(*showtime, user)) else {
                         return Err(said("they were never admitted".to_owned()));
@@ -117,7 +117,7 @@ mod tests {
     const SHOWTIME: ShowtimeId = ShowtimeId::new(GroupId(1), 1);
     const TTL: u64 = 5_000;
 
-    fn check(is_line: bool, visits: &[(Option<UserId>, Deed, Said)]) -> Result<(), String> {
+    fn check(is_line: bool, visits: &[(Option<UserId>, HttpAction, Said)]) -> Result<(), String> {
         let mut checker = Admitted::default();
         checker.hold_ttl.insert(SHOWTIME, Millis(TTL));
         if is_line {
@@ -130,13 +130,13 @@ mod tests {
     fn a_hold_of_one_who_was_not_let_in_is_noticed() {
         let claim_until = |user: u128, until: u64| {
             let ticket = TicketId { showtime: SHOWTIME, number: TicketNumber(1) };
-            (Some(UserId(user)), Deed::Claim(ticket), Said::Admitted(Timestamp(until)))
+            (Some(UserId(user)), HttpAction::Claim(ticket), Said::Admitted(Timestamp(until)))
         };
         let claim = |user: u128| claim_until(user, 1_000);
         let hold = |user: u128, made_at: u64| {
             let (hold, expires_at) = (HoldId::new(GroupId(1), 1), Timestamp(made_at + TTL));
             let seen = HoldSeen { hold, showtime: SHOWTIME, seats: vec![SeatId(1)], total: 1, expires_at };
-            (Some(UserId(user)), Deed::Hold(SHOWTIME, String::new()), Said::Hold(seen))
+            (Some(UserId(user)), HttpAction::Hold(SHOWTIME, String::new()), Said::Hold(seen))
         };
         check(false, &[hold(1, 0)]).expect("there is no line");
         check(true, &[claim(1), hold(1, 999)]).expect("they were let in");

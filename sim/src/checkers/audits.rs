@@ -51,13 +51,13 @@ impl Checker for Audits {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{Puppet, Stage};
+    use super::super::stage::{StubReplica, Stage};
     use super::*;
 
     #[test]
     fn books_that_do_not_come_out_are_noticed() {
         let mut stage = Stage::without_line();
-        let wrong = Puppet { audit: Err("one seat too many".to_owned()), ..Puppet::default() };
+        let wrong = StubReplica { audit: Err("one seat too many".to_owned()), ..StubReplica::default() };
         let good = Look { replicas: stage.replicas(&[1, 2]), ..stage.tick(1) };
         let mut checker = Audits::default();
         checker.observe(&good).expect("they come out");

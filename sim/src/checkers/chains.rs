@@ -117,7 +117,7 @@ impl Checker for Chains {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{Puppet, Stage};
+    use super::super::stage::{StubReplica, Stage};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::Event;
@@ -172,7 +172,7 @@ mod tests {
         let mut events: Vec<_> = look.played.iter().flat_map(|played| played.events().cloned()).collect();
         events[1].at.0 += 1;
         let puppet =
-            |events| -> Rc<dyn super::super::replica::Replica> { Rc::new(Puppet { events, ..Puppet::default() }) };
+            |events| -> Rc<dyn super::super::replica::Replica> { Rc::new(StubReplica { events, ..StubReplica::default() }) };
         look.replicas.insert((2, stage.group()), puppet(events.clone()));
         Chains::default().observe(&look).expect_err("event 2 is of another time");
         events.truncate(1);

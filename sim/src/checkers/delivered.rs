@@ -10,14 +10,14 @@ use crate::player::Told;
 use crate::post::{Arrival, SINK, lanes_of};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
-use vestibule_engine::{EventRecord, GroupId, Lane, Outcome, ParcelId, Sequence, ShardCommand};
+use vestibule_engine::{EventRecord, GroupId, Lane, Outcome, OutboxMessageId, Sequence, ShardCommand};
 
 /// See the module's documentation.
 #[derive(Default, Clone)]
 pub struct Delivered {
     groups: BTreeMap<GroupId, Group>,
     /// What each id stands for.
-    ids: BTreeMap<String, (GroupId, ParcelId)>,
+    ids: BTreeMap<String, (GroupId, OutboxMessageId)>,
 }
 
 #[derive(Default, Clone)]
@@ -30,7 +30,7 @@ struct Group {
     /// The first event of each gap.
     gaps: BTreeSet<Sequence>,
     /// The first arrival of each parcel in each lane.
-    first: BTreeMap<(Lane, ParcelId), Arrival>,
+    first: BTreeMap<(Lane, OutboxMessageId), Arrival>,
     /// The latest event that has arrived in each lane.
     latest: BTreeMap<Lane, Sequence>,
 }
@@ -54,20 +54,20 @@ impl Group {
     }
 
     fn take(&mut self, arrival: &Arrival) -> Result<(), String> {
-        let Arrival { lane, id, parcel, .. } = arrival;
-        let (sequence, receiver) = (parcel.record.sequence, lane.receiver);
-        if let Some(first) = self.first.get(&(*lane, parcel.id())) {
-            let is_same = match parcel.part {
-                0 => first.parcel == *parcel,
-                _ => first.parcel.record.event.kind() == parcel.record.event.kind(),
+        let Arrival { lane, id, parcel: message, .. } = arrival;
+        let (sequence, receiver) = (message.record.sequence, lane.receiver);
+        if let Some(first) = self.first.get(&(*lane, message.id())) {
+            let is_same = match message.part {
+                0 => first.parcel == *message,
+                _ => first.parcel.record.event.kind() == message.record.event.kind(),
             };
             if first.id != *id || !is_same {
                 return Err(format!("a repeat is not the same: receiver {receiver} got {first:?}, then {arrival:?}"));
             }
             return Ok(());
         }
-        self.first.insert((*lane, parcel.id()), arrival.clone());
-        if parcel.part == 0
+        self.first.insert((*lane, message.id()), arrival.clone());
+        if message.part == 0
             && let Some(latest) = self.latest.insert(*lane, sequence).filter(|latest| *latest > sequence)
         {
             return Err(format!("event {sequence} was overtaken on its way to receiver {receiver} by event {latest}"));
@@ -76,14 +76,14 @@ impl Group {
     }
 
     fn finish(&self) -> Result<(), String> {
-        for Arrival { lane, parcel, .. } in self.first.values() {
-            let record = &parcel.record;
-            let is_real = match parcel.part {
+        for Arrival { lane, parcel: message, .. } in self.first.values() {
+            let record = &message.record;
+            let is_real = match message.part {
                 0 => self.log.get(&record.sequence) == Some(record),
                 _ => self.gaps.contains(&record.sequence),
             };
             if !is_real || !lanes_of(record).any(|wanted| wanted == *lane) {
-                return Err(format!("the log has nothing like this for receiver {}: {parcel:?}", lane.receiver));
+                return Err(format!("the log has nothing like this for receiver {}: {message:?}", lane.receiver));
             }
         }
         let is_owed = |sequence| self.acknowledged.is_some() && !self.missed.iter().any(|it| it.contains(&sequence));
@@ -127,7 +127,7 @@ impl Checker for Delivered {
 mod tests {
     use super::super::stage::Stage;
     use super::*;
-    use vestibule_engine::{LEVEL_MAX, LeaseSink, Parcel, RaiseLevel};
+    use vestibule_engine::{LEVEL_MAX, LeaseSink, OutboxMessage, RaiseLevel};
 
     /// Judges a sink whose receivers get all that they want, in order, but for this change.
     fn judge(change: impl Fn(&mut Vec<Arrival>)) -> Result<(), String> {
@@ -139,13 +139,13 @@ mod tests {
         ];
         let mut arrivals = Vec::new();
         for record in looks.iter().flat_map(|look| &look.played).flat_map(|played| played.events()) {
-            let (group, id, parcel) =
-                (stage.group(), record.sequence.to_string(), Parcel { record: record.clone(), part: 0 });
+            let (group, id, message) =
+                (stage.group(), record.sequence.to_string(), OutboxMessage { record: record.clone(), part: 0 });
             arrivals.extend(lanes_of(record).map(|lane| Arrival {
                 group,
                 lane,
                 id: id.clone(),
-                parcel: parcel.clone(),
+                parcel: message.clone(),
             }));
         }
         arrivals.sort_by_key(|arrival| arrival.lane);

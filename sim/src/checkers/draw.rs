@@ -8,7 +8,7 @@
 use super::{Checker, Look};
 use crate::history::Ask;
 use crate::player::Played;
-use crate::visits::{Deed, Event as Step, Said};
+use crate::visits::{HttpAction, Event as Step, Said};
 use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{
@@ -188,19 +188,19 @@ fn known(lines: &mut BTreeMap<ShowtimeId, Line>, showtime: ShowtimeId) -> Result
 /// Checks what a gateway showed of a draw. No gateway may show a draw before the log has it.
 fn check_visit(
     lines: &mut BTreeMap<ShowtimeId, Line>,
-    deed: &Deed,
+    action: &HttpAction,
     user: Option<UserId>,
     said: &Said,
 ) -> Result<(), String> {
-    match (deed, said) {
-        (Deed::SeeDraw(showtime), Said::Draw(commitment, entrants, shown)) => {
+    match (action, said) {
+        (HttpAction::SeeDraw(showtime), Said::Draw(commitment, entrants, shown)) => {
             let line = known(lines, *showtime)?;
             if *commitment != line.commitment || shown.is_some() && shown.as_deref() != line.bundle.as_ref() {
                 return Err(format!("the draw of {showtime} is shown as {shown:?}, and is {:?}", line.bundle));
             }
             entrants.map_or(Ok(()), |entrants| line.told(entrants))
         }
-        (Deed::SeeReceipt(ticket), Said::Receipt(proof, place)) => {
+        (HttpAction::SeeReceipt(ticket), Said::Receipt(proof, place)) => {
             let line = known(lines, ticket.showtime)?;
             let owner = ticket.number.0.checked_sub(1).and_then(|index| line.joined.get(usize::try_from(index).ok()?));
             let owner = owner.ok_or_else(|| format!("nobody has ticket {}", ticket.number))?;
@@ -309,7 +309,7 @@ impl Checker for Draw {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{Puppet, Stage, joined, visited};
+    use super::super::stage::{StubReplica, Stage, joined, visited};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{
@@ -435,7 +435,7 @@ mod tests {
         wrong.place += 1;
         check_receipt(line, 5, &wrong).expect_err("another place");
         last.replicas
-            .insert((1, stage.group()), Rc::new(Puppet { answer: Some(ShardAnswer::Draw(None)), ..Puppet::default() }));
+            .insert((1, stage.group()), Rc::new(StubReplica { answer: Some(ShardAnswer::Draw(None)), ..StubReplica::default() }));
         checker.finish(&last).expect_err("the draw is not published there");
     }
     #[test]
@@ -448,14 +448,14 @@ mod tests {
             unreachable!("it was drawn")
         };
         let bundle = draw.bundle.expect("the line is open");
-        let shown = |user, deed, said| {
-            Draw::default().observe(&joined([look.clone(), visited(&[(Some(UserId(user)), deed, said)])]))
+        let shown = |user, action, said| {
+            Draw::default().observe(&joined([look.clone(), visited(&[(Some(UserId(user)), action, said)])]))
         };
         let draw = |bundle: &DrawBundle| {
             let entrants = Entrants { count: bundle.entrants, merkle_root: bundle.merkle_root };
             shown(
                 5,
-                Deed::SeeDraw(showtime),
+                HttpAction::SeeDraw(showtime),
                 Said::Draw(bundle.commitment, Some(entrants), Some(Box::new(bundle.clone()))),
             )
         };
@@ -463,10 +463,10 @@ mod tests {
         draw(&DrawBundle { rounds: 9, ..(*bundle).clone() }).expect_err("fewer rounds");
         draw(&DrawBundle { commitment: [9; 32], ..(*bundle).clone() }).expect_err("another commitment");
         let receipt_of = |user, receipt: &Receipt| {
-            let deed = Deed::SeeReceipt(TicketId { showtime, number: TicketNumber(5) });
+            let action = HttpAction::SeeReceipt(TicketId { showtime, number: TicketNumber(5) });
             let Receipt { number, subject_hash, leaf, proof, merkle_root, place } = receipt.clone();
             let proof = Inclusion { number, subject_hash, leaf, proof, merkle_root };
-            shown(user, deed, Said::Receipt(Box::new(proof), Some(place)))
+            shown(user, action, Said::Receipt(Box::new(proof), Some(place)))
         };
         receipt_of(5, &receipt).expect("as it was");
         receipt_of(6, &receipt).expect_err("to another buyer");

@@ -300,7 +300,7 @@ impl Checker for Durability {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{Puppet, Stage, joined};
+    use super::super::stage::{StubReplica, Stage, joined};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{
@@ -311,7 +311,7 @@ mod tests {
 
     fn ends_with(stage: &Stage, checker: &mut Durability, answer: ShardAnswer) -> Result<(), String> {
         let puppet: Rc<dyn super::super::replica::Replica> =
-            Rc::new(Puppet { answer: Some(answer), ..Puppet::default() });
+            Rc::new(StubReplica { answer: Some(answer), ..StubReplica::default() });
         checker.finish(&Look { replicas: [((1, stage.group()), puppet)].into(), ..Look::default() })
     }
 
@@ -409,7 +409,7 @@ mod tests {
         let id = OrganisationId(1);
         checker.directory.push((id.to_string(), DirectoryQuery::Organisation(id)));
         let mut end = |knows| {
-            let puppet: Rc<dyn super::super::replica::Replica> = Rc::new(Puppet { knows, ..Puppet::default() });
+            let puppet: Rc<dyn super::super::replica::Replica> = Rc::new(StubReplica { knows, ..StubReplica::default() });
             checker.finish(&Look { replicas: [((1, GroupId::DIRECTORY), puppet)].into(), ..Look::default() })
         };
         end(true).expect("it is known");

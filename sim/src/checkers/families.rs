@@ -35,16 +35,16 @@ struct Sale {
 }
 
 impl Sale {
-    fn are_kin(&self, one: UserId, other: UserId) -> bool {
+    fn are_same_person(&self, one: UserId, other: UserId) -> bool {
         self.heirs.get(&one).unwrap_or(&one) == self.heirs.get(&other).unwrap_or(&other)
     }
 
     fn places(&self, user: UserId) -> Vec<u64> {
-        self.live.iter().copied().filter(|number| self.are_kin(self.owners[number], user)).collect()
+        self.live.iter().copied().filter(|number| self.are_same_person(self.owners[number], user)).collect()
     }
 
     fn has_passed(&self, user: UserId) -> bool {
-        self.codes.values().any(|other| self.are_kin(*other, user))
+        self.codes.values().any(|other| self.are_same_person(*other, user))
     }
 
     fn event(&mut self, event: &Event, limit: u32) -> Result<(), String> {
@@ -68,7 +68,7 @@ impl Sale {
             Event::SeatsHeld { hold, user, places, .. } => {
                 self.holds.insert(*hold, (*user, places.seats.len()));
                 let taken: usize =
-                    self.holds.values().filter(|held| self.are_kin(held.0, *user)).map(|held| held.1).sum();
+                    self.holds.values().filter(|held| self.are_same_person(held.0, *user)).map(|held| held.1).sum();
                 if taken > limit as usize {
                     return Err(format!("{user} has {taken} seats under all ids, where {limit} are allowed"));
                 }

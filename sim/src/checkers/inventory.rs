@@ -39,7 +39,7 @@ impl Seat {
 struct Area {
     capacity: u32,
     /// Places beyond the capacity.
-    kept_back: u32,
+    blocked: u32,
     held: u32,
     sold: u32,
 }
@@ -330,7 +330,7 @@ impl Inventory {
                 let area = self.venues.get_mut(&showtime).and_then(|venue| venue.areas.get_mut(usize::from(area.0)));
                 let area = area.filter(|area| area.held + area.sold + size.kept_back <= size.capacity);
                 let area = area.ok_or_else(|| format!("an area cannot have become {size:?}"))?;
-                (area.capacity, area.kept_back) = (size.capacity - size.kept_back, size.kept_back);
+                (area.capacity, area.blocked) = (size.capacity - size.kept_back, size.kept_back);
             }
             Event::SeatsBlocked { seats, .. } => {
                 let places = Places { seats: seats.clone().into(), areas: Vec::new() };
@@ -419,7 +419,7 @@ impl Checker for Inventory {
                 };
                 let told = counts(|count| count.available + count.held + count.sold + count.blocked);
                 let capacity = venue.seats.len() as u32
-                    + venue.areas.iter().map(|area| area.capacity + area.kept_back).sum::<u32>();
+                    + venue.areas.iter().map(|area| area.capacity + area.blocked).sum::<u32>();
                 let sold = states.iter().filter(|&&state| state == 2).count() as u32
                     + venue.areas.iter().map(|area| area.sold).sum::<u32>();
                 if told != capacity || counts(|count| count.sold) != sold {
@@ -435,7 +435,7 @@ impl Checker for Inventory {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{Puppet, Stage, joined};
+    use super::super::stage::{StubReplica, Stage, joined};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{CancelOrder, RefundOrder, ReleaseHold};
@@ -548,7 +548,7 @@ mod tests {
         // The replica goes on, and the checker does not see it.
         stage.hold(ANN, &[SeatId(9)]);
         checker.finish(&last).expect_err("seat 9 is held there");
-        last.replicas.insert((2, stage.group()), Rc::new(Puppet::default()));
+        last.replicas.insert((2, stage.group()), Rc::new(StubReplica::default()));
         checker.finish(&last).expect_err("it knows nothing");
     }
 }

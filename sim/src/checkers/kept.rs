@@ -3,7 +3,7 @@
 
 use super::{Checker, Look, taken_back};
 use crate::history::Ask;
-use crate::visits::{Deed, Event, HoldSeen, OrderSeen, Said};
+use crate::visits::{HttpAction, Event, HoldSeen, OrderSeen, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_client::{OrderState as Seen, PaymentStatus};
 use vestibule_engine::{
@@ -30,7 +30,7 @@ pub struct Kept {
 }
 
 impl Kept {
-    fn note(&mut self, deed: &Deed, user: Option<UserId>, said: &Said) -> Result<(), String> {
+    fn note(&mut self, action: &HttpAction, user: Option<UserId>, said: &Said) -> Result<(), String> {
         match said {
             Said::Hold(hold) => {
                 let (known, owner) = self.holds.entry(hold.hold).or_insert_with(|| (hold.clone(), user));
@@ -40,12 +40,12 @@ impl Kept {
                 }
             }
             Said::Done => {
-                if let Deed::Release(hold) = deed {
+                if let HttpAction::Release(hold) = action {
                     self.released.insert(*hold);
                 }
             }
             Said::Order(order) | Said::Payment(_, _, order) | Said::Page(_, _, order) => {
-                let is_own = !matches!(deed, Deed::Refund(_));
+                let is_own = !matches!(action, HttpAction::Refund(_));
                 let (known, owner) = self.orders.entry(order.order).or_insert_with(|| (order.clone(), user));
                 if (known.hold, known.showtime, known.total) != (order.hold, order.showtime, order.total)
                     || is_own && *owner != user
@@ -178,7 +178,7 @@ mod tests {
         HoldSeen { hold, showtime, seats: vec![SeatId(4)], total: 2_500, expires_at: Timestamp(9) }
     }
 
-    fn check(stage: &Stage, looks: Vec<Look>, visits: &[(Option<UserId>, Deed, Said)]) -> Result<(), String> {
+    fn check(stage: &Stage, looks: Vec<Look>, visits: &[(Option<UserId>, HttpAction, Said)]) -> Result<(), String> {
         let mut checker = Kept::default();
         checker.observe(&joined(looks.into_iter().chain([visited(visits)])))?;
         checker.finish(&Look { replicas: stage.replicas(&[1, 2, 3]), ..Look::default() })
@@ -189,8 +189,8 @@ mod tests {
         let mut stage = Stage::without_line();
         let mut looks = vec![stage.open(), stage.hold(ANN, &[SeatId(4)])];
         let hold = seen(&stage, 1);
-        let deed = Deed::Hold(stage.showtime(), String::new());
-        let told = |user, hold: &HoldSeen| (Some(user), deed.clone(), Said::Hold(hold.clone()));
+        let action = HttpAction::Hold(stage.showtime(), String::new());
+        let told = |user, hold: &HoldSeen| (Some(user), action.clone(), Said::Hold(hold.clone()));
         let mine = told(ANN, &hold);
         check(&stage, looks.clone(), std::slice::from_ref(&mine)).expect("as it is");
         check(&stage, looks.clone(), &[told(BOB, &hold)]).expect_err("another's");
@@ -198,7 +198,7 @@ mod tests {
         let more = HoldSeen { seats: vec![SeatId(4), SeatId(5)], ..hold.clone() };
         check(&stage, looks.clone(), &[told(ANN, &more)]).expect_err("it has one seat only");
         check(&stage, looks.clone(), &[mine.clone(), told(ANN, &more)]).expect_err("it changed");
-        let released = (Some(ANN), Deed::Release(hold.hold), Said::Done);
+        let released = (Some(ANN), HttpAction::Release(hold.hold), Said::Done);
         check(&stage, looks.clone(), &[mine.clone(), released.clone()]).expect_err("it was not released");
         looks.push(stage.run(ShardCommand::ReleaseHold(ReleaseHold { hold: hold.hold, user: ANN })));
         check(&stage, looks.clone(), &[mine.clone(), released]).expect("now it is");
@@ -215,8 +215,8 @@ mod tests {
         let (showtime, seats) = (stage.showtime(), vec![SeatId(4)]);
         let paid = OrderSeen { order, hold, showtime, state: Seen::Completed, seats, total: 2_500 };
         let told = |payment, status, order: &OrderSeen| {
-            let deed = Deed::Pay(order.order, "tok_ok".to_owned());
-            (Some(ANN), deed, Said::Payment(PaymentId(payment), status, order.clone()))
+            let action = HttpAction::Pay(order.order, "tok_ok".to_owned());
+            (Some(ANN), action, Said::Payment(PaymentId(payment), status, order.clone()))
         };
         let ok = told(44, PaymentStatus::Succeeded, &paid);
         check(&stage, looks.clone(), std::slice::from_ref(&ok)).expect("as it is");
@@ -225,7 +225,7 @@ mod tests {
         let other = OrderSeen { order: OrderId::new(stage.group(), 2), ..paid.clone() };
         check(&stage, looks.clone(), &[told(44, PaymentStatus::Succeeded, &other)]).expect_err("it is not there");
         let canceled = OrderSeen { state: Seen::Canceled, ..paid };
-        let cancel = (Some(ANN), Deed::Cancel(order), Said::Order(canceled));
+        let cancel = (Some(ANN), HttpAction::Cancel(order), Said::Order(canceled));
         check(&stage, looks.clone(), &[cancel]).expect("a late payment may have completed it");
         let refund = RefundOrder { order, seats: None, reason: "ill".to_owned() };
         let refunded = stage.run(ShardCommand::RefundOrder(refund));

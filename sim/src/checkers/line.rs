@@ -528,7 +528,7 @@ impl Checker for Lines {
 
 #[cfg(test)]
 pub(super) mod tests {
-    use super::super::stage::{Puppet, Stage, joined};
+    use super::super::stage::{StubReplica, Stage, joined};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{Admission, ClaimAdmission, JoinQueue, LEVEL_MAX, LeaveQueue, Millis, RaiseLevel};
@@ -610,12 +610,12 @@ pub(super) mod tests {
         let showtime = stage.showtime();
         stage.run(ShardCommand::JoinQueue(JoinQueue { showtime, user: UserId(99) }));
         checker.finish(&last).expect_err("one more has joined there");
-        last.replicas.insert((1, stage.group()), Rc::new(Puppet::default()));
+        last.replicas.insert((1, stage.group()), Rc::new(StubReplica::default()));
         checker.finish(&last).expect_err("it knows nothing");
     }
 
     /// An evening by the newest rules, or by those before, which the checker is to take for the newest.
-    pub(super) fn evening(is_new: bool, admission: Admission, script: impl Fn(&mut Stage) -> Vec<Look>) -> Look {
+    pub(super) fn run_sale(is_new: bool, admission: Admission, script: impl Fn(&mut Stage) -> Vec<Look>) -> Look {
         let sale = Sale { admission, seats_per_hold_max: 12, seats_per_buyer_max: 200, ..Sale::default() };
         let mut stage = Stage::new(sale);
         let raise = |to| ShardCommand::RaiseLevel(RaiseLevel { to, history: 1 });
@@ -641,9 +641,9 @@ pub(super) mod tests {
     fn who_misses_the_call_and_loses_the_place_is_noticed() {
         let (claim_ttl, session_ttl) = (Millis(5_000), Millis(600_000));
         let admission = Admission { rate_per_minute: 6_000, active_max: 1, claim_ttl, session_ttl };
-        let look = evening(true, admission, missed_call);
+        let look = run_sale(true, admission, missed_call);
         Lines::default().observe(&look).expect("as it was");
-        let lost = Lines::default().observe(&evening(false, admission, missed_call)).expect_err("another ticket");
+        let lost = Lines::default().observe(&run_sale(false, admission, missed_call)).expect_err("another ticket");
         assert!(lost.contains("lost the place"), "{lost}");
 
         let mut overtaken = look;

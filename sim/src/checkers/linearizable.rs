@@ -177,7 +177,7 @@ pub struct Linearizable {
 
 /// Everything that may have happened to a seat.
 #[derive(Default)]
-struct Doings {
+struct SeatHistory {
     operations: Vec<Operation>,
     /// When strangers may have begun to take it, in order.
     strangers: Vec<usize>,
@@ -203,7 +203,7 @@ impl Linearizable {
     }
 
     /// The operations on a seat as text, in the order in which they were called.
-    fn tell(&self, doings: &Doings) -> String {
+    fn tell(&self, doings: &SeatHistory) -> String {
         let at = |happening: usize| match self.times.get(happening) {
             Some(at) => format!("{:.3}s", at.as_secs_f64()),
             None => "?".to_owned(),
@@ -331,9 +331,9 @@ impl Linearizable {
     }
 
     /// What happened to each seat that clients were told of.
-    fn doings(&self) -> BTreeMap<(ShowtimeId, SeatId), Doings> {
+    fn doings(&self) -> BTreeMap<(ShowtimeId, SeatId), SeatHistory> {
         let (holds, orders) = self.holds();
-        let mut all: BTreeMap<(ShowtimeId, SeatId), Doings> = BTreeMap::new();
+        let mut all: BTreeMap<(ShowtimeId, SeatId), SeatHistory> = BTreeMap::new();
         let mut put = |showtime: ShowtimeId, seats: &mut dyn Iterator<Item = SeatId>, operation: Operation| {
             seats.for_each(|seat| all.entry((showtime, seat)).or_default().operations.push(operation));
         };

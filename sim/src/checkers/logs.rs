@@ -103,7 +103,7 @@ impl Checker for Logs {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::Puppet;
+    use super::super::stage::StubReplica;
     use super::super::{AppliedEntry, NodeLook};
     use super::*;
     use std::rc::Rc;
@@ -133,7 +133,7 @@ mod tests {
             matched: std::collections::BTreeMap::new(),
         };
         let now = NodeLook { life: 1, groups: [(GROUP, view)].into(), last, ..NodeLook::default() };
-        let puppet: Rc<dyn super::super::replica::Replica> = Rc::new(Puppet { log, ..Puppet::default() });
+        let puppet: Rc<dyn super::super::replica::Replica> = Rc::new(StubReplica { log, ..StubReplica::default() });
         Look { nodes: [(node, now)].into(), replicas: [((node, GROUP), puppet)].into(), ..Look::default() }
     }
 

@@ -253,7 +253,7 @@ impl Checker for MoneyAtRest {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{Puppet, Stage, joined};
+    use super::super::stage::{StubReplica, Stage, joined};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{AreaId, PaymentOutcome, RecordRefund, RefundOrder, SeatId, UserId};
@@ -369,7 +369,7 @@ mod tests {
         checker.observe(&look).expect("it is still due");
         let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
         checker.finish(&last).expect_err("the replica has given it back");
-        let lost = Puppet { answer: Some(ShardAnswer::Order(None)), ..Puppet::default() };
+        let lost = StubReplica { answer: Some(ShardAnswer::Order(None)), ..StubReplica::default() };
         last.replicas.insert((1, stage.group()), Rc::new(lost));
         checker.finish(&last).expect_err("the order is lost");
     }

@@ -4,7 +4,7 @@
 
 use super::{Checker, Look};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};
-use crate::visits::{Deed, Event, Said};
+use crate::visits::{HttpAction, Event, Said};
 use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_engine::{Event as Fact, UserId};
@@ -14,7 +14,7 @@ struct Asked {
     /// When the first of them began.
     since: Duration,
     /// Each different request, with its first final answer.
-    all: Vec<(Deed, Said)>,
+    all: Vec<(HttpAction, Said)>,
 }
 
 /// See the module's documentation.
@@ -35,12 +35,12 @@ fn is_done(said: &Said) -> bool {
 }
 
 /// Whether this answer is final.
-fn is_final(deed: &Deed, said: &Said) -> bool {
+fn is_final(action: &HttpAction, said: &Said) -> bool {
     match said {
         // An expired token says nothing about the request.
         Said::Refused(status, _) => {
             // A payment may be refused because of the order's state, while an earlier attempt at it is still under way.
-            *status != 401 && !matches!(deed, Deed::Pay(..))
+            *status != 401 && !matches!(action, HttpAction::Pay(..))
         }
         said => is_done(said),
     }
@@ -51,7 +51,7 @@ impl OneAnswer {
         &mut self,
         user: UserId,
         key: &str,
-        deed: &Deed,
+        action: &HttpAction,
         said: &Said,
         (begun, at): (Duration, Duration),
     ) -> Result<(), String> {
@@ -61,10 +61,10 @@ impl OneAnswer {
         if self.age_max.is_some_and(|age_max| at + LOG_TIME_AHEAD_MAX + self.lag_max > *since + age_max) {
             return Ok(());
         }
-        let known = all.iter().find(|(known, _)| known == deed);
+        let known = all.iter().find(|(known, _)| known == action);
         if let Some((_, first)) = known {
             let is_denied = matches!(said, Said::Refused(status, _) if *status != 401) && is_done(first);
-            if (is_final(deed, said) || is_denied) && first != said {
+            if (is_final(action, said) || is_denied) && first != said {
                 return Err(format!("the same under {key} was answered with {first:?}, then {said:?}"));
             }
             return Ok(());
@@ -72,10 +72,10 @@ impl OneAnswer {
         if is_done(said)
             && let Some((other, first)) = all.iter().find(|(_, first)| is_done(first))
         {
-            return Err(format!("under {key} {other:?} was done ({first:?}), then {deed:?} ({said:?})"));
+            return Err(format!("under {key} {other:?} was done ({first:?}), then {action:?} ({said:?})"));
         }
-        if is_final(deed, said) {
-            all.push((deed.clone(), said.clone()));
+        if is_final(action, said) {
+            all.push((action.clone(), said.clone()));
         }
         Ok(())
     }
@@ -129,8 +129,8 @@ mod tests {
         let mut look = Look::default();
         for (number, (user, key, wish, said)) in asked.iter().enumerate() {
             let (user, key) = (Some(UserId(*user)), Some((*key).to_owned()));
-            let deed = Deed::Hold(SHOWTIME, (*wish).to_owned());
-            look.visits.extend(visit_of(Visit { number, user, key, deed, ..blank_visit() }, said.clone()));
+            let action = HttpAction::Hold(SHOWTIME, (*wish).to_owned());
+            look.visits.extend(visit_of(Visit { number, user, key, deed: action, ..blank_visit() }, said.clone()));
         }
         OneAnswer::default().observe(&look)
     }
@@ -156,9 +156,9 @@ mod tests {
             lag_max: Duration::from_mins(1),
             ..OneAnswer::default()
         };
-        let deed = Deed::Hold(SHOWTIME, String::new());
-        checker.note(UserId(1), "k", &deed, &held(1), (since, since)).expect("it is the first");
-        checker.note(UserId(1), "k", &deed, &held(2), (at, at)).is_ok()
+        let action = HttpAction::Hold(SHOWTIME, String::new());
+        checker.note(UserId(1), "k", &action, &held(1), (since, since)).expect("it is the first");
+        checker.note(UserId(1), "k", &action, &held(2), (at, at)).is_ok()
     }
 
     #[test]

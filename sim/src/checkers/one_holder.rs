@@ -6,7 +6,7 @@
 
 use super::{Checker, Look, undone};
 use crate::history::{Ask, Happening};
-use crate::visits::{Deed, Event, HoldSeen, Said};
+use crate::visits::{HttpAction, Event, HoldSeen, Said};
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use vestibule_client::OrderState;
@@ -42,16 +42,16 @@ pub struct OneHolder {
 }
 
 impl OneHolder {
-    fn begin(&mut self, deed: &Deed, user: Option<UserId>, at: Duration) {
-        match deed {
-            Deed::Release(hold) | Deed::Order(hold) => self.open(hold, at),
-            Deed::Leave(_) => {
+    fn begin(&mut self, action: &HttpAction, user: Option<UserId>, at: Duration) {
+        match action {
+            HttpAction::Release(hold) | HttpAction::Order(hold) => self.open(hold, at),
+            HttpAction::Leave(_) => {
                 let theirs = self.claims.values_mut().filter(|claim| claim.user == user);
                 theirs.for_each(|claim| {
                     claim.open_from.get_or_insert(at);
                 });
             }
-            Deed::Refund(order) => {
+            HttpAction::Refund(order) => {
                 if let Some(claim) = self.holds.get(order).and_then(|hold| self.claims.get_mut(hold)) {
                     claim.refunded_from.get_or_insert(at);
                 }
@@ -66,9 +66,9 @@ impl OneHolder {
         }
     }
 
-    fn end(&mut self, deed: &Deed, user: Option<UserId>, called: Duration, said: &Said, at: Duration) {
-        match (deed, said) {
-            (Deed::Hold(..), Said::Hold(hold)) => {
+    fn end(&mut self, action: &HttpAction, user: Option<UserId>, called: Duration, said: &Said, at: Duration) {
+        match (action, said) {
+            (HttpAction::Hold(..), Said::Hold(hold)) => {
                 let (hold, id) = (hold.clone(), hold.hold);
                 let (open_from, sold_from, refunded_from) = (None, None, None);
                 let claim = Claim { hold, user, called, heard: at, open_from, sold_from, refunded_from };
@@ -77,7 +77,7 @@ impl OneHolder {
             (_, Said::Order(order) | Said::Payment(_, _, order) | Said::Page(_, _, order)) => {
                 self.holds.insert(order.order, order.hold);
                 if order.state == OrderState::Completed
-                    && !matches!(deed, Deed::Refund(_))
+                    && !matches!(action, HttpAction::Refund(_))
                     && let Some(claim) = self.claims.get_mut(&order.hold)
                 {
                     claim.sold_from.get_or_insert(at);
@@ -173,24 +173,24 @@ mod tests {
     const TTL: u64 = 5_000;
 
     /// The user holds seat 4 since log time `made_at`.
-    fn held(user: u128, number: u64, made_at: u64) -> (Option<UserId>, Deed, Said) {
+    fn held(user: u128, number: u64, made_at: u64) -> (Option<UserId>, HttpAction, Said) {
         let (hold, expires_at) = (HoldId::new(GROUP, number), Timestamp(made_at + TTL));
         let seen = HoldSeen { hold, showtime: SHOWTIME, seats: vec![SeatId(4)], total: 1, expires_at };
-        (Some(UserId(user)), Deed::Hold(SHOWTIME, String::new()), Said::Hold(seen))
+        (Some(UserId(user)), HttpAction::Hold(SHOWTIME, String::new()), Said::Hold(seen))
     }
 
-    fn paid() -> (Option<UserId>, Deed, Said) {
+    fn paid() -> (Option<UserId>, HttpAction, Said) {
         let (hold, state, seats) = (HoldId::new(GROUP, 1), OrderState::Completed, vec![SeatId(4)]);
         let order = OrderSeen { order: ORDER, hold, showtime: SHOWTIME, state, seats, total: 1 };
         let said = Said::Payment(PaymentId(1), PaymentStatus::Succeeded, order);
-        (Some(UserId(1)), Deed::Pay(ORDER, String::new()), said)
+        (Some(UserId(1)), HttpAction::Pay(ORDER, String::new()), said)
     }
 
-    fn asked(deed: Deed) -> (Option<UserId>, Deed, Said) {
-        (Some(UserId(1)), deed, Said::Unknown(String::new()))
+    fn asked(action: HttpAction) -> (Option<UserId>, HttpAction, Said) {
+        (Some(UserId(1)), action, Said::Unknown(String::new()))
     }
 
-    fn check(visits: &[(Option<UserId>, Deed, Said)]) -> Result<(), String> {
+    fn check(visits: &[(Option<UserId>, HttpAction, Said)]) -> Result<(), String> {
         let mut checker = OneHolder::default();
         checker.hold_ttl.insert(SHOWTIME, Millis(TTL));
         checker.observe(&visited(visits))?;
@@ -201,14 +201,14 @@ mod tests {
     fn a_seat_that_is_held_twice_is_noticed() {
         check(&[held(1, 1, 0), held(2, 2, TTL)]).expect("the first had expired");
         check(&[held(1, 1, 0), held(2, 2, TTL - 1)]).expect_err("the first lived");
-        let release = asked(Deed::Release(HoldId::new(GROUP, 1)));
+        let release = asked(HttpAction::Release(HoldId::new(GROUP, 1)));
         check(&[held(1, 1, 0), release.clone(), held(2, 2, 1)]).expect("it may have been released");
         check(&[held(1, 1, 0), held(2, 2, 1), release]).expect_err("it was released too late");
     }
 
     #[test]
     fn a_seat_that_was_sold_is_noticed_when_it_is_held() {
-        let (order, refund) = (asked(Deed::Order(HoldId::new(GROUP, 1))), asked(Deed::Refund(ORDER)));
+        let (order, refund) = (asked(HttpAction::Order(HoldId::new(GROUP, 1))), asked(HttpAction::Refund(ORDER)));
         check(&[held(1, 1, 0), order.clone(), held(2, 2, TTL * 9)]).expect("the order may be over");
         check(&[held(1, 1, 0), order.clone(), paid(), held(2, 2, TTL * 9)]).expect_err("it was sold");
         check(&[held(1, 1, 0), order, paid(), refund, held(2, 2, TTL * 9)]).expect("it may have been given back");

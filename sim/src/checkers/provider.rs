@@ -255,9 +255,9 @@ impl Checker for Provider {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{PRICE, Puppet, Stage, joined, visited};
+    use super::super::stage::{PRICE, StubReplica, Stage, joined, visited};
     use super::*;
-    use crate::visits::{Deed, OrderSeen};
+    use crate::visits::{HttpAction, OrderSeen};
     use std::rc::Rc;
     use std::sync::Arc;
     use vestibule_client::OrderState as Seen;
@@ -281,7 +281,7 @@ mod tests {
         let (showtime, seats, state, total) = (stage.showtime(), vec![SeatId(4)], Seen::Completed, 2_500);
         let seen = OrderSeen { order, hold, showtime, state, seats, total };
         let said = Said::Payment(PaymentId(payment), status, seen);
-        visited(&[(Some(ANN), Deed::Pay(order, "tok_ok".to_owned()), said)])
+        visited(&[(Some(ANN), HttpAction::Pay(order, "tok_ok".to_owned()), said)])
     }
 
     /// The same, with this caller.
@@ -430,7 +430,7 @@ mod tests {
         let looks = [begun, charges(&[charged(&stage, 44)]), by("gateway-1", stage.pay(1, 44, 2_500))];
         let shows = |sum| {
             let sums = [((charged(&stage, 44).order, PRICE.currency), sum)].into();
-            check(&stage, &[&looks[..], &[visited(&[(None, Deed::SeeLedger, Said::Ledger(sums))])]].concat())
+            check(&stage, &[&looks[..], &[visited(&[(None, HttpAction::SeeLedger, Said::Ledger(sums))])]].concat())
         };
         shows(2_500).expect("as it is");
         shows(5_000).expect_err("it is booked twice");
@@ -450,7 +450,7 @@ mod tests {
         let mut show = |change: fn(&mut vestibule_engine::OrderView)| {
             let ShardAnswer::Order(Some(mut order)) = known.clone() else { panic!("it is an order") };
             change(&mut order);
-            let puppet = Puppet { answer: Some(ShardAnswer::Order(Some(order))), ..Puppet::default() };
+            let puppet = StubReplica { answer: Some(ShardAnswer::Order(Some(order))), ..StubReplica::default() };
             last.replicas.insert((1, stage.group()), Rc::new(puppet));
             checker.finish(&last)
         };
@@ -459,7 +459,7 @@ mod tests {
         show(|order| order.refunded.amount = 2_500).expect_err("bought, and given back");
         show(|order| order.refunded.amount = 2_501).expect_err("more than was taken");
         show(|_| {}).expect("as it is");
-        let lost = Puppet { answer: Some(ShardAnswer::Order(None)), ..Puppet::default() };
+        let lost = StubReplica { answer: Some(ShardAnswer::Order(None)), ..StubReplica::default() };
         last.replicas.insert((1, stage.group()), Rc::new(lost));
         checker.finish(&last).expect_err("it is lost");
         let (order, reason) = (OrderId::new(stage.group(), 1), String::new());

@@ -4,7 +4,7 @@ use super::replica::Replica;
 use super::{AppliedEntry, Look};
 use crate::history::{Answer, Ask, Call, Happening};
 use crate::player::Player;
-use crate::visits::{Deed, Event, Said, Visit};
+use crate::visits::{HttpAction, Event, Said, Visit};
 use crate::workload::{layout, prices};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -166,7 +166,7 @@ impl Stage {
 
     /// Replicas on these nodes, in the current state of the stage.
     pub(super) fn replicas(&self, nodes: &[NodeId]) -> BTreeMap<(NodeId, GroupId), Rc<dyn Replica>> {
-        let replica = || -> Rc<dyn Replica> { Rc::new(Faithful(self.shard.clone())) };
+        let replica = || -> Rc<dyn Replica> { Rc::new(CorrectReplica(self.shard.clone())) };
         nodes.iter().map(|&node| ((node, GROUP), replica())).collect()
     }
 }
@@ -185,10 +185,10 @@ pub(super) fn joined(looks: impl IntoIterator<Item = Look>) -> Look {
 }
 
 /// Visits one after the other, each over before the next begins, a millisecond later: user, request and answer.
-pub(super) fn visited(visits: &[(Option<UserId>, Deed, Said)]) -> Look {
+pub(super) fn visited(visits: &[(Option<UserId>, HttpAction, Said)]) -> Look {
     let mut look = Look::default();
-    for (number, (user, deed, said)) in visits.iter().enumerate() {
-        let visit = Visit { number, user: *user, deed: deed.clone(), ..blank_visit() };
+    for (number, (user, action, said)) in visits.iter().enumerate() {
+        let visit = Visit { number, user: *user, deed: action.clone(), ..blank_visit() };
         look.visits.extend(visit_of(visit, said.clone()));
     }
     look
@@ -196,8 +196,8 @@ pub(super) fn visited(visits: &[(Option<UserId>, Deed, Said)]) -> Look {
 
 /// A visit with default values.
 pub(super) fn blank_visit() -> Visit {
-    let (by, deed) = ("visitor-11".to_owned(), Deed::SeeHealth);
-    Visit { number: 0, by, user: None, key: None, through: None, deed, at: Duration::ZERO }
+    let (by, action) = ("visitor-11".to_owned(), HttpAction::SeeHealth);
+    Visit { number: 0, by, user: None, key: None, through: None, deed: action, at: Duration::ZERO }
 }
 
 /// The beginning and the end of a visit; its number gives the times.
@@ -209,9 +209,9 @@ pub(super) fn visit_of(visit: Visit, said: Said) -> [Event; 2] {
 }
 
 /// A correct replica.
-struct Faithful(Rc<RefCell<Shard>>);
+struct CorrectReplica(Rc<RefCell<Shard>>);
 
-impl Replica for Faithful {
+impl Replica for CorrectReplica {
     fn ask(&self, query: &ShardQuery) -> Result<ShardAnswer, String> {
         Ok(self.0.borrow().query(query))
     }
@@ -238,7 +238,7 @@ impl Replica for Faithful {
 }
 
 /// A replica with answers that the test sets.
-pub(super) struct Puppet {
+pub(super) struct StubReplica {
     pub(super) audit: Result<(), String>,
     pub(super) events: Vec<EventRecord>,
     pub(super) log: Vec<(LogPosition, EntryBody)>,
@@ -247,13 +247,13 @@ pub(super) struct Puppet {
     pub(super) knows: bool,
 }
 
-impl Default for Puppet {
+impl Default for StubReplica {
     fn default() -> Self {
         Self { audit: Ok(()), events: Vec::new(), log: Vec::new(), answer: None, knows: false }
     }
 }
 
-impl Replica for Puppet {
+impl Replica for StubReplica {
     fn ask(&self, query: &ShardQuery) -> Result<ShardAnswer, String> {
         self.answer.clone().ok_or_else(|| format!("nobody told the puppet about {query:?}"))
     }

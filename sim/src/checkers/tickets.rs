@@ -7,7 +7,7 @@
 
 use super::{Checker, Look};
 use crate::history::Ask;
-use crate::visits::{Deed, Event, LineSeen, Said, TicketSeen, Visit};
+use crate::visits::{HttpAction, Event, LineSeen, Said, TicketSeen, Visit};
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_client::TicketState;
 use vestibule_engine::{ShardCommand, ShowtimeId, TicketId, UserId};
@@ -121,18 +121,18 @@ impl Checker for Tickets {
         for event in &look.visits {
             let Event::Ended { visit, said, through, .. } = event else { continue };
             let checked = match (&visit.deed, said, visit.user) {
-                (Deed::SeeTicket(asked), Said::Ticket(seen), _) if *asked != seen.ticket => {
+                (HttpAction::SeeTicket(asked), Said::Ticket(seen), _) if *asked != seen.ticket => {
                     Err(format!("{asked} was asked for, and {} came", seen.ticket))
                 }
-                (Deed::Join(_), Said::Ticket(seen), Some(user)) => {
+                (HttpAction::Join(_), Said::Ticket(seen), Some(user)) => {
                     self.ticket(seen, user).and_then(|()| self.use_ticket(seen.ticket, user))
                 }
-                (Deed::SeeTicket(_), Said::Ticket(seen), Some(user)) => self.ticket(seen, user),
-                (Deed::Claim(ticket), Said::Admitted(_), Some(user)) => self.use_ticket(*ticket, user),
-                (Deed::SeeLine(showtime), Said::Line(seen), _) if *showtime == seen.showtime => {
+                (HttpAction::SeeTicket(_), Said::Ticket(seen), Some(user)) => self.ticket(seen, user),
+                (HttpAction::Claim(ticket), Said::Admitted(_), Some(user)) => self.use_ticket(*ticket, user),
+                (HttpAction::SeeLine(showtime), Said::Line(seen), _) if *showtime == seen.showtime => {
                     self.line(visit, *through, seen)
                 }
-                (Deed::SeeLine(showtime), Said::Line(seen), _) => Err(format!("{showtime} was asked for: {seen:?}")),
+                (HttpAction::SeeLine(showtime), Said::Line(seen), _) => Err(format!("{showtime} was asked for: {seen:?}")),
                 _ => Ok(()),
             };
             checked.map_err(|what| format!("visit @{}: {what}", visit.number))?;
@@ -149,10 +149,10 @@ mod tests {
 
     const SHOWTIME: ShowtimeId = ShowtimeId::new(GroupId(1), 1);
 
-    fn seen(user: u128, number: u64, place: Option<u64>) -> (Option<UserId>, Deed, Said) {
+    fn seen(user: u128, number: u64, place: Option<u64>) -> (Option<UserId>, HttpAction, Said) {
         let ticket = TicketId { showtime: SHOWTIME, number: TicketNumber(number) };
         let said = Said::Ticket(TicketSeen { ticket, number, state: TicketState::Waiting, place });
-        (Some(UserId(user)), Deed::SeeTicket(ticket), said)
+        (Some(UserId(user)), HttpAction::SeeTicket(ticket), said)
     }
 
     #[test]
@@ -162,12 +162,12 @@ mod tests {
         check(&[seen(1, 1, Some(4)), seen(1, 1, Some(3))]).expect_err("the place changed");
         check(&[seen(1, 1, None), seen(2, 1, None)]).expect_err("another's ticket");
         check(&[seen(1, 1, Some(4)), seen(2, 2, Some(4))]).expect_err("another's place");
-        let (user, deed, said) = seen(1, 1, None);
+        let (user, action, said) = seen(1, 1, None);
         let Said::Ticket(mut other) = said else { unreachable!("it is a ticket") };
         other.number = 2;
-        check(&[(user, deed.clone(), Said::Ticket(other.clone()))]).expect_err("another number");
+        check(&[(user, action.clone(), Said::Ticket(other.clone()))]).expect_err("another number");
         (other.number, other.state) = (1, TicketState::Called);
-        check(&[(user, deed, Said::Ticket(other))]).expect_err("called, but to no place");
+        check(&[(user, action, Said::Ticket(other))]).expect_err("called, but to no place");
     }
 
     #[test]
@@ -175,11 +175,11 @@ mod tests {
         let check = |visits: &[_]| Tickets::default().observe(&visited(visits));
         let join = |number| {
             let (user, _, said) = seen(1, number, None);
-            (user, Deed::Join(SHOWTIME), said)
+            (user, HttpAction::Join(SHOWTIME), said)
         };
         let claim = |number| {
             let ticket = TicketId { showtime: SHOWTIME, number: TicketNumber(number) };
-            (Some(UserId(1)), Deed::Claim(ticket), Said::Admitted(Timestamp(9)))
+            (Some(UserId(1)), HttpAction::Claim(ticket), Said::Admitted(Timestamp(9)))
         };
         check(&[join(1), join(1), claim(1), join(3), seen(1, 1, None), claim(3)]).expect("as it may be");
         check(&[join(3), join(1)]).expect_err("the earlier one came back");
@@ -192,8 +192,8 @@ mod tests {
             let mut look = Look::default();
             for (number, &(life, sequence, cursor)) in looks.iter().enumerate() {
                 let line = LineSeen { showtime: SHOWTIME, sequence, cursor, joined: 9, entrants: 0 };
-                let (through, deed) = (Some((1, life)), Deed::SeeLine(SHOWTIME));
-                look.visits.extend(visit_of(Visit { number, through, deed, ..blank_visit() }, Said::Line(line)));
+                let (through, action) = (Some((1, life)), HttpAction::SeeLine(SHOWTIME));
+                look.visits.extend(visit_of(Visit { number, through, deed: action, ..blank_visit() }, Said::Line(line)));
             }
             Tickets::default().observe(&look)
         };

@@ -3,7 +3,7 @@
 //! shown an older state.
 
 use super::{Checker, Look};
-use crate::visits::{Deed, Event, Said, SeatsSeen};
+use crate::visits::{HttpAction, Event, Said, SeatsSeen};
 use std::collections::BTreeMap;
 use vestibule_client::SeatState;
 use vestibule_engine::{Event as Fact, GroupId, SeatId, Sequence, ShowtimeId};
@@ -87,7 +87,7 @@ impl Checker for Views {
         }
         for event in &look.visits {
             let Event::Ended { visit, said: Said::Seats(seen), .. } = event else { continue };
-            if let Deed::SeeSeats(_, Some(since)) = visit.deed
+            if let HttpAction::SeeSeats(_, Some(since)) = visit.deed
                 && seen.sequence < since
             {
                 return Err(format!(
@@ -133,7 +133,7 @@ mod tests {
             let mut checker = Views::default();
             checker.observe(&joined(looks.clone().into_iter().chain([visited(&[(
                 None,
-                Deed::SeeSeats(showtime, since),
+                HttpAction::SeeSeats(showtime, since),
                 said,
             )])])))?;
             checker.finish(&Look::default())

@@ -19,7 +19,7 @@ struct Entry {
 
 impl Entry {
     /// Whether any places that satisfy `other` satisfy this entry too.
-    fn is_modester(&self, other: &Self) -> bool {
+    fn is_satisfied_by_offer_for(&self, other: &Self) -> bool {
         let (one, other) = (&self.wish, &other.wish);
         one.showtime == other.showtime
             && one.category == other.category
@@ -148,7 +148,7 @@ impl Waitlist {
     fn could_have(&self, entry: &Entry, offered: &Entry) -> bool {
         let counter = self.counters.get(&entry.showtime);
         entry.offered.is_none()
-            && entry.is_modester(offered)
+            && entry.is_satisfied_by_offer_for(offered)
             && counter.is_none_or(|counter| counter.may_take(entry.user, entry.wish.quantity))
     }
 
@@ -233,7 +233,7 @@ impl Checker for Waitlist {
 
 #[cfg(test)]
 mod tests {
-    use super::super::stage::{PRICE, Puppet, Stage, joined};
+    use super::super::stage::{PRICE, StubReplica, Stage, joined};
     use super::*;
     use std::rc::Rc;
     use vestibule_engine::{HoldId, LeaveWaitlist, Method, ReleaseHold, SalePatch, SeatId, UpdateSale};
@@ -346,7 +346,7 @@ mod tests {
         checker.observe(&look).expect("as it was");
         let mut last = Look { replicas: stage.replicas(&[1]), ..Look::default() };
         checker.finish(&last).expect("as it was");
-        let puppet = Puppet { answer: Some(ShardAnswer::Waitlist(None)), ..Puppet::default() };
+        let puppet = StubReplica { answer: Some(ShardAnswer::Waitlist(None)), ..StubReplica::default() };
         last.replicas.insert((1, stage.group()), Rc::new(puppet));
         checker.finish(&last).expect_err("the second waits");
     }

@@ -18,10 +18,10 @@ pub(crate) struct Args {
 }
 
 pub(crate) fn main(args: &Args) -> ExitCode {
-    let patience = Duration::from_secs(args.seed_seconds);
+    let timeout = Duration::from_secs(args.seed_seconds);
     let mut bad = 0;
     for seed in args.first..args.first.saturating_add(args.seeds) {
-        match (play_once(seed, patience), play_once(seed, patience)) {
+        match (play_once(seed, timeout), play_once(seed, timeout)) {
             (Ok(one), Ok(other)) if one.trace == other.trace && one.status == other.status => {
                 if one.has_passed {
                     say!("seed {seed}: the same run twice");
@@ -56,11 +56,11 @@ struct Once {
     has_passed: bool,
 }
 
-fn play_once(seed: u64, patience: Duration) -> std::io::Result<Once> {
+fn play_once(seed: u64, timeout: Duration) -> std::io::Result<Once> {
     let file = std::env::temp_dir().join(format!("vestibule-sim-{}-{seed}.trace", std::process::id()));
     let mut command = process::elsewhere(seed)?;
     command.arg("--trace").arg(&file);
-    let output = process::Playing::begin(command)?.wait(patience);
+    let output = process::Playing::begin(command)?.wait(timeout);
     let trace = std::fs::read_to_string(&file);
     // The file may not exist.
     let _ = std::fs::remove_file(&file);

@@ -58,7 +58,7 @@ pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
     } else {
         run.announce();
         let Args { host, with, story, width, verbatim, .. } = args;
-        let teller = Teller {
+        let teller = TraceFormatter {
             hosts: host.clone(),
             with: with.clone(),
             width: *width,
@@ -73,7 +73,7 @@ pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
 
 /// Makes lines of a trace readable.
 #[derive(Clone)]
-struct Teller {
+struct TraceFormatter {
     hosts: Vec<String>,
     with: Option<String>,
     width: usize,
@@ -82,7 +82,7 @@ struct Teller {
     said: BTreeMap<String, (String, u64)>,
 }
 
-impl Teller {
+impl TraceFormatter {
     fn show(&mut self, trace: &Trace, story: Option<&str>) -> Result<(), String> {
         let (Telling { lines, stories }, marks) = (Telling::new(trace.lines()), trace.marks());
         let story = story.map(|id| stories.get(id).ok_or_else(|| format!("no order, hold or ticket is called {id}")));
@@ -155,8 +155,8 @@ mod tests {
     use super::*;
     use std::time::Duration;
 
-    fn teller(host: &str) -> Teller {
-        Teller { hosts: vec![host.to_owned()], with: None, width: 0, is_verbatim: false, said: BTreeMap::new() }
+    fn teller(host: &str) -> TraceFormatter {
+        TraceFormatter { hosts: vec![host.to_owned()], with: None, width: 0, is_verbatim: false, said: BTreeMap::new() }
     }
 
     fn line(host: &str, what: &str) -> Line {

@@ -2,7 +2,7 @@
 
 use super::folder::{Folder, PAGE, SMALLEST};
 use super::process::{self, PAUSE, Playing, now};
-use super::verdict::{Fall, Verdict, simulated_ms};
+use super::verdict::{FailureReport, Verdict, simulated_ms};
 use std::io;
 use std::path::Path;
 use std::process::{Command, ExitCode, Output};
@@ -19,7 +19,7 @@ pub(super) struct Bounds {
     pub(super) deadline: Option<Duration>,
     pub(super) jobs: usize,
     /// How long one run may take.
-    pub(super) patience: Duration,
+    pub(super) timeout: Duration,
     pub(super) shrink_minutes: u64,
 }
 
@@ -57,7 +57,7 @@ pub(super) fn main(path: &Path, first: u64, bounds: &Bounds) -> io::Result<ExitC
         for (job, playing) in std::mem::take(&mut jobs) {
             let shrinking =
                 Duration::from_secs(if matches!(job, Job::Play(_)) { 0 } else { 60 * bounds.shrink_minutes });
-            match (job, playing.poll(bounds.patience + shrinking)) {
+            match (job, playing.poll(bounds.timeout + shrinking)) {
                 (_, Err(still)) => {
                     jobs.push((job, still));
                     continue;
@@ -94,7 +94,7 @@ fn note(folder: &mut Folder, seed: u64, ended: io::Result<Output>) -> io::Result
     }
     let what = text.lines().find_map(|line| line.strip_prefix("FAILED ")).unwrap_or("without a word");
     say!("seed {seed}: FAILED {what}");
-    folder.note_failed(seed, what, Fall::of(&text).map(|fall| fall.way).as_deref(), &text).map(|()| false)
+    folder.note_failed(seed, what, FailureReport::of(&text).map(|fall| fall.signature).as_deref(), &text).map(|()| false)
 }
 
 /// The seed of a failure that lacks a file, and the command that makes it.

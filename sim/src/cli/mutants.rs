@@ -39,7 +39,7 @@ pub(crate) fn main(args: &Args) -> ExitCode {
         eprintln!("{}", vestibule_planted::NO_COPY);
         return ExitCode::FAILURE;
     }
-    let mut baseline = Baseline { patience: Duration::from_secs(args.seed_seconds), verdicts: BTreeMap::new() };
+    let mut baseline = Baseline { timeout: Duration::from_secs(args.seed_seconds), verdicts: BTreeMap::new() };
     let (mut lines, mut uncaught) = (Vec::new(), 0);
     for bug in bugs().iter().filter(|bug| bug.watcher == Watcher::Simulator && bug.name.contains(&args.only)) {
         let Bug { name, what, .. } = bug;
@@ -71,7 +71,7 @@ pub(crate) fn main(args: &Args) -> ExitCode {
 
 /// What seeds come to when nothing is planted.
 struct Baseline {
-    patience: Duration,
+    timeout: Duration,
     verdicts: BTreeMap<u64, bool>,
 }
 
@@ -80,7 +80,7 @@ impl Baseline {
         if let Some(passes) = self.verdicts.get(&seed) {
             return Ok(*passes);
         }
-        let passes = judge(seed, None, self.patience)? == Verdict::Passed;
+        let passes = judge(seed, None, self.timeout)? == Verdict::Passed;
         self.verdicts.insert(seed, passes);
         Ok(passes)
     }
@@ -93,7 +93,7 @@ impl Baseline {
 /// Plays seeds with the bug until one is caught that passes without it.
 fn catch(bug: &str, args: &Args, baseline: &mut Baseline) -> io::Result<Option<Catch>> {
     for seed in args.first..args.first.saturating_add(args.seeds) {
-        let verdict = judge(seed, Some(bug), baseline.patience)?;
+        let verdict = judge(seed, Some(bug), baseline.timeout)?;
         let by = match verdict {
             Verdict::Violation { checker, .. } => checker,
             Verdict::Panic(what) => format!("a panic: {}", what.replace('|', "/")),

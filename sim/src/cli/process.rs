@@ -85,15 +85,15 @@ impl Playing {
     }
 
     /// The output, if the process has ended. After `patience` it is killed, and the result is an error.
-    pub(super) fn poll(mut self, patience: Duration) -> Result<io::Result<Output>, Self> {
-        let is_late = now() - self.since > patience;
+    pub(super) fn poll(mut self, timeout: Duration) -> Result<io::Result<Output>, Self> {
+        let is_late = now() - self.since > timeout;
         match self.child.try_wait() {
             Ok(None) if !is_late => return Err(self),
             Ok(None) => {
                 // Ignore errors: it may have ended at this very moment.
                 let _ = self.child.kill();
                 let _ = self.child.wait();
-                let reason = format!("it took longer than {} s", patience.as_secs());
+                let reason = format!("it took longer than {} s", timeout.as_secs());
                 return Ok(Err(io::Error::new(io::ErrorKind::TimedOut, reason)));
             }
             _ => {}
@@ -110,9 +110,9 @@ impl Playing {
     }
 
     /// Waits for it, but no longer than `patience`.
-    pub(super) fn wait(mut self, patience: Duration) -> io::Result<Output> {
+    pub(super) fn wait(mut self, timeout: Duration) -> io::Result<Output> {
         loop {
-            match self.poll(patience) {
+            match self.poll(timeout) {
                 Ok(output) => return output,
                 Err(still) => self = still,
             }

@@ -6,7 +6,7 @@
 use super::play::{Planting, Program, Run, Which};
 use super::process::{self, Playing, now, quoted, typed};
 use super::shrink_candidates::{Candidate, candidates, cut};
-use super::verdict::Fall;
+use super::verdict::FailureReport;
 use crate::plan::Plan;
 use crate::scenario::{Added, Script};
 use crate::sentence::Span;
@@ -37,7 +37,7 @@ pub(crate) struct Args {
 }
 
 /// How long one run may take.
-const PATIENCE: Duration = Duration::from_secs(300);
+const TIMEOUT: Duration = Duration::from_secs(300);
 
 pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
     args.planting.apply()?;
@@ -63,7 +63,7 @@ struct Shrinking<'a> {
     /// The smallest that fails, and how it does.
     script: Script,
     plan: Plan,
-    fall: Fall,
+    fall: FailureReport,
     /// What has been played.
     played: BTreeSet<String>,
     runs: u64,
@@ -74,9 +74,9 @@ impl<'a> Shrinking<'a> {
     fn begin(args: &'a Args, run: &'a Run, added: Added, folder: &'a Path) -> Result<Self, String> {
         let written = folder.join("written.txt");
         let played =
-            start(&run.script, &folder.join("first.txt"), Some(&written)).and_then(|playing| playing.wait(PATIENCE));
+            start(&run.script, &folder.join("first.txt"), Some(&written)).and_then(|playing| playing.wait(TIMEOUT));
         let text = String::from_utf8_lossy(&played.map_err(|error| error.to_string())?.stdout).into_owned();
-        let fall = Fall::of(&text).ok_or_else(|| match text.lines().find_map(|line| line.strip_prefix("FAILED ")) {
+        let fall = FailureReport::of(&text).ok_or_else(|| match text.lines().find_map(|line| line.strip_prefix("FAILED ")) {
             Some(why) => format!("{} shows no fault that could be made smaller: {why}", run.name),
             None => format!("{} does not fail, so there is nothing to shrink", run.name),
         })?;
@@ -131,8 +131,8 @@ impl<'a> Shrinking<'a> {
             }
             let Candidate { change, script } = &some[index];
             self.played.insert(script.to_string());
-            let fall = one.wait(PATIENCE).ok().and_then(|output| Fall::of(&String::from_utf8_lossy(&output.stdout)));
-            if let Some(fall) = fall.filter(|fall| fall.way == self.fall.way) {
+            let fall = one.wait(TIMEOUT).ok().and_then(|output| FailureReport::of(&String::from_utf8_lossy(&output.stdout)));
+            if let Some(fall) = fall.filter(|fall| fall.signature == self.fall.signature) {
                 self.script = cut(script, &plan, fall.into_sale);
                 (self.plan, self.fall) = (self.script.plan(&self.added).map_err(io::Error::other)?, fall);
                 eprintln!("  {:<44} {change}", self.size());

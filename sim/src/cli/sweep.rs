@@ -146,10 +146,10 @@ struct Totals {
 pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
     args.planting.apply()?;
     let deadline = args.minutes.map(|minutes| now() + Duration::from_secs(60 * minutes));
-    let patience = Duration::from_secs(args.seed_seconds);
+    let timeout = Duration::from_secs(args.seed_seconds);
     if let Some(folder) = &args.into {
         let (seeds, jobs) = (Some(args.seeds).filter(|_| !args.forever), args.jobs.max(1));
-        let bounds = forever::Bounds { seeds, deadline, jobs, patience, shrink_minutes: args.shrink_minutes };
+        let bounds = forever::Bounds { seeds, deadline, jobs, timeout, shrink_minutes: args.shrink_minutes };
         return forever::main(folder, args.first, &bounds).map_err(|error| format!("{}: {error}", folder.display()));
     }
     let run = args.scenario.as_deref().map(|name| program.choose(&Which::scenario(name))).transpose()?;
@@ -178,7 +178,7 @@ pub(super) fn main(args: &Args, program: &Program) -> Result<ExitCode, String> {
         }
         let mut left = Vec::new();
         for (seed, one) in playing {
-            match one.poll(patience) {
+            match one.poll(timeout) {
                 Err(still) => left.push((seed, still)),
                 Ok(Ok(output)) => totals.take(seed, &output),
                 Ok(Err(error)) => totals.fail(seed, error.to_string()),

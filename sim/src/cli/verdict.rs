@@ -42,11 +42,11 @@ impl Verdict {
 
 /// What a run that failed has printed about it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Fall {
+pub(super) struct FailureReport {
     /// The failure in full.
     pub(super) what: String,
     /// The same without what differs from run to run. Two runs with the same `way` fail in the same way.
-    pub(super) way: String,
+    pub(super) signature: String,
     /// How long after the beginning of the sale; nothing if that had not begun.
     pub(super) into_sale: Duration,
 }
@@ -54,7 +54,7 @@ pub(super) struct Fall {
 /// How many words of a checker tell one of its findings from another.
 const WAY_WORDS: usize = 4;
 
-impl Fall {
+impl FailureReport {
     /// `None` if the run passed, was void or could not be played.
     pub(super) fn of(text: &str) -> Option<Self> {
         let what = text.lines().find_map(|line| line.strip_prefix("FAILED "))?.to_owned();
@@ -71,7 +71,7 @@ impl Fall {
         };
         let time = text.lines().find_map(|line| line.strip_prefix("time: ")?.strip_suffix(" into the sale"));
         let into_sale = time.and_then(|time| read_span(time.split_once(", ")?.1).ok()).unwrap_or_default();
-        Some(Self { what, way, into_sale })
+        Some(Self { what, signature: way, into_sale })
     }
 }
 
@@ -88,10 +88,10 @@ fn place(what: &str) -> String {
 }
 
 /// Plays a seed with a bug, or without one. A run that takes longer than `patience` is ended.
-pub(super) fn judge(seed: u64, bug: Option<&str>, patience: Duration) -> io::Result<Verdict> {
+pub(super) fn judge(seed: u64, bug: Option<&str>, timeout: Duration) -> io::Result<Verdict> {
     let mut command = process::elsewhere(seed)?;
     command.args(bug.into_iter().flat_map(|name| ["--plant", name]));
-    match Playing::begin(command)?.wait(patience) {
+    match Playing::begin(command)?.wait(timeout) {
         Ok(output) => Ok(Verdict::of(output.status.success(), &String::from_utf8_lossy(&output.stdout))),
         Err(error) if error.kind() == io::ErrorKind::TimedOut => Ok(Verdict::Killed),
         Err(error) => Err(error),
@@ -104,8 +104,8 @@ mod tests {
 
     #[test]
     fn a_way_to_fail_is_the_same_whatever_the_numbers() {
-        let fall = |what: &str| Fall::of(&format!("FAILED {what}\ntime: 9.5 s, 7.25 s into the sale"));
-        let way = |what: &str| fall(what).map(|fall| fall.way);
+        let fall = |what: &str| FailureReport::of(&format!("FAILED {what}\ntime: 9.5 s, 7.25 s into the sale"));
+        let way = |what: &str| fall(what).map(|fall| fall.signature);
         let stale = "violation: reads: call #7 was read as of 1.4, and had to show 5";
         assert_eq!(way(stale), way("violation: reads: call #912 was read as of 3.80, and had to show 81"));
         assert_ne!(way(stale), way("violation: reads: call #7 read None as of 1.4, where the log gives Some"));

@@ -18,7 +18,7 @@ use std::rc::Rc;
 use std::time::Duration;
 
 /// How long a fault may wait until it can come.
-const PATIENCE: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 /// How often it is tried meanwhile.
 const RETRY: Duration = Duration::from_millis(20);
 
@@ -137,11 +137,11 @@ impl Director {
         if self.tried.replace((first, now)).is_none() {
             self.trace.note("world", format!("WAITS: `{step}` cannot come yet"));
         }
-        if now > first + PATIENCE {
+        if now > first + TIMEOUT {
             return Err(Halt::Stuck(format!(
                 "`{step}` could not come within {}: there was nobody whom it names, no spare machine, or it would \
                  have taken data from a majority",
-                Span(PATIENCE)
+                Span(TIMEOUT)
             )));
         }
         Ok(false)

@@ -18,20 +18,20 @@ const GATEWAY_CLOCK_MS: RangeInclusive<u64> = 2_000..=20_000;
 /// The luck of one fault. It follows from the seed, the kind and the moment alone, and each blank has its own. So a
 /// fault that is written down strikes as it did when it was drawn, whatever else is left out.
 #[derive(Clone, Copy)]
-pub(super) struct Luck {
+pub(super) struct FaultRandomness {
     pub(super) seed: u64,
     pub(super) kind: Kind,
     pub(super) at: Duration,
 }
 
-impl Luck {
+impl FaultRandomness {
     pub(super) fn of(self, what: &str) -> Dice {
         Dice::new(self.seed, &format!("{what} of {} at {:?}", self.kind, self.at))
     }
 }
 
 /// The fault with certain machines and numbers; `None` if there is nobody whom it could strike now.
-pub(super) fn choose(fault: &Sentence, luck: Luck, plant: &Plant) -> Option<Sentence> {
+pub(super) fn choose(fault: &Sentence, luck: FaultRandomness, plant: &Plant) -> Option<Sentence> {
     let (mut fault, kind) = (fault.clone(), luck.kind);
     let dice = &mut luck.of("machines");
     if kind == Kind::AdminTransfer {

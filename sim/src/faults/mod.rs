@@ -38,7 +38,7 @@ use vestibule_raft::types::NodeId;
 /// never be passed.
 const EDGE_MAX: Duration = Duration::from_secs(40);
 /// How long a fault may take to take effect before it is tried again.
-const COMING_PATIENCE: Duration = Duration::from_secs(3);
+const COMING_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// How often a rolling restart checks whether a node has caught up.
 const ROLL_INTERVAL: Duration = Duration::from_millis(50);
@@ -146,7 +146,7 @@ impl Faults {
         let misses_edge = self.misses_edge(plant);
         // First each kind once, then as the weights say.
         let is_wanted = |(kind, tried): &&mut (Kind, Option<Duration>)| {
-            plant.tally.of(*kind) == 0 && tried.is_none_or(|tried| now >= tried + COMING_PATIENCE)
+            plant.tally.of(*kind) == 0 && tried.is_none_or(|tried| now >= tried + COMING_TIMEOUT)
         };
         let first = self.tried.iter_mut().filter(is_wanted).min_by_key(|(_, tried)| *tried);
         let kind = match first {
@@ -219,11 +219,11 @@ impl Faults {
     pub fn end(&mut self, plant: &mut Plant) {
         self.pending.retain(|pending| !matches!(pending.heal, Heal::PutBack(_)));
         self.heal(plant, |_| true);
-        plant.mend_all();
+        plant.heal_all();
     }
 
     /// Ends faults that are due to end, and begins no new ones.
-    pub fn mend(&mut self, plant: &mut Plant) {
+    pub fn heal_due(&mut self, plant: &mut Plant) {
         let now = plant.elapsed();
         self.heal(plant, |due| due <= now);
     }

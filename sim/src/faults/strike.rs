@@ -1,6 +1,6 @@
 //! How each kind of fault begins.
 
-use super::choose::{Luck, choose, pick, stall};
+use super::choose::{FaultRandomness, choose, pick, stall};
 use super::{Faults, Heal, Rolling};
 use crate::dice::Dice;
 use crate::disk::Op;
@@ -29,7 +29,7 @@ impl Faults {
     /// effect. Where it found nothing to damage, it came as a kill.
     pub(crate) fn strike(&mut self, fault: &Sentence, plant: &mut Plant) -> Option<Sentence> {
         let kind = fault.kind()?;
-        let luck = Luck { seed: self.seed, kind, at: plant.elapsed() - *self.begun.get_or_insert(plant.elapsed()) };
+        let luck = FaultRandomness { seed: self.seed, kind, at: plant.elapsed() - *self.begun.get_or_insert(plant.elapsed()) };
         let mut fault = choose(fault, luck, plant)?;
         if matches!(kind, Kind::KillInWrite | Kind::PowerCutInWrite) && fault.who.is_none() && fault.edge.is_none() {
             self.choose_edge(&mut fault, kind, &mut luck.of("edge"), plant)?;

@@ -8,11 +8,11 @@ use std::time::Duration;
 use vestibule_raft::types::NodeId;
 
 /// How long a node may stay unsettled before an operator has it accept its log as it is.
-const DOUBT_PATIENCE: Duration = Duration::from_secs(20);
+const DOUBT_TIMEOUT: Duration = Duration::from_secs(20);
 /// How long a node may take to end after the first error of a device.
-const FAILURE_PATIENCE: Duration = Duration::from_secs(1);
+const FAILURE_TIMEOUT: Duration = Duration::from_secs(1);
 /// Phrases in the reasons for which any node may end.
-const EXCUSES: [&str; 4] = [
+const VALID_EXIT_REASONS: [&str; 4] = [
     // The node cannot read its checkpoints, and must not go on without them.
     "it cannot start: the checkpoints cannot be read, and may be good: \
      the checkpoints cannot be used until they are made anew",
@@ -21,7 +21,7 @@ const EXCUSES: [&str; 4] = [
     "the power is gone",
 ];
 /// Phrases in the reasons for which a node may end that is being added or removed, or does not belong to the cluster.
-pub(super) const FAREWELLS: [&str; 4] =
+pub(super) const MEMBERSHIP_EXIT_REASONS: [&str; 4] =
     ["was removed from the cluster", "is registered with other data", "refuses to register", "is older than it was"];
 
 /// Whether a flipped bit of the manifest may be the reason. The node then uses the older slot, which may lack the
@@ -46,7 +46,7 @@ impl Plant {
         let is_in_doubt = machine.node().is_some_and(|node| node.is_in_doubt());
         let since = is_in_doubt.then(|| machine.unsettled_since.get().unwrap_or(now));
         machine.unsettled_since.set(since);
-        since.is_some_and(|since| now > since + DOUBT_PATIENCE)
+        since.is_some_and(|since| now > since + DOUBT_TIMEOUT)
     }
 
     /// Reports a node that keeps running after an operation of its devices failed. It has to end at the first error.
@@ -58,7 +58,7 @@ impl Plant {
         let now = self.elapsed();
         let since = machine.failed_since.get().unwrap_or(now);
         machine.failed_since.set(Some(since));
-        (now > since + FAILURE_PATIENCE)
+        (now > since + FAILURE_TIMEOUT)
             .then(|| format!("node {} has kept running for {:?} on a failed device", machine.id, now - since))
     }
 
@@ -97,7 +97,7 @@ impl Plant {
         let says = |words: &[&str]| words.iter().any(|words| reason.contains(words));
         if let Some(error) = reason.strip_prefix("it was asked to stop") {
             let was_full = says(&["the disk was full", &no_room_words()]);
-            return error.is_empty() || machine.power.has_failed() || was_full || says(&EXCUSES);
+            return error.is_empty() || machine.power.has_failed() || was_full || says(&VALID_EXIT_REASONS);
         }
         // A received snapshot cannot be installed because the disk has become full since. Raft may neither go on
         // without it nor report it as installed.
@@ -105,6 +105,6 @@ impl Plant {
             && (reason.ends_with(&no_room_words())
                 || reason.contains("the checkpoints cannot be used until they are made anew"));
         let is_here_to_stay = machine.standing.get() == Standing::Member && !self.operator.moves(machine.id);
-        has_no_room || says(&EXCUSES) || !is_here_to_stay && says(&FAREWELLS)
+        has_no_room || says(&VALID_EXIT_REASONS) || !is_here_to_stay && says(&MEMBERSHIP_EXIT_REASONS)
     }
 }

@@ -1,6 +1,6 @@
 //! Which ends of a node's process count as findings.
 
-use super::exit_checks::{FAREWELLS, no_room_words};
+use super::exit_checks::{MEMBERSHIP_EXIT_REASONS, no_room_words};
 use super::*;
 use crate::history::History;
 use crate::host::Ended;
@@ -49,7 +49,7 @@ fn a_node_that_is_asked_to_may_stop_and_its_devices_may_fail_it() {
 
 #[test]
 fn who_is_shut_out_is_not_to_be_there() {
-    for words in FAREWELLS {
+    for words in MEMBERSHIP_EXIT_REASONS {
         let reason = format!("node 1 {words}");
         assert!(is_found_fault_with(&reason, |_, _| ()), "it belongs to the cluster");
         for standing in [Standing::Lost, Standing::Retired] {

@@ -11,14 +11,14 @@ use tokio::sync::Notify;
 use tokio::time::sleep;
 use vestibule_cluster::CallError;
 use vestibule_engine::{EventRecord, GroupId, Lane};
-use vestibule_relay::{Courier, Delivery, Failure, Manner, Sent};
+use vestibule_relay::{Deliverer, Delivery, Failure, DeliveryOptions, Sent};
 
 /// A parked lane is given up after so many failures.
 const FAILURES_MAX: u32 = 3;
 
 /// How a receiver behaves.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum Mood {
+pub(super) enum ReceiverBehaviour {
     #[default]
     Well,
     /// It takes nothing now.
@@ -31,7 +31,7 @@ pub(super) enum Mood {
 
 /// What can happen to a relay in the middle of a send.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Mishap {
+pub(super) enum RelayFault {
     /// It crashes when the delivery has arrived, and is not acknowledged.
     CrashAfter,
     /// It crashes while the delivery is on its way, which then never arrives.
@@ -48,11 +48,11 @@ pub(super) enum Mishap {
 #[derive(Default)]
 pub(super) struct Outside {
     /// By receiver.
-    pub(super) moods: BTreeMap<u64, Mood>,
+    pub(super) moods: BTreeMap<u64, ReceiverBehaviour>,
     /// What happens to the relay that sends next.
-    pub(super) next_mishap: Option<Mishap>,
+    pub(super) next_mishap: Option<RelayFault>,
     /// What has happened in this step, and to which relay.
-    pub(super) mishaps: Vec<(&'static str, Mishap)>,
+    pub(super) mishaps: Vec<(&'static str, RelayFault)>,
     /// Until when a relay is frozen.
     pub(super) frozen: BTreeMap<&'static str, Duration>,
     /// What no checker has seen yet.
@@ -65,7 +65,7 @@ pub(super) fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 /// The courier of one relay, from its start to its end.
-pub(super) struct SimCourier {
+pub(super) struct SimDeliverer {
     pub(super) host: &'static str,
     pub(super) outside: Arc<Mutex<Outside>>,
     pub(super) dice: Mutex<Dice>,
@@ -74,21 +74,21 @@ pub(super) struct SimCourier {
     pub(super) stop: Notify,
 }
 
-impl SimCourier {
+impl SimDeliverer {
     async fn deliver(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<(), Failure> {
         let mood = lock(&self.outside).moods.get(&lane.receiver).copied().unwrap_or_default();
-        let way = lock(&self.dice).millis(if mood == Mood::Slow { 100..=600 } else { 1..=8 });
+        let way = lock(&self.dice).millis(if mood == ReceiverBehaviour::Slow { 100..=600 } else { 1..=8 });
         sleep(way).await;
         match mood {
-            Mood::Down => return Err(Failure::Later("it is down".to_owned())),
-            Mood::Refusing => return Err(Failure::Final("it refuses".to_owned())),
-            Mood::Well | Mood::Slow => {}
+            ReceiverBehaviour::Down => return Err(Failure::Later("it is down".to_owned())),
+            ReceiverBehaviour::Refusing => return Err(Failure::Final("it refuses".to_owned())),
+            ReceiverBehaviour::Well | ReceiverBehaviour::Slow => {}
         }
         let mishap = lock(&self.outside).next_mishap.take();
-        if mishap == Some(Mishap::CrashBefore) {
+        if mishap == Some(RelayFault::CrashBefore) {
             // Meanwhile the relay acknowledges what it takes for done.
             sleep(Duration::from_millis(600)).await;
-            return self.crash(Mishap::CrashBefore).await;
+            return self.crash(RelayFault::CrashBefore).await;
         }
         let thaw = lock(&self.outside).frozen.get(self.host).copied().filter(|thaw| *thaw > self.trace.now());
         if let Some(thaw) = thaw {
@@ -98,32 +98,32 @@ impl SimCourier {
         let arrival = Arrival { group, lane, id: delivery.id.clone(), parcel: delivery.parcel.clone() };
         lock(&self.outside).arrivals.push(arrival);
         match mishap {
-            Some(Mishap::CrashAfter) => return self.crash(Mishap::CrashAfter).await,
-            Some(Mishap::Stop) => self.stop.notify_one(),
+            Some(RelayFault::CrashAfter) => return self.crash(RelayFault::CrashAfter).await,
+            Some(RelayFault::Stop) => self.stop.notify_one(),
             _ => {}
         }
         lock(&self.outside).mishaps.extend(mishap.map(|mishap| (self.host, mishap)));
-        if mood == Mood::Slow && lock(&self.dice).percent(20) {
+        if mood == ReceiverBehaviour::Slow && lock(&self.dice).percent(20) {
             return Err(Failure::Later("no answer came".to_owned()));
         }
         Ok(())
     }
 
     /// Never returns: the host is taken down at the end of this step.
-    async fn crash<T>(&self, mishap: Mishap) -> T {
+    async fn crash<T>(&self, mishap: RelayFault) -> T {
         lock(&self.outside).mishaps.push((self.host, mishap));
         std::future::pending().await
     }
 }
 
-impl Courier for SimCourier {
+impl Deliverer for SimDeliverer {
     fn sink(&self) -> &str {
         SINK
     }
 
-    fn manner(&self) -> Manner {
+    fn manner(&self) -> DeliveryOptions {
         let pause = |failures: u32| (failures < FAILURES_MAX).then(|| Duration::from_millis(300_u64 << failures));
-        Manner { batch: 3, at_once: 2, is_shared: true, pause }
+        DeliveryOptions { batch: 3, at_once: 2, is_shared: true, pause }
     }
 
     fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>> {

@@ -18,7 +18,7 @@ use crate::player::Told;
 use crate::post::{Arrival, RECEIVERS, SINK};
 use crate::trace::Trace;
 use crate::web::recorder::Recorder;
-use deliverer::{Mishap, Mood, Outside, SimCourier, lock};
+use deliverer::{RelayFault, ReceiverBehaviour, Outside, SimDeliverer, lock};
 use std::cell::Cell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
@@ -33,14 +33,14 @@ const PARK_AFTER: Duration = Duration::from_secs(1);
 /// Longer than the lease of a relay.
 const PAST_LEASE: Duration = Duration::from_secs(17);
 /// Mishaps come in turn. A run has time for few, so each seed with relays begins one further on.
-const MISHAPS: [Mishap; 7] = [
-    Mishap::CrashAfter,
-    Mishap::CrashBefore,
-    Mishap::CrashAfter,
-    Mishap::CutOff,
-    Mishap::Stop,
-    Mishap::Freeze,
-    Mishap::CrashAfter,
+const MISHAPS: [RelayFault; 7] = [
+    RelayFault::CrashAfter,
+    RelayFault::CrashBefore,
+    RelayFault::CrashAfter,
+    RelayFault::CutOff,
+    RelayFault::Stop,
+    RelayFault::Freeze,
+    RelayFault::CrashAfter,
 ];
 
 /// The relays of a run. Most runs have none.
@@ -95,7 +95,7 @@ impl Relays {
         for receiver in RECEIVERS {
             if self.moods_until.get(&receiver).is_none_or(|until| *until <= now) {
                 let mood =
-                    *self.dice.weighted(&[(Mood::Well, 4), (Mood::Down, 2), (Mood::Slow, 2), (Mood::Refusing, 1)]);
+                    *self.dice.weighted(&[(ReceiverBehaviour::Well, 4), (ReceiverBehaviour::Down, 2), (ReceiverBehaviour::Slow, 2), (ReceiverBehaviour::Refusing, 1)]);
                 self.trace.note("world", format!("receiver {receiver} is {mood:?}"));
                 outside.moods.insert(receiver, mood);
                 self.moods_until.insert(receiver, now + self.dice.millis(500..=3_500));
@@ -126,29 +126,29 @@ impl Relays {
         }
     }
 
-    fn strike(&mut self, host: &'static str, mishap: Mishap, plant: &mut Plant) {
+    fn strike(&mut self, host: &'static str, mishap: RelayFault, plant: &mut Plant) {
         let now = plant.elapsed();
         let what = match mishap {
-            Mishap::CrashAfter => "crashed-after-sending",
-            Mishap::CrashBefore => "crashed-while-sending",
-            Mishap::CutOff => "cut-off",
-            Mishap::Freeze => "frozen",
-            Mishap::Stop => "stopped",
+            RelayFault::CrashAfter => "crashed-after-sending",
+            RelayFault::CrashBefore => "crashed-while-sending",
+            RelayFault::CutOff => "cut-off",
+            RelayFault::Freeze => "frozen",
+            RelayFault::Stop => "stopped",
         };
         self.trace.note("world", format!("MISHAP of {host}: {what}"));
         self.count(what);
         let nodes = plant.machines.keys().map(|node| host_name(*node));
         let effects: Vec<Effect> = match mishap {
-            Mishap::CrashAfter | Mishap::CrashBefore => {
+            RelayFault::CrashAfter | RelayFault::CrashBefore => {
                 plant.kill_host(host);
                 return self.heals.push((now + self.dice.millis(100..=5_000), Heal::Boot(host)));
             }
-            Mishap::Stop => return,
-            Mishap::CutOff => {
+            RelayFault::Stop => return,
+            RelayFault::CutOff => {
                 let cut = |from: &str, to: &str| Effect::Cut { from: from.to_owned(), to: to.to_owned() };
                 nodes.flat_map(|node| [cut(host, &node), cut(&node, host)]).collect()
             }
-            Mishap::Freeze => {
+            RelayFault::Freeze => {
                 lock(&self.outside).frozen.insert(host, now + PAST_LEASE);
                 nodes.map(|other| Effect::Held { one: host.to_owned(), other }).collect()
             }
@@ -163,9 +163,9 @@ impl Relays {
 
     /// Counts what relays did.
     pub(crate) fn observe(&mut self, look: &Look) {
-        for Arrival { lane, id, parcel, .. } in &look.arrivals {
+        for Arrival { lane, id, parcel: message, .. } in &look.arrivals {
             let is_first = self.arrived.insert((lane.receiver, id.clone()));
-            self.count(match (is_first, parcel.part) {
+            self.count(match (is_first, message.part) {
                 (false, _) => "repeated",
                 (true, 0) => "arrived",
                 (true, _) => "stand-in",
@@ -226,9 +226,9 @@ async fn run(host: &'static str, nodes: u64, mut dice: Dice, outside: Arc<Mutex<
         clock.set_skew(dice.within(0..=1_000) as i64 - 500);
         let ids = SimIds::new(Dice::new(dice.number(), "ids"));
         let (outside, luck) = (outside.clone(), Mutex::new(Dice::new(dice.number(), "courier")));
-        let courier = Arc::new(SimCourier { host, outside, dice: luck, trace: trace.clone(), stop: Notify::new() });
-        let relay = Relay::new(calls, Arc::new(clock), Arc::new(ids), vec![courier.clone()], PARK_AFTER);
-        relay.run(courier.stop.notified()).await;
+        let deliverer = Arc::new(SimDeliverer { host, outside, dice: luck, trace: trace.clone(), stop: Notify::new() });
+        let relay = Relay::new(calls, Arc::new(clock), Arc::new(ids), vec![deliverer.clone()], PARK_AFTER);
+        relay.run(deliverer.stop.notified()).await;
         tokio::time::sleep(dice.millis(100..=2_000)).await;
     }
 }

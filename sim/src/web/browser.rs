@@ -6,9 +6,9 @@ use crate::dice::Dice;
 use crate::names::gateway_name;
 use crate::options::Options;
 use crate::trace::Trace;
-use crate::visits::{Deed, HoldSeen, LineSeen, OrderSeen, Said, SeatsSeen, TicketSeen, Visit};
+use crate::visits::{HttpAction, HoldSeen, LineSeen, OrderSeen, Said, SeatsSeen, TicketSeen, Visit};
 use crate::web_state::Web;
-use crate::workload::{House, Shop};
+use crate::workload::{SaleCatalogue, Shop};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use std::collections::BTreeMap;
@@ -41,7 +41,7 @@ pub(super) struct Browser {
     roaming: Client<HttpConnector>,
     /// Through one gateway each.
     pinned: Vec<Client<HttpConnector>>,
-    pub(super) house: Arc<House>,
+    pub(super) catalogue: Arc<SaleCatalogue>,
     seats: BTreeMap<String, SeatId>,
     /// The user that this person is for the gateways.
     pub(super) user: Option<UserId>,
@@ -56,7 +56,7 @@ impl Browser {
         name: String,
         options: &Options,
         shop: &Shop,
-        house: Arc<House>,
+        catalogue: Arc<SaleCatalogue>,
         trace: &Trace,
         mut dice: Dice,
     ) -> Self {
@@ -71,11 +71,11 @@ impl Browser {
         around.rotate_left(name.len() % urls.len());
         let roaming = client(&around);
         let pinned = urls.iter().map(|url| client(std::slice::from_ref(url))).collect();
-        let map = &house.seat_map;
+        let map = &catalogue.seat_map;
         let ids = (0..map.seat_count() as u32).map(SeatId);
         let seats = ids.filter_map(|seat| Some((map.label(seat)?, seat))).collect();
         let web = shop.web.clone();
-        Self { name, web, trace: trace.clone(), roaming, pinned, house, seats, user: None, seen: BTreeMap::new(), dice }
+        Self { name, web, trace: trace.clone(), roaming, pinned, catalogue, seats, user: None, seen: BTreeMap::new(), dice }
     }
 
     pub(super) fn client(&self, way: Way) -> Client<HttpConnector> {
@@ -106,7 +106,7 @@ impl Browser {
 
     /// The name of a seat, as people see it.
     pub(super) fn label(&self, seat: SeatId) -> String {
-        self.house.seat_map.label(seat).unwrap_or_default()
+        self.catalogue.seat_map.label(seat).unwrap_or_default()
     }
 
     /// Makes a call and notes it.
@@ -114,11 +114,11 @@ impl Browser {
         &self,
         way: Way,
         key: Option<&IdempotencyKey>,
-        deed: Deed,
+        action: HttpAction,
         asked: impl Future<Output = Result<T, Error>>,
         read: impl FnOnce(&T) -> Reading,
     ) -> (Said, Option<T>) {
-        let visit = self.begin(way, key, deed);
+        let visit = self.begin(way, key, action);
         let answered = asked.await;
         let said = match &answered {
             Ok(answer) => read(answer).unwrap_or_else(|| Said::Unfit("it cannot be read".to_owned())),
@@ -132,15 +132,15 @@ impl Browser {
         &self,
         gateway: usize,
         key: Option<&IdempotencyKey>,
-        deed: Deed,
+        action: HttpAction,
         request: Request,
         read: impl FnOnce(&serde_json::Value) -> Reading,
     ) -> Said {
-        let visit = self.begin(Way::Gateway(gateway), key, deed);
+        let visit = self.begin(Way::Gateway(gateway), key, action);
         self.end(&visit, request.send(gateway, &self.trace, read).await)
     }
 
-    fn begin(&self, way: Way, key: Option<&IdempotencyKey>, deed: Deed) -> Arc<Visit> {
+    fn begin(&self, way: Way, key: Option<&IdempotencyKey>, action: HttpAction) -> Arc<Visit> {
         let through = match way {
             Way::Any => None,
             Way::Gateway(number) => self.web.life(number).map(|life| (number, life)),
@@ -151,7 +151,7 @@ impl Browser {
             user: self.user,
             key: key.map(|key| key.as_str().to_owned()),
             through,
-            deed,
+            deed: action,
             at: Duration::ZERO,
         })
     }
@@ -168,21 +168,21 @@ impl Browser {
         &mut self,
         again: u64,
         key: &IdempotencyKey,
-        deed: Deed,
+        action: HttpAction,
         ask: impl Fn(Client<HttpConnector>) -> F,
         read: impl Fn(&Self, &T) -> Reading,
     ) -> Said {
         let mut way = Way::Any;
         for _ in 0..=REPEATS_MAX {
             let (first, _) =
-                self.note(way, Some(key), deed.clone(), ask(self.client(way)), |answer| read(self, answer)).await;
+                self.note(way, Some(key), action.clone(), ask(self.client(way)), |answer| read(self, answer)).await;
             way = self.some_way();
             if matches!(first, Said::Unknown(_)) {
                 self.pause(10..=300).await;
                 continue;
             }
             if self.dice.percent(again) {
-                self.note(way, Some(key), deed, ask(self.client(way)), |answer| read(self, answer)).await;
+                self.note(way, Some(key), action, ask(self.client(way)), |answer| read(self, answer)).await;
             }
             return first;
         }
@@ -195,7 +195,7 @@ impl Browser {
         let client = self.client(Way::Any);
         let subject = |token: &Token| subject(token.as_str());
         let read = |guest: &vestibule_client::Guest| subject(&guest.access_token).map(Said::Guest);
-        let (said, guest) = self.note(Way::Any, None, Deed::Guest, client.guest(), read).await;
+        let (said, guest) = self.note(Way::Any, None, HttpAction::Guest, client.guest(), read).await;
         if let Said::Guest(user) = said {
             self.user = Some(user);
         }
@@ -217,8 +217,8 @@ impl Browser {
             let counts = (seats.states.len() == self.seats.len()).then_some(counts);
             Some(Said::Seats(SeatsSeen { showtime, sequence: seats.sequence, states, counts }))
         };
-        let deed = Deed::SeeSeats(showtime, since);
-        let (said, _) = self.note(way, None, deed, client.seats(&id, since), read).await;
+        let action = HttpAction::SeeSeats(showtime, since);
+        let (said, _) = self.note(way, None, action, client.seats(&id, since), read).await;
         if let Said::Seats(seen) = &said {
             self.seen.insert(showtime, (seen.sequence, seen.states.clone()));
         }
@@ -234,7 +234,7 @@ impl Browser {
             let showtime = line.showtime_id.0.parse().ok()?;
             Some(Said::Line(LineSeen { showtime, sequence, cursor, joined: line.joined, entrants: line.entrants }))
         };
-        self.note(way, None, Deed::SeeLine(showtime), client.queue_status(&id), read).await.0
+        self.note(way, None, HttpAction::SeeLine(showtime), client.queue_status(&id), read).await.0
     }
 
     pub(super) fn read_ticket(&self, ticket: &vestibule_client::Ticket) -> Reading {
@@ -286,7 +286,7 @@ impl Browser {
         let client = self.client(way);
         let id = vestibule_client::OrderId(order.to_string());
         let asked = client.get_order(token, &id);
-        self.note(way, None, Deed::SeeOrder(order), asked, |order| self.read_order(order)).await.0
+        self.note(way, None, HttpAction::SeeOrder(order), asked, |order| self.read_order(order)).await.0
     }
 }
 

@@ -12,7 +12,7 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
 /// How long a connection may take to open, and a whole request.
 const CONNECT_MAX: Duration = Duration::from_secs(1);
-const PATIENCE: Duration = Duration::from_secs(5);
+const TIMEOUT: Duration = Duration::from_secs(5);
 
 pub(super) struct Request {
     pub(super) method: &'static str,
@@ -25,7 +25,7 @@ pub(super) struct Request {
 impl Request {
     /// Sends it to a gateway. `read` gets the body of a success, and gives `None` if that breaks the contract.
     pub(super) async fn send(&self, gateway: usize, trace: &Trace, read: impl FnOnce(&Value) -> Option<Said>) -> Said {
-        let answer = tokio::time::timeout(PATIENCE, self.exchange(&gateway_name(gateway), trace)).await;
+        let answer = tokio::time::timeout(TIMEOUT, self.exchange(&gateway_name(gateway), trace)).await;
         let Some((status, body)) = answer.ok().and_then(Result::ok).as_deref().and_then(parse) else {
             return Said::Unknown("there is no whole answer".to_owned());
         };

@@ -35,11 +35,11 @@ impl Host {
 
     /// Runs all clients of the machine until they have finished.
     pub async fn run(&self) {
-        let house = self.shop.await_house().await;
+        let catalogue = self.shop.await_catalogue().await;
         let (options, shop) = (&self.options, &self.shop);
         let browser = |name: String| {
             let dice = Dice::new(options.seed, &name);
-            Browser::new(name, options, shop, house.clone(), &self.trace, dice)
+            Browser::new(name, options, shop, catalogue.clone(), &self.trace, dice)
         };
         let visiting = (1..=options.web.visitors).map(|visitor| {
             let browser = browser(format!("visitor-{}{visitor}", self.number));
@@ -56,7 +56,7 @@ impl Host {
         };
         let offending = async {
             if self.number == 1 {
-                offender::offend(options, shop, house.clone(), &self.trace).await;
+                offender::offend(options, shop, catalogue.clone(), &self.trace).await;
                 shop.web.leave();
             }
         };

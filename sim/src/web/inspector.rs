@@ -3,7 +3,7 @@
 
 use super::browser::{Browser, Way};
 use super::by_hand::Request;
-use crate::visits::{Deed, Said};
+use crate::visits::{HttpAction, Said};
 use crate::workload::{Shop, Stage};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -15,9 +15,9 @@ pub(super) async fn inspect(mut browser: Browser, shop: &Shop) {
     while shop.stage() < Stage::Still {
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
-    let house = browser.house.clone();
+    let catalogue = browser.catalogue.clone();
     for way in (1..=browser.gateways()).map(Way::Gateway) {
-        for &showtime in &house.showtimes {
+        for &showtime in &catalogue.showtimes {
             let last = shop.web.last_event(showtime);
             while !matches!(browser.see_seats(way, showtime, true).await, Said::Seats(seen) if seen.sequence >= last) {
                 browser.pause(50..=200).await;
@@ -32,7 +32,7 @@ pub(super) async fn inspect(mut browser: Browser, shop: &Shop) {
             let (path, headers) = ("/ledger".to_owned(), vec![("authorization", format!("Bearer {}", token.as_str()))]);
             let (request, gateway) =
                 (Request { method: "GET", path, headers, body: String::new() }, browser.some_gateway());
-            if !matches!(browser.send(gateway, None, Deed::SeeLedger, request, read_ledger).await, Said::Unknown(_)) {
+            if !matches!(browser.send(gateway, None, HttpAction::SeeLedger, request, read_ledger).await, Said::Unknown(_)) {
                 break;
             }
             browser.pause(50..=200).await;

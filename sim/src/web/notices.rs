@@ -8,21 +8,21 @@ use super::browser::Browser;
 use super::by_hand::Request;
 use super::provider::{ACCOUNT, ProviderOptions, SIGNATURE, signed};
 use crate::dice::Dice;
-use crate::visits::{Charged, Deed, Said};
+use crate::visits::{Charged, HttpAction, Said};
 use crate::workload::{Client, Shop, Stage};
 use futures::future::join_all;
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{RecordPayment, ShardCommand};
-use vestibule_payments::Notice;
+use vestibule_payments::WebhookEvent;
 
 /// The most notices that are under way over HTTP at once.
 const AT_ONCE: usize = 4;
 
 /// A notice that has yet to be taken.
-struct Letter {
+struct PendingWebhook {
     at: Instant,
-    notice: Notice,
+    notice: WebhookEvent,
     is_forged: bool,
 }
 
@@ -43,12 +43,12 @@ async fn post_all(mut browser: Browser, options: &ProviderOptions, shop: &Shop) 
             return;
         }
         let now = Instant::now();
-        let due = letters.extract_if(.., |letter: &mut Letter| is_closing || letter.at <= now).take(AT_ONCE);
+        let due = letters.extract_if(.., |letter: &mut PendingWebhook| is_closing || letter.at <= now).take(AT_ONCE);
         let due: Vec<_> = due.map(|letter| (letter, browser.some_gateway())).collect();
         let said = join_all(due.iter().map(|(letter, gateway)| post(&browser, *gateway, letter))).await;
         for ((letter, _), said) in due.into_iter().zip(said) {
             if said != Said::Done && !letter.is_forged {
-                letters.push(Letter { at: Instant::now() + browser.dice.millis(200..=2_000), ..letter });
+                letters.push(PendingWebhook { at: Instant::now() + browser.dice.millis(200..=2_000), ..letter });
             }
         }
         pause().await;
@@ -56,7 +56,7 @@ async fn post_all(mut browser: Browser, options: &ProviderOptions, shop: &Shop) 
 }
 
 /// When and how often something new is told. Each letter has a delay of its own, so they overtake each other.
-fn plan(notice: Notice, options: &ProviderOptions, shop: &Shop, dice: &mut Dice) -> Vec<Letter> {
+fn plan(notice: WebhookEvent, options: &ProviderOptions, shop: &Shop, dice: &mut Dice) -> Vec<PendingWebhook> {
     // Only a notice tells of a bounce, and gateways ask about a pending refund only after minutes.
     let is_dropped = !notice.of_returns && dice.percent(options.pages.never);
     let wanted = [
@@ -69,17 +69,17 @@ fn plan(notice: Notice, options: &ProviderOptions, shop: &Shop, dice: &mut Dice)
     }
     let letter = |(_, is_forged, what)| {
         shop.web.books.count(what);
-        Letter { at: Instant::now() + dice.millis(0..=options.notice_max), notice: notice.clone(), is_forged }
+        PendingWebhook { at: Instant::now() + dice.millis(0..=options.notice_max), notice: notice.clone(), is_forged }
     };
     wanted.into_iter().filter(|(is_wanted, ..)| *is_wanted).map(letter).collect()
 }
 
-async fn post(browser: &Browser, gateway: usize, letter: &Letter) -> Said {
+async fn post(browser: &Browser, gateway: usize, letter: &PendingWebhook) -> Said {
     let (body, signature) = signed(&letter.notice);
     let signature = if letter.is_forged { "0".repeat(signature.len()) } else { signature };
     let (path, headers) = (format!("/webhooks/payments/{ACCOUNT}"), vec![(SIGNATURE, signature)]);
-    let deed = Deed::Notify { reference: letter.notice.reference.clone(), is_forged: letter.is_forged };
-    browser.send(gateway, None, deed, Request { method: "POST", path, headers, body }, |_| Some(Said::Done)).await
+    let action = HttpAction::Notify { reference: letter.notice.reference.clone(), is_forged: letter.is_forged };
+    browser.send(gateway, None, action, Request { method: "POST", path, headers, body }, |_| Some(Said::Done)).await
 }
 
 /// Tells the cluster of every card that was charged by its token.

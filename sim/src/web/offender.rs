@@ -7,9 +7,9 @@ use crate::names::gateway_name;
 use crate::net::Connection;
 use crate::options::Options;
 use crate::trace::Trace;
-use crate::visits::{Deed, Endured, Offence, Said, Visit};
+use crate::visits::{HttpAction, Endured, Offence, Said, Visit};
 use crate::web_state::Web;
-use crate::workload::{House, Shop, Stage};
+use crate::workload::{SaleCatalogue, Shop, Stage};
 use std::io;
 use std::sync::Arc;
 use std::time::Duration;
@@ -22,9 +22,9 @@ const SLACK: Duration = Duration::from_millis(1_000);
 const SERVED_MAX: Duration = Duration::from_millis(2_000);
 
 /// Commits the ordered offences until the run closes.
-pub(super) async fn offend(options: &Options, shop: &Shop, house: Arc<House>, trace: &Trace) {
+pub(super) async fn offend(options: &Options, shop: &Shop, catalogue: Arc<SaleCatalogue>, trace: &Trace) {
     let dice = Dice::new(options.seed, "offender");
-    let mut offender = Offender { options, web: shop.web.clone(), house, trace: trace.clone(), dice };
+    let mut offender = Offender { options, web: shop.web.clone(), catalogue, trace: trace.clone(), dice };
     while shop.stage() < Stage::Closing {
         match shop.web.take_wanted() {
             Some((offence, gateway)) => offender.commit(offence, gateway).await,
@@ -36,7 +36,7 @@ pub(super) async fn offend(options: &Options, shop: &Shop, house: Arc<House>, tr
 struct Offender<'a> {
     options: &'a Options,
     web: Web,
-    house: Arc<House>,
+    catalogue: Arc<SaleCatalogue>,
     trace: Trace,
     dice: Dice,
 }
@@ -50,7 +50,7 @@ impl Offender<'_> {
             user: None,
             key: None,
             through: Some((gateway, life)),
-            deed: Deed::Offend(offence),
+            deed: HttpAction::Offend(offence),
             at: Duration::ZERO,
         });
         let host = gateway_name(gateway);
@@ -105,7 +105,7 @@ impl Offender<'_> {
     /// Asks for all seats time and again, and reads nothing.
     async fn deaf_ear(&mut self, host: &str) -> io::Result<Outcome> {
         let mut connection = self.connect(host).await?;
-        let showtime = *self.dice.pick(&self.house.showtimes);
+        let showtime = *self.dice.pick(&self.catalogue.showtimes);
         let request = format!("GET /api/v1/showtimes/{showtime}/seats HTTP/1.1\r\nhost: {host}\r\n\r\n");
         for _ in 0..self.dice.within(16..=64) {
             if connection.write_all(request.as_bytes()).await.is_err() {

@@ -5,7 +5,7 @@ use crate::dice::Dice;
 use crate::options::Options;
 use crate::sentence::Act;
 use crate::trace::Trace;
-use crate::visits::{Deed, Said};
+use crate::visits::{HttpAction, Said};
 use crate::workload::{Shop, Stage};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -34,9 +34,9 @@ impl Person {
 
     /// Does all that it is told until the run closes.
     pub(crate) async fn run(&self, name: &str, options: &Options, shop: &Shop, trace: &Trace) {
-        let house = shop.await_house().await;
-        let (showtime, has_line) = (house.showtimes[0], options.market.methods[0] != Method::Passthrough);
-        let mut browser = Browser::new(name.to_owned(), options, shop, house, trace, Dice::new(options.seed, name));
+        let catalogue = shop.await_catalogue().await;
+        let (showtime, has_line) = (catalogue.showtimes[0], options.market.methods[0] != Method::Passthrough);
+        let mut browser = Browser::new(name.to_owned(), options, shop, catalogue, trace, Dice::new(options.seed, name));
         let access = loop {
             match browser.become_guest().await {
                 Some(access) => break access,
@@ -98,7 +98,7 @@ impl Buying<'_> {
     /// Asks until there is an answer, under one key if it `is_keyed`. `Err` is a refusal.
     async fn insist<T>(
         &self,
-        deed: Deed,
+        action: HttpAction,
         is_keyed: bool,
         ask: impl AsyncFn(&Http, &IdempotencyKey) -> Result<T, Error>,
         read: impl Fn(&Browser, &T) -> Option<Said>,
@@ -107,10 +107,10 @@ impl Buying<'_> {
         let key = client.new_key();
         loop {
             let (noted, asked) = (is_keyed.then_some(&key), ask(&client, &key));
-            match browser.note(Way::Any, noted, deed.clone(), asked, |answer| read(browser, answer)).await {
+            match browser.note(Way::Any, noted, action.clone(), asked, |answer| read(browser, answer)).await {
                 (said, Some(answer)) => return Ok((said, answer)),
                 (Said::Unknown(_) | Said::NotDone(_), _) => tokio::time::sleep(PAUSE).await,
-                (said, _) => return Err(format!("{} met {said:?}", deed.name())),
+                (said, _) => return Err(format!("{} met {said:?}", action.name())),
             }
         }
     }
@@ -126,7 +126,7 @@ impl Buying<'_> {
 
     async fn join(&mut self) -> Result<TicketId, String> {
         let ask = async |client: &Http, _: &IdempotencyKey| client.join(&self.access, &self.showtime()).await;
-        let (said, _) = self.insist(Deed::Join(self.showtime), false, ask, Browser::read_ticket).await?;
+        let (said, _) = self.insist(HttpAction::Join(self.showtime), false, ask, Browser::read_ticket).await?;
         let Said::Ticket(seen) = said else { return Err("the ticket cannot be read".to_owned()) };
         self.ticket = Some(seen.ticket);
         Ok(seen.ticket)
@@ -141,7 +141,7 @@ impl Buying<'_> {
             };
             let (showtime, id) = (self.showtime(), api::TicketId(ticket.to_string()));
             let ask = async |client: &Http, _: &IdempotencyKey| client.ticket(&self.access, &showtime, &id).await;
-            match self.insist(Deed::SeeTicket(ticket), false, ask, Browser::read_ticket).await?.1.state {
+            match self.insist(HttpAction::SeeTicket(ticket), false, ask, Browser::read_ticket).await?.1.state {
                 TicketState::Called | TicketState::Shopping => {
                     let ask =
                         async |client: &Http, _: &IdempotencyKey| client.claim(&self.access, &showtime, &id).await;
@@ -149,7 +149,7 @@ impl Buying<'_> {
                         let until = u64::try_from(admission.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?;
                         Some(Said::Admitted(Timestamp(until)))
                     };
-                    return Ok(self.insist(Deed::Claim(ticket), false, ask, read).await?.1.admission_token);
+                    return Ok(self.insist(HttpAction::Claim(ticket), false, ask, read).await?.1.admission_token);
                 }
                 _ if self.shop.stage() >= Stage::Closing => return Err("the sale ended before the call".to_owned()),
                 TicketState::Prequeue | TicketState::Waiting => {}
@@ -164,10 +164,10 @@ impl Buying<'_> {
             self.admission = Some(self.go_in().await?);
         }
         let wish = HoldRequest::Best { best: BestSeats { quantity, together: Some(false), ..BestSeats::default() } };
-        let deed = Deed::Hold(self.showtime, serde_json::to_string(&wish).unwrap_or_default());
+        let action = HttpAction::Hold(self.showtime, serde_json::to_string(&wish).unwrap_or_default());
         let ask =
             async |client: &Http, key: &IdempotencyKey| client.hold(self.token(), &self.showtime(), &wish, key).await;
-        self.hold = self.insist(deed, true, ask, Browser::read_hold).await?.1.hold_id.0.parse().ok();
+        self.hold = self.insist(action, true, ask, Browser::read_hold).await?.1.hold_id.0.parse().ok();
         Ok(())
     }
 
@@ -175,7 +175,7 @@ impl Buying<'_> {
         let hold = self.hold.take().ok_or("there is no hold to give back")?;
         let id = api::HoldId(hold.to_string());
         let ask = async |client: &Http, _: &IdempotencyKey| client.release_hold(self.token(), &id).await;
-        self.insist(Deed::Release(hold), false, ask, |_, ()| Some(Said::Done)).await.map(drop)
+        self.insist(HttpAction::Release(hold), false, ask, |_, ()| Some(Said::Done)).await.map(drop)
     }
 
     async fn order(&mut self) -> Result<(), String> {
@@ -183,7 +183,7 @@ impl Buying<'_> {
         let id = api::HoldId(hold.to_string());
         let ask =
             async |client: &Http, key: &IdempotencyKey| client.order(self.token(), &id, "buyer@example.org", key).await;
-        self.order = self.insist(Deed::Order(hold), true, ask, Browser::read_order).await?.1.order_id.0.parse().ok();
+        self.order = self.insist(HttpAction::Order(hold), true, ask, Browser::read_order).await?.1.order_id.0.parse().ok();
         Ok(())
     }
 
@@ -191,13 +191,13 @@ impl Buying<'_> {
         let order = self.order.ok_or("there is no order to cancel")?;
         let id = api::OrderId(order.to_string());
         let ask = async |client: &Http, key: &IdempotencyKey| client.cancel_order(&self.access, &id, key).await;
-        self.insist(Deed::Cancel(order), true, ask, Browser::read_order).await.map(drop)
+        self.insist(HttpAction::Cancel(order), true, ask, Browser::read_order).await.map(drop)
     }
 
     async fn pay(&mut self, card: &str) -> Result<(), String> {
         let order = self.order.ok_or("there is no order to pay")?;
         let id = api::OrderId(order.to_string());
         let ask = async |client: &Http, key: &IdempotencyKey| client.pay(&self.access, &id, card, key).await;
-        self.insist(Deed::Pay(order, card.to_owned()), true, ask, Browser::read_payment).await.map(drop)
+        self.insist(HttpAction::Pay(order, card.to_owned()), true, ask, Browser::read_payment).await.map(drop)
     }
 }

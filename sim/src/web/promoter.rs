@@ -3,7 +3,7 @@
 use super::browser::{Browser, Way};
 use crate::options::Options;
 use crate::options::market::pace;
-use crate::visits::{Deed, Said};
+use crate::visits::{HttpAction, Said};
 use crate::workload::{Shop, Stage};
 use std::time::Duration;
 use vestibule_client::{AdmissionSettings, Client, Error, Money, QueueOrder, RefundPart, Sale, Token};
@@ -23,8 +23,8 @@ pub(super) async fn promote(browser: Browser, options: &Options, shop: &Shop) {
     };
     while shop.stage() < Stage::Closing && !shop.is_organiser_idle {
         promoter.browser.pause(200..=1_500).await;
-        let index = promoter.browser.dice.index(promoter.browser.house.showtimes.len());
-        let showtime = promoter.browser.house.showtimes[index];
+        let index = promoter.browser.dice.index(promoter.browser.catalogue.showtimes.len());
+        let showtime = promoter.browser.catalogue.showtimes[index];
         promoter.act(&token, showtime, options.market.methods[index], shop.has_sold(), options).await;
     }
 }
@@ -44,9 +44,9 @@ impl Promoter {
     ) {
         loop {
             let way = self.browser.some_way();
-            let deed = Deed::Organise(showtime, what.to_owned());
+            let action = HttpAction::Organise(showtime, what.to_owned());
             let asked = ask(self.browser.client(way));
-            let (said, _) = self.browser.note(way, None, deed, asked, |_| Some(Said::Done)).await;
+            let (said, _) = self.browser.note(way, None, action, asked, |_| Some(Said::Done)).await;
             if !must_be || matches!(said, Said::Done | Said::Refused(..)) {
                 return;
             }
@@ -86,7 +86,7 @@ impl Promoter {
             }
             50..=69 => {
                 let count = self.browser.dice.within(1..=4);
-                let all = self.browser.house.seat_map.seat_count();
+                let all = self.browser.catalogue.seat_map.seat_count();
                 let chosen: Vec<SeatId> = (0..count).map(|_| SeatId(self.browser.dice.index(all) as u32)).collect();
                 let seats: Vec<String> = chosen.into_iter().map(|seat| self.browser.label(seat)).collect();
                 let (key, seats) = (&self.browser.client(Way::Any).new_key(), &seats);
@@ -105,7 +105,7 @@ impl Promoter {
                 let part = match self.browser.dice.within(0..=2) {
                     0 => None,
                     1 => {
-                        let area = self.browser.dice.pick(&self.browser.house.seat_map.areas).name.clone();
+                        let area = self.browser.dice.pick(&self.browser.catalogue.seat_map.areas).name.clone();
                         Some(RefundPart::Places { area, quantity: 1 })
                     }
                     _ => Some(RefundPart::Amount(Money { amount: 100, currency: "EUR".to_owned() })),
@@ -120,7 +120,7 @@ impl Promoter {
                 };
                 let browser = &self.browser;
                 let read = |order: &vestibule_client::Order| browser.read_order(order);
-                browser.note(Way::Any, Some(key), Deed::Refund(order), asked, read).await;
+                browser.note(Way::Any, Some(key), HttpAction::Refund(order), asked, read).await;
             }
             _ => {
                 let key = &self.browser.client(Way::Any).new_key();

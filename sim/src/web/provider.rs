@@ -20,7 +20,7 @@ use std::sync::Mutex;
 use std::time::Duration;
 use vestibule_engine::{Currency, Money, PaymentOutcome, Timestamp};
 use vestibule_payments::{
-    Abilities, Asked, BadNotice, Begin, Begun, Cancel, Notice, Payment, Provider, ProviderError, Repay, Return, Status,
+    Capabilities, ProviderFuture, InvalidWebhook, BeginRequest, BeginOutcome, Cancel, WebhookEvent, Payment, Provider, ProviderError, ProviderRefundRequest, Return, Status,
 };
 
 /// The name of its account at the gateways.
@@ -47,7 +47,7 @@ pub(super) struct SimProvider {
 }
 
 /// The body of a notice, and its signature.
-pub(super) fn signed(notice: &Notice) -> (String, String) {
+pub(super) fn signed(notice: &WebhookEvent) -> (String, String) {
     let body = format!("{} {}", notice.of_returns, notice.reference);
     let signature = signature_of(body.as_bytes());
     (body, signature)
@@ -67,7 +67,7 @@ impl SimProvider {
     }
 
     /// Carries a call to the books and its answer back. `work` gives `None` for an error of the provider's own.
-    fn call<'a, T: Send>(&'a self, is_page: bool, work: impl FnOnce() -> Option<T> + Send + 'a) -> Asked<'a, T> {
+    fn call<'a, T: Send>(&'a self, is_page: bool, work: impl FnOnce() -> Option<T> + Send + 'a) -> ProviderFuture<'a, T> {
         Box::pin(async move {
             let (now, books) = (self.shop.history.trace().now().as_millis(), &self.shop.web.books);
             let ([there, back], is_down, is_busy, is_missed, is_lost) = self.draw(|options, dice| {
@@ -90,7 +90,7 @@ impl SimProvider {
         })
     }
 
-    fn open_page(&self, begin: &Begin) -> Option<Begun> {
+    fn open_page(&self, begin: &BeginRequest) -> Option<BeginOutcome> {
         let (amount, fails) = self.draw(|options, dice| {
             let Money { amount, currency } = begin.amount;
             let wrong = [(amount - 1, currency), (amount + 100, currency), (amount, Currency(*b"USD"))];
@@ -99,10 +99,10 @@ impl SimProvider {
             (Money { amount, currency }, dice.percent(options.pages.spoiled))
         });
         let reference = self.shop.web.books.open_page(begin, amount, fails)?;
-        Some(Begun::Away { url: format!("{PAGES}{reference}"), reference })
+        Some(BeginOutcome::Away { url: format!("{PAGES}{reference}"), reference })
     }
 
-    fn make_refund(&self, repay: &Repay) -> Option<Return> {
+    fn make_refund(&self, repay: &ProviderRefundRequest) -> Option<Return> {
         let is_page = !repay.of.reference.is_empty();
         let course = self.draw(|options, dice| {
             let (fails, span) = (dice.percent(options.bounced), dice.millis(0..=REFUND_MAX));
@@ -125,13 +125,13 @@ impl SimProvider {
 }
 
 impl Provider for SimProvider {
-    fn abilities(&self) -> Abilities {
-        let mut abilities = Abilities::default();
+    fn abilities(&self) -> Capabilities {
+        let mut abilities = Capabilities::default();
         (abilities.has_page, abilities.takes_tokens, abilities.refunds) = (true, true, true);
         abilities
     }
 
-    fn begin<'a>(&'a self, begin: &'a Begin) -> Asked<'a, Begun> {
+    fn begin<'a>(&'a self, begin: &'a BeginRequest) -> ProviderFuture<'a, BeginOutcome> {
         // Test cards mean the same as in the sandbox.
         let outcome = match begin.token.as_deref() {
             None => return self.call(true, || self.open_page(begin)),
@@ -142,11 +142,11 @@ impl Provider for SimProvider {
         let charged = Charged { payment: begin.payment, order: begin.order, amount: begin.amount, outcome };
         self.call(false, move || {
             let notice_after = self.draw(|options, dice| dice.millis(0..=options.notice_max));
-            Some(Begun::Over(status_of(self.shop.web.books.decide(charged, notice_after)?, begin.amount)))
+            Some(BeginOutcome::Over(status_of(self.shop.web.books.decide(charged, notice_after)?, begin.amount)))
         })
     }
 
-    fn status<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Status> {
+    fn status<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Status> {
         let books = &self.shop.web.books;
         if !payment.reference.is_empty() {
             return self.call(true, || Some(books.page_status(&payment.reference)));
@@ -156,11 +156,11 @@ impl Provider for SimProvider {
         })
     }
 
-    fn cancel<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Cancel> {
+    fn cancel<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Cancel> {
         self.call(true, || Some(self.shop.web.books.cancel_page(&payment.reference)))
     }
 
-    fn refund<'a>(&'a self, repay: &'a Repay) -> Asked<'a, Return> {
+    fn refund<'a>(&'a self, repay: &'a ProviderRefundRequest) -> ProviderFuture<'a, Return> {
         if !self.shop.web.books.has_charged(repay.of.order) {
             // Buyers without a gateway record their refunds themselves.
             return Box::pin(async { Err(ProviderError::ByHand) });
@@ -168,20 +168,20 @@ impl Provider for SimProvider {
         self.call(false, || self.make_refund(repay))
     }
 
-    fn returns<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Vec<Return>> {
+    fn returns<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Vec<Return>> {
         if payment.reference.is_empty() {
             return Box::pin(async { Ok(Vec::new()) });
         }
         self.call(true, || Some(self.shop.web.books.returns(payment.id)))
     }
 
-    fn notice(&self, headers: &[(&str, &str)], body: &[u8], _: Timestamp) -> Result<Option<Notice>, BadNotice> {
+    fn notice(&self, headers: &[(&str, &str)], body: &[u8], _: Timestamp) -> Result<Option<WebhookEvent>, InvalidWebhook> {
         if !headers.contains(&(SIGNATURE, signature_of(body).as_str())) {
-            return Err(BadNotice::Forged);
+            return Err(InvalidWebhook::Forged);
         }
         let text = String::from_utf8_lossy(body);
-        let (of_returns, reference) = text.split_once(' ').ok_or(BadNotice::Malformed)?;
-        Ok(Some(Notice { reference: reference.to_owned(), of_returns: of_returns == "true" }))
+        let (of_returns, reference) = text.split_once(' ').ok_or(InvalidWebhook::Malformed)?;
+        Ok(Some(WebhookEvent { reference: reference.to_owned(), of_returns: of_returns == "true" }))
     }
 }
 
@@ -225,10 +225,10 @@ mod tests {
         SimProvider::new(options, shop.clone(), Dice::new(1, name))
     }
 
-    fn begin(token: Option<&str>) -> Begin {
+    fn begin(token: Option<&str>) -> BeginRequest {
         let (title, email, return_url, notice_url) = Default::default();
         let (payment, begun_at, token) = (PaymentId(7), Timestamp(1), token.map(str::to_owned));
-        Begin { order: ORDER, payment, begun_at, amount: AMOUNT, token, title, email, return_url, notice_url }
+        BeginRequest { order: ORDER, payment, begun_at, amount: AMOUNT, token, title, email, return_url, notice_url }
     }
 
     fn payment(reference: &str) -> Payment {
@@ -241,12 +241,12 @@ mod tests {
         }
     }
 
-    fn repay(id: u64, reference: &str) -> Repay {
-        Repay { id: PaymentId(id), amount: AMOUNT, of: payment(reference), payments: Vec::new() }
+    fn repay(id: u64, reference: &str) -> ProviderRefundRequest {
+        ProviderRefundRequest { id: PaymentId(id), amount: AMOUNT, of: payment(reference), payments: Vec::new() }
     }
 
-    fn paid() -> Result<Begun, ProviderError> {
-        Ok(Begun::Over(status_of(PaymentOutcome::Succeeded, AMOUNT)))
+    fn paid() -> Result<BeginOutcome, ProviderError> {
+        Ok(BeginOutcome::Over(status_of(PaymentOutcome::Succeeded, AMOUNT)))
     }
 
     #[tokio::test(start_paused = true)]
@@ -260,7 +260,7 @@ mod tests {
         assert_eq!(other.begin(&begin(Some("tok_declined"))).await, paid(), "it gives the first answer");
         assert_eq!(seen(books).len(), 1);
         assert_eq!(books.take_due(true).len(), 1, "it is told once");
-        let more = Begin { amount: Money { amount: 1, ..AMOUNT }, ..begin(Some("tok_ok")) };
+        let more = BeginRequest { amount: Money { amount: 1, ..AMOUNT }, ..begin(Some("tok_ok")) };
         other.begin(&more).await.expect("it answers");
         assert_eq!(seen(books).len(), 2, "another sum under the same id is shown");
         assert_eq!(books.take_due(true), [], "but is not taken");
@@ -291,7 +291,7 @@ mod tests {
         let provider = provider(&shop, ProviderOptions::default(), "1");
         assert_eq!(provider.begin(&begin(Some("tok_other"))).await, Err(ProviderError::UnknownCard));
         assert_eq!(seen(&shop.web.books), []);
-        assert_eq!(provider.begin(&begin(Some("tok_declined"))).await, Ok(Begun::Over(Status::Failed)));
+        assert_eq!(provider.begin(&begin(Some("tok_declined"))).await, Ok(BeginOutcome::Over(Status::Failed)));
     }
 
     #[tokio::test(start_paused = true)]
@@ -307,7 +307,7 @@ mod tests {
         assert!(!books.close(), "it has to be told");
         assert_eq!(books.take_due(true), seen(books));
         assert!(books.close());
-        let other = Begin { payment: PaymentId(8), ..begin(Some("tok_ok")) };
+        let other = BeginRequest { payment: PaymentId(8), ..begin(Some("tok_ok")) };
         provider(&shop, ProviderOptions::default(), "3").begin(&other).await.expect_err("the books are closed");
         assert_eq!(seen(books).len(), 1, "nothing is taken any more");
     }
@@ -342,7 +342,7 @@ mod tests {
         let books = shop().web.books;
         assert_eq!(books.open_page(&begin(None), AMOUNT, true), None);
         assert_eq!(books.open_page(&begin(None), AMOUNT, false), None);
-        assert!(books.open_page(&Begin { begun_at: Timestamp(2), ..begin(None) }, AMOUNT, false).is_some());
+        assert!(books.open_page(&BeginRequest { begun_at: Timestamp(2), ..begin(None) }, AMOUNT, false).is_some());
     }
 
     #[test]

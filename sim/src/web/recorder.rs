@@ -39,7 +39,7 @@ impl Cluster for Recorder {
         &self,
         group: GroupId,
         envelope: Vec<u8>,
-        patience: Duration,
+        timeout: Duration,
     ) -> BoxFuture<'_, Result<(Reply, Position), ProposeError>> {
         let asked = if group == GroupId::DIRECTORY {
             Self::asked::<Directory>(&envelope, |command| Ask::Directory(Box::new(command)))
@@ -47,10 +47,10 @@ impl Cluster for Recorder {
             Self::asked::<Shard>(&envelope, |command| Ask::Shard(Box::new(command)))
         };
         // What may happen twice, such as a report of who is there, has no id. The checkers see it in the log.
-        let Some((request, ask)) = asked else { return self.cluster.propose_bytes(group, envelope, patience) };
+        let Some((request, ask)) = asked else { return self.cluster.propose_bytes(group, envelope, timeout) };
         Box::pin(async move {
             let attempt = self.history.attempt(&self.name, group, request, ask);
-            let proposed = self.cluster.propose_bytes(group, envelope, patience).await;
+            let proposed = self.cluster.propose_bytes(group, envelope, timeout).await;
             proposed.iter().for_each(|(_, position)| self.heard.note(group, *position));
             attempt.end(match &proposed {
                 Ok((reply, position)) => Answer::Reply(reply.clone(), *position),
@@ -66,7 +66,7 @@ impl Cluster for Recorder {
         group: GroupId,
         query: Vec<u8>,
         consistency: Consistency,
-        patience: Duration,
+        timeout: Duration,
     ) -> BoxFuture<'_, Result<(Vec<u8>, Position), QueryError>> {
         let is_directory = group == GroupId::DIRECTORY;
         let owed = self.heard.owed(group, consistency);
@@ -78,7 +78,7 @@ impl Cluster for Recorder {
         let ask = ask.expect("a gateway sends queries that can be read");
         Box::pin(async move {
             let call = self.history.call(&self.name, group, RequestId(0), ask);
-            let answered = self.cluster.query_bytes(group, query, consistency, patience).await;
+            let answered = self.cluster.query_bytes(group, query, consistency, timeout).await;
             answered.iter().for_each(|(_, position)| self.heard.note(group, *position));
             let malformed = "an answer of the cluster can be read";
             let answer = match &answered {

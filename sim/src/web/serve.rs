@@ -54,7 +54,7 @@ pub async fn run(
 async fn make_token(gateway: Gateway, web: Web, shop: Shop) {
     while web.token().is_none() {
         tokio::time::sleep(Duration::from_millis(100)).await;
-        if shop.house().is_some()
+        if shop.catalogue().is_some()
             && let Ok(made) = gateway.organizer_token(ORGANISATION).await
         {
             web.set_token(Token::new(made.token));

@@ -5,7 +5,7 @@ mod hosted_payment;
 
 use super::browser::{Browser, Reading, Way};
 use crate::options::Options;
-use crate::visits::{Deed, HoldSeen, Said};
+use crate::visits::{HttpAction, HoldSeen, Said};
 use crate::workload::{Shop, Stage};
 use serde_json::Value;
 use std::time::Duration;
@@ -47,8 +47,8 @@ impl Visitor<'_> {
 
     async fn come_by(&mut self) {
         let Some(access) = self.browser.become_guest().await else { return };
-        let index = self.browser.dice.index(self.browser.house.showtimes.len());
-        let showtime = self.browser.house.showtimes[index];
+        let index = self.browser.dice.index(self.browser.catalogue.showtimes.len());
+        let showtime = self.browser.catalogue.showtimes[index];
         let way = self.browser.some_way();
         self.browser.see_line(way, showtime).await;
         if self.options.market.methods[index] == Method::Passthrough || self.percent(6) {
@@ -74,19 +74,19 @@ impl Visitor<'_> {
         if ticket.number.0.is_multiple_of(3) {
             self.see_draw(&token, ticket).await;
         }
-        let mut has_patience = self.wait(&token, ticket).await;
-        if has_patience && self.percent(10) {
+        let mut has_timeout = self.wait(&token, ticket).await;
+        if has_timeout && self.percent(10) {
             // They look away for too long and miss the call. Joining again gives them their place back.
             self.look_away(Duration::from_millis(self.options.market.admission.claim_ttl.0)).await;
             let Some((again, own)) = self.join(access, showtime).await else { return };
             (ticket, token) = (again, own);
-            has_patience = self.wait(&token, ticket).await;
+            has_timeout = self.wait(&token, ticket).await;
         }
-        if !has_patience {
+        if !has_timeout {
             let (showtime, ticket_id) = (id(showtime), vestibule_client::TicketId(ticket.to_string()));
             let client = self.browser.client(Way::Any);
             let asked = client.leave(&token, &showtime, &ticket_id);
-            self.browser.note(Way::Any, None, Deed::Leave(ticket), asked, |()| Some(Said::Done)).await;
+            self.browser.note(Way::Any, None, HttpAction::Leave(ticket), asked, |()| Some(Said::Done)).await;
             return;
         }
         if self.percent(30) {
@@ -120,7 +120,7 @@ impl Visitor<'_> {
         let (browser, id) = (&self.browser, id(showtime));
         let asked = client.join(access, &id);
         let (said, ticket) =
-            browser.note(way, None, Deed::Join(showtime), asked, |ticket| browser.read_ticket(ticket)).await;
+            browser.note(way, None, HttpAction::Join(showtime), asked, |ticket| browser.read_ticket(ticket)).await;
         let Said::Ticket(seen) = said else { return None };
         Some((seen.ticket, ticket?.ticket_token?))
     }
@@ -132,7 +132,7 @@ impl Visitor<'_> {
         let browser = &self.browser;
         let asked = client.ticket(token, &showtime, &ticket_id);
         let read = |ticket: &vestibule_client::Ticket| browser.read_ticket(ticket);
-        match browser.note(way, None, Deed::SeeTicket(ticket), asked, read).await.0 {
+        match browser.note(way, None, HttpAction::SeeTicket(ticket), asked, read).await.0 {
             Said::Ticket(seen) => Some(seen.state),
             _ => None,
         }
@@ -167,7 +167,7 @@ impl Visitor<'_> {
             let until = u64::try_from(admission.expires_at.unix_timestamp_nanos() / 1_000_000).ok()?;
             Some(Said::Admitted(vestibule_engine::Timestamp(until)))
         };
-        let (_, admission) = self.browser.note(way, None, Deed::Claim(ticket), asked, read).await;
+        let (_, admission) = self.browser.note(way, None, HttpAction::Claim(ticket), asked, read).await;
         admission.map(|admission| admission.admission_token)
     }
 
@@ -175,22 +175,22 @@ impl Visitor<'_> {
         let client = self.browser.client(Way::Any);
         let (showtime, ticket_id) = (id(ticket.showtime), vestibule_client::TicketId(ticket.to_string()));
         let asked = client.draw(&showtime);
-        self.browser.note(Way::Any, None, Deed::SeeDraw(ticket.showtime), asked, read_draw).await;
+        self.browser.note(Way::Any, None, HttpAction::SeeDraw(ticket.showtime), asked, read_draw).await;
         let asked = client.receipt(token, &showtime, &ticket_id);
-        self.browser.note(Way::Any, None, Deed::SeeReceipt(ticket), asked, read_receipt).await;
+        self.browser.note(Way::Any, None, HttpAction::SeeReceipt(ticket), asked, read_receipt).await;
     }
 
     fn wish(&mut self) -> HoldRequest {
         let quantity = self.browser.dice.within(1..=4) as u32;
         if self.percent(10) {
-            let area = self.browser.dice.pick(&self.browser.house.seat_map.areas).name.clone();
+            let area = self.browser.dice.pick(&self.browser.catalogue.seat_map.areas).name.clone();
             return HoldRequest::Area { area, quantity };
         }
         if self.percent(self.options.market.best) {
             let together = Some(self.percent(50));
             return HoldRequest::Best { best: BestSeats { quantity, together, ..BestSeats::default() } };
         }
-        let count = self.browser.house.seat_map.seat_count();
+        let count = self.browser.catalogue.seat_map.seat_count();
         let wanted = if self.options.market.storm && self.percent(80) { count.min(12) } else { count };
         let seats = (0..quantity).map(|_| SeatId(self.browser.dice.index(wanted) as u32)).collect::<Vec<_>>();
         HoldRequest::Seats { seats: seats.into_iter().map(|seat| self.browser.label(seat)).collect() }
@@ -203,13 +203,13 @@ impl Visitor<'_> {
         wish: &HoldRequest,
         key: &vestibule_client::IdempotencyKey,
     ) -> Said {
-        let deed = Deed::Hold(showtime, serde_json::to_string(wish).expect("a wish can be written"));
+        let action = HttpAction::Hold(showtime, serde_json::to_string(wish).expect("a wish can be written"));
         let (again, showtime) = (self.options.web.again, id(showtime));
         let ask = |client: vestibule_client::Client<_>| {
             let showtime = &showtime;
             async move { client.hold(token, showtime, wish, key).await }
         };
-        self.browser.insist(again, key, deed, ask, |browser, hold| browser.read_hold(hold)).await
+        self.browser.insist(again, key, action, ask, |browser, hold| browser.read_hold(hold)).await
     }
 
     /// Looks at seats, holds some, and maybe orders them. `token` is the one that allows to hold seats.
@@ -244,7 +244,7 @@ impl Visitor<'_> {
         let client = self.browser.client(way);
         let hold_id = vestibule_client::HoldId(hold.to_string());
         let (browser, asked) = (&self.browser, client.get_hold(token, &hold_id));
-        browser.note(way, None, Deed::SeeHold(hold), asked, |hold| browser.read_hold(hold)).await;
+        browser.note(way, None, HttpAction::SeeHold(hold), asked, |hold| browser.read_hold(hold)).await;
     }
 
     async fn extend(&mut self, token: &Token, hold: HoldId) {
@@ -254,7 +254,7 @@ impl Visitor<'_> {
             let (hold_id, key) = (&hold_id, &key);
             async move { client.extend_hold(token, hold_id, key).await }
         };
-        self.browser.insist(again, &key, Deed::Extend(hold), ask, |browser, hold| browser.read_hold(hold)).await;
+        self.browser.insist(again, &key, HttpAction::Extend(hold), ask, |browser, hold| browser.read_hold(hold)).await;
     }
 
     async fn release(&mut self, token: &Token, hold: HoldId) {
@@ -262,7 +262,7 @@ impl Visitor<'_> {
         let client = self.browser.client(way);
         let hold_id = vestibule_client::HoldId(hold.to_string());
         let asked = client.release_hold(token, &hold_id);
-        self.browser.note(way, None, Deed::Release(hold), asked, |()| Some(Said::Done)).await;
+        self.browser.note(way, None, HttpAction::Release(hold), asked, |()| Some(Said::Done)).await;
         self.browser.see_seats(way, hold_showtime(self, hold), false).await;
     }
 
@@ -274,7 +274,7 @@ impl Visitor<'_> {
             async move { client.order(token, hold_id, "visitor@example.org", key).await }
         };
         let read = |browser: &Browser, order: &vestibule_client::Order| browser.read_order(order);
-        let Said::Order(order) = self.browser.insist(again, &key, Deed::Order(hold.hold), ask, read).await else {
+        let Said::Order(order) = self.browser.insist(again, &key, HttpAction::Order(hold.hold), ask, read).await else {
             return;
         };
         self.browser.pause(0..=400).await;
@@ -317,8 +317,8 @@ impl Visitor<'_> {
             let (order_id, key) = (&order_id, &key);
             async move { client.pay(access, order_id, card, key).await }
         };
-        let deed = Deed::Pay(order, card.to_owned());
-        let said = self.browser.insist(again, &key, deed, ask, |browser, paid| browser.read_payment(paid)).await;
+        let action = HttpAction::Pay(order, card.to_owned());
+        let said = self.browser.insist(again, &key, action, ask, |browser, paid| browser.read_payment(paid)).await;
         self.note_paid(&said);
         said
     }
@@ -331,8 +331,8 @@ impl Visitor<'_> {
         let (browser, order_id) = (&self.browser, &vestibule_client::OrderId(order.to_string()));
         let pay = |way, key| async move {
             let client = browser.client(way);
-            let (deed, asked) = (Deed::Pay(order, "tok_ok".to_owned()), client.pay(access, order_id, "tok_ok", key));
-            browser.note(way, Some(key), deed, asked, |paid| browser.read_payment(paid)).await.0
+            let (action, asked) = (HttpAction::Pay(order, "tok_ok".to_owned()), client.pay(access, order_id, "tok_ok", key));
+            browser.note(way, Some(key), action, asked, |paid| browser.read_payment(paid)).await.0
         };
         let (one, other) = futures::join!(pay(ways[0], &keys[0]), pay(ways[1], &keys[1]));
         if !self.note_paid(&one) && !self.note_paid(&other) && self.percent(50) {
@@ -358,7 +358,7 @@ impl Visitor<'_> {
             let (order_id, key) = (&order_id, &key);
             async move { client.cancel_order(access, order_id, key).await }
         };
-        self.browser.insist(again, &key, Deed::Cancel(order), ask, |browser, order| browser.read_order(order)).await;
+        self.browser.insist(again, &key, HttpAction::Cancel(order), ask, |browser, order| browser.read_order(order)).await;
     }
 
     /// The last visit, after all faults: every gateway has to answer for every showtime.
@@ -368,7 +368,7 @@ impl Visitor<'_> {
             loop {
                 let client = self.browser.client(way);
                 let asked = client.health_ready();
-                if self.browser.note(way, None, Deed::SeeHealth, asked, |()| Some(Said::Done)).await.0 == Said::Done {
+                if self.browser.note(way, None, HttpAction::SeeHealth, asked, |()| Some(Said::Done)).await.0 == Said::Done {
                     break;
                 }
                 self.browser.pause(50..=200).await;
@@ -379,7 +379,7 @@ impl Visitor<'_> {
                 }
                 self.browser.pause(50..=200).await;
             };
-            for showtime in self.browser.house.showtimes.clone() {
+            for showtime in self.browser.catalogue.showtimes.clone() {
                 while !matches!(self.browser.see_line(way, showtime).await, Said::Line(_)) {
                     self.browser.pause(50..=200).await;
                 }
@@ -452,6 +452,6 @@ fn bytes(value: &Value) -> Option<Vec<u8>> {
 
 /// The showtime that a hold of this group may be in, for a look at the seats.
 fn hold_showtime(visitor: &Visitor<'_>, hold: HoldId) -> ShowtimeId {
-    let all = &visitor.browser.house.showtimes;
+    let all = &visitor.browser.catalogue.showtimes;
     all.iter().copied().find(|showtime| showtime.group() == hold.group()).unwrap_or(all[0])
 }

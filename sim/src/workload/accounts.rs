@@ -1,17 +1,17 @@
 //! People with accounts, at a sale of their own that asks for invitation codes. They come as guests, register or sign in, and are
 //! adopted. They refresh their sessions, show old tokens and sign out, and try to get more than one person may.
 
-use super::{Client, House, Shop, Stage};
+use super::{Client, SaleCatalogue, Shop, Stage};
 use crate::clock::EPOCH;
 use crate::dice::Dice;
 use crate::options::Options;
 use std::time::Duration;
 use tokio::time::sleep;
 use vestibule_engine::{
-    AccountChange, ActivateShowtime, Actor, AddressKey, Admission, Admits, ClaimAdmission, CreateShowtime, Credentials,
+    AccountChange, ActivateShowtime, Actor, AddressKey, Admission, SaleAudience, ClaimAdmission, CreateShowtime, Credentials,
     DirectoryCommand, Gate, GroupId, HoldSeats, JoinQueue, LanguageCode, Method, Millis, NewSession, OpenQueue, Origin,
     Outcome, PasswordHash, PeopleCommand, PeopleQuery, Proof, Purpose, Refusal, Registration, Sale, ScheduleShowtime,
-    SeatChoice, SeatId, ShardCommand, ShardQuery, ShowtimeId, StaffCommand, TeamChange, Timestamp, UserId, Wishes,
+    SeatChoice, SeatId, ShardCommand, ShardQuery, ShowtimeId, StaffCommand, TeamChange, Timestamp, UserId, AccountPreferences,
 };
 
 /// The invitation codes are the numbers below this. People pick them blindly, so some pick one that was used.
@@ -22,9 +22,9 @@ const STEPS: usize = 16;
 
 /// Puts the sale on, and plays its people until the run closes.
 pub async fn keep_accounts(client: Client, options: Options, shop: Shop, mut dice: Dice) {
-    let house = shop.await_house().await;
+    let catalogue = shop.await_catalogue().await;
     let caller = Caller { client, shop };
-    let Some((groups, showtime)) = caller.open(&house, &mut dice).await else { return };
+    let Some((groups, showtime)) = caller.open(&catalogue, &mut dice).await else { return };
     let people = (0..options.accounts).map(|_| {
         let (caller, mut dice, seats) = (&caller, Dice::new(dice.number(), "people"), options.seats);
         async move {
@@ -78,10 +78,10 @@ impl Caller {
     }
 
     /// Gives the number of groups that keep accounts, and the showtime. In an upgrade that waits for the level.
-    async fn open(&self, house: &House, dice: &mut Dice) -> Option<(u32, ShowtimeId)> {
+    async fn open(&self, catalogue: &SaleCatalogue, dice: &mut Dice) -> Option<(u32, ShowtimeId)> {
         let staff = |command| self.directory(DirectoryCommand::Staff(Box::new(command)));
         let Outcome::Stored { version: groups } = staff(StaffCommand::FixAccountGroups).await? else { return None };
-        let (organisation, seat_map) = (house.organisation, house.seat_map.clone());
+        let (organisation, seat_map) = (catalogue.organisation, catalogue.seat_map.clone());
         let (prices, draw_secret) = (super::setup::prices(&seat_map), [dice.number() as u8; 32]);
         // Who holds something stays inside. The room is about enough, so some are called at once and some wait.
         let (claim_ttl, session_ttl) = (Millis(1_000), Millis(1_000));
@@ -93,8 +93,8 @@ impl Caller {
             let day = Duration::from_secs(86_400 * dice.within(300..=600));
             let ask = ScheduleShowtime {
                 by: UserId(1),
-                event: house.event,
-                venue: house.venue,
+                event: catalogue.event,
+                venue: catalogue.venue,
                 seat_map_version: Some(1),
                 starts_at: Timestamp((EPOCH + day).as_millis() as u64),
                 prices: prices.clone(),
@@ -118,7 +118,7 @@ impl Caller {
                 sale,
                 draw_secret,
             }),
-            people(PeopleCommand::SetGate(showtime, Gate { admits: Admits::Invited, needs_work: false })),
+            people(PeopleCommand::SetGate(showtime, Gate { admits: SaleAudience::Invited, needs_work: false })),
             people(PeopleCommand::AddCodes(showtime, (0..CODES.into()).collect())),
             ShardCommand::OpenQueue(OpenQueue { showtime }),
         ] {
@@ -149,7 +149,7 @@ impl Person<'_> {
         let key = AddressKey::of_mail(&email);
         let (home, link) = (key.home(groups), self.dice.wide());
         let (user, session) = (UserId::of_account(home, self.dice.wide()), self.come_as_guest().await?);
-        let wishes = Wishes { name: "Ann".to_owned(), language: LanguageCode::USUAL, reminders: true, messages: true };
+        let wishes = AccountPreferences { name: "Ann".to_owned(), language: LanguageCode::USUAL, reminders: true, messages: true };
         let ask = Registration { user, wishes, origin: Origin::Typed(email, PASSWORD), session: session.clone() };
         caller.shard(home, people(PeopleCommand::Register(ask))).await?.ok()?;
         self.selves.push(user);

@@ -1,7 +1,7 @@
 //! Buyers: they hold seats that others want too, order, pay (late, twice, not at all), cancel, and are refunded. Those
 //! who come to a line are in [`crowd`](super::crowd).
 
-use super::House;
+use super::SaleCatalogue;
 use super::closing::due;
 use super::{Client, Shop, Stage};
 use crate::dice::Dice;
@@ -17,12 +17,12 @@ use vestibule_engine::{
 /// Buys until the run closes; then every group that sells has to answer once more.
 pub async fn buy(client: Client, user: UserId, options: Options, shop: Shop, dice: Dice) {
     let mut buyer = Buyer { client, shop: shop.clone(), user, think_max: options.think_max, dice };
-    let house = shop.await_house().await;
+    let catalogue = shop.await_catalogue().await;
     while shop.stage() < Stage::Closing {
         buyer.think().await;
-        buyer.visit(&house, &options).await;
+        buyer.visit(&catalogue, &options).await;
     }
-    for &showtime in &house.showtimes {
+    for &showtime in &catalogue.showtimes {
         let choice = SeatChoice::Named(vec![SeatId(0)]);
         let ask = ShardCommand::HoldSeats(HoldSeats { showtime, user, ticket: None, channel: None, choice });
         while buyer.client.shard(showtime.group(), ask.clone()).await.is_none() {
@@ -45,11 +45,11 @@ impl Buyer {
         tokio::time::sleep(self.dice.millis(0..=think_max)).await;
     }
 
-    fn choice(&mut self, house: &House, options: &Options) -> SeatChoice {
-        let seats = house.seat_map.seat_count();
+    fn choice(&mut self, catalogue: &SaleCatalogue, options: &Options) -> SeatChoice {
+        let seats = catalogue.seat_map.seat_count();
         let quantity = self.dice.within(1..=4) as u32;
         if self.dice.percent(10) {
-            let area = AreaId(self.dice.index(house.seat_map.areas.len()) as u16);
+            let area = AreaId(self.dice.index(catalogue.seat_map.areas.len()) as u16);
             return SeatChoice::Area { area, quantity };
         }
         if self.dice.percent(options.market.best) {
@@ -64,20 +64,20 @@ impl Buyer {
         SeatChoice::Named(named)
     }
 
-    async fn visit(&mut self, house: &House, options: &Options) {
-        let index = self.dice.index(house.showtimes.len());
-        let showtime = house.showtimes[index];
+    async fn visit(&mut self, catalogue: &SaleCatalogue, options: &Options) {
+        let index = self.dice.index(catalogue.showtimes.len());
+        let showtime = catalogue.showtimes[index];
         if options.market.waitlist && self.dice.percent(15) {
-            self.wait_for_seats(showtime, house, options).await;
+            self.wait_for_seats(showtime, catalogue, options).await;
         } else if options.market.methods[index] == Method::Passthrough {
-            self.shop(showtime, None, house, options).await;
+            self.shop(showtime, None, catalogue, options).await;
         } else if self.dice.percent(5) {
             // Try without a ticket, or with one that belongs to somebody else.
             let number = self.dice.within(1..=20);
             let ticket = self.dice.percent(80).then_some(TicketNumber(number));
-            self.shop(showtime, ticket, house, options).await;
+            self.shop(showtime, ticket, catalogue, options).await;
         } else {
-            self.stand_in_line(showtime, house, options).await;
+            self.stand_in_line(showtime, catalogue, options).await;
         }
     }
 
@@ -86,10 +86,10 @@ impl Buyer {
         &mut self,
         showtime: ShowtimeId,
         ticket: Option<TicketNumber>,
-        house: &House,
+        catalogue: &SaleCatalogue,
         options: &Options,
     ) {
-        let choice = self.choice(house, options);
+        let choice = self.choice(catalogue, options);
         let ask = HoldSeats { showtime, user: self.user, ticket, channel: None, choice };
         let hold = match self.client.shard(showtime.group(), ShardCommand::HoldSeats(ask)).await {
             Some(Ok(Outcome::Held { hold })) => hold,
@@ -111,7 +111,7 @@ impl Buyer {
             self.client.shard(showtime.group(), ShardCommand::ExtendHold(ask)).await;
         }
         if self.dice.percent(25) {
-            self.change(&hold, house, options).await;
+            self.change(&hold, catalogue, options).await;
         }
         match self.dice.within(0..=99) {
             0..=64 => self.order(*hold, options).await,
@@ -124,8 +124,8 @@ impl Buyer {
     }
 
     /// Takes other seats, more, or fewer, under the same hold.
-    async fn change(&mut self, hold: &HoldView, house: &House, options: &Options) {
-        let add = self.dice.percent(70).then(|| self.choice(house, options));
+    async fn change(&mut self, hold: &HoldView, catalogue: &SaleCatalogue, options: &Options) {
+        let add = self.dice.percent(70).then(|| self.choice(catalogue, options));
         // One seat goes back, now and then one that is not theirs.
         let seat = hold.places.seats.first().copied().filter(|_| self.dice.percent(90)).unwrap_or(SeatId(7));
         let remove = (add.is_none() || self.dice.percent(50)).then(|| SeatChoice::Named(vec![seat]));

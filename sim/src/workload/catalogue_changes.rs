@@ -1,7 +1,7 @@
 //! Changes the catalogue during the sale: events, venues, users and their roles, token keys, and showtimes that are
 //! called off. Only those sell anything, for a moment.
 
-use super::{Client, House, Shop, Stage};
+use super::{Client, SaleCatalogue, Shop, Stage};
 use crate::clock::EPOCH;
 use crate::dice::Dice;
 use crate::options::Options;
@@ -19,13 +19,13 @@ const KEYS_MAX: usize = 3;
 
 /// Changes the catalogue until the run closes.
 pub async fn keep_catalogue(client: Client, options: Options, shop: Shop, dice: Dice) {
-    let house = loop {
-        match shop.house() {
-            Some(house) => break house,
+    let catalogue = loop {
+        match shop.catalogue() {
+            Some(catalogue) => break catalogue,
             None => tokio::time::sleep(Duration::from_millis(100)).await,
         }
     };
-    let mut registrar = Registrar { client, dice, house, users: Vec::new(), keys: Vec::new() };
+    let mut registrar = Registrar { client, dice, catalogue, users: Vec::new(), keys: Vec::new() };
     while shop.stage() < Stage::Closing {
         tokio::time::sleep(registrar.dice.millis(300..=2_000)).await;
         registrar.act(&options).await;
@@ -35,7 +35,7 @@ pub async fn keep_catalogue(client: Client, options: Options, shop: Shop, dice: 
 struct Registrar {
     client: Client,
     dice: Dice,
-    house: Arc<House>,
+    catalogue: Arc<SaleCatalogue>,
     users: Vec<UserId>,
     /// Names of keys that were added and not retired.
     keys: Vec<String>,
@@ -49,7 +49,7 @@ impl Registrar {
     }
 
     async fn act(&mut self, options: &Options) {
-        let organisation = self.house.organisation;
+        let organisation = self.catalogue.organisation;
         match self.dice.within(0..=99) {
             0..=24 => self.stage_event(organisation).await,
             25..=34 => {
@@ -63,9 +63,9 @@ impl Registrar {
             }
             35..=49 => {
                 // The same layout, sent again, is a new version; showtimes keep theirs.
-                let map = self.dice.percent(10).then(|| self.house.seat_map.clone());
+                let map = self.dice.percent(10).then(|| self.catalogue.seat_map.clone());
                 let city = Some(format!("Town {}", self.dice.within(1..=99)));
-                let (venue, country) = (self.house.venue, None);
+                let (venue, country) = (self.catalogue.venue, None);
                 let ask = UpdateVenue { by: BY, venue, expected_version: None, name: None, city, country, map };
                 self.ask(DirectoryCommand::UpdateVenue(ask)).await;
                 let time_zone = (*self.dice.pick(&["Europe/Vienna", "America/Lima"])).to_owned();
@@ -74,8 +74,8 @@ impl Registrar {
                 self.ask(DirectoryCommand::ChangeProfile(ChangeProfile { by: BY, of: ProfileOf::Venue(venue), texts }))
                     .await;
                 let picture = self.dice.percent(70).then(|| Picture { small: vec![1; 10], large: vec![2; 100] });
-                let ask = PutPicture { organisation, event: self.house.event, picture };
-                if let Some(showtime) = self.house.showtimes.first() {
+                let ask = PutPicture { organisation, event: self.catalogue.event, picture };
+                if let Some(showtime) = self.catalogue.showtimes.first() {
                     self.client.shard(showtime.group(), ShardCommand::PutPicture(ask)).await;
                 }
             }
@@ -145,13 +145,13 @@ impl Registrar {
     async fn call_off(&mut self, options: &Options) {
         let mut draw_secret = [0; 32];
         draw_secret[..16].copy_from_slice(&self.dice.wide().to_le_bytes());
-        let (prices, sale) = (super::setup::prices(&self.house.seat_map), Sale::default());
+        let (prices, sale) = (super::setup::prices(&self.catalogue.seat_map), Sale::default());
         // Some evening, an hour after another show in the venue.
         let day = Duration::from_secs(86_400) * (1 + u32::from(draw_secret[0]));
         let ask = ScheduleShowtime {
             by: BY,
-            event: self.house.event,
-            venue: self.house.venue,
+            event: self.catalogue.event,
+            venue: self.catalogue.venue,
             seat_map_version: Some(1),
             starts_at: Timestamp((EPOCH + day + Duration::from_secs(3_600)).as_millis() as u64),
             prices: prices.clone(),
@@ -164,7 +164,7 @@ impl Registrar {
             return;
         };
         let showtime = record.showtime;
-        let (organisation, seat_map) = (self.house.organisation, self.house.seat_map.clone());
+        let (organisation, seat_map) = (self.catalogue.organisation, self.catalogue.seat_map.clone());
         let ask = CreateShowtime { showtime, organisation, seat_map, prices: prices.clone(), sale, draw_secret };
         let created = self.client.shard(showtime.group(), ShardCommand::CreateShowtime(ask)).await;
         tokio::time::sleep(options.think_max).await;
@@ -179,7 +179,7 @@ impl Registrar {
                 self.ask(DirectoryCommand::KeepGroup(KeepGroup { showtime, until })).await;
             }
             // At the end of a run, money that is still due goes back only in the groups that sell.
-            if self.house.showtimes.iter().any(|selling| selling.group() == showtime.group()) {
+            if self.catalogue.showtimes.iter().any(|selling| selling.group() == showtime.group()) {
                 super::cancellation::play(&self.client, showtime, &prices, &mut self.dice).await;
             } else if options.grows {
                 self.client.shard(showtime.group(), ShardCommand::CloseUnused(CloseUnused { showtime })).await;

@@ -11,7 +11,7 @@ use vestibule_engine::{
 };
 
 /// How long a call may take before its outcome counts as unknown, for now.
-const PATIENCE: Duration = Duration::from_secs(3);
+const TIMEOUT: Duration = Duration::from_secs(3);
 /// How many times a call of unknown outcome is made again under the same id.
 const REPEATS_MAX: usize = 3;
 
@@ -39,7 +39,7 @@ impl Client {
         let request = self.draw();
         let envelope = Envelope { request: Some(request), command: command.clone() };
         let ask = Ask::Shard(Box::new(command));
-        self.note(group, request, ask, || self.cluster.propose::<Shard>(group, &envelope, PATIENCE)).await
+        self.note(group, request, ask, || self.cluster.propose::<Shard>(group, &envelope, TIMEOUT)).await
     }
 
     /// Sends a command to the directory.
@@ -47,7 +47,7 @@ impl Client {
         let request = self.draw();
         let envelope = Envelope { request: Some(request), command: command.clone() };
         let (group, ask) = (GroupId::DIRECTORY, Ask::Directory(Box::new(command)));
-        self.note(group, request, ask, || self.cluster.propose::<Directory>(group, &envelope, PATIENCE)).await
+        self.note(group, request, ask, || self.cluster.propose::<Directory>(group, &envelope, TIMEOUT)).await
     }
 
     /// Sends a query to a shard. `None` if no answer came in time.
@@ -55,7 +55,7 @@ impl Client {
         let consistency = if is_linearizable { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         let ask = Ask::Read(query.clone(), self.heard.owed(group, consistency));
         let call = self.history.call(&self.name, group, self.draw(), ask);
-        match self.cluster.query::<Shard>(group, &query, consistency, PATIENCE).await {
+        match self.cluster.query::<Shard>(group, &query, consistency, TIMEOUT).await {
             Ok((answer, position)) => {
                 self.heard.note(group, position);
                 self.history.answer(&call, Answer::Read(Box::new(answer.clone()), position));

@@ -20,8 +20,8 @@ pub async fn close(client: Client, shop: Shop, mut dice: Dice) {
     while shop.web.is_busy() {
         pause().await;
     }
-    let Some(house) = shop.house() else { return };
-    let groups: BTreeSet<GroupId> = house.showtimes.iter().map(|showtime| showtime.group()).collect();
+    let Some(catalogue) = shop.catalogue() else { return };
+    let groups: BTreeSet<GroupId> = catalogue.showtimes.iter().map(|showtime| showtime.group()).collect();
     for group in groups {
         for counter in 1.. {
             let id = OrderId::new(group, counter);

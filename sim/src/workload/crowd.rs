@@ -1,7 +1,7 @@
 //! Buyers at a showtime with a waiting line: they join, wait, claim their admission and shop, or give up on the way,
 //! and may come again. Also buyers who wait for seats that come free.
 
-use super::House;
+use super::SaleCatalogue;
 use super::Stage;
 use super::buyers::Buyer;
 use crate::options::Options;
@@ -16,16 +16,16 @@ const LOOKS_MAX: usize = 25;
 
 impl Buyer {
     /// Another person comes. Some come again later: whether they had bought, missed their turn or given up.
-    pub(super) async fn stand_in_line(&mut self, showtime: ShowtimeId, house: &House, options: &Options) {
+    pub(super) async fn stand_in_line(&mut self, showtime: ShowtimeId, catalogue: &SaleCatalogue, options: &Options) {
         self.user = UserId(self.dice.wide());
-        self.use_ticket(showtime, house, options).await;
+        self.use_ticket(showtime, catalogue, options).await;
         while self.dice.percent(35) && self.shop.stage() < Stage::Closing {
-            self.use_ticket(showtime, house, options).await;
+            self.use_ticket(showtime, catalogue, options).await;
         }
     }
 
     /// Takes a ticket and uses it.
-    async fn use_ticket(&mut self, showtime: ShowtimeId, house: &House, options: &Options) {
+    async fn use_ticket(&mut self, showtime: ShowtimeId, catalogue: &SaleCatalogue, options: &Options) {
         let user = self.user;
         let join = ShardCommand::JoinQueue(JoinQueue { showtime, user });
         let joined = self.client.shard(showtime.group(), join.clone()).await;
@@ -57,7 +57,7 @@ impl Buyer {
                 let more_time = ExtendSession { showtime, user, ticket: ticket.number };
                 self.client.shard(showtime.group(), ShardCommand::ExtendSession(more_time)).await;
             }
-            self.shop(showtime, Some(ticket.number), house, options).await;
+            self.shop(showtime, Some(ticket.number), catalogue, options).await;
         }
         if self.dice.percent(15) {
             let leave = LeaveQueue { showtime, user, ticket: ticket.number };
@@ -89,11 +89,11 @@ impl Buyer {
     }
 
     /// Waits for seats that come free, and buys those that are offered.
-    pub(super) async fn wait_for_seats(&mut self, showtime: ShowtimeId, house: &House, options: &Options) {
+    pub(super) async fn wait_for_seats(&mut self, showtime: ShowtimeId, catalogue: &SaleCatalogue, options: &Options) {
         let (group, user) = (showtime.group(), self.user);
         let (quantity, together) = (self.dice.within(1..=3) as u32, self.dice.percent(50));
         // Some categories have no areas. They sell out first.
-        let category = self.dice.percent(50).then(|| self.dice.pick(&house.seat_map.categories).name.clone());
+        let category = self.dice.percent(50).then(|| self.dice.pick(&catalogue.seat_map.categories).name.clone());
         let ask = JoinWaitlist { showtime, user, quantity, category, together };
         let Some(entry) = self.join_waitlist(ask.clone()).await else { return };
         // Others wait for the same, so that there is an order in which offers have to come.

@@ -7,8 +7,8 @@ use crate::post::{RECEIVERS, SINK};
 use std::sync::atomic::Ordering;
 use tokio::time::sleep;
 use vestibule_engine::{
-    AskErrand, Contact, DirectoryCommand, Errand, GroupId, JoinQueue, Lanes, LanguageCode, MendLanes, NoteMailBounce,
-    OrderId, OrganisationId, PutContact, PutSetting, Redeliver, Remedy, ResendTickets, Secret, SetLanguage,
+    AskErrand, Contact, DirectoryCommand, RelayJob, GroupId, JoinQueue, Lanes, LanguageCode, MendLanes, NoteMailBounce,
+    OrderId, OrganisationId, PutContact, PutSetting, Redeliver, DeadLetterAction, ResendTickets, Secret, SetLanguage,
     ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, UserId, WriteToHolders,
 };
 
@@ -16,15 +16,15 @@ const LANGUAGE: LanguageCode = LanguageCode(*b"de");
 
 /// Writes to buyers until the run closes, and retries dead letters until it ends.
 pub async fn correspond(client: Client, options: Options, shop: Shop, mut dice: Dice) {
-    let house = shop.await_house().await;
+    let catalogue = shop.await_catalogue().await;
     loop {
         sleep(dice.millis(500..=2_000)).await;
         for group in (1..=options.groups.max(shop.groups_planned.load(Ordering::SeqCst))).map(GroupId) {
             retry(&client, group).await;
         }
         if shop.stage() < Stage::Closing && !shop.is_organiser_idle {
-            let showtime = *dice.pick(&house.showtimes);
-            write(&client, house.organisation, showtime, &mut dice).await;
+            let showtime = *dice.pick(&catalogue.showtimes);
+            write(&client, catalogue.organisation, showtime, &mut dice).await;
         }
     }
 }
@@ -32,7 +32,7 @@ pub async fn correspond(client: Client, options: Options, shop: Shop, mut dice: 
 async fn retry(client: &Client, group: GroupId) {
     let Some(ShardAnswer::Sinks(view)) = client.read(group, ShardQuery::Sinks(None), false).await else { return };
     if view.sinks.iter().any(|sink| sink.given_up > 0) {
-        let ask = MendLanes { sink: SINK.to_owned(), lanes: Lanes::All, remedy: Remedy::Retry };
+        let ask = MendLanes { sink: SINK.to_owned(), lanes: Lanes::All, remedy: DeadLetterAction::Retry };
         client.shard(group, ShardCommand::MendLanes(ask)).await;
     }
 }
@@ -61,14 +61,14 @@ async fn write(client: &Client, organisation: OrganisationId, showtime: Showtime
             let (name, value) = (format!("endpoint {receiver}"), dice.percent(80).then(|| Secret("a key".to_owned())));
             let setting = PutSetting { organisation, name, expected_version: None, value };
             client.directory(DirectoryCommand::PutSetting(setting)).await;
-            ask(ShardCommand::AskErrand(AskErrand { organisation, errand: Errand::TrialWebhook(receiver) })).await;
+            ask(ShardCommand::AskErrand(AskErrand { organisation, errand: RelayJob::TrialWebhook(receiver) })).await;
         }
         _ => {
             let query = ShardQuery::Tries { sink: SINK.to_owned(), receiver };
             let Some(ShardAnswer::Tries(tries)) = client.read(group, query, false).await else { return };
             if !tries.is_empty() {
-                let parcel = dice.pick(&tries).parcel.id();
-                ask(ShardCommand::Redeliver(Redeliver { sink: SINK.to_owned(), receiver, parcel })).await;
+                let message = dice.pick(&tries).parcel.id();
+                ask(ShardCommand::Redeliver(Redeliver { sink: SINK.to_owned(), receiver, parcel: message })).await;
             }
         }
     }

@@ -31,4 +31,7 @@ pub use setup::ORGANISATION;
 pub(crate) use setup::{layout, prices};
 pub use organiser::organise;
 pub use catalogue_changes::keep_catalogue;
-pub use shop::{House, Shop, Stage};
+pub use shop::{SaleCatalogue, Shop, Stage};
+
+#[doc(hidden)]
+pub use crate::compat::workload::*;

@@ -1,6 +1,6 @@
 //! The organiser during the sale: opens lines, changes rates and room, pauses and resumes, blocks seats and frees them.
 
-use super::setup::open_house;
+use super::setup::create_catalogue;
 use super::{Client, Shop, Stage};
 use crate::dice::Dice;
 use crate::options::Options;
@@ -13,12 +13,12 @@ use vestibule_engine::{
 
 /// Puts everything on sale, if that is not done yet, and runs the sale until the run closes.
 pub async fn organise(client: Client, options: Options, shop: Shop, dice: Dice) {
-    if shop.house().is_none() {
-        open_house(client.clone(), options.clone(), shop.clone()).await;
+    if shop.catalogue().is_none() {
+        create_catalogue(client.clone(), options.clone(), shop.clone()).await;
     }
     let mut organiser = Organiser { client, dice };
-    let Some(house) = shop.house() else { return };
-    for (index, &showtime) in house.showtimes.iter().enumerate() {
+    let Some(catalogue) = shop.catalogue() else { return };
+    for (index, &showtime) in catalogue.showtimes.iter().enumerate() {
         let opening = options.market.openings[index];
         if options.market.methods[index] == Method::Passthrough {
             continue;
@@ -39,15 +39,15 @@ pub async fn organise(client: Client, options: Options, shop: Shop, dice: Dice) 
     let last_orders = tokio::time::Instant::now() + options.chaos * 3 / 4;
     while shop.stage() < Stage::Closing && !shop.is_organiser_idle {
         organiser.pause(200, 1_500).await;
-        let index = organiser.dice.index(house.showtimes.len());
-        let showtime = house.showtimes[index];
+        let index = organiser.dice.index(catalogue.showtimes.len());
+        let showtime = catalogue.showtimes[index];
         let has_line = options.market.methods[index] != Method::Passthrough;
         let may_close = tokio::time::Instant::now() > last_orders && shop.has_sold();
         if has_line && may_close && organiser.dice.percent(10) {
             // Buyers who are inside go on; nobody else is admitted.
             organiser.client.shard(showtime.group(), ShardCommand::CloseQueue(CloseQueue { showtime })).await;
         }
-        organiser.act(showtime, house.seat_map.seat_count(), shop.has_sold(), &options).await;
+        organiser.act(showtime, catalogue.seat_map.seat_count(), shop.has_sold(), &options).await;
     }
 }
 
@@ -127,9 +127,9 @@ impl Organiser {
                 }
             }
             90..=94 if !options.market.sells_out => {
-                let (capacity, kept_back) =
+                let (capacity, blocked_seats) =
                     (Some(self.dice.within(0..=20) as u32), Some(self.dice.within(0..=3) as u32));
-                let ask = SizeArea { showtime, area: AreaId(0), capacity, kept_back };
+                let ask = SizeArea { showtime, area: AreaId(0), capacity, kept_back: blocked_seats };
                 self.client.shard(group, ShardCommand::SizeArea(ask)).await;
             }
             _ => {

@@ -14,7 +14,7 @@ use vestibule_engine::{
 };
 
 /// How long a sink waits for one more event before it acknowledges what it has.
-const PATIENCE: Duration = Duration::from_millis(700);
+const TIMEOUT: Duration = Duration::from_millis(700);
 
 /// Sends a command that both the directory and the shards have.
 macro_rules! in_group {
@@ -70,7 +70,7 @@ async fn read_events(client: &Client, group: GroupId, sink: &str, rounds: u64, s
     for _ in 0..rounds {
         let mut events = client.cluster.watch(group, next);
         for _ in 0..dice.within(1..=120) {
-            match tokio::time::timeout(PATIENCE, events.next()).await {
+            match tokio::time::timeout(TIMEOUT, events.next()).await {
                 Ok(Some(Ok(record))) => {
                     let after = record.sequence + 1;
                     shop.note_sent(Sent { group, next, record });

@@ -1,6 +1,6 @@
 //! The organiser: puts showtimes on sale.
 
-use super::{Client, House, Shop};
+use super::{Client, SaleCatalogue, Shop};
 use crate::clock::EPOCH;
 use crate::dice::Dice;
 use crate::options::Options;
@@ -40,7 +40,7 @@ pub(crate) fn prices(map: &SeatMap) -> Vec<Money> {
 }
 
 /// Puts everything on sale. Repeats every call until it has succeeded.
-pub(super) async fn open_house(client: Client, options: Options, shop: Shop) {
+pub(super) async fn create_catalogue(client: Client, options: Options, shop: Shop) {
     let mut seat_map = layout(options.seats);
     if options.market.sells_out {
         seat_map.areas.iter_mut().for_each(|area| area.capacity = 0);
@@ -129,7 +129,7 @@ pub(super) async fn open_house(client: Client, options: Options, shop: Shop) {
         }
         showtimes.push(showtime);
     }
-    shop.set_house(House { organisation, venue, event, seat_map, showtimes });
+    shop.set_catalogue(SaleCatalogue { organisation, venue, event, seat_map, showtimes });
 }
 
 fn sale(options: &Options, number: usize, seats_per_buyer_max: u32) -> Sale {

@@ -27,7 +27,7 @@ pub struct Shop {
     pub history: History,
     /// What clients over HTTP share.
     pub web: Web,
-    house: Arc<Mutex<Option<Arc<House>>>>,
+    catalogue: Arc<Mutex<Option<Arc<SaleCatalogue>>>>,
     stage: Arc<AtomicU8>,
     /// Whether enough was sold for the run to prove anything.
     has_sold: Arc<AtomicBool>,
@@ -45,8 +45,8 @@ impl Shop {
     /// The state of a run that has not opened yet.
     pub fn new(history: History) -> Self {
         let web = Web::new(history.trace());
-        let (house, stage, has_sold, groups_planned, some_hold, sent) = Default::default();
-        Self { history, web, house, stage, has_sold, groups_planned, is_organiser_idle: false, some_hold, sent }
+        let (catalogue, stage, has_sold, groups_planned, some_hold, sent) = Default::default();
+        Self { history, web, catalogue, stage, has_sold, groups_planned, is_organiser_idle: false, some_hold, sent }
     }
 
     /// How far the run has come.
@@ -75,15 +75,15 @@ impl Shop {
     }
 
     /// What is on sale.
-    pub fn house(&self) -> Option<Arc<House>> {
-        self.house.lock().expect("no holder of this lock panics").clone()
+    pub fn catalogue(&self) -> Option<Arc<SaleCatalogue>> {
+        self.catalogue.lock().expect("no holder of this lock panics").clone()
     }
 
     /// What is on sale, as soon as it is.
-    pub(crate) async fn await_house(&self) -> Arc<House> {
+    pub(crate) async fn await_catalogue(&self) -> Arc<SaleCatalogue> {
         loop {
-            match self.house() {
-                Some(house) => return house,
+            match self.catalogue() {
+                Some(catalogue) => return catalogue,
                 None => tokio::time::sleep(Duration::from_millis(50)).await,
             }
         }
@@ -105,14 +105,14 @@ impl Shop {
         std::mem::take(&mut *self.sent.lock().expect("no holder of this lock panics"))
     }
 
-    pub(super) fn set_house(&self, house: House) {
-        *self.house.lock().expect("no holder of this lock panics") = Some(Arc::new(house));
+    pub(super) fn set_catalogue(&self, catalogue: SaleCatalogue) {
+        *self.catalogue.lock().expect("no holder of this lock panics") = Some(Arc::new(catalogue));
     }
 }
 
 /// The organisation that sells, and what it has on sale.
 #[derive(Debug)]
-pub struct House {
+pub struct SaleCatalogue {
     /// The organisation that sells.
     pub organisation: OrganisationId,
     /// The venue.

@@ -14,7 +14,7 @@ use vestibule_raft::types::NodeId;
 const LOOK_EVERY: Duration = Duration::from_millis(10);
 
 #[derive(Default)]
-pub(super) struct Weather {
+pub(super) struct HealthTracker {
     /// Every node that takes itself for the leader of a group, with its term, and since when.
     leaders: BTreeMap<(GroupId, u64, NodeId), Duration>,
     /// Nodes that run without a fault.
@@ -27,7 +27,7 @@ pub(super) struct Weather {
     pub(super) health: Health,
 }
 
-impl Weather {
+impl HealthTracker {
     pub(super) fn observe(&mut self, look: &Look, plant: &Plant, groups: usize, trace: &Trace) {
         self.note_elections(look, trace);
         if look.at < self.next {

@@ -7,7 +7,7 @@ use crate::kind::Kind;
 use crate::moment::Moment;
 use crate::power::Edge;
 use crate::sentence::{Demand, Meaning, Sentence};
-use crate::visits::{self, Deed, Offence, Said, Visit};
+use crate::visits::{self, HttpAction, Offence, Said, Visit};
 use crate::workload::Stage;
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -109,14 +109,14 @@ impl World {
 
     /// What was done too rarely for the run to prove anything.
     pub(super) fn lacks(&self) -> Option<String> {
-        let Summary { sold, sold_online, commands, deeds, .. } = &self.summary;
+        let Summary { sold, sold_online, commands, deeds: http_changes, .. } = &self.summary;
         // A scenario may do without either sort of buyers.
         let (has_buyers, has_visitors) = (self.options.buyers > 0, self.options.web.visitors > 0);
         if has_buyers && *commands < OPERATIONS_MIN {
             return Some(format!("shards have done {commands} commands, not {OPERATIONS_MIN}"));
         }
-        if has_visitors && *deeds < VISITS_MIN {
-            return Some(format!("{deeds} changes were made over HTTP, not {VISITS_MIN}"));
+        if has_visitors && *http_changes < VISITS_MIN {
+            return Some(format!("{http_changes} changes were made over HTTP, not {VISITS_MIN}"));
         }
         if let Some(moment) = self.missing_moment() {
             return Some(format!("the moment {moment} never came"));
@@ -160,7 +160,7 @@ impl World {
 
     pub(super) fn count_visit(&mut self, event: &visits::Event) {
         let visits::Event::Ended { visit, said, .. } = event else { return };
-        if let (Deed::Offend(offence), Said::Endured(_)) = (&visit.deed, said) {
+        if let (HttpAction::Offend(offence), Said::Endured(_)) = (&visit.deed, said) {
             let kind = if *offence == Offence::Rush { Kind::GatewayRush } else { Kind::SlowClients };
             self.plant.tally.happened(kind);
         }

@@ -23,7 +23,7 @@ use vestibule_sim::store::SimStore;
 const OWNER: Owner = Owner { cluster: 3, node: 1, incarnation: 9 };
 const GROUP: GroupId = GroupId::DIRECTORY;
 const INTERVAL: Duration = Duration::from_millis(50);
-const PATIENCE: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 /// Rows in one message of a snapshot.
 const PAGE_ROWS: usize = 9;
 
@@ -94,7 +94,7 @@ impl World {
                 tokio::time::sleep(INTERVAL).await;
             }
         };
-        tokio::time::timeout(PATIENCE, saved).await.expect("it is saved in the end");
+        tokio::time::timeout(TIMEOUT, saved).await.expect("it is saved in the end");
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::books::Books;
 use crate::keys::{Keys, Known};
 use crate::limits::Limits;
-use crate::trouble::Spell;
+use crate::trouble::ActiveFault;
 use crate::{Service, Trouble, mollie, stripe};
 use http::{HeaderMap, HeaderValue, Method};
 use serde_json::Value;
@@ -11,9 +11,9 @@ use std::time::Duration;
 use vestibule_payments::Reply;
 
 #[derive(Default)]
-pub(crate) struct Door {
-    pub(crate) trouble: Spell,
-    pub(crate) trouble_of_refunds: Spell,
+pub(crate) struct Middleware {
+    pub(crate) trouble: ActiveFault,
+    pub(crate) trouble_of_refunds: ActiveFault,
     pub(crate) limits: Limits,
     pub(crate) calls: u64,
     keys: Keys,
@@ -41,7 +41,7 @@ pub(crate) struct Refusal {
 /// The status and the body of a success, or a refusal.
 pub(crate) type Answer = Result<(u16, Value), Refusal>;
 
-impl Door {
+impl Middleware {
     /// The reply to a call, if one arrives, and how long it takes.
     pub(crate) fn receive(&mut self, books: &mut Books, call: &Call<'_>) -> (Result<Reply, String>, Duration) {
         self.calls += 1;

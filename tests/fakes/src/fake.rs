@@ -1,8 +1,8 @@
 //! What a test can do with an account, and see of it.
 
 use crate::books::{Books, Flow, Payment, Stage};
-use crate::door::{Call, Door};
-use crate::trouble::Spell;
+use crate::door::{Call, Middleware};
+use crate::trouble::ActiveFault;
 use crate::{RefundFate, Trouble, payout, text};
 use aws_lc_rs::hmac;
 use bytes::Bytes;
@@ -59,7 +59,7 @@ pub struct Page {
 struct Account {
     now_millis: Box<dyn Fn() -> u64 + Send + Sync>,
     books: Mutex<Books>,
-    door: Mutex<Door>,
+    door: Mutex<Middleware>,
 }
 
 impl Fake {
@@ -179,18 +179,18 @@ impl Fake {
 
     /// The next so many calls have this trouble. With `u32::MAX` all have it until [`recover`](Self::recover).
     pub fn trouble(&self, trouble: Trouble, calls: u32) {
-        self.0.door.lock().trouble = Spell(Some((trouble, calls)));
+        self.0.door.lock().trouble = ActiveFault(Some((trouble, calls)));
     }
 
     /// The same, only for the calls that make a refund. For those it comes before the other trouble.
     pub fn trouble_of_refunds(&self, trouble: Trouble, calls: u32) {
-        self.0.door.lock().trouble_of_refunds = Spell(Some((trouble, calls)));
+        self.0.door.lock().trouble_of_refunds = ActiveFault(Some((trouble, calls)));
     }
 
     /// Ends all trouble. What is stored under keys stays.
     pub fn recover(&self) {
         let mut door = self.0.door.lock();
-        (door.trouble, door.trouble_of_refunds) = (Spell(None), Spell(None));
+        (door.trouble, door.trouble_of_refunds) = (ActiveFault(None), ActiveFault(None));
     }
 
     /// What becomes of the refunds that calls make from now on.

@@ -19,9 +19,9 @@ pub enum Trouble {
 
 /// A trouble, and how many more calls have it. `u32::MAX` means all.
 #[derive(Default)]
-pub(crate) struct Spell(pub(crate) Option<(Trouble, u32)>);
+pub(crate) struct ActiveFault(pub(crate) Option<(Trouble, u32)>);
 
-impl Spell {
+impl ActiveFault {
     /// The trouble of the next call.
     pub(crate) fn take(&mut self) -> Option<Trouble> {
         let (trouble, calls) = self.0.as_mut().filter(|(_, calls)| *calls > 0)?;

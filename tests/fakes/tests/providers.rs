@@ -8,7 +8,7 @@ use vestibule_engine::{Currency, Money, OrderId, PaymentId, Timestamp};
 use vestibule_fakes::{Fake, RefundFate, Sent, Service, Trouble};
 use vestibule_payments::bank::payout;
 use vestibule_payments::{
-    BadNotice, Begin, Begun, Cancel, Cause, Notice, Payment, Provider, ProviderError, Repay, ReturnState, Status,
+    InvalidWebhook, BeginRequest, BeginOutcome, Cancel, Cause, WebhookEvent, Payment, Provider, ProviderError, ProviderRefundRequest, ReturnState, Status,
     Transport, settings,
 };
 
@@ -37,8 +37,8 @@ fn euros(amount: i64) -> Money {
     Money { amount, currency: Currency(*b"EUR") }
 }
 
-fn repay(id: u64, amount: i64, of: &Payment) -> Repay {
-    Repay { id: PaymentId(1_000_000 + id), amount: euros(amount), of: of.clone(), payments: vec![of.id] }
+fn repay(id: u64, amount: i64, of: &Payment) -> ProviderRefundRequest {
+    ProviderRefundRequest { id: PaymentId(1_000_000 + id), amount: euros(amount), of: of.clone(), payments: vec![of.id] }
 }
 
 impl Rig {
@@ -56,8 +56,8 @@ impl Rig {
         if self.service == Service::Stripe { 24 * HOUR } else { HOUR }
     }
 
-    fn wish(&self, id: u64) -> Begin {
-        Begin {
+    fn wish(&self, id: u64) -> BeginRequest {
+        BeginRequest {
             order: OrderId(id),
             payment: PaymentId(id),
             begun_at: self.now(),
@@ -70,9 +70,9 @@ impl Rig {
         }
     }
 
-    async fn begin(&self, wish: &Begin) -> Payment {
+    async fn begin(&self, wish: &BeginRequest) -> Payment {
         let begun = self.provider.begin(wish).await;
-        let Ok(Begun::Away { reference, url }) = begun else { panic!("{:?}: {begun:?}", self.service) };
+        let Ok(BeginOutcome::Away { reference, url }) = begun else { panic!("{:?}: {begun:?}", self.service) };
         assert_eq!(url, self.fake.url_of(&reference));
         Payment { order: wish.order, id: wish.payment, amount: wish.amount, reference, charge: String::new() }
     }
@@ -105,7 +105,7 @@ impl Rig {
         all.into_iter().map(|it| (it.amount.amount, it.cause, it.state)).collect()
     }
 
-    fn read(&self, sent: &Sent) -> Result<Option<Notice>, BadNotice> {
+    fn read(&self, sent: &Sent) -> Result<Option<WebhookEvent>, InvalidWebhook> {
         let headers: Vec<_> = sent.headers.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
         self.provider.notice(&headers, &sent.body, self.now())
     }
@@ -189,7 +189,7 @@ async fn amounts_arrive_as_they_are_meant() {
     for rig in both() {
         for (id, code) in [(1, b"JPY"), (2, b"ISK"), (3, b"CHF")] {
             let money = Money { amount: 700, currency: Currency(*code) };
-            let payment = rig.begin(&Begin { amount: money, ..rig.wish(id) }).await;
+            let payment = rig.begin(&BeginRequest { amount: money, ..rig.wish(id) }).await;
             rig.fake.pay(&payment.reference);
             assert!(matches!(rig.status(&payment).await, Status::Paid { amount, .. } if amount == money));
         }
@@ -197,7 +197,7 @@ async fn amounts_arrive_as_they_are_meant() {
         let (payment, other) = (rig.open(4).await, Money { amount: 123, currency: Currency(*b"USD") });
         rig.fake.pay_other(&payment.reference, 123, "USD");
         assert!(matches!(rig.status(&payment).await, Status::Paid { amount, .. } if amount == other));
-        let nothing = rig.provider.begin(&Begin { amount: euros(0), ..rig.wish(5) }).await;
+        let nothing = rig.provider.begin(&BeginRequest { amount: euros(0), ..rig.wish(5) }).await;
         assert!(matches!(nothing, Err(ProviderError::BadAmount(_) | ProviderError::Refused(_))));
     }
 }
@@ -206,7 +206,7 @@ async fn amounts_arrive_as_they_are_meant() {
 async fn an_address_that_the_engine_takes_does_not_keep_the_buyer_from_paying() {
     for rig in both() {
         for (id, email) in (1..).zip(["ada@example", "a@b@c", "zoë@bühne.example", "ada@example.org"]) {
-            rig.begin(&Begin { email: email.to_owned(), ..rig.wish(id) }).await;
+            rig.begin(&BeginRequest { email: email.to_owned(), ..rig.wish(id) }).await;
         }
     }
 }
@@ -227,10 +227,10 @@ async fn a_notice_of_stripe_that_is_old_changed_or_of_another_account_is_refused
     let rig = Rig::new(Service::Stripe);
     rig.fake.pay(&rig.open(1).await.reference);
     let sent = rig.fake.take_notices().remove(0);
-    assert_eq!(Rig::new(Service::Stripe).read(&sent), Err(BadNotice::Forged));
-    assert_eq!(rig.read(&Sent { body: b"{}".to_vec(), ..sent.clone() }), Err(BadNotice::Forged));
+    assert_eq!(Rig::new(Service::Stripe).read(&sent), Err(InvalidWebhook::Forged));
+    assert_eq!(rig.read(&Sent { body: b"{}".to_vec(), ..sent.clone() }), Err(InvalidWebhook::Forged));
     sleep(6 * MINUTE).await;
-    assert_eq!(rig.read(&sent), Err(BadNotice::Old));
+    assert_eq!(rig.read(&sent), Err(InvalidWebhook::Old));
     assert!(matches!(rig.read(&rig.fake.signed(&sent.body, rig.now().0)), Ok(Some(_))));
 }
 
@@ -241,7 +241,7 @@ async fn keys_are_replayed_compared_and_forgotten() {
         let first = rig.begin(&wish).await;
         sleep(10 * MINUTE).await;
         assert_eq!(rig.begin(&wish).await, first);
-        let other = rig.provider.begin(&Begin { amount: euros(6_000), ..wish }).await;
+        let other = rig.provider.begin(&BeginRequest { amount: euros(6_000), ..wish }).await;
         assert!(matches!(other, Err(ProviderError::Refused(_))));
 
         let payment = rig.paid(2).await;

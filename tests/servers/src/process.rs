@@ -11,7 +11,7 @@ use tokio::net::TcpStream;
 use tokio::time::{Instant, sleep};
 
 /// How long a server may take to get ready. It is long because the machine may be busy with other tests.
-const PATIENCE: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// A running program. Dropping it kills the program and its children, with no time to clean up.
 pub struct Process {
@@ -40,7 +40,7 @@ impl Process {
 
     /// Waits until the program listens on a port of loopback. Panics with its log if it ends first.
     pub async fn wait_for_port(&mut self, port: u16) {
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         while TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await.is_err() {
             let has_ended = self.child.try_wait().expect("the program is our child").is_some();
             assert!(!has_ended && Instant::now() < deadline, "nothing listens on port {port}:\n{}", self.log());
@@ -89,5 +89,5 @@ pub async fn wait_until<T, F: Future<Output = Option<T>>>(what: &str, mut attemp
             }
         }
     };
-    tokio::time::timeout(PATIENCE, attempts).await.unwrap_or_else(|_| panic!("waited in vain until {what}"))
+    tokio::time::timeout(TIMEOUT, attempts).await.unwrap_or_else(|_| panic!("waited in vain until {what}"))
 }

@@ -5,7 +5,7 @@ use super::{DAY, SATURDAY, Sample, euros, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{About, Change, ChangeShow, DescribeShow, Forms, Picture, Repayment, Seller, ShowtimeState};
 
-fn tell(about: &mut About) {
+fn fill_about(about: &mut About) {
     let mut seller = Seller::default();
     "Theatre Royal".clone_into(&mut seller.name);
     (seller.email, seller.phone) = (Some("tickets@example.org".to_owned()), Some("+353 21 000 0000".to_owned()));
@@ -38,17 +38,17 @@ fn moved(showtime: &str) -> (String, Change) {
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let id = &show().showtime;
     let about = &mut with(samples, "home", "pictures").about;
-    tell(about);
+    fill_about(about);
     (about.sold_out, about.canceled) = (vec!["event_2".to_owned()], vec!["event_4".to_owned()]);
     let about = &mut with(samples, "event", "told").about;
-    tell(about);
+    fill_about(about);
     about.changes.extend([canceled("showtime_0"), moved("showtime_1")]);
     if let View::Event(event) = &mut like(samples, "event-one", "event-sold-out").view {
         event.showtimes[0].state = ShowtimeState::SoldOut;
     }
 
     let details = with(samples, "order-tickets", "linked");
-    tell(&mut details.about);
+    fill_about(&mut details.about);
     let code = "0070-0001-7Q2M-X9AB-CDEF";
     details.ticket.link = Some((format!("https://tickets.example/t/{code}"), code.to_owned()));
     (details.ticket.number, details.ticket.marks) = ("8-0001".to_owned(), vec![Some("wheelchair"), Some("companion")]);
@@ -72,7 +72,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let sample = like(samples, "checkout-moved", "just-now");
     sample.frame.notice = Some(vestibule_web::views::Notice::HoldChanged);
     sample.details.about.is_just_moved = true;
-    of_organisers(samples, id);
+    add_organiser_pages(samples, id);
 }
 
 fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&str>) -> Forms {
@@ -84,7 +84,7 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
     forms
 }
 
-fn of_organisers(samples: &mut Vec<Sample>, id: &str) {
+fn add_organiser_pages(samples: &mut Vec<Sample>, id: &str) {
     let change = |[waiting, under_way, failed, refunded]: [u64; 4], wrong: &[_], done| {
         let failures = (0..failed).map(|at| (format!("order_{at}"), format!("8-000{at}"), euros(95))).collect();
         let (returned, outstanding) = (euros(95 * refunded as i64), euros(95 * (waiting + under_way + failed) as i64));
@@ -138,7 +138,7 @@ fn of_organisers(samples: &mut Vec<Sample>, id: &str) {
     for done in ["show", "venue", "seller"] {
         let sample = like(samples, "event-bare", &format!("house-about-{done}"));
         sample.view = describe(&[], Some(done));
-        tell(&mut sample.details.about);
+        fill_about(&mut sample.details.about);
     }
     for why in ["no-picture", "large", "small", "quota"] {
         let wrong = [

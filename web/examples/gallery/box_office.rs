@@ -4,24 +4,24 @@ use super::{Change, DAY, HOUR, OPENING, SATURDAY, euros, hold, moment, show};
 use vestibule_web::{
     Frame, View,
     views::{
-        Fact, FieldProblem, FoundOrder, FoundOrders, Happened, HoldItem, HouseOrder, OrderDone, Outcome,
-        RefundQuestion, RefundRow, Search, Standing, TicketLink, Typed,
+        OrderHistoryEvent, FieldProblem, FoundOrder, FoundOrders, OrderHistoryEntry, HoldItem, OrganiserOrder, OrderDone, Outcome,
+        RefundQuestion, RefundRow, Search, OrderStatusView, TicketLink, FormField,
     },
 };
 
-const STANDINGS: [Standing; 7] = [
-    Standing::Paid,
-    Standing::PartBack,
-    Standing::ToPay,
-    Standing::Refunding,
-    Standing::Refunded,
-    Standing::Canceled,
-    Standing::Expired,
+const STANDINGS: [OrderStatusView; 7] = [
+    OrderStatusView::Paid,
+    OrderStatusView::PartBack,
+    OrderStatusView::ToPay,
+    OrderStatusView::Refunding,
+    OrderStatusView::Refunded,
+    OrderStatusView::Canceled,
+    OrderStatusView::Expired,
 ];
 
 pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
-    let of_house = |frame: &mut Frame| frame.path = "/organiser/orders".to_owned();
-    add("house-orders", View::FoundOrders(orders()), &of_house);
+    let of_organisation = |frame: &mut Frame| frame.path = "/organiser/orders".to_owned();
+    add("house-orders", View::FoundOrders(orders()), &of_organisation);
     let search = Search { showtime: "showtime_13".to_owned(), state: "completed".to_owned(), ..Search::default() };
     let outcome =
         |order: &str, problem: Option<&str>| Outcome { order: order.to_owned(), problem: problem.map(str::to_owned) };
@@ -34,34 +34,34 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     add(
         "house-orders-returned",
         View::FoundOrders(FoundOrders { search, outcomes, next: None, ..orders() }),
-        &of_house,
+        &of_organisation,
     );
-    add("house-orders-none", View::FoundOrders(FoundOrders { rows: Vec::new(), ..orders() }), &of_house);
+    add("house-orders-none", View::FoundOrders(FoundOrders { rows: Vec::new(), ..orders() }), &of_organisation);
 
     let several = question(&[Some(190), None, Some(95)], false);
-    add("house-refund", View::RefundQuestion(several), &of_house);
-    add("house-refund-kept", View::RefundQuestion(question(&[Some(190)], true)), &of_house);
-    add("house-refund-nothing", View::RefundQuestion(question(&[None], false)), &of_house);
+    add("house-refund", View::RefundQuestion(several), &of_organisation);
+    add("house-refund-kept", View::RefundQuestion(question(&[Some(190)], true)), &of_organisation);
+    add("house-refund-nothing", View::RefundQuestion(question(&[None], false)), &of_organisation);
 
-    add("house-order", View::HouseOrder(order()), &of_house);
+    add("house-order", View::HouseOrder(order()), &of_organisation);
     let link =
         Some(TicketLink { url: "https://tickets.example/place/abc.def".to_owned(), ends_at: moment(SATURDAY + DAY) });
     let done = Some(OrderDone::Refund);
-    let (standing, left) = (Standing::PartBack, Some(euros(95)));
-    add("house-order-link", View::HouseOrder(HouseOrder { link, done, standing, left, ..order() }), &of_house);
-    let email = Typed { value: "ann.example.org".to_owned(), problem: Some(FieldProblem::NoAt) };
-    let (name, called) = (None, Typed { value: "A\u{7}".to_owned(), problem: Some(FieldProblem::Wrong) });
-    let over = HouseOrder {
+    let (standing, left) = (OrderStatusView::PartBack, Some(euros(95)));
+    add("house-order-link", View::HouseOrder(OrganiserOrder { link, done, standing, left, ..order() }), &of_organisation);
+    let email = FormField { value: "ann.example.org".to_owned(), problem: Some(FieldProblem::NoAt) };
+    let (name, called) = (None, FormField { value: "A\u{7}".to_owned(), problem: Some(FieldProblem::Wrong) });
+    let over = OrganiserOrder {
         email,
         name,
         called,
         left: None,
-        standing: Standing::Refunded,
+        standing: OrderStatusView::Refunded,
         done: Some(OrderDone::Address),
         ..order()
     };
-    add("house-order-over", View::HouseOrder(over.clone()), &of_house);
-    add("house-order-empty", View::HouseOrder(HouseOrder { items: Vec::new(), ..over }), &of_house);
+    add("house-order-over", View::HouseOrder(over.clone()), &of_organisation);
+    add("house-order-empty", View::HouseOrder(OrganiserOrder { items: Vec::new(), ..over }), &of_organisation);
 }
 
 fn question(amounts: &[Option<i64>], keeps_seats: bool) -> RefundQuestion {
@@ -107,35 +107,35 @@ fn orders() -> FoundOrders {
     }
 }
 
-fn order() -> HouseOrder {
+fn order() -> OrganiserOrder {
     let mut items = hold().items;
     items.push(HoldItem::Places { area: "Standing".to_owned(), quantity: 2, price: euros(40) });
     let amount = || euros(95);
     let facts = [
-        Fact::CameIn { place: 451 },
-        Fact::Ordered { channel: None },
-        Fact::Ordered { channel: Some("Press".to_owned()) },
-        Fact::Declined { amount: amount() },
-        Fact::Paid { amount: amount() },
-        Fact::WentBack { amount: amount() },
-        Fact::CameBack { amount: amount() },
-        Fact::Due { amount: amount() },
-        Fact::Returned { places: vec!["Stalls H 7".to_owned()] },
-        Fact::Canceled,
-        Fact::Expired,
+        OrderHistoryEvent::CameIn { place: 451 },
+        OrderHistoryEvent::Ordered { channel: None },
+        OrderHistoryEvent::Ordered { channel: Some("Press".to_owned()) },
+        OrderHistoryEvent::Declined { amount: amount() },
+        OrderHistoryEvent::Paid { amount: amount() },
+        OrderHistoryEvent::WentBack { amount: amount() },
+        OrderHistoryEvent::CameBack { amount: amount() },
+        OrderHistoryEvent::Due { amount: amount() },
+        OrderHistoryEvent::Returned { places: vec!["Stalls H 7".to_owned()] },
+        OrderHistoryEvent::Canceled,
+        OrderHistoryEvent::Expired,
     ];
-    let history = facts.into_iter().zip(0..).map(|(what, minutes)| Happened {
+    let history = facts.into_iter().zip(0..).map(|(what, minutes)| OrderHistoryEntry {
         at: (1..7).contains(&minutes).then(|| moment(OPENING + minutes * HOUR / 60)),
         what,
     });
-    HouseOrder {
+    OrganiserOrder {
         order: "order_8F3K22".to_owned(),
         show: show(),
         address: "ann.byrne@example.org".to_owned(),
         name: Some("Ann Byrne".to_owned()),
-        called: Typed { value: "Ann Byrne".to_owned(), problem: None },
-        email: Typed { value: "ann.byrne@example.org".to_owned(), problem: None },
-        standing: Standing::Paid,
+        called: FormField { value: "Ann Byrne".to_owned(), problem: None },
+        email: FormField { value: "ann.byrne@example.org".to_owned(), problem: None },
+        standing: OrderStatusView::Paid,
         total: euros(190),
         items,
         left: Some(euros(190)),

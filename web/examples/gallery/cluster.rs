@@ -4,8 +4,8 @@ use super::Change;
 use vestibule_web::{
     Frame, View,
     views::{
-        Cluster, ClusterGroup, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, Moment, NodeChange, NodeFigures,
-        NodeOrder, NodeState, Trouble,
+        Cluster, ClusterGroup, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, Moment, NodeChange, NodeStatsView,
+        NodeAction, NodeState, ClusterIssue,
     },
 };
 
@@ -25,7 +25,7 @@ pub(super) fn all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     add("cluster", View::Cluster(cluster()), &here);
 
     let mut silent = cluster();
-    silent.troubles = vec![Trouble::Silent { nodes: vec!["2".to_owned()], stuck: 0 }];
+    silent.troubles = vec![ClusterIssue::Silent { nodes: vec!["2".to_owned()], stuck: 0 }];
     silent.spare = 0;
     silent.nodes[1] = ClusterNode { state: NodeState::Silent, may_go: true, figures: None, ..silent.nodes[1].clone() };
     for group in &mut silent.groups {
@@ -35,45 +35,45 @@ pub(super) fn all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     let to_remove = Some(2);
     add("cluster-remove", View::Cluster(Cluster { to_remove, ..silent.clone() }), &still);
     silent.troubles = vec![
-        Trouble::Silent { nodes: vec!["2".to_owned(), "3".to_owned()], stuck: 9 },
-        Trouble::NoLeader { groups: 2 },
+        ClusterIssue::Silent { nodes: vec!["2".to_owned(), "3".to_owned()], stuck: 9 },
+        ClusterIssue::NoLeader { groups: 2 },
     ];
     add("cluster-stuck", View::Cluster(Cluster { may_change: false, ..silent }), &here);
 
     let mut drained = cluster();
     drained.troubles = vec![
-        Trouble::DiskFills { node: 3, percent: 94 },
-        Trouble::DiskFull { node: 3 },
-        Trouble::MemoryShort { node: 3, percent: 83 },
-        Trouble::MemoryFills { node: 2, percent: 71 },
-        Trouble::ClockOff { node: 1, ahead: -1_500 },
-        Trouble::CertificateEnds { node: 1, days: 0 },
-        Trouble::CertificateEnds { node: 2, days: 12 },
-        Trouble::AuthorityEnds { days: 1 },
-        Trouble::Versions,
-        Trouble::Obstacle { what: "g4 cannot be placed: too few active nodes".to_owned() },
+        ClusterIssue::DiskFills { node: 3, percent: 94 },
+        ClusterIssue::DiskFull { node: 3 },
+        ClusterIssue::MemoryShort { node: 3, percent: 83 },
+        ClusterIssue::MemoryFills { node: 2, percent: 71 },
+        ClusterIssue::ClockOff { node: 1, ahead: -1_500 },
+        ClusterIssue::CertificateEnds { node: 1, days: 0 },
+        ClusterIssue::CertificateEnds { node: 2, days: 12 },
+        ClusterIssue::AuthorityEnds { days: 1 },
+        ClusterIssue::Versions,
+        ClusterIssue::Obstacle { what: "g4 cannot be placed: too few active nodes".to_owned() },
     ];
     drained.moving = 2;
     drained.nodes[0].state = NodeState::Unwell;
     let state = NodeState::Draining { left: 2 };
-    drained.nodes[2] = ClusterNode { state, order: Some(NodeOrder::Activate), ..drained.nodes[2].clone() };
-    let done = |given: Option<NodeOrder>| Some(NodeChange { given, back: given.and_then(NodeOrder::back), node: 3 });
-    add("cluster-draining", View::Cluster(Cluster { done: done(Some(NodeOrder::Drain)), ..drained.clone() }), &here);
+    drained.nodes[2] = ClusterNode { state, order: Some(NodeAction::Activate), ..drained.nodes[2].clone() };
+    let done = |given: Option<NodeAction>| Some(NodeChange { given, back: given.and_then(NodeAction::back), node: 3 });
+    add("cluster-draining", View::Cluster(Cluster { done: done(Some(NodeAction::Drain)), ..drained.clone() }), &here);
     drained.troubles.clear();
     (drained.nodes[2].state, drained.nodes[2].may_go) = (NodeState::Drained, true);
     add("cluster-drained", View::Cluster(Cluster { done: done(None), ..drained.clone() }), &here);
     (drained.nodes[2].state, drained.nodes[2].order) = (NodeState::Leaving { left: 1 }, None);
-    add("cluster-leaving", View::Cluster(Cluster { done: done(Some(NodeOrder::Remove)), ..drained }), &here);
-    add("cluster-back", View::Cluster(Cluster { done: done(Some(NodeOrder::Activate)), ..cluster() }), &here);
+    add("cluster-leaving", View::Cluster(Cluster { done: done(Some(NodeAction::Remove)), ..drained }), &here);
+    add("cluster-back", View::Cluster(Cluster { done: done(Some(NodeAction::Activate)), ..cluster() }), &here);
 
-    for order in [NodeOrder::Drain, NodeOrder::Remove] {
+    for order in [NodeAction::Drain, NodeAction::Remove] {
         let refused = Some(ClusterRefusal::TooFew { order, node: 3, left: 2 });
         let name = format!("cluster-too-few-{}", order.as_str());
         add(&name, View::Cluster(Cluster { refused, ..cluster() }), &here);
     }
     let refused = Some(ClusterRefusal::Other { why: "there is no node 7".to_owned() });
     add("cluster-refused", View::Cluster(Cluster { refused, ..cluster() }), &here);
-    let nobody = Cluster { troubles: vec![Trouble::Nobody], nodes: Vec::new(), groups: Vec::new(), ..cluster() };
+    let nobody = Cluster { troubles: vec![ClusterIssue::Nobody], nodes: Vec::new(), groups: Vec::new(), ..cluster() };
     add("cluster-nobody", View::Cluster(nobody), &here);
 }
 
@@ -83,9 +83,9 @@ fn cluster() -> Cluster {
         id,
         address: format!("10.0.{id}.11:7101"),
         state: NodeState::Well,
-        order: Some(NodeOrder::Drain),
+        order: Some(NodeAction::Drain),
         may_go: false,
-        figures: Some(NodeFigures {
+        figures: Some(NodeStatsView {
             leads: 3,
             disk: Some(DiskRoom { percent: 31 + id, free: 138 - id }),
             clock: id as i64 - 2,

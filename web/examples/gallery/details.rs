@@ -3,7 +3,7 @@
 use super::{DAY, HOUR, OPENING, Sample, bare, euros, figures, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
-    AreaPlaces, BookLine, Books, Details, Evening, Lots, MovedDraw, Rush, SaleState, SavedField, SeatQuestion,
+    AreaPlaces, RevenueRow, RevenueTables, Details, ShowtimeListRow, Lots, MovedDraw, DedicatedGroupView, SaleState, SavedField, SeatQuestion,
     SeatsUndo, SoldBy,
 };
 
@@ -26,11 +26,11 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
             (sample.details.session, sample.details.session_seconds) = (Some("ticket_13".to_owned()), 600);
         }
     }
-    of_buyers(samples);
-    of_organisers(samples);
+    add_buyer_pages(samples);
+    add_organiser_pages(samples);
 }
 
-fn of_buyers(samples: &mut Vec<Sample>) {
+fn add_buyer_pages(samples: &mut Vec<Sample>) {
     let lots = || Some(Lots { until: moment(OPENING + 60_000), left: 41 });
     with(samples, "queue-not-yet", "in-order").line.lots_until = Some(moment(OPENING + 60_000));
     with(samples, "queue-outside", "lots").line.lots = lots();
@@ -50,7 +50,7 @@ fn of_buyers(samples: &mut Vec<Sample>) {
     with(samples, "draw-drawn", "lots").draw.lots = true;
 }
 
-fn of_organisers(samples: &mut Vec<Sample>) {
+fn add_organiser_pages(samples: &mut Vec<Sample>) {
     let saved = |field: &str, value: &str| SavedField { field: field.to_owned(), group: None, value: value.to_owned() };
     let changed = with(samples, "organiser-live-early", "theirs");
     changed.theirs = Some(vec![saved("rate", "80"), saved("text", "Doors at seven")]);
@@ -63,11 +63,11 @@ fn of_organisers(samples: &mut Vec<Sample>) {
     with(samples, "organiser-terms-open", "addresses").by_address = true;
     for way in ["moves", "live", "not-selling", "other-plan", "none-left"] {
         with(samples, "organiser-terms", &format!("rush-{way}")).office.rush =
-            Some(Rush { until: None, others: 3, way });
+            Some(DedicatedGroupView { until: None, others: 3, way });
     }
     let moved = &mut with(samples, "organiser-terms", "rush").office;
     (moved.rush, moved.has_moved) =
-        (Some(Rush { until: Some(moment(OPENING + 7 * DAY)), others: 2, way: "stays" }), true);
+        (Some(DedicatedGroupView { until: Some(moment(OPENING + 7 * DAY)), others: 2, way: "stays" }), true);
     with(samples, "plan-review", "rush").office.expects_rush = true;
     let grown = &mut with(samples, "cluster", "grown").cluster;
     grown.zones = (1..).zip(["north", "south", "west"].map(str::to_owned)).collect();
@@ -96,7 +96,7 @@ fn of_organisers(samples: &mut Vec<Sample>) {
     (theirs.is_area_theirs, theirs.is_sized) = (true, false);
     *with(samples, "house-seats", "area-theirs") = theirs;
 
-    let line = |by, quantity, gross, back| BookLine {
+    let line = |by, quantity, gross, back| RevenueRow {
         by,
         quantity,
         revenue: euros(gross),
@@ -105,7 +105,7 @@ fn of_organisers(samples: &mut Vec<Sample>) {
     };
     let (price, day) = (|name: &str| SoldBy::Category { name: name.to_owned() }, |at| SoldBy::Day { day: moment(at) });
     let total = line(SoldBy::Channel { name: None }, 3, 40, 13);
-    with(samples, "house-report", "books").books = Some(Books {
+    with(samples, "house-report", "books").books = Some(RevenueTables {
         categories: vec![line(price("Stalls"), 4, 40, 0), line(price(""), -1, 0, 13)],
         days: vec![line(day(OPENING), 4, 40, 0), line(day(OPENING + DAY), -1, 0, 13)],
         channels: vec![total.clone()],
@@ -124,11 +124,11 @@ fn of_organisers(samples: &mut Vec<Sample>) {
     with(samples, "plan-review", "late").opens_late = true;
     let taken = with(samples, "plan-review-fifo", "taken");
     taken.others =
-        [Some(figures(SaleState::Selling, 12)), None].map(|figures| Evening { show: show(), figures }).into();
+        [Some(figures(SaleState::Selling, 12)), None].map(|figures| ShowtimeListRow { show: show(), figures }).into();
     taken.answers.insert("showtime_13".to_owned(), "replace".to_owned());
     taken.copy_keeps = Some(true);
     taken.has_lots = true;
     let apart = with(samples, "plan-review-fifo", "other-plan");
-    (apart.others, apart.other_plans) = (vec![Evening { show: show(), figures: None }], vec![show().showtime]);
+    (apart.others, apart.other_plans) = (vec![ShowtimeListRow { show: show(), figures: None }], vec![show().showtime]);
     apart.copy_keeps = Some(false);
 }

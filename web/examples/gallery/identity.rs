@@ -4,7 +4,7 @@ use super::details::{like, with};
 use super::{DAY, OPENING, Sample, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
-    AccountView, Asks, Colleague, DeedRow, Forms, HouseRow, KeyRow, Listed, NewPasskey, PeoplePage, SignIn, Topic,
+    AccountView, EntryRequirements, CurrentMember, AuditEntryRow, Forms, OrganisationRow, KeyRow, Listed, NewPasskey, IdentityPage, SignIn, Topic,
 };
 
 const STEPS: &str = "register forgotten mailed reset confirm confirm-password link move over failed taken closed invited \
@@ -29,13 +29,13 @@ fn add<'a>(samples: &'a mut Vec<Sample>, name: &str, topic: Topic, values: &[(&s
         sample.details.colleague = Some(colleague("admin", &SCOPES[..10]));
     }
     (sample.details.relayed.mail, sample.details.relayed.mailbox) = (true, name == "mailed");
-    sample.view = View::People(PeoplePage { topic, forms, onward: "?next=%2Ftickets".to_owned() });
+    sample.view = View::People(IdentityPage { topic, forms, onward: "?next=%2Ftickets".to_owned() });
     let View::People(page) = &mut sample.view else { unreachable!("it was just set") };
     &mut page.forms
 }
 
-fn colleague(role: &'static str, scopes: &[&'static str]) -> Colleague {
-    let mut colleague = Colleague::default();
+fn colleague(role: &'static str, scopes: &[&'static str]) -> CurrentMember {
+    let mut colleague = CurrentMember::default();
     (colleague.who, colleague.scopes) = (Some(("Ann Byrne".to_owned(), role)), scopes.to_vec());
     colleague
 }
@@ -49,9 +49,9 @@ fn providers() -> Vec<(String, String)> {
     vec![("github".to_owned(), "GitHub".to_owned())]
 }
 
-fn deed(action: &str) -> DeedRow {
+fn audit_entry(action: &str) -> AuditEntryRow {
     let is_refund = action == "refund";
-    DeedRow {
+    AuditEntryRow {
         at: moment(OPENING),
         actor: ["person", "key", "operator"][action.len() % 3],
         name: "Ann Byrne".to_owned(),
@@ -67,12 +67,12 @@ fn deed(action: &str) -> DeedRow {
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
-    of_accounts(samples);
-    of_teams(samples);
-    of_gates(samples);
+    add_account_pages(samples);
+    add_team_pages(samples);
+    add_entry_rule_pages(samples);
 }
 
-fn of_accounts(samples: &mut Vec<Sample>) {
+fn add_account_pages(samples: &mut Vec<Sample>) {
     let told = [ANN, ("house", "Abbey Theatre"), ("role", "door"), ("program", "Shop"), ("url", "#on")];
     for step in STEPS.split(' ') {
         add(samples, step, Topic::Step { step }, &told);
@@ -96,8 +96,8 @@ fn of_accounts(samples: &mut Vec<Sample>) {
     add(samples, "authenticator", Topic::Authenticator { address, secret }, &[]);
     add(samples, "factor", Topic::Factor { passkey: NewPasskey::default() }, &[]);
     add(samples, "recovery", Topic::Recovery { codes: vec!["K7QM-2XPD-9RTW-4HNB".to_owned(); 10] }, &told);
-    let houses = vec![listed("Abbey Theatre", "admin", false), listed("The Gate", "finance", false)];
-    add(samples, "work", Topic::Work { houses: houses.clone() }, &[]);
+    let organisations = vec![listed("Abbey Theatre", "admin", false), listed("The Gate", "finance", false)];
+    add(samples, "work", Topic::Work { houses: organisations.clone() }, &[]);
     let full = AccountView {
         email: Some(ANN.1.to_owned()),
         new_email: Some("ann@example.net".to_owned()),
@@ -105,7 +105,7 @@ fn of_accounts(samples: &mut Vec<Sample>) {
         has_app: true,
         recovery: 9,
         passkey: Some(NewPasskey::default()),
-        houses,
+        houses: organisations,
         passkeys: vec![listed("Safari, iPhone", "", false)],
         providers: vec![listed("GitHub", "", true), listed("University", "", false)],
         sessions: vec![listed("Firefox, Linux", "", true), listed("Safari, iPhone", "", false), listed("", "", false)],
@@ -117,7 +117,7 @@ fn of_accounts(samples: &mut Vec<Sample>) {
     add(samples, "account-bare", Topic::Account(Box::default()), &[]);
 }
 
-fn of_teams(samples: &mut Vec<Sample>) {
+fn add_team_pages(samples: &mut Vec<Sample>) {
     let roles = [("door", 1..2), ("staff", 1..3), ("finance", 2..5), ("organizer", 1..8), ("admin", 1..10)];
     let roles = roles.map(|(role, scopes)| (role, SCOPES[scopes].to_vec())).to_vec();
     let members = vec![listed("Ann Byrne", "admin", true), listed("Tom Kelly", "door", false)];
@@ -136,35 +136,35 @@ fn of_teams(samples: &mut Vec<Sample>) {
     let made = Some(("key_13".to_owned(), format!("vst_{}", "k7Qm2".repeat(14))));
     add(samples, "keys", Topic::Keys { keys, scopes: scopes.clone(), made }, &[]);
     add(samples, "keys-none", Topic::Keys { keys: Vec::new(), scopes, made: None }, &[]);
-    let unlimited = DeedRow { detail: vec!["0".to_owned()], ..deed("retention") };
-    let deeds = ACTIONS.split(' ').map(deed).chain([unlimited]).collect();
-    add(samples, "log", Topic::Log { deeds, older: Some("/organiser/log?before=7".to_owned()) }, &[]);
+    let unlimited = AuditEntryRow { detail: vec!["0".to_owned()], ..audit_entry("retention") };
+    let audit_entries = ACTIONS.split(' ').map(audit_entry).chain([unlimited]).collect();
+    add(samples, "log", Topic::Log { deeds: audit_entries, older: Some("/organiser/log?before=7".to_owned()) }, &[]);
     add(samples, "log-none", Topic::Log { deeds: Vec::new(), older: None }, &[]);
     add(samples, "privacy", Topic::Privacy { asks: false }, &[("months", "24")]);
     add(samples, "privacy-asks", Topic::Privacy { asks: true }, &[ANN]);
-    let house = |name: &str, members| HouseRow {
+    let organisation = |name: &str, members| OrganisationRow {
         id: format!("org_{members}"),
         name: name.to_owned(),
         members,
         is_closed: members == 0,
     };
-    let houses = vec![house("Abbey Theatre", 7), house("The Gate", 0)];
-    add(samples, "organisations", Topic::Organisations { houses }, &[("id", "org_7")]);
+    let organisations = vec![organisation("Abbey Theatre", 7), organisation("The Gate", 0)];
+    add(samples, "organisations", Topic::Organisations { houses: organisations }, &[("id", "org_7")]);
     add(samples, "organisations-none", Topic::Organisations { houses: Vec::new() }, &[]);
     let operator = like(samples, "home", "people-operator");
     (operator.view, operator.frame.path) = (View::SignIn(SignIn { code: None, over: false }), "/cluster".to_owned());
     let order = with(samples, "house-order", "box-office");
-    (order.colleague, order.deeds) = (Some(colleague("staff", &SCOPES[..3])), vec![deed("refund"), deed("resend")]);
+    (order.colleague, order.deeds) = (Some(colleague("staff", &SCOPES[..3])), vec![audit_entry("refund"), audit_entry("resend")]);
     let list = samples.iter().find(|it| matches!(&it.view, View::Evenings(list) if !list.rows.is_empty()));
     let list = list.expect("a list of evenings").name.clone();
     like(samples, &list, "people-door").details.colleague = Some(colleague("door", &SCOPES[..2]));
 }
 
-fn of_gates(samples: &mut Vec<Sample>) {
+fn add_entry_rule_pages(samples: &mut Vec<Sample>) {
     let made = vec!["K7QM-2XPD-9RTW".to_owned(); 3];
     let gate = Topic::Gate { show: show(), providers: providers(), codes: 200, used: 31, made };
     add(samples, "gate", gate, &[("admits", "confirmed")]);
-    let asks = |admits| Asks { admits, provider: "GitHub".to_owned(), needs_work: admits == "invited" };
+    let asks = |admits| EntryRequirements { admits, provider: "GitHub".to_owned(), needs_work: admits == "invited" };
     let cases = [
         ("confirmed", "sign-in"),
         ("confirmed", "confirm"),

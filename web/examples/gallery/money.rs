@@ -4,22 +4,22 @@ use super::office::like;
 use super::{DAY, HOUR, OPENING, Sample, euros, moment};
 use vestibule_web::View;
 use vestibule_web::views::{
-    Awaited, Forms, Invoice, LedgerPart, MoneyPage, MoneyRow, Notice, OrderBooks, OrderState, OwingRow, PaidElsewhere,
-    PayoutPage, PayoutRow, SandboxPage, Standing, StatementPage, StatementRow, Unreadable, Ways,
+    Awaited, Forms, Invoice, LedgerPart, MoneyPage, MoneyRow, Notice, OrderFinances, OrderState, OwingRow, PaidElsewhere,
+    PayoutPage, PayoutRow, SandboxPage, OrderStatusView, StatementPage, StatementRow, Unreadable, PaymentOptions,
 };
 
 const REFERENCE: &str = "RF18 5390 0754 7034";
-const OWES: [&str; 7] = ["by_hand", "failed", "pending", "asked", "part", "disputed", "unanswered"];
+const OPEN_ITEM_KINDS: [&str; 7] = ["by_hand", "failed", "pending", "asked", "part", "disputed", "unanswered"];
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
-    of_buyers(samples);
-    of_the_books(samples);
-    of_files(samples);
-    of_a_sale(samples);
+    add_buyer_pages(samples);
+    add_ledger_pages(samples);
+    add_import_pages(samples);
+    add_sale_pages(samples);
 }
 
 /// The name of the first sample of an order in such a state.
-fn order_that(samples: &[Sample], is: fn(&OrderState) -> bool) -> String {
+fn find_order_sample(samples: &[Sample], is: fn(&OrderState) -> bool) -> String {
     let found = samples.iter().find(|sample| matches!(&sample.view, View::Order(order) if is(&order.state)));
     found.expect("a sample in this state").name.clone()
 }
@@ -41,9 +41,9 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
     forms
 }
 
-fn of_buyers(samples: &mut Vec<Sample>) {
-    let ways = Ways { has_page: true, is_test: false, transfer_by: Some(moment(OPENING + 7 * DAY)) };
-    for (what, ways) in [("ways", ways.clone()), ("test", Ways { is_test: true, ..ways }), ("no-way", Ways::default())]
+fn add_buyer_pages(samples: &mut Vec<Sample>) {
+    let ways = PaymentOptions { has_page: true, is_test: false, transfer_by: Some(moment(OPENING + 7 * DAY)) };
+    for (what, ways) in [("ways", ways.clone()), ("test", PaymentOptions { is_test: true, ..ways }), ("no-way", PaymentOptions::default())]
     {
         let sample = like(samples, "checkout", what);
         sample.details.pay.ways = Some(ways);
@@ -51,7 +51,7 @@ fn of_buyers(samples: &mut Vec<Sample>) {
             checkout.pay.cards.clear();
         }
     }
-    let to_pay = order_that(samples, |state| matches!(state, OrderState::ToPay { .. }));
+    let to_pay = find_order_sample(samples, |state| matches!(state, OrderState::ToPay { .. }));
     let notices = [
         ("unfinished", Notice::PaymentUnfinished),
         ("down", Notice::ProviderDown),
@@ -91,9 +91,9 @@ fn of_buyers(samples: &mut Vec<Sample>) {
         (sample.details.pay.awaited, sample.details.ticket.number) = (Some(awaited), order().1);
         sample.frame.renew_after = (what == "pending").then_some(10);
     }
-    let expired = order_that(samples, |state| *state == OrderState::Expired);
+    let expired = find_order_sample(samples, |state| *state == OrderState::Expired);
     like(samples, &expired, "may-arrive").details.pay.may_arrive = true;
-    let refunding = order_that(samples, |state| matches!(state, OrderState::Refunded(back) if !back.done));
+    let refunding = find_order_sample(samples, |state| matches!(state, OrderState::Refunded(back) if !back.done));
     for (repayment, unbought) in [("pending", Some("late")), ("failed", Some("canceled")), ("by_hand", None)] {
         let pay = &mut like(samples, &refunding, repayment).details.pay;
         (pay.repayment, pay.unbought) = (Some(repayment), unbought);
@@ -128,7 +128,7 @@ fn rows() -> Vec<MoneyRow> {
     all.map(row).into()
 }
 
-fn of_the_books(samples: &mut Vec<Sample>) {
+fn add_ledger_pages(samples: &mut Vec<Sample>) {
     let sums = [(Some("stripe"), [48_210, 912, 190]), (Some("transfer"), [3_620, 72, 0]), (None, [51_830, 984, 190])];
     let sum = |(way, [paid, back, taken]): (Option<&str>, [i64; 3])| {
         (way.map(str::to_owned), [paid, back, taken, paid - back - taken].map(euros))
@@ -142,7 +142,7 @@ fn of_the_books(samples: &mut Vec<Sample>) {
         count: 812,
     };
     let owing =
-        OWES.map(|state| OwingRow { order: order(), email: "ann@example.org".to_owned(), amount: euros(72), state });
+        OPEN_ITEM_KINDS.map(|state| OwingRow { order: order(), email: "ann@example.org".to_owned(), amount: euros(72), state });
     let values = [
         ("from", "2027-01-01"),
         ("to", "2027-01-31"),
@@ -171,24 +171,24 @@ fn of_the_books(samples: &mut Vec<Sample>) {
     }
 
     let values = [("booked", "1"), ("arrived", "90.00"), ("returned", "72.00")];
-    for (state, done) in OWES.into_iter().zip(["transfer", "own", "cancel", "outdated", "busy", "busy", "own"]) {
+    for (state, done) in OPEN_ITEM_KINDS.into_iter().zip(["transfer", "own", "cancel", "outdated", "busy", "busy", "own"]) {
         let wrong: &[_] = if state == "asked" { &[("arrived", "amount"), ("returned", "more")] } else { &[] };
         let transfer =
             ["asked", "part"].contains(&state).then(|| (REFERENCE.to_owned(), euros(90), moment(OPENING + 7 * DAY)));
         let sample = like(samples, "house-order", state);
-        sample.details.office.books = Some(OrderBooks {
+        sample.details.office.books = Some(OrderFinances {
             rows: rows(),
             transfer,
             owes: Some((euros(72), state)),
             forms: forms(&values, wrong, Some(done)),
         });
         if let (View::HouseOrder(order), "part") = (&mut sample.view, state) {
-            (order.standing, order.left) = (Standing::ToPay, None);
+            (order.standing, order.left) = (OrderStatusView::ToPay, None);
         }
     }
 }
 
-fn of_files(samples: &mut Vec<Sample>) {
+fn add_import_pages(samples: &mut Vec<Sample>) {
     let results = ["unknown", "unknown", "doubtful", "part", "toReturn", "overpaid", "paid", "bookedBefore"];
     let rows = results.into_iter().enumerate().map(|(at, result)| StatementRow {
         day: moment(OPENING),
@@ -203,7 +203,7 @@ fn of_files(samples: &mut Vec<Sample>) {
     });
     let counts = vec![("unknown", 2), ("part", 1), ("paid", 340)];
     let loaded = StatementPage { counts, rows: rows.collect(), more: 40, others: 7 };
-    let buyer = Some(("Ann Byrne".to_owned(), euros(190), Standing::ToPay));
+    let buyer = Some(("Ann Byrne".to_owned(), euros(190), OrderStatusView::ToPay));
     let rows = vec![StatementRow { result: "check", buyer, ..loaded.rows[2].clone() }];
     let asked = StatementPage { counts: vec![("check", 1)], rows, ..StatementPage::default() };
     for (name, view) in
@@ -223,7 +223,7 @@ fn of_files(samples: &mut Vec<Sample>) {
     page(samples, "house-report", "payout", "/organiser/money", View::Payout(view));
 }
 
-fn of_a_sale(samples: &mut Vec<Sample>) {
+fn add_sale_pages(samples: &mut Vec<Sample>) {
     let values = [("offered", "yes"), ("days", "7"), ("until", "2027-03-10T12:00")];
     for (what, forms, has_account) in [
         ("transfers", forms(&values, &[], Some("transfers")), true),

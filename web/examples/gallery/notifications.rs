@@ -3,12 +3,12 @@
 use super::details::{like, with};
 use super::{OPENING, Sample, moment, show};
 use vestibule_web::View;
-use vestibule_web::views::{Awaited, EndpointRow, Forms, LaneRow, MailRow, Noted, PostPage, Relayed, SinkRow, TryRow};
+use vestibule_web::views::{Awaited, EndpointRow, Forms, LaneRow, MailRow, OrderNoteView, NotificationsPage, EnabledChannels, SinkRow, DeliveryAttemptRow};
 
 const KINDS: [&str; 8] = ["turn", "transfer", "lapsed", "tickets", "reminder", "moved", "canceled", "refund"];
 
-fn relayed(mail: bool, sms: bool) -> Relayed {
-    let mut relayed = Relayed::default();
+fn relayed(mail: bool, sms: bool) -> EnabledChannels {
+    let mut relayed = EnabledChannels::default();
     (relayed.mail, relayed.sms, relayed.webhooks, relayed.mailbox) = (mail, sms, mail, mail && sms);
     relayed
 }
@@ -22,7 +22,7 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
 }
 
 /// Adds a page. Where its name ends in `-unsent`, no relay runs.
-fn add(samples: &mut Vec<Sample>, name: &str, page: PostPage) {
+fn add(samples: &mut Vec<Sample>, name: &str, page: NotificationsPage) {
     let (sample, is_sent) = (like(samples, "home", &format!("post-{name}")), !name.ends_with("-unsent"));
     (sample.view, sample.details.relayed) = (View::Post(page), relayed(is_sent, is_sent));
 }
@@ -47,7 +47,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     let details = with(samples, &order.expect("an order has tickets"), "bounced");
     (details.relayed, details.office.is_resent) = (relayed(true, false), true);
     details.office.bounce = Some("550 5.1.1 User unknown".to_owned());
-    let note = |what: &str| Noted {
+    let note = |what: &str| OrderNoteView {
         what: what.to_owned(),
         amount: None,
         text: "buyer@example.org".to_owned(),
@@ -55,13 +55,13 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         after: 1,
     };
     details.office.notes = vec![note("resent"), note("bounced")];
-    of_mail(samples);
-    of_webhooks(samples);
-    of_operators(samples);
+    add_email_pages(samples);
+    add_webhook_pages(samples);
+    add_operator_pages(samples);
 }
 
-fn of_mail(samples: &mut Vec<Sample>) {
-    let contact = |forms| PostPage::Contact { show: show(), ticket: "ticket_13".to_owned(), forms };
+fn add_email_pages(samples: &mut Vec<Sample>) {
+    let contact = |forms| NotificationsPage::Contact { show: show(), ticket: "ticket_13".to_owned(), forms };
     add(samples, "contact", contact(forms(&[], &[], Some("1"))));
     add(
         samples,
@@ -76,7 +76,7 @@ fn of_mail(samples: &mut Vec<Sample>) {
     add(
         samples,
         "mails-unsent",
-        PostPage::Mails { forms: forms(&[("colour", "#7a1f3d")], &[], Some("colour")), kinds },
+        NotificationsPage::Mails { forms: forms(&[("colour", "#7a1f3d")], &[], Some("colour")), kinds },
     );
     let words = [("subject", "Your tickets for {show}"), ("text", "Hello {name},\n\nthe car park is closed.")];
     for (name, wrong, done) in [
@@ -87,7 +87,7 @@ fn of_mail(samples: &mut Vec<Sample>) {
         add(
             samples,
             name,
-            PostPage::Wording {
+            NotificationsPage::Wording {
                 kind: "tickets",
                 written_in: "en",
                 is_own: true,
@@ -98,7 +98,7 @@ fn of_mail(samples: &mut Vec<Sample>) {
     for (name, asks, left) in [("messages", false, 19), ("messages-asks", true, 19), ("messages-none", false, 0)] {
         let sent = vec![(moment(OPENING), words[0].1.to_owned(), words[1].1.to_owned())];
         let forms = forms(&words, &[], (left == 0).then_some("message"));
-        add(samples, name, PostPage::Messages { show: show(), forms, orders: 412, asks, sent, left });
+        add(samples, name, NotificationsPage::Messages { show: show(), forms, orders: 412, asks, sent, left });
     }
     let mail = MailRow {
         id: "1-2".to_owned(),
@@ -108,11 +108,11 @@ fn of_mail(samples: &mut Vec<Sample>) {
         at: moment(OPENING),
     };
     let open = Some((mail.clone(), "Thank you.".to_owned(), vec!["tickets-1-0001.pdf".to_owned()]));
-    add(samples, "mailbox", PostPage::Mailbox { mails: vec![mail], open });
-    add(samples, "mailbox-empty", PostPage::Mailbox { mails: Vec::new(), open: None });
+    add(samples, "mailbox", NotificationsPage::Mailbox { mails: vec![mail], open });
+    add(samples, "mailbox-empty", NotificationsPage::Mailbox { mails: Vec::new(), open: None });
 }
 
-fn of_webhooks(samples: &mut Vec<Sample>) {
+fn add_webhook_pages(samples: &mut Vec<Sample>) {
     let url = "https://shop.example/hooks/tickets";
     let endpoint = |state| EndpointRow {
         id: "endpoint_1".to_owned(),
@@ -127,15 +127,15 @@ fn of_webhooks(samples: &mut Vec<Sample>) {
     add(
         samples,
         "endpoints-unsent",
-        PostPage::Endpoints { endpoints: Vec::new(), forms: wrong, types: types(), has_room: true },
+        NotificationsPage::Endpoints { endpoints: Vec::new(), forms: wrong, types: types(), has_room: true },
     );
     let endpoints = vec![endpoint("on"), endpoint("gone")];
     add(
         samples,
         "endpoints",
-        PostPage::Endpoints { endpoints, forms: forms(&[], &[], Some("removed")), types: types(), has_room: false },
+        NotificationsPage::Endpoints { endpoints, forms: forms(&[], &[], Some("removed")), types: types(), has_room: false },
     );
-    let tried = |is_delivered| TryRow {
+    let tried = |is_delivered| DeliveryAttemptRow {
         id: "1-42-0".to_owned(),
         event: "5f3a9c01d2e4b687-42".to_owned(),
         kind: "orders.completed".to_owned(),
@@ -153,7 +153,7 @@ fn of_webhooks(samples: &mut Vec<Sample>) {
         ("dropped", "byHand"),
     ] {
         let is_new = done == "saved";
-        let page = PostPage::Endpoint {
+        let page = NotificationsPage::Endpoint {
             endpoint: endpoint(state),
             forms: forms(&[("url", url)], &[], Some(done)),
             types: types(),
@@ -167,7 +167,7 @@ fn of_webhooks(samples: &mut Vec<Sample>) {
     }
 }
 
-fn of_operators(samples: &mut Vec<Sample>) {
+fn add_operator_pages(samples: &mut Vec<Sample>) {
     let sink = |name: &str, delay, parked| SinkRow { name: name.to_owned(), delay, parked, given_up: parked / 4 };
     let lane = |len, next_at| LaneRow {
         id: "1-0-1-0-42-0".to_owned(),
@@ -193,7 +193,7 @@ fn of_operators(samples: &mut Vec<Sample>) {
         add(
             samples,
             &format!("deliveries-{name}"),
-            PostPage::Deliveries { sinks, lanes, silent: u64::from(name == "late"), done },
+            NotificationsPage::Deliveries { sinks, lanes, silent: u64::from(name == "late"), done },
         );
     }
 }

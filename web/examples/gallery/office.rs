@@ -3,8 +3,8 @@
 use super::{DAY, HOUR, OPENING, SATURDAY, Sample, euros, moment, show};
 use vestibule_web::View;
 use vestibule_web::views::{
-    AreaPlaces, Comparison, Evenings, FunnelStep, GuestMarks, HeldSeats, Noted, OfficeDetails, SeatsDone, Show,
-    ShowChoice, ShowFigures, Ticks,
+    AreaPlaces, Comparison, ShowtimeListPage, FunnelStep, GuestMarks, HeldSeats, OrderNoteView, OfficeDetails, SeatsDone, Show,
+    ShowChoice, ShowtimeStatsView, OrderSelection,
 };
 
 /// A new sample like the one called `base`.
@@ -21,12 +21,12 @@ fn with<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Off
 /// A page of figures at this address.
 fn page<'a>(samples: &'a mut Vec<Sample>, what: &str, path: &str) -> &'a mut OfficeDetails {
     let sample = like(samples, "house-report", what);
-    (sample.view, sample.frame.path) = (View::Evenings(Evenings::default()), path.to_owned());
+    (sample.view, sample.frame.path) = (View::Evenings(ShowtimeListPage::default()), path.to_owned());
     &mut sample.details.office
 }
 
 /// A sale that so many days later has these steps, each with those who are still at it and those who gave up.
-fn figures(later: i64, stages: &[(&str, u64, u64)], paid: u64, sold: u64) -> ShowFigures {
+fn figures(later: i64, stages: &[(&str, u64, u64)], paid: u64, sold: u64) -> ShowtimeStatsView {
     let all = paid + stages.iter().map(|(_, still, gave_up)| still + gave_up).sum::<u64>();
     let mut reached = all;
     let steps = stages.iter().chain(&[("paid", 0, 0)]).map(|&(name, still, gave_up)| {
@@ -38,7 +38,7 @@ fn figures(later: i64, stages: &[(&str, u64, u64)], paid: u64, sold: u64) -> Sho
     let sold_percent = sold * 100 / 1_204;
     let after = [(25, 420), (50, 1_500), (90, 30_000), (100, 400_000)];
     let gross = i64::try_from(sold).unwrap_or(0) * 62;
-    ShowFigures {
+    ShowtimeStatsView {
         show: Show { starts_at: moment(SATURDAY + later * DAY), ..show() },
         steps: steps.collect(),
         paid_outside: 0,
@@ -56,7 +56,7 @@ fn figures(later: i64, stages: &[(&str, u64, u64)], paid: u64, sold: u64) -> Sho
 }
 
 pub(super) fn add_all(samples: &mut Vec<Sample>) {
-    of_figures(samples);
+    add_stats_pages(samples);
     let area = AreaPlaces { name: "Floor".to_owned(), capacity: 3_000, kept_back: 200, taken: 1_204, free: 1_596 };
     like(samples, "organiser-live-early", "areas").details.areas = vec![area.clone()];
 
@@ -72,15 +72,15 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
         (vec![held("City Bank", Some("City Bank")), held("", None)], vec![area.clone()]);
 
     let ticked = vec!["order_1".to_owned(), "order_2".to_owned()];
-    let ticks = Ticks { elsewhere: ticked.clone(), ticked, next: "1f".to_owned(), ..Ticks::default() };
+    let ticks = OrderSelection { elsewhere: ticked.clone(), ticked, next: "1f".to_owned(), ..OrderSelection::default() };
     with(samples, "house-orders", "ticked").ticks = ticks.clone();
-    with(samples, "house-orders", "ticked-full").ticks = Ticks { is_full: true, ..ticks };
+    with(samples, "house-orders", "ticked-full").ticks = OrderSelection { is_full: true, ..ticks };
 
     let ticket = &mut like(samples, "house-order", "renewed").details.ticket;
     let code = "7K2M-9QXA-4T0B-HW3E-C8RN";
     (ticket.link, ticket.renewed) = (Some((format!("https://tickets.example/t/{code}"), code.to_owned())), true);
     let order = with(samples, "house-order", "notes");
-    let note = |what: &str, amount, text: &str| Noted {
+    let note = |what: &str, amount, text: &str| OrderNoteView {
         what: what.to_owned(),
         amount,
         text: text.to_owned(),
@@ -119,9 +119,9 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     (failed.other_dates, failed.failed_dates) = (1, vec![moment(SATURDAY + DAY)]);
 }
 
-fn of_figures(samples: &mut Vec<Sample>) {
+fn add_stats_pages(samples: &mut Vec<Sample>) {
     let stages = [("queued", 960, 342), ("called", 12, 88), ("entered", 31, 140), ("chose", 18, 96), ("ordered", 3, 9)];
-    let selling = ShowFigures { paid_outside: 6, ..figures(0, &stages, 312, 774) };
+    let selling = ShowtimeStatsView { paid_outside: 6, ..figures(0, &stages, 312, 774) };
     let over =
         figures(1, &[("queued", 2_410, 612), ("called", 0, 130), ("entered", 0, 208), ("ordered", 0, 14)], 488, 1_204);
     let direct = figures(2, &[("ordered", 1, 4)], 131, 322);
@@ -133,7 +133,7 @@ fn of_figures(samples: &mut Vec<Sample>) {
         details.figures = Some(figures.clone());
         details.dates = if *what == "direct" { Vec::new() } else { vec![show().showtime; 2] };
     }
-    let shows: Vec<ShowFigures> = all.into_iter().take(4).map(|(_, figures)| figures).collect();
+    let shows: Vec<ShowtimeStatsView> = all.into_iter().take(4).map(|(_, figures)| figures).collect();
     let choices = shows.iter().map(|it| ShowChoice {
         showtime: it.show.showtime.clone(),
         title: it.show.title.clone(),

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use vestibule_web::{
     View,
     views::{
-        CurrencyChoice, DraftRow, Drawing, Evenings, HousePart, HouseStep, LimitsStep, Missing, PlanNote, PlanStep,
-        Planner, PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep, TakenHouse,
-        VenueChoice, Wrong,
+        CurrencyChoice, DraftRow, Drawing, ShowtimeListPage, VenuePart, VenueStep, LimitsStep, Missing, PlanNote, PlanStep,
+        Planner, PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep, ChosenVenue,
+        VenueChoice, PlannerFieldError,
     },
 };
 
@@ -16,7 +16,7 @@ fn words(words: &[&str]) -> Vec<String> {
 }
 
 pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
-    let mut step = |name: &str, now: PlanStep, wrong: BTreeMap<String, Wrong>| {
+    let mut step = |name: &str, now: PlanStep, wrong: BTreeMap<String, PlannerFieldError>| {
         let draft = (name != "new").then(|| "showtime_21".to_owned());
         let saved_at = draft.as_ref().map(|_| moment(OPENING - DAY));
         let seen = draft.as_ref().map(|_| "7 title:0123abcd".to_owned()).unwrap_or_default();
@@ -36,7 +36,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
     step("another", PlanStep::Show(ShowStep { known: Some("The Tempest".to_owned()), ..show.clone() }), none());
     // Every kind of error is shown at some field.
     let fields = ["title", "category", "city", "description", "date"];
-    for (page, kinds) in Wrong::ALL.chunks(fields.len()).enumerate() {
+    for (page, kinds) in PlannerFieldError::ALL.chunks(fields.len()).enumerate() {
         let wrong = fields.iter().map(|&field| field.to_owned()).zip(kinds.iter().copied()).collect();
         step(&format!("wrong-{page}"), PlanStep::Show(show.clone()), wrong);
     }
@@ -48,7 +48,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
         seats: Some(1_204),
         number,
     };
-    let choose = HouseStep {
+    let choose = VenueStep {
         venues: vec![
             venue("Theatre Royal", "venue_1", Some(1)),
             venue("Studio", "venue_2", None),
@@ -58,17 +58,17 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
         city: "Cork".to_owned(),
         zone: "Europe/Dublin".to_owned(),
         zones: words(&["Europe/Berlin", "Europe/Dublin"]),
-        ..HouseStep::default()
+        ..VenueStep::default()
     };
     step("house", PlanStep::House(Box::new(choose.clone())), none());
     let seats = |from: i64| (0..200).map(|at| format!("M{} {}h0", at % 20 * 10 + 5, from + at / 20 * 10)).collect();
     let drawing =
         Drawing { width: 200, height: 200, seats: vec![seats(5), seats(105)], marks: vec![[35, 45], [45, 45]] };
     let notes = vec![PlanNote { place: "line 12".to_owned(), message: "the seat has no category".to_owned() }];
-    let read = HouseStep { notes: notes.clone(), drawing: Some(drawing.clone()), ..choose.clone() };
-    step("house-wrong", PlanStep::House(Box::new(read)), [("file".to_owned(), Wrong::File)].into());
-    let part = |name: &str, rows, seats| HousePart { name: name.to_owned(), rows, seats };
-    let taken = TakenHouse {
+    let read = VenueStep { notes: notes.clone(), drawing: Some(drawing.clone()), ..choose.clone() };
+    step("house-wrong", PlanStep::House(Box::new(read)), [("file".to_owned(), PlannerFieldError::File)].into());
+    let part = |name: &str, rows, seats| VenuePart { name: name.to_owned(), rows, seats };
+    let taken = ChosenVenue {
         name: "Theatre Royal".to_owned(),
         city: "Cork".to_owned(),
         seats: 1_204,
@@ -77,8 +77,8 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
         restricted: 54,
         kept_back: 2,
     };
-    let house = HouseStep { taken: Some(taken.clone()), notes, drawing: Some(drawing), ..choose };
-    step("house-taken", PlanStep::House(Box::new(house)), none());
+    let venue_step = VenueStep { taken: Some(taken.clone()), notes, drawing: Some(drawing), ..choose };
+    step("house-taken", PlanStep::House(Box::new(venue_step)), none());
 
     let group = |name: &str, seats: u64, price: Option<i64>| PriceField {
         name: name.to_owned(),
@@ -97,7 +97,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
         seats: 1_204,
         total: None,
     };
-    step("prices", PlanStep::Prices(prices.clone()), [("price-2".to_owned(), Wrong::Price)].into());
+    step("prices", PlanStep::Prices(prices.clone()), [("price-2".to_owned(), PlannerFieldError::Price)].into());
     step("prices-unpriced", PlanStep::Prices(prices.clone()), none());
     step(
         "prices-all",
@@ -211,10 +211,10 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View)) {
         saved_at: moment(OPENING - DAY),
     };
     let drafts = vec![row("The Tempest", Some(moment(SATURDAY)), 2), row("", None, 0)];
-    let list = |drafts: Vec<DraftRow>| Evenings {
+    let list = |drafts: Vec<DraftRow>| ShowtimeListPage {
         draft_count: drafts.len() as u64,
         drafts: Some(drafts),
-        ..Evenings::default()
+        ..ShowtimeListPage::default()
     };
     add("organiser-drafts", View::Evenings(list(drafts)));
     add("organiser-no-drafts", View::Evenings(list(Vec::new())));

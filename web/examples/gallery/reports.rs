@@ -4,7 +4,7 @@ use super::{Change, DAY, OPENING, SATURDAY, euros, moment, show};
 use vestibule_web::{
     Frame, View,
     views::{
-        ChannelCode, Guest, GuestList, HousePlan, KeptBack, KeptSeats, PlanText, SalesReport, SeatsDone, SeatsTyped,
+        ChannelCode, Guest, GuestList, VenuePlanView, BlockRow, BlockedSeatsPage, PlanText, SalesReport, SeatsDone, SeatsTyped,
         SoldBy, SoldLine,
     },
 };
@@ -18,7 +18,7 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
     add("house-guests", View::GuestList(guests()), &at("guests"));
     let nobody = GuestList { plan: None, rows: Vec::new(), is_cut: true, ..guests() };
     add("house-guests-none", View::GuestList(nobody), &at("guests"));
-    add("house-seats", View::KeptSeats(kept()), &at("seats"));
+    add("house-seats", View::KeptSeats(blocked_seats()), &at("seats"));
     let typed = SeatsTyped {
         words: "Stalls Z 7".to_owned(),
         reason: "cameras".to_owned(),
@@ -31,12 +31,12 @@ pub(super) fn add_all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         ends_at: moment(SATURDAY),
     };
     let done = Some(SeatsDone::Kept);
-    add("house-seats-wrong", View::KeptSeats(KeptSeats { typed, code: Some(code), done, ..kept() }), &at("seats"));
+    add("house-seats-wrong", View::KeptSeats(BlockedSeatsPage { typed, code: Some(code), done, ..blocked_seats() }), &at("seats"));
     let taken = vec!["Stalls A 1–4".to_owned()];
-    add("house-seats-taken", View::KeptSeats(KeptSeats { taken, ..kept() }), &at("seats"));
+    add("house-seats-taken", View::KeptSeats(BlockedSeatsPage { taken, ..blocked_seats() }), &at("seats"));
     let (taken, done) = (vec!["Stalls A 3".to_owned()], Some(SeatsDone::Kept));
-    add("house-seats-but", View::KeptSeats(KeptSeats { taken, done, ..kept() }), &at("seats"));
-    let nothing = KeptSeats { blocks: Vec::new(), has_seats: false, done: Some(SeatsDone::Released), ..kept() };
+    add("house-seats-but", View::KeptSeats(BlockedSeatsPage { taken, done, ..blocked_seats() }), &at("seats"));
+    let nothing = BlockedSeatsPage { blocks: Vec::new(), has_seats: false, done: Some(SeatsDone::Released), ..blocked_seats() };
     add("house-seats-none", View::KeptSeats(nothing), &at("seats"));
 }
 
@@ -66,7 +66,7 @@ fn guests() -> GuestList {
         places: places.iter().map(|&place| place.to_owned()).collect(),
         quantity,
     };
-    let mut plan = HousePlan {
+    let mut plan = VenuePlanView {
         width: 330,
         height: 170,
         sold: String::new(),
@@ -101,8 +101,8 @@ fn guests() -> GuestList {
     }
 }
 
-fn kept() -> KeptSeats {
-    let block = |reason: &str, channel: Option<&str>, more| KeptBack {
+fn blocked_seats() -> BlockedSeatsPage {
+    let block = |reason: &str, channel: Option<&str>, more| BlockRow {
         seat: "Stalls-A-1".to_owned(),
         reason: reason.to_owned(),
         channel: channel.map(str::to_owned),
@@ -110,7 +110,7 @@ fn kept() -> KeptSeats {
         places: vec!["Stalls A 1–7".to_owned(), "Stalls B 1–7".to_owned()],
         more,
     };
-    KeptSeats {
+    BlockedSeatsPage {
         show: show(),
         venue: "venue_1".to_owned(),
         has_seats: true,

@@ -30,12 +30,12 @@ mod turns;
 use vestibule_web::{
     Frame, Language, View,
     views::{
-        Area, BestForm, Card, Checkout, Code, Console, Course, Details, DrawPage, DrawState, Entrants, Evening,
-        Evenings, EventPage, FieldProblem, Figures, Filters, Fixed, Hold, HoldItem, Home, LineFigures, LineOrder,
-        Message, Moment, Money, MoneyBack, MyNumber, MyTickets, Notice, OpenSection, Order, OrderCard, OrderState,
+        Area, BestForm, Card, Checkout, Code, Console, SalesChart, Details, DrawPage, DrawState, Entrants, ShowtimeListRow,
+        ShowtimeListPage, EventPage, FieldProblem, SaleStatsView, Filters, Fixed, Hold, HoldItem, Home, QueueStatsView, QueueAction,
+        Message, Moment, Money, RefundView, MyNumber, MyTickets, Notice, OpenSection, Order, OrderCard, OrderState,
         OtherShowtime, Pass, PassState, Pay, Place, PlaceLink, PlacePage, PriceGroup, Problem, Randomness, Row,
         SaleState, SaleTerms, Seat, SeatName, SeatState, Seats, SectionLink, Show, ShowtimeRow, ShowtimeState, SignIn,
-        Stand, StandInLine, TestCard, Typed, Undo, Wrong,
+        QueueViewState, QueuePage, TestCard, FormField, Undo, PlannerFieldError,
     },
 };
 
@@ -77,20 +77,20 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     add("event-one", View::Event(EventPage { showtimes: only, ..event() }), &still);
     add("event-bare", View::Event(EventPage { showtimes: Vec::new(), ..event() }), &still);
 
-    for (name, stand) in stands() {
-        add(&format!("queue-{name}"), View::Line(line(stand)), &renewing);
+    for (name, stand) in queue_states() {
+        add(&format!("queue-{name}"), View::Line(queue_page(stand)), &renewing);
     }
-    add("queue-waiting-still", View::Line(line(waiting())), &|frame| {
+    add("queue-waiting-still", View::Line(queue_page(waiting())), &|frame| {
         frame.renew_after = Some(5);
         frame.still = true;
     });
-    let bare = StandInLine { message: None, link: None, prices: Vec::new(), ..line(waiting()) };
+    let bare = QueuePage { message: None, link: None, prices: Vec::new(), ..queue_page(waiting()) };
     let full = |stand| {
-        let mut view = line(stand);
+        let mut view = queue_page(stand);
         view.prices.iter_mut().for_each(|group| group.left = Some(0));
         View::Line(view)
     };
-    add("queue-outside-full", full(stands().remove(0).1), &still);
+    add("queue-outside-full", full(queue_states().remove(0).1), &still);
     add("queue-waiting-full", full(waiting()), &renewing);
     add("queue-waiting-bare", View::Line(bare), &|frame| frame.house = None);
 
@@ -136,7 +136,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     let order = Some("order_8F3K22".to_owned());
     add("place-tickets", View::Place(PlacePage { order, ..place_page() }), &still);
 
-    house(&mut add);
+    add_organiser_pages(&mut add);
     cluster::all(&mut add);
     api::all(&mut add);
     box_office::add_all(&mut add);
@@ -148,7 +148,7 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
     for notice in notices() {
         let name = format!("{notice:?}").to_lowercase();
         let name = name.split(' ').next().unwrap_or_default().to_owned();
-        add(&format!("notice-{name}"), View::Line(line(waiting())), &move |frame| frame.notice = Some(notice.clone()));
+        add(&format!("notice-{name}"), View::Line(queue_page(waiting())), &move |frame| frame.notice = Some(notice.clone()));
     }
     details::add_all(&mut samples);
     about::add_all(&mut samples);
@@ -165,12 +165,12 @@ pub(crate) fn all(language: Language) -> Vec<Sample> {
 type Change<'a> = &'a dyn Fn(&mut Frame);
 
 /// The pages of organisers.
-fn house(add: &mut dyn FnMut(&str, View, Change<'_>)) {
-    let of_house = |frame: &mut Frame| frame.path = "/organiser".to_owned();
+fn add_organiser_pages(add: &mut dyn FnMut(&str, View, Change<'_>)) {
+    let of_organisation = |frame: &mut Frame| frame.path = "/organiser".to_owned();
     let sign_in = |code: Option<&str>, over| View::SignIn(SignIn { code: code.map(str::to_owned), over });
-    add("sign-in", sign_in(Some("0f3a"), false), &of_house);
-    add("sign-in-over", sign_in(Some("0f3a"), true), &of_house);
-    add("sign-in-none", sign_in(None, false), &of_house);
+    add("sign-in", sign_in(Some("0f3a"), false), &of_organisation);
+    add("sign-in-over", sign_in(Some("0f3a"), true), &of_organisation);
+    add("sign-in-none", sign_in(None, false), &of_organisation);
 
     let states = [
         (SaleState::Selling, 574),
@@ -179,30 +179,30 @@ fn house(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         (SaleState::Soon, 0),
         (SaleState::Closed, 980),
     ];
-    let evenings = |count: usize, past| Evenings {
+    let evenings = |count: usize, past| ShowtimeListPage {
         rows: (0..)
             .zip(states)
             .take(count)
-            .map(|(days, (state, sold))| Evening {
+            .map(|(days, (state, sold))| ShowtimeListRow {
                 show: Show { starts_at: moment(SATURDAY + days * DAY), ..show() },
                 figures: Some(figures(state, sold)),
             })
-            .chain((count > 0).then(|| Evening { show: show(), figures: None }))
+            .chain((count > 0).then(|| ShowtimeListRow { show: show(), figures: None }))
             .collect(),
         past,
         next: (count > 3).then(|| "/organiser?cursor=event_9".to_owned()),
         draft_count: 2,
         drafts: None,
     };
-    planner::add_all(&mut |name, view| add(name, view, &of_house));
-    add("organiser-evenings", View::Evenings(evenings(5, false)), &of_house);
-    add("organiser-none", View::Evenings(evenings(0, false)), &of_house);
-    add("organiser-none-past", View::Evenings(evenings(0, true)), &of_house);
+    planner::add_all(&mut |name, view| add(name, view, &of_organisation));
+    add("organiser-evenings", View::Evenings(evenings(5, false)), &of_organisation);
+    add("organiser-none", View::Evenings(evenings(0, false)), &of_organisation);
+    add("organiser-none-past", View::Evenings(evenings(0, true)), &of_organisation);
 
     let console = |state, undo| {
         let message = "All eight evenings are on sale here today.".to_owned();
         let sold = [0, 12, 60, 130, 240, 330, 420, 500, 574];
-        let course = Course::draw(&moment(OPENING), 90_000, &sold, 1_204, Some(moment(OPENING + 24 * 60_000)));
+        let course = SalesChart::draw(&moment(OPENING), 90_000, &sold, 1_204, Some(moment(OPENING + 24 * 60_000)));
         let mut course = course.filter(|_| state != SaleState::Soon);
         if let Some(course) = &mut course {
             course.draw_let_in(OPENING, 60_000, &[40, 40, 39, 40, 40, 38, 40, 40, 31, 37, 40, 40], 40);
@@ -221,56 +221,56 @@ fn house(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         })
     };
     for (state, given) in [
-        (SaleState::Selling, LineOrder::Resume),
-        (SaleState::Paused, LineOrder::Pause),
-        (SaleState::Soon, LineOrder::Open),
-        (SaleState::Closed, LineOrder::Close),
+        (SaleState::Selling, QueueAction::Resume),
+        (SaleState::Paused, QueueAction::Pause),
+        (SaleState::Soon, QueueAction::Open),
+        (SaleState::Closed, QueueAction::Close),
     ] {
         let name = format!("organiser-live-{state:?}").to_lowercase();
-        add(&name, console(state, Some(Undo::Order { given, back: given.back() })), &of_house);
+        add(&name, console(state, Some(Undo::Order { given, back: given.back() })), &of_organisation);
     }
-    add("organiser-live-pace", console(SaleState::Selling, Some(Undo::Pace { rate: 30, inside: 60 })), &of_house);
+    add("organiser-live-pace", console(SaleState::Selling, Some(Undo::Pace { rate: 30, inside: 60 })), &of_organisation);
     let text = "Doors at seven".to_owned();
-    add("organiser-live-message", console(SaleState::SoldOut, Some(Undo::Message { text })), &of_house);
-    let of_free = |state, given: LineOrder| {
+    add("organiser-live-message", console(SaleState::SoldOut, Some(Undo::Message { text })), &of_organisation);
+    let of_free = |state, given: QueueAction| {
         let undo = Some(Undo::Order { given, back: given.back() });
-        let figures = Figures { line: None, ..figures(state, 12) };
+        let figures = SaleStatsView { line: None, ..figures(state, 12) };
         View::Console(Console { undo, ..bare(figures) })
     };
-    add("organiser-live-free", of_free(SaleState::Selling, LineOrder::Resume), &of_house);
-    add("organiser-live-free-paused", of_free(SaleState::Paused, LineOrder::Pause), &of_house);
+    add("organiser-live-free", of_free(SaleState::Selling, QueueAction::Resume), &of_organisation);
+    add("organiser-live-free-paused", of_free(SaleState::Paused, QueueAction::Pause), &of_organisation);
     let plain = |figures| View::Console(bare(figures));
-    let by_hand = Figures { opens_at: None, ..figures(SaleState::Soon, 0) };
-    add("organiser-live-by-hand", plain(by_hand), &of_house);
-    add("organiser-live-new", View::Console(Console { is_new: true, ..bare(figures(SaleState::Soon, 0)) }), &of_house);
+    let by_hand = SaleStatsView { opens_at: None, ..figures(SaleState::Soon, 0) };
+    add("organiser-live-by-hand", plain(by_hand), &of_organisation);
+    add("organiser-live-new", View::Console(Console { is_new: true, ..bare(figures(SaleState::Soon, 0)) }), &of_organisation);
     let drawn = Console { opens_for_good: true, ..bare(figures(SaleState::Soon, 0)) };
-    add("organiser-live-drawn", View::Console(drawn), &of_house);
-    let by_hand = Figures { opens_at: None, ..figures(SaleState::Soon, 0) };
-    add("organiser-live-drawn-by-hand", View::Console(Console { opens_for_good: true, ..bare(by_hand) }), &of_house);
+    add("organiser-live-drawn", View::Console(drawn), &of_organisation);
+    let by_hand = SaleStatsView { opens_at: None, ..figures(SaleState::Soon, 0) };
+    add("organiser-live-drawn-by-hand", View::Console(Console { opens_for_good: true, ..bare(by_hand) }), &of_organisation);
     let open = Console { is_new: true, ..bare(figures(SaleState::Selling, 0)) };
-    add("organiser-live-new-open", View::Console(open), &of_house);
+    add("organiser-live-new-open", View::Console(open), &of_organisation);
     for (name, line) in
         [("organiser-live-early", figures(SaleState::Selling, 3).line), ("organiser-live-free-early", None)]
     {
-        let figures = Figures { line, ..figures(SaleState::Selling, 3) };
-        let undo = Some(Undo::Order { given: LineOrder::Open, back: LineOrder::Wait });
-        add(name, View::Console(Console { early: Some(moment(OPENING)), undo, ..bare(figures) }), &of_house);
+        let figures = SaleStatsView { line, ..figures(SaleState::Selling, 3) };
+        let undo = Some(Undo::Order { given: QueueAction::Open, back: QueueAction::Wait });
+        add(name, View::Console(Console { early: Some(moment(OPENING)), undo, ..bare(figures) }), &of_organisation);
     }
-    let undo = Some(Undo::Order { given: LineOrder::Wait, back: LineOrder::Open });
-    add("organiser-live-waits", View::Console(Console { undo, ..bare(figures(SaleState::Soon, 3)) }), &of_house);
+    let undo = Some(Undo::Order { given: QueueAction::Wait, back: QueueAction::Open });
+    add("organiser-live-waits", View::Console(Console { undo, ..bare(figures(SaleState::Soon, 3)) }), &of_organisation);
 
-    add("organiser-terms", View::SaleTerms(terms()), &of_house);
+    add("organiser-terms", View::SaleTerms(terms()), &of_organisation);
     let wrong =
-        [("opens", Wrong::Passed), ("closes", Wrong::Order), ("seats", Wrong::Number), ("choose", Wrong::Needed)];
+        [("opens", PlannerFieldError::Passed), ("closes", PlannerFieldError::Order), ("seats", PlannerFieldError::Number), ("choose", PlannerFieldError::Needed)];
     let wrong = wrong.map(|(field, wrong)| (field.to_owned(), wrong)).into();
-    add("organiser-terms-wrong", View::SaleTerms(SaleTerms { wrong, ..terms() }), &of_house);
+    add("organiser-terms-wrong", View::SaleTerms(SaleTerms { wrong, ..terms() }), &of_organisation);
     let fixed = |at| Some(Fixed { at });
     let (opens_fixed, closes_fixed) = (fixed(Some(moment(OPENING))), fixed(None));
     let open = SaleTerms { opens_fixed, closes_fixed, choose: None, done: true, ..terms() };
-    add("organiser-terms-open", View::SaleTerms(open), &of_house);
+    add("organiser-terms-open", View::SaleTerms(open), &of_organisation);
 }
 
-fn bare(figures: Figures) -> Console {
+fn bare(figures: SaleStatsView) -> Console {
     Console {
         show: show(),
         figures,
@@ -301,10 +301,10 @@ fn terms() -> SaleTerms {
     }
 }
 
-fn figures(state: SaleState, sold: u64) -> Figures {
+fn figures(state: SaleState, sold: u64) -> SaleStatsView {
     let waiting = if state == SaleState::Selling { 19_610 } else { 0 };
-    let line = LineFigures { waiting, left: 342, rate_max: 40, inside: 52, inside_max: 60 };
-    Figures {
+    let line = QueueStatsView { waiting, left: 342, rate_max: 40, inside: 52, inside_max: 60 };
+    SaleStatsView {
         state,
         opens_at: (state == SaleState::Soon).then(|| moment(OPENING)),
         sold,
@@ -395,10 +395,10 @@ fn prices() -> Vec<PriceGroup> {
     vec![group("Premium", 95, 9), group("Stalls", 72, 219), group("Circle", 54, 172), group("Balcony", 28, 162)]
 }
 
-pub(crate) fn line(stand: Stand) -> StandInLine {
+pub(crate) fn queue_page(stand: QueueViewState) -> QueuePage {
     let token = "eyJhbGciOiJFZERTQSIsImtpZCI6IjEifQ.".to_owned() + &"eyJzdWIiOiJ1c2VyXzEi".repeat(12);
     let url = format!("https://tickets.example/place/{token}");
-    StandInLine {
+    QueuePage {
         show: show(),
         stand,
         prices: prices(),
@@ -416,12 +416,12 @@ fn place(ahead: u64) -> Place {
     Place { place: 842, ahead, called: 842_u64.saturating_sub(ahead), number: Some(4_211) }
 }
 
-pub(crate) fn waiting() -> Stand {
-    Stand::Waiting { place: place(377), eta_seconds: Some(566), claim_seconds: 120 }
+pub(crate) fn waiting() -> QueueViewState {
+    QueueViewState::Waiting { place: place(377), eta_seconds: Some(566), claim_seconds: 120 }
 }
 
-fn stands() -> Vec<(&'static str, Stand)> {
-    let before = |opens_in: Option<u64>, draw, joined| Stand::Before {
+fn queue_states() -> Vec<(&'static str, QueueViewState)> {
+    let before = |opens_in: Option<u64>, draw, joined| QueueViewState::Before {
         number: 4_211,
         opens_at: opens_in.map(|_| moment(OPENING)),
         opens_in,
@@ -434,11 +434,11 @@ fn stands() -> Vec<(&'static str, Stand)> {
         max_seats: 6,
     };
     let mut late = before(None, true, 20_417);
-    if let Stand::Before { late, .. } = &mut late {
+    if let QueueViewState::Before { late, .. } = &mut late {
         *late = true;
     }
-    let waits = |ahead, eta_seconds| Stand::Waiting { place: place(ahead), eta_seconds, claim_seconds: 120 };
-    let outside = |opens_in: Option<u64>, waiting| Stand::Outside {
+    let waits = |ahead, eta_seconds| QueueViewState::Waiting { place: place(ahead), eta_seconds, claim_seconds: 120 };
+    let outside = |opens_in: Option<u64>, waiting| QueueViewState::Outside {
         opens_at: opens_in.map(|_| moment(OPENING)),
         opens_in,
         draw: true,
@@ -446,7 +446,7 @@ fn stands() -> Vec<(&'static str, Stand)> {
         paused: false,
     };
     let mut paused = outside(None, 18_790);
-    if let Stand::Outside { paused, .. } = &mut paused {
+    if let QueueViewState::Outside { paused, .. } = &mut paused {
         *paused = true;
     }
     vec![
@@ -456,13 +456,13 @@ fn stands() -> Vec<(&'static str, Stand)> {
         ("outside-later", outside(Some(200_000), 0)),
         (
             "not-yet",
-            Stand::NotYet {
+            QueueViewState::NotYet {
                 joins_at: Some(moment(OPENING)),
                 joins_in: Some(900),
                 opens_at: Some(moment(OPENING + HOUR)),
             },
         ),
-        ("not-yet-unknown", Stand::NotYet { joins_at: None, joins_in: None, opens_at: None }),
+        ("not-yet-unknown", QueueViewState::NotYet { joins_at: None, joins_in: None, opens_at: None }),
         ("before", before(Some(1_458), true, 20_417)),
         ("before-late", late),
         ("before-in-order", before(None, false, 1)),
@@ -470,19 +470,19 @@ fn stands() -> Vec<(&'static str, Stand)> {
         ("waiting-one", waits(1, Some(20))),
         ("waiting-next", waits(0, None)),
         ("waiting-long", waits(377, Some(15_000))),
-        ("paused", Stand::Paused { place: place(377) }),
-        ("called", Stand::Called { claim_left: 107, session_seconds: 600, max_seats: 6 }),
-        ("missed", Stand::Missed { rejoin: true, waiting: None, left: Some(404) }),
-        ("missed-session", Stand::Missed { rejoin: true, waiting: Some(18_790), left: Some(404) }),
-        ("missed-closed", Stand::Missed { rejoin: false, waiting: None, left: None }),
-        ("closed", Stand::Closed { closed_at: Some(moment(SATURDAY - 2 * HOUR)) }),
-        ("closed-by-hand", Stand::Closed { closed_at: None }),
-        ("sold-out", Stand::SoldOut { ahead: Some(61), others: others() }),
-        ("sold-out-all", Stand::SoldOut { ahead: None, others: Vec::new() }),
-        ("returns", Stand::Returns { place: Some(place(61)), others: others() }),
-        ("returns-join", Stand::Returns { place: None, others: others() }),
-        ("lost", Stand::Lost { last: Some((place(377), moment(OPENING + 12 * 60_000))), retry_after: 8 }),
-        ("lost-unknown", Stand::Lost { last: None, retry_after: 8 }),
+        ("paused", QueueViewState::Paused { place: place(377) }),
+        ("called", QueueViewState::Called { claim_left: 107, session_seconds: 600, max_seats: 6 }),
+        ("missed", QueueViewState::Missed { rejoin: true, waiting: None, left: Some(404) }),
+        ("missed-session", QueueViewState::Missed { rejoin: true, waiting: Some(18_790), left: Some(404) }),
+        ("missed-closed", QueueViewState::Missed { rejoin: false, waiting: None, left: None }),
+        ("closed", QueueViewState::Closed { closed_at: Some(moment(SATURDAY - 2 * HOUR)) }),
+        ("closed-by-hand", QueueViewState::Closed { closed_at: None }),
+        ("sold-out", QueueViewState::SoldOut { ahead: Some(61), others: others() }),
+        ("sold-out-all", QueueViewState::SoldOut { ahead: None, others: Vec::new() }),
+        ("returns", QueueViewState::Returns { place: Some(place(61)), others: others() }),
+        ("returns-join", QueueViewState::Returns { place: None, others: others() }),
+        ("lost", QueueViewState::Lost { last: Some((place(377), moment(OPENING + 12 * 60_000))), retry_after: 8 }),
+        ("lost-unknown", QueueViewState::Lost { last: None, retry_after: 8 }),
     ]
 }
 
@@ -594,9 +594,9 @@ fn pay(email: &str, email_problem: Option<FieldProblem>, card_problem: Option<Fi
     // A name needs no @.
     let name_problem = email_problem.filter(|problem| *problem != FieldProblem::NoAt);
     Pay {
-        name: Typed { value: "Ann Byrne".to_owned(), problem: name_problem },
-        email: Typed { value: email.to_owned(), problem: email_problem },
-        card: Typed { value: String::new(), problem: card_problem },
+        name: FormField { value: "Ann Byrne".to_owned(), problem: name_problem },
+        email: FormField { value: email.to_owned(), problem: email_problem },
+        card: FormField { value: String::new(), problem: card_problem },
         cards: vec![card("tok_ok", true), card("tok_declined", false)],
     }
 }
@@ -628,8 +628,8 @@ fn orders() -> Vec<(&'static str, OrderState)> {
     ]
 }
 
-fn back(amount: i64, done: bool) -> MoneyBack {
-    MoneyBack { amount: euros(amount), done }
+fn back(amount: i64, done: bool) -> RefundView {
+    RefundView { amount: euros(amount), done }
 }
 
 pub(crate) fn order(state: OrderState) -> Order {

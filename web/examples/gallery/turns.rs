@@ -3,7 +3,7 @@
 use super::{Sample, show};
 use vestibule_web::View;
 use vestibule_web::views::Retake::{Free, Outside, Taken};
-use vestibule_web::views::{Bought, Delay, Loss, Notice, Place, Stand, Turn};
+use vestibule_web::views::{Bought, Delay, Loss, Notice, Place, QueueViewState, Turn};
 
 /// A new sample like the one called `base`, which is called `base-what`.
 fn like<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Sample {
@@ -34,17 +34,17 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     like(samples, "queue-waiting", "standstill").details.line.delay = Some(Delay::Still);
     like(samples, "queue-before", "beacon").details.line.has_beacon = true;
     for (what, stand) in [
-        ("empty", Stand::Outside { opens_at: None, opens_in: None, draw: false, waiting: Some(0), paused: false }),
-        ("over", Stand::Missed { rejoin: true, waiting: Some(0), left: Some(12) }),
+        ("empty", QueueViewState::Outside { opens_at: None, opens_in: None, draw: false, waiting: Some(0), paused: false }),
+        ("over", QueueViewState::Missed { rejoin: true, waiting: Some(0), left: Some(12) }),
     ] {
         if let View::Line(line) = &mut like(samples, "queue-outside", what).view {
             line.stand = stand;
         }
     }
-    of_checkout(samples);
+    add_checkout_pages(samples);
 }
 
-fn of_checkout(samples: &mut Vec<Sample>) {
+fn add_checkout_pages(samples: &mut Vec<Sample>) {
     for (base, what, loss, retake) in [
         ("checkout", "late", Loss::Time, Some(Free)),
         ("checkout", "late-outside", Loss::Time, Some(Outside)),

@@ -9,7 +9,7 @@ use std::fmt::Write;
 /// How many sections a page links to.
 const SECTIONS_SHOWN: usize = 60;
 /// The parts of a page's query that say what the visitor looks for. Links within the list keep them.
-const WISHES: [&str; 4] = ["quantity=", "in=", "category=", "accessible="];
+const SEARCH_PARAMS: [&str; 4] = ["quantity=", "in=", "category=", "accessible="];
 
 #[derive(Serialize)]
 struct ListedRow<'a> {
@@ -67,8 +67,8 @@ pub(super) fn context(view: &Seats, path: &str) -> Value {
         if row > 0 {
             let _ = write!(href, "&row={row}");
         }
-        for wish in query.split('&').filter(|pair| WISHES.iter().any(|name| pair.starts_with(name))) {
-            let _ = write!(href, "&{wish}");
+        for param in query.split('&').filter(|pair| SEARCH_PARAMS.iter().any(|name| pair.starts_with(name))) {
+            let _ = write!(href, "&{param}");
         }
         href
     };
@@ -85,7 +85,7 @@ pub(super) fn context(view: &Seats, path: &str) -> Value {
         rows_before: (open.first > 0).then(|| link(&open.name, open.first.saturating_sub(open.rows.len()))),
         rows_after: open.next.map(|next| link(&open.name, next)),
     };
-    let rows: Vec<_> = open.rows.iter().map(listed).collect();
+    let rows: Vec<_> = open.rows.iter().map(list_row).collect();
     context! {
         rows => Serde(rows), sections => Serde(sections),
         field => if view.hold.is_some() { "add" } else { "seats" },
@@ -98,7 +98,7 @@ impl Sections<'_> {
     }
 }
 
-fn listed(row: &Row) -> ListedRow<'_> {
+fn list_row(row: &Row) -> ListedRow<'_> {
     let (mut free, mut together, mut run) = (0, 0, 0);
     let mut prices = Vec::new();
     let mut seats = Vec::with_capacity(row.seats.len());

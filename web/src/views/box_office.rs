@@ -1,6 +1,6 @@
 //! Organisers' pages for orders: the list, refunds, and a single order.
 
-use super::{HoldItem, Moment, Money, Show, Typed};
+use super::{HoldItem, Moment, Money, Show, FormField};
 use serde::Serialize;
 
 /// Orders of a house.
@@ -43,7 +43,7 @@ pub struct FoundOrder {
     /// Its seats and places, row by row: `Stalls H 7, 9`.
     pub places: Vec<String>,
     /// Its state.
-    pub standing: Standing,
+    pub standing: OrderStatusView,
     /// When it was placed.
     pub placed_at: Moment,
     /// The price of the whole order.
@@ -53,7 +53,7 @@ pub struct FoundOrder {
 /// The state of an order, as the box office shows it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Standing {
+pub enum OrderStatusView {
     /// It is not paid yet.
     ToPay,
     /// It is paid.
@@ -113,7 +113,7 @@ pub struct RefundRow {
 
 /// One order, for organisers who help its buyer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct HouseOrder {
+pub struct OrganiserOrder {
     /// Its id.
     pub order: String,
     /// Event, time and venue.
@@ -123,11 +123,11 @@ pub struct HouseOrder {
     /// The buyer's name, if given.
     pub name: Option<String>,
     /// The field for another name.
-    pub called: Typed,
+    pub called: FormField,
     /// The field for another address.
-    pub email: Typed,
+    pub email: FormField,
     /// Its state.
-    pub standing: Standing,
+    pub standing: OrderStatusView,
     /// The price of the whole order.
     pub total: Money,
     /// Its seats and places.
@@ -135,7 +135,7 @@ pub struct HouseOrder {
     /// What can still be refunded; `None` if nothing.
     pub left: Option<Money>,
     /// Its history, the oldest entry first.
-    pub history: Vec<Happened>,
+    pub history: Vec<OrderHistoryEntry>,
     /// A link that opens its tickets, if it was just made.
     pub link: Option<TicketLink>,
     /// What was just done.
@@ -144,9 +144,9 @@ pub struct HouseOrder {
 
 /// An entry in the history of an order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Happened {
+pub struct OrderHistoryEntry {
     /// What happened.
-    pub what: Fact,
+    pub what: OrderHistoryEvent,
     /// When, if that is known.
     pub at: Option<Moment>,
 }
@@ -154,7 +154,7 @@ pub struct Happened {
 /// The kinds of entries.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "fact", rename_all = "snake_case")]
-pub enum Fact {
+pub enum OrderHistoryEvent {
     /// Its buyer was admitted from the line.
     CameIn {
         /// The place in line.

@@ -9,7 +9,7 @@ pub struct Cluster {
     /// When the state was read.
     pub at: Moment,
     /// What is wrong, the most urgent first.
-    pub troubles: Vec<Trouble>,
+    pub troubles: Vec<ClusterIssue>,
     /// The number of groups that are being moved to other nodes.
     pub moving: u64,
     /// How many more nodes can fail, whichever they are, before a group loses its majority.
@@ -37,7 +37,7 @@ pub struct Cluster {
 /// A problem in the cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "trouble", rename_all = "snake_case")]
-pub enum Trouble {
+pub enum ClusterIssue {
     /// No node answers.
     Nobody,
     /// Some nodes do not answer.
@@ -116,16 +116,16 @@ pub struct ClusterNode {
     /// Its state.
     pub state: NodeState,
     /// The order that the page offers for it.
-    pub order: Option<NodeOrder>,
+    pub order: Option<NodeAction>,
     /// Whether it may be removed now.
     pub may_go: bool,
     /// Its own report; `None` while it does not answer.
-    pub figures: Option<NodeFigures>,
+    pub figures: Option<NodeStatsView>,
 }
 
 /// The report of a node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct NodeFigures {
+pub struct NodeStatsView {
     /// Groups that it leads.
     pub leads: u64,
     /// Its disk, if the node knows it.
@@ -172,7 +172,7 @@ pub enum NodeState {
 /// An order that an operator can give for a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum NodeOrder {
+pub enum NodeAction {
     /// Move its groups away.
     Drain,
     /// Let it take groups again.
@@ -181,7 +181,7 @@ pub enum NodeOrder {
     Remove,
 }
 
-impl NodeOrder {
+impl NodeAction {
     /// All of them.
     pub const ALL: [Self; 3] = [Self::Drain, Self::Activate, Self::Remove];
 
@@ -208,9 +208,9 @@ impl NodeOrder {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct NodeChange {
     /// The order that was given; `None` if groups were rebalanced.
-    pub given: Option<NodeOrder>,
+    pub given: Option<NodeAction>,
     /// The order that undoes it.
-    pub back: Option<NodeOrder>,
+    pub back: Option<NodeAction>,
     /// The node.
     pub node: u64,
 }
@@ -222,7 +222,7 @@ pub enum ClusterRefusal {
     /// Too few active nodes would be left to hold all replicas of each group. The operator can insist.
     TooFew {
         /// The order that was given.
-        order: NodeOrder,
+        order: NodeAction,
         /// The node.
         node: u64,
         /// The number of active nodes that would be left.

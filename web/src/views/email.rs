@@ -5,7 +5,7 @@ use serde::Serialize;
 
 /// The parts of a mail, from top to bottom. Each may be empty.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct LetterView {
+pub struct EmailView {
     /// Its language.
     #[serde(skip)]
     pub language: Language,
@@ -30,7 +30,7 @@ pub struct LetterView {
     /// Names with values.
     pub fields: Vec<(String, String)>,
     /// The tickets.
-    pub tickets: Vec<LetterTicket>,
+    pub tickets: Vec<EmailTicketView>,
     /// The words of the button, and where it leads.
     pub button: Option<(String, String)>,
     /// Below the button.
@@ -41,7 +41,7 @@ pub struct LetterView {
 
 /// A ticket in a mail.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct LetterTicket {
+pub struct EmailTicketView {
     /// Its seat or area.
     pub place: String,
     /// That it is a wheelchair space or a companion seat.
@@ -50,11 +50,11 @@ pub struct LetterTicket {
     pub picture: Option<(String, String)>,
 }
 
-impl LetterView {
+impl EmailView {
     /// As plain text.
     pub fn as_text(&self) -> String {
         let ticket =
-            |it: &LetterTicket| it.mark.iter().fold(format!("  {}", it.place), |line, mark| format!("{line} ({mark})"));
+            |it: &EmailTicketView| it.mark.iter().fold(format!("  {}", it.place), |line, mark| format!("{line} ({mark})"));
         let mut blocks = vec![self.head.clone()];
         blocks.extend(self.paragraphs.iter().map(|lines| lines.join("\n")));
         blocks.extend([self.said.join("\n"), self.show.join("\n")]);

@@ -163,7 +163,7 @@ pub enum Notice {
 
 /// A refusal, as the API reports it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Fault {
+pub struct RefusalInfo {
     /// `seats_unavailable`
     pub code: String,
     /// The names of the seats in question.
@@ -178,22 +178,22 @@ pub struct Fault {
     pub available: Option<u32>,
 }
 
-impl From<Fault> for Notice {
-    fn from(fault: Fault) -> Self {
-        let max = fault.max.unwrap_or_default();
-        match fault.code.as_str() {
-            "seats_unavailable" => Self::SeatsTaken { seats: fault.seats },
+impl From<RefusalInfo> for Notice {
+    fn from(refusal: RefusalInfo) -> Self {
+        let max = refusal.max.unwrap_or_default();
+        match refusal.code.as_str() {
+            "seats_unavailable" => Self::SeatsTaken { seats: refusal.seats },
             "no_seats_fit" => Self::NoSeatsFit,
             "leaves_orphan" => Self::LeavesOrphan,
             "too_many_seats" => Self::TooManySeats { max },
-            "buyer_limit" => Self::BuyerLimit { max, taken: fault.taken.unwrap_or_default() },
-            "area_full" => Self::AreaFull { available: fault.available.unwrap_or_default() },
+            "buyer_limit" => Self::BuyerLimit { max, taken: refusal.taken.unwrap_or_default() },
+            "area_full" => Self::AreaFull { available: refusal.available.unwrap_or_default() },
             "nothing_chosen" | "no_such_seat" | "no_such_area" => Self::NothingChosen,
             "need_not_stated" => Self::NeedNotStated,
             "no_such_code" => Self::NoSuchCode,
             "hold_gone" | "no_such_hold" => Self::HoldGone,
             "hold_total_reached" => Self::NoMoreTime,
-            "not_called_yet" => Self::NotCalledYet { ahead: fault.ahead.unwrap_or_default() },
+            "not_called_yet" => Self::NotCalledYet { ahead: refusal.ahead.unwrap_or_default() },
             "not_admitted" | "ticket_over" => Self::NotAdmitted,
             "queue_full" => Self::LineFull,
             "wrong_queue_state" | "sale_rejects" => Self::NotOpen,
@@ -201,7 +201,7 @@ impl From<Fault> for Notice {
             "wrong_order_state" | "hold_has_order" => Self::OrderOver,
             "payment_in_progress" => Self::PaymentInProgress,
             "session_total_reached" => Self::NoMoreChoosing,
-            "address_limit" => Self::AddressLimit { max, taken: fault.taken.unwrap_or_default() },
+            "address_limit" => Self::AddressLimit { max, taken: refusal.taken.unwrap_or_default() },
             "draw_announced" => Self::DrawAnnounced,
             "hold_changed" => Self::HoldChanged,
             "no_leader" | "overloaded" | "unavailable" | "upgrading" | "at_capacity" | "disk_full" => Self::Busy,

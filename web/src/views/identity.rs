@@ -5,7 +5,7 @@ use serde::Serialize;
 
 /// One of these pages. Its forms are sent to its own address.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct PeoplePage {
+pub struct IdentityPage {
     /// What it is about.
     #[serde(flatten)]
     pub topic: Topic,
@@ -88,7 +88,7 @@ pub enum Topic {
     /// The log of a house.
     Log {
         /// The newest first.
-        deeds: Vec<DeedRow>,
+        deeds: Vec<AuditEntryRow>,
         /// The address of the next page.
         older: Option<String>,
     },
@@ -115,7 +115,7 @@ pub enum Topic {
         /// Of which.
         show: Show,
         /// What it asks.
-        asks: Asks,
+        asks: EntryRequirements,
         /// What has to be done elsewhere first: `sign-in`, `confirm`, `provider`, `link` or `shop`. The value `url` leads there.
         lacks: Option<&'static str>,
         /// For the proof of work, as JSON.
@@ -124,7 +124,7 @@ pub enum Topic {
     /// For operators: all houses.
     Organisations {
         /// By name.
-        houses: Vec<HouseRow>,
+        houses: Vec<OrganisationRow>,
     },
 }
 
@@ -202,7 +202,7 @@ pub struct KeyRow {
 
 /// An entry in the log of a house.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct DeedRow {
+pub struct AuditEntryRow {
     /// When.
     pub at: Moment,
     /// `person`, `key` or `operator`.
@@ -223,7 +223,7 @@ pub struct DeedRow {
 
 /// A house, as operators see it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct HouseRow {
+pub struct OrganisationRow {
     /// Its id.
     pub id: String,
     /// Its name.
@@ -236,7 +236,7 @@ pub struct HouseRow {
 
 /// What a sale asks of those who take part.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Asks {
+pub struct EntryRequirements {
     /// `anybody`, `confirmed`, `invited`, `provider` or `shop`.
     pub admits: &'static str,
     /// What that provider is called.
@@ -248,14 +248,14 @@ pub struct Asks {
 /// The member who looks at a page of their house.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
-pub struct Colleague {
+pub struct CurrentMember {
     /// Their name and their role, unless they came by a link of an operator.
     pub who: Option<(String, &'static str)>,
     /// The names of their scopes. Pages offer nothing else.
     pub scopes: Vec<&'static str>,
 }
 
-impl PeoplePage {
+impl IdentityPage {
     /// Its template.
     pub(crate) const fn template(&self) -> &'static str {
         match self.topic {

@@ -27,44 +27,47 @@ mod values;
 pub use amend::{ChangeShow, DescribeShow, Forms, Repayment};
 pub use api::{ApiAnswer, ApiCall, ApiGroup, ApiMember, ApiPage, ApiProblem, ApiRule};
 pub use box_office::{
-    Fact, FoundOrder, FoundOrders, Happened, HouseOrder, OrderDone, Outcome, RefundQuestion, RefundRow, Search,
-    Standing, TicketLink,
+    OrderHistoryEvent, FoundOrder, FoundOrders, OrderHistoryEntry, OrganiserOrder, OrderDone, Outcome, RefundQuestion, RefundRow, Search,
+    OrderStatusView, TicketLink,
 };
 pub use catalogue::{Card, EventPage, Filters, Home, ShowtimeRow, ShowtimeState};
 pub use cluster::{
-    Cluster, ClusterGroup, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeChange, NodeFigures, NodeOrder,
-    NodeState, Trouble,
+    Cluster, ClusterGroup, ClusterNode, ClusterRefusal, DiskRoom, GroupPart, NodeChange, NodeStatsView, NodeAction,
+    NodeState, ClusterIssue,
 };
-pub use sales_chart::{Course, LetIn};
+pub use sales_chart::{SalesChart, AdmissionChart};
 pub use details::*;
 pub use draw::{DrawPage, DrawState, Entrants, MyNumber, Randomness};
-pub use frame::{Fault, Frame, Language, Notice};
-pub use organiser::{Console, Evening, Evenings, Figures, LineFigures, LineOrder, SaleState, SignIn, Undo};
-pub use email::{LetterTicket, LetterView};
-pub use queue::{Message, OtherShowtime, Place, PlaceLink, PriceGroup, Stand, StandInLine};
+pub use frame::{RefusalInfo, Frame, Language, Notice};
+pub use organiser::{Console, ShowtimeListRow, ShowtimeListPage, SaleStatsView, QueueStatsView, QueueAction, SaleState, SignIn, Undo};
+pub use email::{EmailTicketView, EmailView};
+pub use queue::{Message, OtherShowtime, Place, PlaceLink, PriceGroup, QueueViewState, QueuePage};
 pub use money::{
-    Awaited, Invoice, LedgerPart, MoneyPage, MoneyRow, OrderBooks, OwingRow, PaidElsewhere, PayoutPage, PayoutRow,
-    SandboxPage, StatementPage, StatementRow, Unreadable, Ways,
+    Awaited, Invoice, LedgerPart, MoneyPage, MoneyRow, OrderFinances, OwingRow, PaidElsewhere, PayoutPage, PayoutRow,
+    SandboxPage, StatementPage, StatementRow, Unreadable, PaymentOptions,
 };
 pub use order::{
-    Checkout, FieldProblem, MoneyBack, MyTickets, Order, OrderCard, OrderLine, OrderState, Pass, PassState, Pay,
-    PlacePage, TestCard, Typed,
+    Checkout, FieldProblem, RefundView, MyTickets, Order, OrderCard, OrderLine, OrderState, Pass, PassState, Pay,
+    PlacePage, TestCard, FormField,
 };
-pub use identity::{AccountView, Asks, Colleague, DeedRow, HouseRow, KeyRow, Listed, NewPasskey, PeoplePage, Topic};
+pub use identity::{AccountView, EntryRequirements, CurrentMember, AuditEntryRow, OrganisationRow, KeyRow, Listed, NewPasskey, IdentityPage, Topic};
 pub use planner::{
-    CurrencyChoice, DraftRow, Drawing, HousePart, HouseStep, LimitsStep, Missing, PlanNote, PlanStep, Planner,
-    PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep, TakenHouse, VenueChoice,
-    Wrong,
+    CurrencyChoice, DraftRow, Drawing, VenuePart, VenueStep, LimitsStep, Missing, PlanNote, PlanStep, Planner,
+    PriceField, PricedGroup, PricesStep, ReviewStep, SavedField, ScheduleStep, ShowStep, ChosenVenue, VenueChoice,
+    PlannerFieldError,
 };
-pub use notifications::{EndpointRow, LaneRow, MailRow, PostPage, Relayed, SinkRow, TryRow};
+pub use notifications::{EndpointRow, LaneRow, MailRow, NotificationsPage, EnabledChannels, SinkRow, DeliveryAttemptRow};
 pub use problem::Problem;
 pub use reports::{
-    ChannelCode, Guest, GuestList, HousePlan, KeptBack, KeptSeats, PlanText, SalesReport, SeatsDone, SeatsTyped,
+    ChannelCode, Guest, GuestList, VenuePlanView, BlockRow, BlockedSeatsPage, PlanText, SalesReport, SeatsDone, SeatsTyped,
     SoldBy, SoldLine,
 };
 pub use seats::{Area, BestForm, Code, Hold, HoldItem, OpenSection, Row, Seat, SeatState, Seats, SectionLink};
 pub use terms::{Fixed, SaleTerms};
 pub use values::{Moment, Money, SeatName, Show};
+
+#[doc(hidden)]
+pub use crate::compat::views::*;
 
 /// A page. Its address is in brackets.
 #[derive(Debug, Clone, PartialEq)]
@@ -74,7 +77,7 @@ pub enum View {
     /// One event with its showtimes (`/events/{event}`).
     Event(EventPage),
     /// The line of a showtime, in every state (`/showtimes/{showtime}`).
-    Line(StandInLine),
+    Line(QueuePage),
     /// How the line is drawn (`/showtimes/{showtime}/draw`).
     Draw(DrawPage),
     /// The seats: choosing them, and the current hold (`/showtimes/{showtime}`).
@@ -90,13 +93,13 @@ pub enum View {
     /// An organiser signs in (`/sign-in/{code}`).
     SignIn(SignIn),
     /// The showtimes of a house (`/organiser`).
-    Evenings(Evenings),
+    Evenings(ShowtimeListPage),
     /// One showtime while it sells (`/organiser/showtimes/{showtime}`).
     Console(Console),
     /// The orders of a house (`/organiser/orders`).
     FoundOrders(FoundOrders),
     /// One order of a house (`/organiser/orders/{order}`).
-    HouseOrder(HouseOrder),
+    HouseOrder(OrganiserOrder),
     /// Confirmation before a refund (`POST /organiser/orders/{order}/refund`, `POST /organiser/orders/refunds`).
     RefundQuestion(RefundQuestion),
     /// The sales of a showtime (`/organiser/showtimes/{showtime}/report`).
@@ -104,7 +107,7 @@ pub enum View {
     /// The guest list (`/organiser/showtimes/{showtime}/guests`).
     GuestList(GuestList),
     /// Blocked seats (`/organiser/showtimes/{showtime}/seats`).
-    KeptSeats(KeptSeats),
+    KeptSeats(BlockedSeatsPage),
     /// An error page.
     Problem(Problem),
     /// The cluster, for operators (`/cluster`).
@@ -132,7 +135,7 @@ pub enum View {
     /// A payout list that was compared (`POST /organiser/money/payout`).
     Payout(PayoutPage),
     /// A page about mail or webhooks.
-    Post(PostPage),
+    Post(NotificationsPage),
     /// A page about accounts, teams, or who may take part in a sale.
-    People(PeoplePage),
+    People(IdentityPage),
 }

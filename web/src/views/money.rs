@@ -1,11 +1,11 @@
 //! Money on its way, for buyers and for the house.
 
-use super::{Forms, Moment, Money, Standing};
+use super::{Forms, Moment, Money, OrderStatusView};
 use serde::Serialize;
 
 /// How a buyer can pay, besides the test cards.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct Ways {
+pub struct PaymentOptions {
     /// Whether the provider has a page.
     pub has_page: bool,
     /// Whether it moves no real money.
@@ -159,7 +159,7 @@ pub struct OwingRow {
 
 /// The money of one order, for its house.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct OrderBooks {
+pub struct OrderFinances {
     /// The oldest first.
     pub rows: Vec<MoneyRow>,
     /// If the buyer has chosen a transfer and has no tickets: its reference, what is missing, and the deadline.
@@ -203,7 +203,7 @@ pub struct StatementRow {
     /// A number that was typed for it and refused.
     pub refused: Option<String>,
     /// Before it is booked for a number that was typed: whose order that is, its price, and how it stands.
-    pub buyer: Option<(String, Money, Standing)>,
+    pub buyer: Option<(String, Money, OrderStatusView)>,
 }
 
 /// A provider's payout list beside the ledger.

@@ -6,7 +6,7 @@ use serde::Serialize;
 /// What relays send. Pages promise nothing else.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
-pub struct Relayed {
+pub struct EnabledChannels {
     /// Mail.
     pub mail: bool,
     /// "Your turn" by SMS.
@@ -22,7 +22,7 @@ pub struct Relayed {
 /// One of these pages.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "page", rename_all = "snake_case")]
-pub enum PostPage {
+pub enum NotificationsPage {
     /// Somebody in the queue says how they want to hear of their turn.
     Contact {
         /// In the queue of which.
@@ -93,7 +93,7 @@ pub enum PostPage {
         /// When the next of them is tried.
         next_at: Option<Moment>,
         /// The newest first.
-        log: Vec<TryRow>,
+        log: Vec<DeliveryAttemptRow>,
     },
     /// For operators: all sinks, and their dead letters.
     Deliveries {
@@ -130,7 +130,7 @@ pub struct EndpointRow {
 
 /// A try to deliver a webhook.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct TryRow {
+pub struct DeliveryAttemptRow {
     /// By which it is sent again.
     pub id: String,
     /// The id of its event.
@@ -196,7 +196,7 @@ pub struct MailRow {
     pub at: Moment,
 }
 
-impl PostPage {
+impl NotificationsPage {
     /// Its template.
     pub(crate) const fn template(&self) -> &'static str {
         match self {

@@ -20,18 +20,18 @@ pub struct Checkout {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Pay {
     /// The buyer's name.
-    pub name: Typed,
+    pub name: FormField,
     /// The address for the tickets.
-    pub email: Typed,
+    pub email: FormField,
     /// The card, as its token.
-    pub card: Typed,
+    pub card: FormField,
     /// The test cards of the sandbox, which moves no money.
     pub cards: Vec<TestCard>,
 }
 
 /// A field: what was typed, and what is wrong with it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct Typed {
+pub struct FormField {
     /// As it was typed.
     pub value: String,
     /// What is wrong.
@@ -75,7 +75,7 @@ pub struct Order {
     /// The price of the whole order, including all fees.
     pub total: Money,
     /// Refunds that are not part of the state.
-    pub back: Vec<MoneyBack>,
+    pub back: Vec<RefundView>,
     /// The address for the tickets.
     pub email: String,
     /// The buyer's name, if given.
@@ -84,7 +84,7 @@ pub struct Order {
 
 /// A refund.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct MoneyBack {
+pub struct RefundView {
     /// How much.
     pub amount: Money,
     /// Whether the money has gone back.
@@ -112,7 +112,7 @@ pub enum OrderState {
     /// It was not paid in time.
     Expired,
     /// It was refunded, or will be.
-    Refunded(MoneyBack),
+    Refunded(RefundView),
 }
 
 /// See [`HoldItem`].

@@ -1,6 +1,6 @@
 //! Organisers' pages: signing in, the list of showtimes, and one showtime while it sells.
 
-use super::{Course, DraftRow, Moment, Money, Show};
+use super::{SalesChart, DraftRow, Moment, Money, Show};
 use serde::Serialize;
 
 /// The page for signing in.
@@ -14,9 +14,9 @@ pub struct SignIn {
 
 /// The showtimes of a house.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct Evenings {
+pub struct ShowtimeListPage {
     /// Future showtimes, the next one first; or past ones, the last one first.
-    pub rows: Vec<Evening>,
+    pub rows: Vec<ShowtimeListRow>,
     /// Whether these are past showtimes.
     pub past: bool,
     /// The address of the next page.
@@ -29,16 +29,16 @@ pub struct Evenings {
 
 /// One showtime in the list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Evening {
+pub struct ShowtimeListRow {
     /// Event, time and venue.
     pub show: Show,
     /// The figures of its sale; `None` while its group does not answer.
-    pub figures: Option<Figures>,
+    pub figures: Option<SaleStatsView>,
 }
 
 /// The figures of a sale.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Figures {
+pub struct SaleStatsView {
     /// Its state.
     pub state: SaleState,
     /// The planned opening, if the line has not opened.
@@ -56,12 +56,12 @@ pub struct Figures {
     /// The number of paid orders.
     pub orders: u64,
     /// The figures of the line; `None` if there is none.
-    pub line: Option<LineFigures>,
+    pub line: Option<QueueStatsView>,
 }
 
 /// The figures of a line.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct LineFigures {
+pub struct QueueStatsView {
     /// People who wait in line.
     pub waiting: u64,
     /// People who gave up their place.
@@ -96,11 +96,11 @@ pub struct Console {
     /// Event, time and venue.
     pub show: Show,
     /// The figures of its sale.
-    pub figures: Figures,
+    pub figures: SaleStatsView,
     /// People admitted within the last minute.
     pub let_in: u64,
     /// The curves of the sale; `None` before it opens, or while its group does not answer.
-    pub course: Option<Course>,
+    pub course: Option<SalesChart>,
     /// The id of the venue, if it has a map of seats.
     pub venue: Option<String>,
     /// The message to everybody in line.
@@ -122,9 +122,9 @@ pub enum Undo {
     /// An order was given to the line.
     Order {
         /// The order that was given.
-        given: LineOrder,
+        given: QueueAction,
         /// The order that undoes it.
-        back: LineOrder,
+        back: QueueAction,
     },
     /// The speed of the line was changed.
     Pace {
@@ -143,7 +143,7 @@ pub enum Undo {
 /// An order that an organiser can give to a line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum LineOrder {
+pub enum QueueAction {
     /// Admit nobody for now.
     Pause,
     /// Admit people again.
@@ -156,7 +156,7 @@ pub enum LineOrder {
     Wait,
 }
 
-impl LineOrder {
+impl QueueAction {
     /// All of them.
     pub const ALL: [Self; 5] = [Self::Pause, Self::Resume, Self::Open, Self::Close, Self::Wait];
 

@@ -16,7 +16,7 @@ pub struct Planner {
     /// The fields that somebody else has saved since the page was opened. Empty if they belong to another step.
     pub theirs: Option<Vec<SavedField>>,
     /// Errors by field.
-    pub wrong: BTreeMap<String, Wrong>,
+    pub wrong: BTreeMap<String, PlannerFieldError>,
     /// The step, with its fields.
     pub now: PlanStep,
 }
@@ -35,7 +35,7 @@ pub struct SavedField {
 /// What is wrong with a field.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Wrong {
+pub enum PlannerFieldError {
     /// It is required.
     Needed,
     /// It is too long, or has characters that cannot be displayed.
@@ -62,7 +62,7 @@ pub enum Wrong {
     Skipped,
 }
 
-impl Wrong {
+impl PlannerFieldError {
     /// All of them.
     pub const ALL: [Self; 12] = [
         Self::Needed,
@@ -87,7 +87,7 @@ pub enum PlanStep {
     /// The event and its dates.
     Show(ShowStep),
     /// The venue.
-    House(Box<HouseStep>),
+    House(Box<VenueStep>),
     /// The prices.
     Prices(PricesStep),
     /// The method and times of the sale.
@@ -117,9 +117,9 @@ pub struct ShowStep {
 
 /// The venue.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct HouseStep {
+pub struct VenueStep {
     /// The chosen venue.
-    pub taken: Option<TakenHouse>,
+    pub taken: Option<ChosenVenue>,
     /// Venues to choose from.
     pub venues: Vec<VenueChoice>,
     /// The selected option: the id of a venue, `file` or `made`.
@@ -144,7 +144,7 @@ pub struct HouseStep {
 
 /// The chosen venue.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct TakenHouse {
+pub struct ChosenVenue {
     /// Its name.
     pub name: String,
     /// Its city.
@@ -152,7 +152,7 @@ pub struct TakenHouse {
     /// The number of seats and places.
     pub seats: u64,
     /// Its sections and areas.
-    pub parts: Vec<HousePart>,
+    pub parts: Vec<VenuePart>,
     /// The number of wheelchair spaces.
     pub wheelchairs: u64,
     /// The number of seats with a restricted view.
@@ -163,7 +163,7 @@ pub struct TakenHouse {
 
 /// A section or area of a venue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct HousePart {
+pub struct VenuePart {
     /// Its name.
     pub name: String,
     /// The number of its rows; `None` for an area.
@@ -290,7 +290,7 @@ pub struct ReviewStep {
     /// When the shows begin.
     pub dates: Vec<Moment>,
     /// The venue.
-    pub house: Option<TakenHouse>,
+    pub house: Option<ChosenVenue>,
     /// All price categories.
     pub groups: Vec<PricedGroup>,
     /// The lowest and the highest price.

@@ -5,11 +5,11 @@ use serde::Serialize;
 
 /// The page of the line.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct StandInLine {
+pub struct QueuePage {
     /// Event, time and venue.
     pub show: Show,
     /// The visitor's position.
-    pub stand: Stand,
+    pub stand: QueueViewState,
     /// Prices, and how many seats are free at each, in the order of the layout, which also determines their colours.
     pub prices: Vec<PriceGroup>,
     /// The organiser's message to everybody in line.
@@ -23,7 +23,7 @@ pub struct StandInLine {
 /// The visitor's position. All times in seconds are counted by the server.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
-pub enum Stand {
+pub enum QueueViewState {
     /// The visitor has not joined the line, but can.
     Outside {
         /// When the sale opens, if it has not.

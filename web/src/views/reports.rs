@@ -62,7 +62,7 @@ pub struct GuestList {
     /// Event, time and venue.
     pub show: Show,
     /// A plan of the seats; `None` if there are none.
-    pub plan: Option<HousePlan>,
+    pub plan: Option<VenuePlanView>,
     /// One row for each order, by name.
     pub rows: Vec<Guest>,
     /// Whether the list is incomplete because of its length.
@@ -86,7 +86,7 @@ pub struct Guest {
 
 /// The plan of a venue: SVG paths with a dot for each seat.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct HousePlan {
+pub struct VenuePlanView {
     /// The width of the drawing.
     pub width: i64,
     /// Its height.
@@ -116,7 +116,7 @@ pub struct PlanText {
 
 /// The blocked seats of a showtime, including those reserved for channels.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct KeptSeats {
+pub struct BlockedSeatsPage {
     /// Event, time and venue.
     pub show: Show,
     /// The venue's id, for the map.
@@ -124,7 +124,7 @@ pub struct KeptSeats {
     /// Whether the venue has numbered seats.
     pub has_seats: bool,
     /// The blocks.
-    pub blocks: Vec<KeptBack>,
+    pub blocks: Vec<BlockRow>,
     /// The form, if it was refused.
     pub typed: SeatsTyped,
     /// Seats in the form that are sold or held, by row.
@@ -137,7 +137,7 @@ pub struct KeptSeats {
 
 /// Seats that were blocked together.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct KeptBack {
+pub struct BlockRow {
     /// The id of its first seat.
     pub seat: String,
     /// Why.

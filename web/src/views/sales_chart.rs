@@ -7,12 +7,12 @@ use serde::Serialize;
 /// The edges of the drawing of sales.
 const LEFT: f64 = 36.0;
 const RIGHT: f64 = 420.0;
-const GROUND: f64 = 200.0;
-const CEILING: f64 = 20.0;
+const SALES_BOTTOM: f64 = 200.0;
+const SALES_TOP: f64 = 20.0;
 
 /// The lower and upper edge of the drawing of admissions.
-const FLOOR: f64 = 95.0;
-const TOP: f64 = 20.0;
+const ADMISSIONS_BOTTOM: f64 = 95.0;
+const ADMISSIONS_TOP: f64 = 20.0;
 
 const MINUTE: i64 = 60_000;
 /// Longer times are labelled with days instead of clock times. In milliseconds.
@@ -20,7 +20,7 @@ const DAY: i64 = 24 * 60 * 60 * 1_000;
 
 /// Seats sold over time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Course {
+pub struct SalesChart {
     /// Seats and places sold by now.
     pub sold: u64,
     /// All seats and places.
@@ -40,7 +40,7 @@ pub struct Course {
     /// Numbers of seats beside it.
     pub levels: Vec<(i64, u64)>,
     /// Admissions over the same time, if there is a line.
-    pub let_in: Option<LetIn>,
+    pub let_in: Option<AdmissionChart>,
     /// The times at the left edge, of now, and at the right edge, in milliseconds.
     #[serde(skip)]
     pub span: [i64; 3],
@@ -48,7 +48,7 @@ pub struct Course {
 
 /// Admissions per minute.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct LetIn {
+pub struct AdmissionChart {
     /// A bar for each step of time, as one path.
     pub bars: String,
     /// The height of the limit in the drawing.
@@ -57,7 +57,7 @@ pub struct LetIn {
     pub limit: u32,
 }
 
-impl Course {
+impl SalesChart {
     /// Draws sales that were counted at regular times, the last of them now.
     pub fn draw(from: &Moment, step_millis: u32, sold: &[u64], seats: u64, full_at: Option<Moment>) -> Option<Self> {
         let (&last, steps) = (sold.last()?, i64::try_from(sold.len()).ok()? - 1);
@@ -65,7 +65,7 @@ impl Course {
         let now = from.millis.saturating_add(step.saturating_mul(steps));
         let end = full_at.as_ref().map_or(now, |at| at.millis).max(now).max(from.millis.saturating_add(1));
         let across = |at: i64| LEFT + (RIGHT - LEFT) * (at - from.millis) as f64 / (end - from.millis) as f64;
-        let up = |count: u64| GROUND - (GROUND - CEILING) * count as f64 / ceiling as f64;
+        let up = |count: u64| SALES_BOTTOM - (SALES_BOTTOM - SALES_TOP) * count as f64 / ceiling as f64;
         let round = |place: f64| place.round() as i64;
 
         let points = sold.iter().zip(0..).map(|(&count, index)| {
@@ -88,7 +88,7 @@ impl Course {
         let rough = ceiling / 3;
         let unit = 10_u64.pow(rough.checked_ilog10().unwrap_or(0));
         let level = (rough / unit).max(1) * unit;
-        let levels = (0..=2).map(|index| index * level).filter(|&count| up(count) > CEILING + 16.0);
+        let levels = (0..=2).map(|index| index * level).filter(|&count| up(count) > SALES_TOP + 16.0);
         Some(Self {
             sold: last,
             seats,
@@ -118,15 +118,15 @@ impl Course {
         });
         let steps: Vec<_> = steps.filter(|&(from, to, rate)| rate > 0.0 && from < to).collect();
         let most = steps.iter().map(|&(_, _, rate)| rate).fold(f64::from(limit.max(1)), f64::max);
-        let up = |rate: f64| FLOOR - (FLOOR - TOP) * rate / most;
+        let up = |rate: f64| ADMISSIONS_BOTTOM - (ADMISSIONS_BOTTOM - ADMISSIONS_TOP) * rate / most;
         let bar = |&(from, to, rate): &(i64, i64, f64)| {
             let (left, right) = (across(from), across(to));
             // Even the smallest number is visible.
-            let top = up(rate).min(FLOOR - 1.0);
-            format!("M{left:.1} {top:.1}H{:.1}V{FLOOR}H{left:.1}Z", left + (right - left) * 0.8)
+            let top = up(rate).min(ADMISSIONS_BOTTOM - 1.0);
+            format!("M{left:.1} {top:.1}H{:.1}V{ADMISSIONS_BOTTOM}H{left:.1}Z", left + (right - left) * 0.8)
         };
         self.let_in =
-            Some(LetIn { bars: steps.iter().map(bar).collect(), limit_at: up(f64::from(limit)).round() as i64, limit });
+            Some(AdmissionChart { bars: steps.iter().map(bar).collect(), limit_at: up(f64::from(limit)).round() as i64, limit });
     }
 }
 
@@ -140,34 +140,34 @@ mod tests {
 
     #[test]
     fn a_sale_is_drawn_up_to_the_full_house() {
-        let course = Course::draw(&at(0), 60_000, &[0, 100, 300], 900, Some(at(8))).unwrap();
-        assert_eq!(course.curve, "M36 200L84 180L132 140");
-        assert_eq!((course.now, course.ahead.as_deref()), ((132, 140), Some("M132 140L420 20")));
-        assert_eq!(course.levels, [(200, 0), (140, 300), (80, 600)]);
-        assert_eq!(course.times.iter().map(|(x, _)| *x).collect::<Vec<_>>(), [36, 164, 292, 420]);
+        let chart = SalesChart::draw(&at(0), 60_000, &[0, 100, 300], 900, Some(at(8))).unwrap();
+        assert_eq!(chart.curve, "M36 200L84 180L132 140");
+        assert_eq!((chart.now, chart.ahead.as_deref()), ((132, 140), Some("M132 140L420 20")));
+        assert_eq!(chart.levels, [(200, 0), (140, 300), (80, 600)]);
+        assert_eq!(chart.times.iter().map(|(x, _)| *x).collect::<Vec<_>>(), [36, 164, 292, 420]);
     }
 
     #[test]
     fn who_was_let_in_is_drawn_over_the_same_time() {
-        let mut course = Course::draw(&at(0), 60_000, &[0, 100, 300], 900, Some(at(8))).unwrap();
+        let mut chart = SalesChart::draw(&at(0), 60_000, &[0, 100, 300], 900, Some(at(8))).unwrap();
         // Ten before the drawing begins, 40 in a minute, nobody, and 10 in the one that has just begun.
-        course.draw_let_in(-60_000, 60_000, &[10, 40, 0, 10], 40);
-        let let_in = course.let_in.clone().unwrap();
+        chart.draw_let_in(-60_000, 60_000, &[10, 40, 0, 10], 40);
+        let let_in = chart.let_in.clone().unwrap();
         assert_eq!(let_in.bars, "M36.0 20.0H74.4V95H36.0ZM132.0 76.2H170.4V95H132.0Z");
         assert_eq!(let_in.limit_at, 20);
         // Two hours in one step: the mean; and a limit that was lowered since.
-        course.span = [0, 120 * MINUTE, 120 * MINUTE];
-        course.draw_let_in(0, 120 * MINUTE, &[4_800], 20);
-        let let_in = course.let_in.clone().unwrap();
+        chart.span = [0, 120 * MINUTE, 120 * MINUTE];
+        chart.draw_let_in(0, 120 * MINUTE, &[4_800], 20);
+        let let_in = chart.let_in.clone().unwrap();
         assert_eq!((let_in.bars.as_str(), let_in.limit_at), ("M36.0 20.0H343.2V95H36.0Z", 58));
-        course.draw_let_in(0, 0, &[], 0);
-        assert_eq!(course.let_in.unwrap().bars, "");
+        chart.draw_let_in(0, 0, &[], 0);
+        assert_eq!(chart.let_in.unwrap().bars, "");
     }
 
     #[test]
     fn nothing_sold_in_no_time_is_drawn_too() {
-        let course = Course::draw(&at(0), 0, &[0], 0, None).unwrap();
-        assert_eq!((course.curve.as_str(), course.ahead), ("M36 200", None));
-        assert_eq!(Course::draw(&at(0), 1, &[], 9, None), None);
+        let chart = SalesChart::draw(&at(0), 0, &[0], 0, None).unwrap();
+        assert_eq!((chart.curve.as_str(), chart.ahead), ("M36 200", None));
+        assert_eq!(SalesChart::draw(&at(0), 1, &[], 9, None), None);
     }
 }

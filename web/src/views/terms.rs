@@ -1,6 +1,6 @@
 //! The settings of a sale that can be changed later: its times, and the limits for each buyer.
 
-use super::{Moment, Show, Wrong};
+use super::{Moment, Show, PlannerFieldError};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -26,7 +26,7 @@ pub struct SaleTerms {
     /// Minutes for paying.
     pub minutes: String,
     /// Errors by field.
-    pub wrong: BTreeMap<String, Wrong>,
+    pub wrong: BTreeMap<String, PlannerFieldError>,
     /// Whether the settings were just changed.
     pub done: bool,
 }

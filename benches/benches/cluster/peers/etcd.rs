@@ -3,7 +3,7 @@
 
 use super::servers::{Server, find, free_address};
 use crate::load::{Client, timed};
-use crate::processes::{NODES, PATIENCE};
+use crate::processes::{NODES, TIMEOUT};
 use std::net::SocketAddr;
 use std::path::Path;
 use std::process::Command;
@@ -108,7 +108,7 @@ impl Etcd {
             servers.push(Server::start(&mut command, peer).await);
             channels.push(Channel::from_shared(clients).expect("it is a URL").connect_lazy());
         }
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         for channel in channels.iter().cycle().take_while(|_| Instant::now() < deadline) {
             if let Ok(StatusResponse { header: Some(header), leader }) =
                 call(channel, "/etcdserverpb.Maintenance/Status", ()).await

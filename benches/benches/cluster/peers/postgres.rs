@@ -3,7 +3,7 @@
 
 use super::servers::{Server, find, free_address};
 use crate::gateway::printed;
-use crate::processes::PATIENCE;
+use crate::processes::TIMEOUT;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -57,7 +57,7 @@ impl Postgres {
         std::fs::write(&script, ROUND).expect("a file");
         let postgres = Self { programs, port, script, _server: server, _data: data };
 
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         while !postgres.client("pg_isready").output().expect("it runs").status.success() {
             assert!(Instant::now() < deadline, "PostgreSQL is not ready");
             tokio::time::sleep(Duration::from_millis(50)).await;

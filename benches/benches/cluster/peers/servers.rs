@@ -1,6 +1,6 @@
 //! Other programs, started for one run: on loopback, with their data on the disk of the nodes.
 
-use crate::processes::PATIENCE;
+use crate::processes::TIMEOUT;
 use std::net::{SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
@@ -13,7 +13,7 @@ impl Server {
     /// Starts it, and waits until it listens at `address`.
     pub(crate) async fn start(command: &mut Command, address: SocketAddr) -> Self {
         let mut server = Self(command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().expect("it starts"));
-        let deadline = Instant::now() + PATIENCE;
+        let deadline = Instant::now() + TIMEOUT;
         while tokio::net::TcpStream::connect(address).await.is_err() {
             assert!(matches!(server.0.try_wait(), Ok(None)), "it has ended: {command:?}");
             assert!(Instant::now() < deadline, "it does not listen: {command:?}");

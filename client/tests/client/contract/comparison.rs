@@ -4,7 +4,7 @@
 //! `extra` that takes anything does not count.
 
 use super::recorder::Recorder;
-use super::schema::{Schema, Spot, list};
+use super::schema::{Schema, ExampleValue, list};
 use bytes::Bytes;
 use futures::future::LocalBoxFuture;
 use http::{Request, StatusCode};
@@ -16,7 +16,7 @@ use vestibule_client::{Client, Error, Settings};
 const JSON: &str = "application/json";
 
 /// Makes one call, and gives its result as `{:#?}` prints it.
-pub(super) type Make<'a> = &'a dyn Fn() -> LocalBoxFuture<'a, Result<String, Error>>;
+pub(super) type CallFn<'a> = &'a dyn Fn() -> LocalBoxFuture<'a, Result<String, Error>>;
 
 pub(super) struct Comparison<'a> {
     pub(super) client: Client,
@@ -40,13 +40,13 @@ impl<'a> Comparison<'a> {
     }
 
     /// Compares one call of the client with the document.
-    pub(super) async fn call(&mut self, name: &'static str, make: Make<'_>) {
+    pub(super) async fn call(&mut self, name: &'static str, make: CallFn<'_>) {
         let is_first_call = self.made.is_empty();
         self.made.insert(name);
-        let _ = self.answered(make, StatusCode::OK, &Value::Null).await;
+        let _ = self.call_with_response(make, StatusCode::OK, &Value::Null).await;
         let request = self.recorder.take_request();
         let Some((_, _, operation)) = operations(self.document).find(|(method, path, _)| {
-            request.method().as_str().eq_ignore_ascii_case(method) && fits(path, request.uri().path())
+            request.method().as_str().eq_ignore_ascii_case(method) && matches_template(path, request.uri().path())
         }) else {
             self.differences.insert(format!("{name} is not described"));
             return;
@@ -61,7 +61,7 @@ impl<'a> Comparison<'a> {
             } else if status == "default" && is_first_call {
                 // All calls read problems in the same way.
                 let schema = self.schema(&response["content"]["application/problem+json"], "Problem");
-                if let Err(why) = self.answer(make, StatusCode::CONFLICT, &schema).await {
+                if let Err(why) = self.check_variations(make, StatusCode::CONFLICT, &schema).await {
                     self.differences.insert(format!("{name} cannot read a problem: {why}"));
                 }
             }
@@ -71,7 +71,7 @@ impl<'a> Comparison<'a> {
     /// Notes an argument of a call. A field that no argument sets is never sent, so nothing would check it.
     pub(super) fn argument(&mut self, printed: &str) {
         for (field, is_set) in fields(printed) {
-            self.want(format!("{field} is never set in every_call.rs"), is_set);
+            self.require_coverage(format!("{field} is never set in every_call.rs"), is_set);
         }
     }
 
@@ -102,11 +102,11 @@ impl<'a> Comparison<'a> {
             let position = sent.iter().position(|&(place, sent, _)| {
                 parameter["in"] == place && (sent == name || place == "header" && sent.eq_ignore_ascii_case(name))
             });
-            self.want(format!("{} never gets {name}", id(operation)), position.is_some());
+            self.require_coverage(format!("{} never gets {name}", id(operation)), position.is_some());
             if let Some(position) = position {
                 let (_, _, text) = sent.remove(position);
                 let schema = self.schema(parameter, name);
-                schema.accept(&json!(text)).or_else(|why| schema.accept(&text.parse().map_err(|_| why)?))?;
+                schema.validate(&json!(text)).or_else(|why| schema.validate(&text.parse().map_err(|_| why)?))?;
             } else if parameter["required"] == true {
                 return Err(format!("{name} is missing"));
             }
@@ -126,7 +126,7 @@ impl<'a> Comparison<'a> {
             None if described["required"] == true => return Err("the body is missing".to_owned()),
             Some(media) if described["content"][media].is_null() => return Err(format!("it takes no {media}")),
             Some(JSON) => {
-                let sent = schema.accept(&serde_json::from_slice(request.body()).unwrap())?;
+                let sent = schema.validate(&serde_json::from_slice(request.body()).unwrap())?;
                 self.covered.extend(sent.into_iter().map(never_sent));
             }
             _ => {}
@@ -138,7 +138,7 @@ impl<'a> Comparison<'a> {
     async fn response(
         &mut self,
         name: &str,
-        make: Make<'_>,
+        make: CallFn<'_>,
         operation: &Value,
         status: StatusCode,
         content: &'a Value,
@@ -148,10 +148,10 @@ impl<'a> Comparison<'a> {
         }
         let mut results = Vec::new();
         if content[JSON].is_null() {
-            results.push(self.answered(make, status, &Value::Null).await.map(drop));
+            results.push(self.call_with_response(make, status, &Value::Null).await.map(drop));
         } else {
             for form in self.schema(&content[JSON], id(operation)).forms() {
-                results.push(self.answer(make, status, &form).await);
+                results.push(self.check_variations(make, status, &form).await);
             }
         }
         if let (false, Err(why)) = (results.iter().any(Result::is_ok), &results[0]) {
@@ -160,24 +160,24 @@ impl<'a> Comparison<'a> {
     }
 
     /// Has a call read an answer with every member, and then every variation of it at one spot.
-    async fn answer(&mut self, make: Make<'_>, status: StatusCode, schema: &Schema<'_>) -> Result<(), String> {
+    async fn check_variations(&mut self, make: CallFn<'_>, status: StatusCode, schema: &Schema<'_>) -> Result<(), String> {
         let (full, spots) = schema.example();
         self.wanted.extend(spots.iter().map(|spot| format!("{} is not known", spot.name)));
-        let read = self.answered(make, status, &full).await?;
+        let read = self.call_with_response(make, status, &full).await?;
         let result = read.split(|letter: char| !letter.is_alphanumeric()).find(|word| !word.is_empty()).unwrap_or("()");
         // The example has nothing empty, so what is empty in the result did not come from it.
         let empty = fields(&read).into_iter().filter(|(_, is_set)| !is_set);
         self.differences.extend(empty.map(|(field, _)| format!("{field} is not described")));
 
-        for Spot { pointer, name, is_optional, is_nullable, is_open, values } in spots {
-            let with = |value| changed(&full, &pointer, value);
+        for ExampleValue { pointer, name, is_optional, is_nullable, is_open, values } in spots {
+            let with = |value| with_value_at(&full, &pointer, value);
             // An open object has no members to know, so it is known if it shows in the result.
             let wrong = if is_open { json!({"changed": 1}) } else { wrong_type(full.pointer(&pointer).unwrap()) };
-            let is_known = match self.answered(make, status, &with(Some(wrong))).await {
+            let is_known = match self.call_with_response(make, status, &with(Some(wrong))).await {
                 Ok(other) => is_open && other != read,
                 Err(_) => true,
             };
-            self.want(format!("{name} is not known"), is_known);
+            self.require_coverage(format!("{name} is not known"), is_known);
             if !is_known {
                 continue;
             }
@@ -185,8 +185,8 @@ impl<'a> Comparison<'a> {
             let null = is_nullable.then_some(Some(Value::Null));
             for value in absent.into_iter().chain(null).chain(values.iter().cloned().map(Some)) {
                 let shown = value.as_ref().map_or("absent".to_owned(), Value::to_string);
-                match self.answered(make, status, &with(value)).await {
-                    Ok(read) => self.want(format!("{name} is not known as {shown}"), !read.contains("Unknown")),
+                match self.call_with_response(make, status, &with(value)).await {
+                    Ok(read) => self.require_coverage(format!("{name} is not known as {shown}"), !read.contains("Unknown")),
                     Err(_) => drop(self.differences.insert(format!("{result} fails if {name} is {shown}"))),
                 }
             }
@@ -195,7 +195,7 @@ impl<'a> Comparison<'a> {
     }
 
     /// What a call makes of an answer, or why it cannot read it.
-    async fn answered(&self, make: Make<'_>, status: StatusCode, body: &Value) -> Result<String, String> {
+    async fn call_with_response(&self, make: CallFn<'_>, status: StatusCode, body: &Value) -> Result<String, String> {
         self.recorder.answer(status, body);
         match make().await {
             Ok(read) => Ok(read),
@@ -206,7 +206,7 @@ impl<'a> Comparison<'a> {
         }
     }
 
-    fn want(&mut self, difference: String, is_covered: bool) {
+    fn require_coverage(&mut self, difference: String, is_covered: bool) {
         if is_covered { &mut self.covered } else { &mut self.wanted }.insert(difference);
     }
 
@@ -228,7 +228,7 @@ fn id(operation: &Value) -> &str {
 }
 
 /// Whether a path fits a template. In `every_call` the id for `{hold}` is `hold_1`, so ids in wrong places do not fit.
-fn fits(template: &str, path: &str) -> bool {
+fn matches_template(template: &str, path: &str) -> bool {
     let fits = |(wanted, part): (&str, &str)| match wanted.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')) {
         Some("id") => part.parse::<u64>().is_ok(),
         Some(name) => part == format!("{name}_1"),
@@ -259,7 +259,7 @@ fn wrong_type(value: &Value) -> Value {
 }
 
 /// A copy with another value at one spot, or without that member.
-fn changed(full: &Value, pointer: &str, value: Option<Value>) -> Value {
+fn with_value_at(full: &Value, pointer: &str, value: Option<Value>) -> Value {
     let mut copy = full.clone();
     if let Some(value) = value {
         *copy.pointer_mut(pointer).unwrap() = value;

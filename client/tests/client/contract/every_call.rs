@@ -1,6 +1,6 @@
 //! Every call of the client. One whose request has optional parts is made with all of them, and with none.
 
-use super::comparison::{Comparison, Make};
+use super::comparison::{Comparison, CallFn};
 use bytes::Bytes;
 use serde_json::json;
 use serde_json::value::RawValue;
@@ -23,7 +23,7 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
     let (client, arguments) = (&comparison.client.clone(), &RefCell::new(BTreeSet::new()));
     macro_rules! calls {
         ($($name:ident($($argument:expr),*);)+) => {$(
-            let make: Make<'_> = &|| Box::pin(async { shown(client.$name($(noted($argument, arguments)),*).await) });
+            let make: CallFn<'_> = &|| Box::pin(async { shown(client.$name($(noted($argument, arguments)),*).await) });
             comparison.call(stringify!($name), make).await;
         )+};
     }
@@ -276,8 +276,8 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
     calls! {
         blocks(token, showtime);
         block_seats(token, showtime, seats, "Press", key);
-        keep_back(token, showtime, &block, key);
-        keep_back(token, showtime, &with!(block.clone(), channel: Some(text()), only_free: true), key);
+        create_block(token, showtime, &block, key);
+        create_block(token, showtime, &with!(block.clone(), channel: Some(text()), only_free: true), key);
         unblock_seats(token, showtime, seats);
         release_seats(token, showtime, seats, key);
         create_code(token, showtime, "channel_1", None);
@@ -377,8 +377,8 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
         deliveries(token, endpoint);
         replay_delivery(token, endpoint, delivery, key);
         sinks(token);
-        mend_sink(token, "sink_1", None, Remedy::Retry);
-        mend_sink(token, "sink_1", Some(&LaneId::from("lane_1")), Remedy::Skip);
+        retry_or_drop_dead_letters(token, "sink_1", None, DeadLetterAction::Retry);
+        retry_or_drop_dead_letters(token, "sink_1", Some(&LaneId::from("lane_1")), DeadLetterAction::Skip);
         remove_sink(token, "sink_1");
     }
 
@@ -424,11 +424,11 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
 }
 
 /// Passes an argument on, and keeps it as `{:#?}` prints it.
-fn noted<T: Debug>(argument: T, arguments: &RefCell<BTreeSet<String>>) -> T {
+fn record_argument<T: Debug>(argument: T, arguments: &RefCell<BTreeSet<String>>) -> T {
     arguments.borrow_mut().insert(format!("{argument:#?}"));
     argument
 }
 
-fn shown<T: Debug>(result: Result<T, Error>) -> Result<String, Error> {
+fn debug_result<T: Debug>(result: Result<T, Error>) -> Result<String, Error> {
     result.map(|read| format!("{read:#?}"))
 }

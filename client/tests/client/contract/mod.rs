@@ -49,16 +49,16 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
 ];
 
 /// The groups of the document of which the client has no call.
-const LEFT_OUT: [&str; 6] = ["Signing in", "Accounts", "Teams", "Programs", "Fair places", "Organisations"];
+const UNSUPPORTED_TAGS: [&str; 6] = ["Signing in", "Accounts", "Teams", "Programs", "Fair places", "Organisations"];
 
 /// The OpenAPI document.
-fn described() -> Value {
+fn openapi_document() -> Value {
     serde_json::from_str(&vestibule_gateway::openapi().unwrap()).unwrap()
 }
 
 #[tokio::test]
 async fn the_client_and_the_document_say_the_same() {
-    let (found, excepted) = (differences(&described()).await, excepted());
+    let (found, excepted) = (differences(&openapi_document()).await, excepted());
     let new: Vec<_> = found.difference(&excepted).collect();
     let needless: Vec<_> = excepted.difference(&found).collect();
     assert!(new.is_empty() && needless.is_empty(), "differences: {new:#?}\nneedless exceptions: {needless:#?}");
@@ -66,7 +66,7 @@ async fn the_client_and_the_document_say_the_same() {
 
 #[tokio::test]
 async fn each_kind_of_difference_is_found() {
-    let mut document = described();
+    let mut document = openapi_document();
     let paths = document["paths"].as_object_mut().unwrap();
     let rebalance = paths.remove("/api/v1/admin/rebalance").unwrap();
     paths.insert("/api/v1/admin/spread".to_owned(), rebalance);
@@ -107,16 +107,16 @@ async fn differences(document: &Value) -> BTreeSet<String> {
 }
 
 fn excepted() -> BTreeSet<String> {
-    let document = described();
+    let document = openapi_document();
     let calls = document["paths"].as_object().unwrap().values().flat_map(|path| path.as_object().unwrap().values());
-    let left_out = calls.filter(|call| LEFT_OUT.iter().any(|group| call["tags"][0] == *group));
+    let left_out = calls.filter(|call| UNSUPPORTED_TAGS.iter().any(|group| call["tags"][0] == *group));
     let left_out = left_out.map(|call| format!("no call for {}", call["operationId"].as_str().unwrap()));
     EXCEPTIONS.iter().flat_map(|(_, differences)| *differences).map(ToString::to_string).chain(left_out).collect()
 }
 
 /// The names of all calls in the source of the client, so that none is missing from `every_call`.
 fn public_calls(path: &Path) -> Vec<String> {
-    if path.ends_with("rush") {
+    if path.ends_with("rush") || path.ends_with("compat.rs") {
         return Vec::new();
     }
     if path.is_dir() {

@@ -16,7 +16,7 @@ pub(super) struct Schema<'a> {
 }
 
 /// A value in an example: a member, an item of an array, or an entry of a map.
-pub(super) struct Spot {
+pub(super) struct ExampleValue {
     /// Where it is in the example, as a JSON pointer.
     pub(super) pointer: String,
     pub(super) name: String,
@@ -55,10 +55,10 @@ impl<'a> Schema<'a> {
     }
 
     /// Checks a value, except against a `pattern`. Returns the names of the members that it sets, or why it is refused.
-    pub(super) fn accept(&self, value: &Value) -> Result<BTreeSet<String>, String> {
+    pub(super) fn validate(&self, value: &Value) -> Result<BTreeSet<String>, String> {
         if !self.alternatives().is_empty() {
             let (fit, unfit): (Vec<_>, Vec<_>) =
-                self.alternatives().iter().map(|form| form.accept(value)).partition(Result::is_ok);
+                self.alternatives().iter().map(|form| form.validate(value)).partition(Result::is_ok);
             if fit.is_empty() {
                 return Err(unfit.into_iter().filter_map(Result::err).collect::<Vec<_>>().join(", and "));
             }
@@ -69,7 +69,7 @@ impl<'a> Schema<'a> {
         }
         let mut set = BTreeSet::new();
         for item in list(value) {
-            set.extend(self.item().unwrap().accept(item)?);
+            set.extend(self.item().unwrap().validate(item)?);
         }
         let Some(object) = value.as_object().filter(|_| !self.is_open()) else { return Ok(set) };
         if let Some((key, _)) = self.members().find(|(key, _)| self.requires(key) && !object.contains_key(*key)) {
@@ -78,25 +78,25 @@ impl<'a> Schema<'a> {
         for (key, value) in object {
             let member = self.members().find(|(known, _)| *known == key).map(|(_, member)| member);
             let member = member.or_else(|| self.item()).ok_or(format!("there is no {}", self.name_of(key)))?;
-            set.extend(member.accept(value)?);
+            set.extend(member.validate(value)?);
             set.extend((!value.is_null()).then(|| self.name_of(key)));
         }
         Ok(set)
     }
 
     /// An example with every member, and all its spots. Nothing in it is `null`, empty, zero or `false`.
-    pub(super) fn example(&self) -> (Value, Vec<Spot>) {
+    pub(super) fn example(&self) -> (Value, Vec<ExampleValue>) {
         let mut spots = Vec::new();
         (self.fill("", &mut spots), spots)
     }
 
-    fn fill(&self, pointer: &str, spots: &mut Vec<Spot>) -> Value {
+    fn fill(&self, pointer: &str, spots: &mut Vec<ExampleValue>) -> Value {
         let mut inner = |key: &str, name: String, schema: Self, is_optional| {
             let [form] = &schema.forms()[..] else { panic!("{name}: this test reads only one form of a member") };
             let pointer = format!("{pointer}/{key}");
             let value = form.fill(&pointer, spots);
-            let (is_nullable, values) = (schema.accept(&Value::Null).is_ok(), list(&form.json["enum"]).to_vec());
-            spots.push(Spot { pointer, name, is_optional, is_nullable, is_open: form.is_open(), values });
+            let (is_nullable, values) = (schema.validate(&Value::Null).is_ok(), list(&form.json["enum"]).to_vec());
+            spots.push(ExampleValue { pointer, name, is_optional, is_nullable, is_open: form.is_open(), values });
             value
         };
         match (self.types().into_iter().find(|&name| name != "null"), self.json["format"].as_str()) {

@@ -41,7 +41,7 @@ impl Model {
                 }
             }
             self.moves.push((ask.showtime, moved));
-            self.tell(Event::ShowtimeMoved { showtime: ask.showtime, event: before.event });
+            self.emit(Event::ShowtimeMoved { showtime: ask.showtime, event: before.event });
         }
         Ok(Outcome::ShowtimeStored { showtime: Box::new(self.showtimes[at].clone()) })
     }

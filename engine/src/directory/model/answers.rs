@@ -1,7 +1,7 @@
 //! All queries, and the model's answers.
 
 use super::{Model, ModelVenue};
-use crate::test_rng::Dice;
+use crate::test_rng::SeededRng;
 use crate::spelling::plain;
 use crate::*;
 
@@ -14,7 +14,7 @@ impl ModelVenue {
 
 impl Model {
     /// Every query about everything that exists, and about a few things that do not.
-    pub(super) fn questions(&self, dice: &mut Dice) -> Vec<DirectoryQuery> {
+    pub(super) fn questions(&self, dice: &mut SeededRng) -> Vec<DirectoryQuery> {
         let mut questions = vec![
             DirectoryQuery::Provisioning,
             DirectoryQuery::Groups,
@@ -157,7 +157,7 @@ impl Model {
                 let moved = self.moves.iter().rfind(|(of, _)| of == id).map(|(_, moved)| moved.clone());
                 DirectoryAnswer::Billing(self.showtimes.iter().find(|record| record.showtime == *id).map(|record| {
                     let venue = self.venue(record.venue).unwrap().details();
-                    Box::new(Billing { starts_at: record.starts_at, moved, venue })
+                    Box::new(ShowtimeSchedule { starts_at: record.starts_at, moved, venue })
                 }))
             }
             DirectoryQuery::Profiles(wanted) => {
@@ -244,8 +244,8 @@ impl Model {
 }
 
 /// A filter that some events pass.
-fn filter(dice: &mut Dice) -> EventFilter {
-    let text = |dice: &mut Dice| dice.pick(&[None, None, None, Some("a"), Some("É"), Some("")]).map(str::to_owned);
+fn filter(dice: &mut SeededRng) -> EventFilter {
+    let text = |dice: &mut SeededRng| dice.pick(&[None, None, None, Some("a"), Some("É"), Some("")]).map(str::to_owned);
     EventFilter {
         organisation: dice.one_in(3).then(|| OrganisationId(dice.below(3))),
         text: text(dice),

@@ -1,6 +1,6 @@
 //! Organisations, venues, events and showtimes.
 
-use super::overlap::Said;
+use super::overlap::DeclaredOverlaps;
 use super::{Model, ModelVenue, bounds, check_len, check_room, check_typed, check_version};
 use crate::*;
 use std::sync::Arc;
@@ -57,7 +57,7 @@ impl Model {
             DirectoryCommand::CreateEvent(ask) => self.create_event(ask),
             DirectoryCommand::UpdateEvent(ask) => self.update_event(ask),
             DirectoryCommand::DeleteEvent(ask) => self.delete_event(ask),
-            DirectoryCommand::ScheduleShowtime(ask) => self.schedule_showtime(ask, &Said::default()),
+            DirectoryCommand::ScheduleShowtime(ask) => self.schedule_showtime(ask, &DeclaredOverlaps::default()),
             DirectoryCommand::ActivateShowtime(ask) => self.activate_showtime(ask),
             DirectoryCommand::ArchiveShowtime(ask) => self.archive_showtime(ask),
             DirectoryCommand::UpdateOrganisation(ask) => self.update_organisation(ask),
@@ -77,7 +77,7 @@ impl Model {
         check_room("organisations", self.organisations.len(), self.bounds.organisations_max)?;
         let organisation = OrganisationId(number(&self.organisations));
         self.organisations.push(OrganisationRecord { organisation, name: ask.name.clone(), version: 1 });
-        self.tell(Event::OrganisationCreated { organisation });
+        self.emit(Event::OrganisationCreated { organisation });
         Ok(Outcome::OrganisationCreated { organisation })
     }
 
@@ -90,7 +90,7 @@ impl Model {
         }
         let (name, version) = (ask.name.clone(), version + 1);
         self.organisations[index_of(organisation.0)] = OrganisationRecord { organisation, name, version };
-        self.tell(Event::OrganisationUpdated { organisation });
+        self.emit(Event::OrganisationUpdated { organisation });
         Ok(Outcome::Stored { version })
     }
 
@@ -113,7 +113,7 @@ impl Model {
             map: ask.map.clone(),
         };
         self.venues.push(ModelVenue { record, maps: vec![ask.map.clone()], time_zone: None });
-        self.tell(Event::VenueCreated { venue });
+        self.emit(Event::VenueCreated { venue });
         Ok(Outcome::VenueCreated { venue, version: 1 })
     }
 
@@ -137,7 +137,7 @@ impl Model {
         }
         if new != old {
             new.version += 1;
-            self.tell(Event::VenueUpdated { venue: ask.venue, version: new.seat_map_version });
+            self.emit(Event::VenueUpdated { venue: ask.venue, version: new.seat_map_version });
         }
         let version = new.version;
         self.venues[index_of(ask.venue.0)] = ModelVenue { record: new, maps, time_zone };
@@ -150,7 +150,7 @@ impl Model {
         let (version, zone) = (venue.record.seat_map_version, Some(ask.time_zone.clone()));
         if venue.time_zone != zone {
             venue.time_zone = zone;
-            self.tell(Event::VenueUpdated { venue: ask.venue, version });
+            self.emit(Event::VenueUpdated { venue: ask.venue, version });
         }
         Ok(Outcome::Done)
     }
@@ -163,7 +163,7 @@ impl Model {
         let event = EventId(self.events_made);
         let (organisation, details) = (ask.organisation, ask.details.clone());
         self.events.insert(event, EventEntry { event, organisation, version: 1, details });
-        self.tell(Event::EventCreated { event });
+        self.emit(Event::EventCreated { event });
         Ok(Outcome::EventStored { event, version: 1 })
     }
 
@@ -183,7 +183,7 @@ impl Model {
         ask.performers.iter().for_each(|performers| new.details.performers = performers.clone());
         if new != old {
             new.version += 1;
-            self.tell(Event::EventUpdated { event: ask.event });
+            self.emit(Event::EventUpdated { event: ask.event });
         }
         let version = new.version;
         self.events.insert(ask.event, new);
@@ -198,11 +198,11 @@ impl Model {
             return Err(Refusal::InUse);
         }
         self.events.remove(&ask.event);
-        self.tell(Event::EventDeleted { event: ask.event });
+        self.emit(Event::EventDeleted { event: ask.event });
         Ok(Outcome::Done)
     }
 
-    pub(super) fn schedule_showtime(&mut self, ask: &ScheduleShowtime, said: &Said) -> Result<Outcome, Refusal> {
+    pub(super) fn schedule_showtime(&mut self, ask: &ScheduleShowtime, said: &DeclaredOverlaps) -> Result<Outcome, Refusal> {
         // The settings have a check of their own, with tests of its own.
         ask.sale.validate()?;
         check_each_price(&ask.prices)?;
@@ -237,7 +237,7 @@ impl Model {
         if is_kept {
             self.keep_for(&record);
         }
-        self.tell(Event::ShowtimeScheduled { showtime, event: ask.event });
+        self.emit(Event::ShowtimeScheduled { showtime, event: ask.event });
         Ok(Outcome::ShowtimeStored { showtime: Box::new(record) })
     }
 
@@ -252,7 +252,7 @@ impl Model {
         if self.showtimes[index].state == ShowtimeState::Provisioning {
             self.showtimes[index].state = ShowtimeState::Active;
             self.showtimes[index].version += 1;
-            self.tell(Event::ShowtimeActivated { showtime: ask.showtime });
+            self.emit(Event::ShowtimeActivated { showtime: ask.showtime });
         }
         Ok(Outcome::ShowtimeStored { showtime: Box::new(self.showtimes[index].clone()) })
     }
@@ -266,7 +266,7 @@ impl Model {
             ShowtimeState::Active => {
                 self.showtimes[index].state = ShowtimeState::Archived;
                 self.showtimes[index].version += 1;
-                self.tell(Event::ShowtimeArchived { showtime: ask.showtime });
+                self.emit(Event::ShowtimeArchived { showtime: ask.showtime });
             }
         }
         Ok(Outcome::ShowtimeStored { showtime: Box::new(self.showtimes[index].clone()) })

@@ -38,7 +38,7 @@ impl Model {
         check_version(ask.expected_version, self.groups.into())?;
         if ask.count != self.groups {
             self.groups = ask.count;
-            self.tell(Event::GroupsChanged { count: ask.count });
+            self.emit(Event::GroupsChanged { count: ask.count });
         }
         Ok(Outcome::Done)
     }
@@ -51,7 +51,7 @@ impl Model {
         if keys != self.keys {
             self.keys = keys;
             self.keys_version += 1;
-            self.tell(Event::TokenKeysInstalled);
+            self.emit(Event::TokenKeysInstalled);
         }
     }
 
@@ -124,7 +124,7 @@ impl Model {
             let (node, address, state) = (ask.node, ask.address.clone(), NodeState::Active);
             let incarnation = ask.incarnation;
             self.nodes.insert(node, NodeRecord { node, address, incarnation, state, version: 1 });
-            self.tell(Event::NodeChanged { node, state });
+            self.emit(Event::NodeChanged { node, state });
             return Ok(Outcome::Stored { version: 1 });
         };
         if node.state == NodeState::Removed || node.incarnation != ask.incarnation {
@@ -134,7 +134,7 @@ impl Model {
         if node.address != ask.address {
             node.address = ask.address.clone();
             node.version += 1;
-            self.tell(Event::NodeChanged { node: ask.node, state: node.state });
+            self.emit(Event::NodeChanged { node: ask.node, state: node.state });
         }
         let version = node.version;
         self.nodes.insert(ask.node, node);
@@ -154,7 +154,7 @@ impl Model {
         if node.state != ask.state {
             node.state = ask.state;
             node.version += 1;
-            self.tell(Event::NodeChanged { node: ask.node, state: ask.state });
+            self.emit(Event::NodeChanged { node: ask.node, state: ask.state });
         }
         let version = node.version;
         self.nodes.insert(ask.node, node);
@@ -177,7 +177,7 @@ impl Model {
         if node.state != ask.state {
             node.state = ask.state;
             node.version += 1;
-            self.tell(Event::NodeChanged { node: ask.node, state: ask.state });
+            self.emit(Event::NodeChanged { node: ask.node, state: ask.state });
         }
         let version = node.version;
         self.nodes.insert(ask.node, node);
@@ -208,7 +208,7 @@ impl Model {
         }
         let version = version + 1;
         self.placements.insert(group, PlacementRecord { group, voters: voters.clone(), version });
-        self.tell(Event::PlacementChanged { group, voters });
+        self.emit(Event::PlacementChanged { group, voters });
         Ok(Outcome::Stored { version })
     }
 }

@@ -1,7 +1,7 @@
 //! Drafts: planned showtimes that are not on sale yet.
 
 use super::catalogue::{check_details, check_each_price};
-use super::overlap::Said;
+use super::overlap::DeclaredOverlaps;
 use super::{Model, bounds, check_len, check_room, check_version};
 use crate::*;
 
@@ -10,7 +10,7 @@ impl Model {
     pub(super) fn execute_drafts(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             DirectoryCommand::PutDraft(ask) => self.put_draft(ask),
-            DirectoryCommand::PublishDraft(ask) => self.publish_draft(ask, &Said::default()),
+            DirectoryCommand::PublishDraft(ask) => self.publish_draft(ask, &DeclaredOverlaps::default()),
             DirectoryCommand::DropDraft(ask) => self.drop_draft(ask),
             DirectoryCommand::ScheduleAccessible(ask) => self.schedule_accessible(ask),
             _ => return Ok(None),
@@ -51,7 +51,7 @@ impl Model {
         Ok(Outcome::DraftStored { draft: showtime, version })
     }
 
-    pub(super) fn publish_draft(&mut self, ask: &PublishDraft, said: &Said) -> Result<Outcome, Refusal> {
+    pub(super) fn publish_draft(&mut self, ask: &PublishDraft, said: &DeclaredOverlaps) -> Result<Outcome, Refusal> {
         let count = ask.dates.len();
         if count == 0 || count > 100 {
             return Err(bounds("dates", format!("{count} is not between 1 and 100")));
@@ -92,7 +92,7 @@ impl Model {
                 let (event, details) = (EventId(self.events_made), ask.event.clone().unwrap());
                 let organisation = draft.organisation;
                 self.events.insert(event, EventEntry { event, organisation, version: 1, details });
-                self.tell(Event::EventCreated { event });
+                self.emit(Event::EventCreated { event });
                 event
             }
         };
@@ -122,7 +122,7 @@ impl Model {
             if groups[index].1 {
                 self.keep_for(&made[index]);
             }
-            self.tell(Event::ShowtimeScheduled { showtime, event });
+            self.emit(Event::ShowtimeScheduled { showtime, event });
         }
         self.renamed.extend((made[0].showtime != ask.draft).then_some((ask.draft, made[0].showtime)));
         self.showtimes.extend(made.clone());
@@ -134,13 +134,13 @@ impl Model {
             return Err(bounds("accessibleOpensHours", format!("{} is not between 0 and 8760", ask.hours)));
         }
         let before = self.showtimes.len();
-        let outcome = self.schedule_planned(&ask.planned, &Said::default())?;
+        let outcome = self.schedule_planned(&ask.planned, &DeclaredOverlaps::default())?;
         let new = self.showtimes[before..].iter().map(|record| (record.showtime, ask.hours));
         self.accessible_hours.extend(new);
         Ok(outcome)
     }
 
-    pub(super) fn schedule_planned(&mut self, planned: &Planned, said: &Said) -> Result<Outcome, Refusal> {
+    pub(super) fn schedule_planned(&mut self, planned: &Planned, said: &DeclaredOverlaps) -> Result<Outcome, Refusal> {
         match planned {
             Planned::Showtime(ask) => self.schedule_showtime(ask, said),
             Planned::Draft(ask) => self.publish_draft(ask, said),

@@ -84,7 +84,7 @@ impl Model {
     }
 
     /// The remembered reply to a request that was answered before.
-    pub(super) fn answer_again(&self, envelope: &Envelope<DirectoryCommand>) -> Option<Reply> {
+    pub(super) fn replay_reply(&self, envelope: &Envelope<DirectoryCommand>) -> Option<Reply> {
         let index = self.answered.iter().rposition(|known| Some(known.id) == envelope.request)?;
         let known = self.answered.get(index).filter(|_| self.is_known(index))?;
         if !is_same(&known.command, &envelope.command) {
@@ -112,7 +112,7 @@ impl Model {
 
     /// Forgets a few requests that are too old or too many.
     pub(super) fn forget_requests(&mut self) {
-        for _ in 0..self.bounds.requests_forgotten_max {
+        for _ in 0..self.bounds.requests_evicted_max {
             if self.answered.is_empty() || self.is_known(0) {
                 return;
             }
@@ -142,7 +142,7 @@ impl Model {
                     lapsed.push(Event::SinkLapsed { sink: name.clone(), acknowledged: sink.acknowledged });
                 }
             }
-            lapsed.into_iter().for_each(|event| self.tell(event));
+            lapsed.into_iter().for_each(|event| self.emit(event));
         }
     }
 
@@ -170,7 +170,7 @@ impl Model {
             self.limits = limits;
             let [requests_max, request_age_max, event_age_min, events_max, tickets_max] = limits;
             let (request_age_max, event_age_min) = (Millis(request_age_max), Millis(event_age_min));
-            self.tell(Event::LimitsChanged { requests_max, request_age_max, event_age_min, events_max, tickets_max });
+            self.emit(Event::LimitsChanged { requests_max, request_age_max, event_age_min, events_max, tickets_max });
         }
         Ok(Outcome::Done)
     }

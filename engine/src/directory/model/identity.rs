@@ -58,7 +58,7 @@ impl Model {
             created_at: self.now,
             version: 1,
         });
-        self.tell(Event::UserCreated { user: ask.user });
+        self.emit(Event::UserCreated { user: ask.user });
         Ok(Outcome::UserCreated { user: ask.user })
     }
 
@@ -66,7 +66,7 @@ impl Model {
     fn replace_user(&mut self, index: usize, mut new: UserRecord) -> Outcome {
         if new != self.users[index] {
             new.version += 1;
-            self.tell(Event::UserUpdated { user: new.user });
+            self.emit(Event::UserUpdated { user: new.user });
         }
         let version = new.version;
         self.users[index] = new;

@@ -69,7 +69,7 @@ pub struct Model {
     /// The number of groups that was asked for last.
     planned: u32,
     /// Each time that a group was kept or given back, the newest last.
-    kept: Vec<KeptGroup>,
+    kept: Vec<GroupReservation>,
     /// Drafts whose showtimes got other ids, with those.
     renamed: Vec<(ShowtimeId, ShowtimeId)>,
     pub(super) keys: Vec<TokenKey>,
@@ -156,7 +156,7 @@ fn check_room(what: &str, len: usize, max: usize) -> Result<(), Refusal> {
 
 impl Default for Model {
     fn default() -> Self {
-        Self::with_bounds(Bounds::PRODUCT)
+        Self::with_bounds(Bounds::PRODUCTION)
     }
 }
 
@@ -204,7 +204,7 @@ impl Model {
 
     fn apply(&mut self, at: Timestamp, envelope: &Envelope<DirectoryCommand>) -> Reply {
         self.advance(at);
-        let reply = self.answer_again(envelope).unwrap_or_else(|| {
+        let reply = self.replay_reply(envelope).unwrap_or_else(|| {
             let reply = Reply { result: self.execute(&envelope.command), replayed: false };
             self.remember(envelope, &reply);
             reply
@@ -237,7 +237,7 @@ impl Model {
     }
 
     /// Records an event and links it to the one before.
-    fn tell(&mut self, event: Event) {
+    fn emit(&mut self, event: Event) {
         let (sequence, at, showtime) = (self.records.len() as u64 + 1, self.now, None::<ShowtimeId>);
         let mut hash = Sha256::new();
         hash.update(self.records.last().map_or([0; 32], |last| last.chain));

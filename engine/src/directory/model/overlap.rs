@@ -5,7 +5,7 @@ use crate::*;
 
 /// What a command says of other showtimes.
 #[derive(Default)]
-pub(super) struct Said {
+pub(super) struct DeclaredOverlaps {
     is_strict: bool,
     pub(super) is_hot: bool,
     pub(super) beside: Vec<ShowtimeId>,
@@ -41,7 +41,7 @@ impl Model {
         venue: &VenueRecord,
         event: Option<crate::EventId>,
         starts: &[Timestamp],
-        said: &Said,
+        said: &DeclaredOverlaps,
     ) -> Result<(), Refusal> {
         if !Rules::at(self.level).one_show_at_a_time {
             return Ok(());
@@ -68,7 +68,7 @@ impl Model {
             }
         }
         let before = self.showtimes.len();
-        let said = Said {
+        let said = DeclaredOverlaps {
             is_strict: ask.names_all,
             is_hot: ask.is_hot,
             beside: ask.beside.clone(),
@@ -98,7 +98,7 @@ impl Model {
             self.showtimes[at].state = ShowtimeState::Archived;
             self.showtimes[at].version += 1;
             self.successors.push((*old, successor.showtime));
-            self.tell(Event::ShowtimeArchived { showtime: *old });
+            self.emit(Event::ShowtimeArchived { showtime: *old });
         }
         Ok(outcome)
     }

@@ -6,7 +6,7 @@
 
 use super::Model;
 use crate::bounds::Bounds;
-use crate::test_rng::Dice;
+use crate::test_rng::SeededRng;
 use crate::directory::tests::{commands, load, precedence};
 use crate::precedence::{name_of, variants};
 use crate::*;
@@ -53,7 +53,7 @@ struct Pair {
     /// A copy of the catalogue, as gateways keep it.
     copy: CatalogueCopy,
     /// Draws the queries.
-    dice: Dice,
+    dice: SeededRng,
 }
 
 #[derive(Debug, Default)]
@@ -111,7 +111,7 @@ impl Pair {
             stored: DirtyRows::default(),
             since: Vec::new(),
             copy: CatalogueCopy::default(),
-            dice: Dice::new(0),
+            dice: SeededRng::new(0),
         }
     }
 
@@ -254,8 +254,8 @@ fn plain_key(number: usize) -> TokenKey {
 }
 
 /// Makes the commands of a run, one after the other.
-struct Maker {
-    dice: Dice,
+struct CommandGenerator {
+    dice: SeededRng,
     at: u64,
     made: Vec<Envelope<DirectoryCommand>>,
     /// Commands that come next, the last one first.
@@ -264,9 +264,9 @@ struct Maker {
     kinds: Vec<DirectoryCommand>,
 }
 
-impl Maker {
+impl CommandGenerator {
     fn new(seed: u64, is_long: bool) -> Self {
-        let mut dice = Dice::new(seed);
+        let mut dice = SeededRng::new(seed);
         let (staff, samples): (Vec<_>, Vec<_>) = commands::samples().into_iter().partition(|it| name_of(it) == STAFF);
         let mut kinds = samples.clone();
         for _ in 0..dice.below(5) {
@@ -376,9 +376,9 @@ impl Maker {
 
 /// Plays random commands from one seed. A failure panics with the shortest list that still fails.
 fn run(seed: u64, count: u64, tally: &mut Tally) {
-    let mut maker = Maker::new(seed, count > 1_000);
+    let mut maker = CommandGenerator::new(seed, count > 1_000);
     // Some runs have the bounds of the product; the others reach theirs.
-    let bounds = if seed % 50 >= 48 { Bounds::PRODUCT } else { Bounds::SMALL };
+    let bounds = if seed % 50 >= 48 { Bounds::PRODUCTION } else { Bounds::SMALL };
     let mut pair = Pair::new(bounds);
     let mut moves = Vec::new();
     for _ in 0..count {

@@ -31,7 +31,7 @@ impl Model {
                     return Err(Refusal::AtCapacity { what: "groups for hot sales".into() });
                 }
                 if until.is_some() || holder == Some(*showtime) {
-                    self.kept.push(KeptGroup { showtime: *showtime, until: until.unwrap_or_default() });
+                    self.kept.push(GroupReservation { showtime: *showtime, until: until.unwrap_or_default() });
                 }
             }
             _ => return Ok(None),
@@ -52,9 +52,9 @@ impl Model {
         GroupPlan { count: self.groups, planned: self.all_groups(), kept }
     }
 
-    pub(super) fn company(&self, id: ShowtimeId) -> Option<Company> {
+    pub(super) fn company(&self, id: ShowtimeId) -> Option<GroupOccupancy> {
         self.showtimes.iter().find(|record| record.showtime == id)?;
-        Some(Company {
+        Some(GroupOccupancy {
             others: self.to_come(id.group(), Some(id)),
             elsewhere: self.own_group(None, &[]).map(|group| self.to_come(group, None)),
             kept: self.group_plan().kept.get(&id.group()).copied(),
@@ -136,6 +136,6 @@ impl Model {
     /// Keeps the group of a new showtime until a week after its opening, and no longer than until it begins.
     pub(super) fn keep_for(&mut self, record: &ShowtimeRecord) {
         let week_after = record.sale.opens_at.map_or(u64::MAX, |at| at.0.max(self.now.0).saturating_add(604_800_000));
-        self.kept.push(KeptGroup { showtime: record.showtime, until: Timestamp(record.starts_at.0.min(week_after)) });
+        self.kept.push(GroupReservation { showtime: record.showtime, until: Timestamp(record.starts_at.0.min(week_after)) });
     }
 }

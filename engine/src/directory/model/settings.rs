@@ -36,7 +36,7 @@ impl Model {
         let mut page = self.showtimes.clone();
         page.retain(|record| Some(record.showtime) > after);
         page.sort_by_key(|record| record.showtime);
-        let max = self.bounds.starts_looked_max;
+        let max = self.bounds.starts_scanned_max;
         let next = (page.len() > max).then(|| page[max - 1].showtime);
         page.truncate(max);
         page.retain(|record| record.state != ShowtimeState::Provisioning && from <= record.starts_at);

@@ -1,27 +1,27 @@
 //! Teams and keys that turn: what the roster is told of the rest of the directory.
 
 use super::Model;
-use crate::identity::roster::Around;
+use crate::identity::roster::DirectoryContext;
 use crate::*;
 
 impl Model {
     /// Executes a command, if it is of this topic.
     pub(super) fn execute_staff(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let DirectoryCommand::Staff(ask) = command else { return Ok(None) };
-        let has_house = &|house| self.organisations.iter().any(|record| record.organisation == house);
+        let has_organisation = &|organisation| self.organisations.iter().any(|record| record.organisation == organisation);
         let (now, groups, keys_version) = (self.now, self.groups, self.keys_version);
-        let outcome = self.roster.execute(ask, &Around { now, groups, keys: &self.keys, keys_version, has_house })?;
+        let outcome = self.roster.execute(ask, &DirectoryContext { now, groups, keys: &self.keys, keys_version, has_organisation })?;
         if let StaffCommand::TurnKeys(ask) = &**ask {
             (self.keys, self.keys_version) = (ask.keys.clone(), keys_version + 1);
-            self.tell(Event::TokenKeysInstalled);
+            self.emit(Event::TokenKeysInstalled);
         }
         Ok(Some(outcome))
     }
 
     pub(super) fn answer_staff(&self, query: &StaffQuery) -> StaffAnswer {
         let (now, groups, keys_version) = (self.now, self.groups, self.keys_version);
-        let around = Around { now, groups, keys: &self.keys, keys_version, has_house: &|_| true };
-        let name_of = |house: OrganisationId| self.organisations[house.0 as usize - 1].name.clone();
+        let around = DirectoryContext { now, groups, keys: &self.keys, keys_version, has_organisation: &|_| true };
+        let name_of = |organisation: OrganisationId| self.organisations[organisation.0 as usize - 1].name.clone();
         let is_operator = |it: &&PutSignIn| it.role == Role::Admin && it.organisation.is_none();
         self.roster.answer(query, &around, name_of, |hash| Some(self.sign_ins.get(&hash).filter(is_operator)?.ends_at))
     }

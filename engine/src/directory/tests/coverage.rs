@@ -5,7 +5,7 @@
 use super::commands::ENTRIES;
 use super::precedence;
 use crate::precedence::name_of;
-use crate::transcript::{is_told, lines, refusals};
+use crate::transcript::{matches_refusal, lines, refusals};
 use std::collections::BTreeMap;
 
 const TRANSCRIPTS: [&str; 10] = [
@@ -52,7 +52,7 @@ fn every_reason_to_refuse_a_command_is_in_a_transcript() {
     let reasons = precedence::reasons();
     let is_missing = |(command, refusal): &&(String, String)| {
         let refusals = answers(verbs[command]).into_iter().filter_map(|answer| answer.strip_prefix("refused: "));
-        !refusals.into_iter().any(|answer| is_told(answer, &texts[refusal]))
+        !refusals.into_iter().any(|answer| matches_refusal(answer, &texts[refusal]))
     };
     let missing: Vec<_> = reasons.iter().filter(is_missing).collect();
     assert!(missing.is_empty(), "no transcript tells: {missing:?}");

@@ -6,11 +6,11 @@ use crate::*;
 #[test]
 fn what_is_new_adds_to_the_catalogue_until_it_is_there() {
     let mut directory = Directory::new(GroupId::DIRECTORY);
-    let house = OrganisationId(1);
+    let organisation = OrganisationId(1);
     let found = CreateOrganisation { by: UserId(1), name: "Opera".into() };
     let draft = |draft| PutDraft {
         by: UserId(1),
-        organisation: house,
+        organisation: organisation,
         draft,
         event: None,
         plan: "{}".into(),
@@ -20,8 +20,8 @@ fn what_is_new_adds_to_the_catalogue_until_it_is_there() {
     let steps = [
         (DirectoryCommand::SetGroups(groups), false),
         (DirectoryCommand::CreateOrganisation(found), false),
-        (create_venue(house), true),
-        (create_event(house, "Aida"), true),
+        (create_venue(organisation), true),
+        (create_event(organisation, "Aida"), true),
         (schedule(1, 5, 7), true),
         (DirectoryCommand::PutDraft(draft(None)), true),
         (DirectoryCommand::PutDraft(draft(Some(ShowtimeId::new(GroupId(1), 2)))), false),

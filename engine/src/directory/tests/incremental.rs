@@ -13,7 +13,7 @@ fn told(directory: &mut Directory, command: DirectoryCommand) {
 
 fn large() -> Directory {
     let mut directory =
-        Directory::with_bounds(GroupId::DIRECTORY, Bounds { look_cost_max: COST_MAX, ..Bounds::PRODUCT });
+        Directory::with_bounds(GroupId::DIRECTORY, Bounds { query_step_cost_max: COST_MAX, ..Bounds::PRODUCTION });
     let command = CreateOrganisation { by: ADMIN, name: "Opera".into() };
     told(&mut directory, DirectoryCommand::CreateOrganisation(command));
     (1..=EVENTS).for_each(|number| told(&mut directory, create_event(OrganisationId(1), &format!("Evening {number}"))));
@@ -31,9 +31,9 @@ fn a_search_takes_many_short_looks() {
         let (mut look, mut looks) = (directory.look(&search(text)), 1);
         let events = loop {
             match look {
-                Look::Answer(DirectoryAnswer::Events { events, .. }) => break events,
-                Look::Answer(other) => panic!("{other:?}"),
-                Look::More(rest) => (look, looks) = (rest(&directory), looks + 1),
+                QueryStep::Answer(DirectoryAnswer::Events { events, .. }) => break events,
+                QueryStep::Answer(other) => panic!("{other:?}"),
+                QueryStep::More(rest) => (look, looks) = (rest(&directory), looks + 1),
             }
         };
         assert_eq!(events.len(), found);
@@ -45,7 +45,7 @@ fn a_search_takes_many_short_looks() {
 #[test]
 fn the_catalogue_may_change_during_a_search() {
     let mut directory = large();
-    let Look::More(rest) = directory.look(&search("evening 19")) else { panic!("it is short") };
+    let QueryStep::More(rest) = directory.look(&search("evening 19")) else { panic!("it is short") };
     let renamed = UpdateEvent {
         by: ADMIN,
         event: EventId(1_999),

@@ -214,7 +214,7 @@ fn show(answer: &DirectoryAnswer) -> String {
         DirectoryAnswer::GroupPlan(GroupPlan { count, planned, kept }) => {
             format!("{count} of {planned}, kept: {}", show_list(&Vec::from_iter(kept.values()), |kept| show_kept(kept)))
         }
-        DirectoryAnswer::Company(company) => company.map_or("none".into(), |Company { others, elsewhere, kept }| {
+        DirectoryAnswer::Company(company) => company.map_or("none".into(), |GroupOccupancy { others, elsewhere, kept }| {
             format!("{others} others, elsewhere {elsewhere:?}, kept: {}", show_list(kept.as_slice(), show_kept))
         }),
         DirectoryAnswer::Catalogue(part) => format!("{part:?}"),
@@ -255,7 +255,7 @@ fn show(answer: &DirectoryAnswer) -> String {
     }
 }
 
-fn show_kept(KeptGroup { showtime, until }: &KeptGroup) -> String {
+fn show_kept(GroupReservation { showtime, until }: &GroupReservation) -> String {
     format!("{}/{} until {}s", showtime.group(), showtime.counter(), until.0 / 1_000)
 }
 
@@ -423,7 +423,7 @@ impl World {
 /// the product and small ones have to give the same answers.
 #[track_caller]
 pub(super) fn check(expect: Expect) {
-    let [mut world, mut small] = [Bounds::PRODUCT, Bounds::SMALL].map(World::with_bounds);
+    let [mut world, mut small] = [Bounds::PRODUCTION, Bounds::SMALL].map(World::with_bounds);
     crate::transcript::check(expect, |left| {
         let answer = world.run(left);
         assert_eq!(small.run(left), answer, "small bounds give another answer to {left}");

@@ -57,8 +57,8 @@ impl Bench<Shard> {
 
     fn mails(&self) -> Vec<(UserId, AccountMail)> {
         let mail = |record: EventRecord| match record.event {
-            Event::ErrandAsked { errand, .. } => match *errand {
-                Errand::AccountMail(user, mail) => Some((user, mail)),
+            Event::ErrandAsked { errand: job, .. } => match *job {
+                RelayJob::AccountMail(user, mail) => Some((user, mail)),
                 _ => None,
             },
             _ => None,

@@ -17,26 +17,26 @@ fn all<T: Serialize + DeserializeOwned + std::fmt::Debug + PartialEq>(
 #[test]
 #[rustfmt::skip]
 fn people_are_written_as_level_3_is() {
-    let (user, key, at, show, house) = (UserId(1), AddressKey(2), Timestamp(3), ShowtimeId(4), OrganisationId(5));
-    let (text, exact, why, rank) = (|| "t".to_owned(), ExactAddress(6), Purpose::Reset, Rank::Staff);
+    let (user, key, at, show, organisation) = (UserId(1), AddressKey(2), Timestamp(3), ShowtimeId(4), OrganisationId(5));
+    let (text, exact, why, rank) = (|| "t".to_owned(), ExactAddress(6), Purpose::Reset, MemberRole::Staff);
     let (login, hash) = (|| Login { key, provider: text() }, || password(1));
     let (app, ask) = (Some(Authenticator { secret: [1; 20], step: 7 }), registration(1, "a@b"));
     let passkey = Passkey { id: 7, key: vec![8], count: 9, device: text(), added_at: at };
     let new = NewSession { former: Some(user), ..session(7) };
-    let (gate, erasure) = (Gate { admits: Admits::Shop, needs_work: true }, Erasure::Account(user));
-    let shown = Credentials { address: Some(key), logins: vec![login()], shop: Some(house), code: Some(7), has_worked: true };
-    let tries = { let mut tries = Tries::default(); tries.take(at).unwrap(); tries };
+    let (gate, erasure) = (Gate { admits: SaleAudience::Shop, needs_work: true }, Erasure::Account(user));
+    let shown = Credentials { address: Some(key), logins: vec![login()], shop: Some(organisation), code: Some(7), has_worked: true };
+    let tries = { let mut tries = AttemptThrottle::default(); tries.record_attempt(at).unwrap(); tries };
     let address = AddressRecord { owner: Some((user, at)), newcomer: Some((UserId(7), at)), tries, mails_whole_at: Timestamp(8) };
     let account = Account {
         email: Some("a@b".into()), is_confirmed: true, new_email: Some(text()), wishes: ask.wishes.clone(), created_at: at,
         password: Some(hash()), authenticator: app.clone(), passkeys: vec![passkey.clone()], recovery: vec![7], code_tries: tries,
         logins: vec![login()], links: vec![Link { purpose: why, secret: 7, ends_at: at }], formers: vec![user],
-        sessions: vec![Session { id: 7, secret: 8, strength: Strength::Double, device: text(), began_at: at, proved_at: Timestamp(4), used_at: Timestamp(5) }],
+        sessions: vec![Session { id: 7, secret: 8, strength: AuthLevel::Double, device: text(), began_at: at, proved_at: Timestamp(4), used_at: Timestamp(5) }],
     };
     let (private, public) = turn(0, None).operator;
     let summary = TeamSummary { members: 7, retention_months: Some(8), is_closed: true };
     let keys = KeySet { version: 7, keys: vec![private.clone()], former: vec![], operators: vec![public.clone()], issuers: vec![text()] };
-    let mut bench = Bench::house();
+    let mut bench = Bench::organisation();
     bench.offer(1, 2, rank);
     bench.team(1, TeamChange::AddKey(7, api_key(Timestamp(DAY)))).unwrap();
     (0..2).for_each(|version| _ = bench.staff(StaffCommand::TurnKeys(turn(version, Some(Millis(7))))).unwrap());
@@ -44,7 +44,7 @@ fn people_are_written_as_level_3_is() {
         bench.machine.rows().iter().filter(|row| (0x27..=0x2b).contains(&row.key[0])).map(row_line).collect(),
         { use Denial::*; all([Credentials, SessionOver, TooOften(at), Taken, LastWay, LastAdmin, OtherAddress, Closed, NotEligible, NoSuchCode, Used, HasPlace]) },
         { use Purpose::*; all([Confirm, SignIn, Reset, Move, Grant]) },
-        all([Strength::Half, Strength::Single, Strength::Double]),
+        all([AuthLevel::Half, AuthLevel::Single, AuthLevel::Double]),
         all([Origin::Typed(text(), hash()), Origin::Invited(text(), hash()), Origin::Login(login())]),
         { use AddressStep::*; all([Try, Passed, Mail(why), MailFor(user, why), Claim(user), Release(user, at)]) },
         all([Proof::Password([1; 16]), Proof::Link(7), Proof::Login(key, true), Proof::Passkey]),
@@ -56,38 +56,38 @@ fn people_are_written_as_level_3_is() {
             AddPasskey(passkey, 8), RemovePasskey(7), SetRecovery(vec![7]), Adopted(user), Close,
         ]) },
         all([AccountMail::Link(why), AccountMail::Known, AccountMail::Moved(text()), AccountMail::Changed]),
-        { use Errand::*; [Invitation(7), AccountMail(user, crate::AccountMail::Known)].map(|it| format!("Errand {}", value_line(it))).into() },
-        { use Admits::*; all([Anybody, Confirmed, Invited, Provider(text()), Shop]) },
-        all([Forgotten::Entries, Forgotten::Unpaid, Forgotten::All]),
-        all([Thing::Showtime(show), Thing::Ticket(TicketId { showtime: show, number: TicketNumber(7) }), Thing::Hold(HoldId(7)), Thing::Order(OrderId(7))]),
+        { use RelayJob::*; [Invitation(7), AccountMail(user, crate::AccountMail::Known)].map(|it| format!("Errand {}", value_line(it))).into() },
+        { use SaleAudience::*; all([Anybody, Confirmed, Invited, Provider(text()), Shop]) },
+        all([ErasureLevel::Entries, ErasureLevel::Unpaid, ErasureLevel::All]),
+        all([ResourceId::Showtime(show), ResourceId::Ticket(TicketId { showtime: show, number: TicketNumber(7) }), ResourceId::Hold(HoldId(7)), ResourceId::Order(OrderId(7))]),
         { use PeopleCommand::*; all([
             Register(ask), Change(user, AccountChange::Close), Address(key, AddressStep::Try), SetGate(show, gate.clone()), AddCodes(show, vec![7]),
             Qualify { showtime: show, user, credentials: shown, joins: false }, Adopt { former: user, heir: UserId(7), showtimes: vec![show] },
-            Erase(house, exact, at), Forget(show, Forgotten::All, 7),
+            Erase(organisation, exact, at), Forget(show, ErasureLevel::All, 7),
         ]) },
-        { use PeopleQuery::*; all([Account(user), Address(key), Gate(show), Acting(user, Thing::Showtime(show)), Traces(user), Orders(exact), Unforgotten(vec![house])]) },
+        { use PeopleQuery::*; all([Account(user), Address(key), Gate(show), Acting(user, ResourceId::Showtime(show)), Traces(user), Orders(exact), Unforgotten(vec![organisation])]) },
         { use PeopleAnswer::*; all([
             Account(Some(Box::new(account))), Address(address), Gate(GateView { gate, codes: 7, codes_used: 8, version: 9 }), Acting(user),
-            Traces(vec![show]), Orders(vec![]), Unforgotten(vec![(show, Some(house), Some(Forgotten::All))]),
+            Traces(vec![show]), Orders(vec![]), Unforgotten(vec![(show, Some(organisation), Some(ErasureLevel::All))]),
         ]) },
-        all(Rank::ALL),
+        all(MemberRole::ALL),
         all([Actor::Person(user, text()), Actor::Key(7, text()), Actor::Operator]),
-        all([Erasure::Orders(house, exact), erasure]),
+        all([Erasure::Orders(organisation, exact), erasure]),
         { use TeamChange::*; all([
             Invite(7, text(), rank, LanguageCode::USUAL), Seal(7, 8), Withdraw(7), Accept(7, 8, text()), SetRank(user, rank), Remove(user), SignOut(user),
             AddKey(7, api_key(at)), RemoveKey(7), UseKey(7), SetRetention(Some(7)), SetClosed(true), Begin(text(), vec![text()]), Conclude(7, Some(vec![text()])),
         ]) },
         { use StaffCommand::*; all([
-            FixAccountGroups, NoteIssuer(text()), NoteErasure(erasure, at, true), Team(house, Actor::Operator, TeamChange::UseKey(7)),
+            FixAccountGroups, NoteIssuer(text()), NoteErasure(erasure, at, true), Team(organisation, Actor::Operator, TeamChange::UseKey(7)),
             PutOperatorKey(private.clone(), public), TurnKeys(turn(7, Some(Millis(8)))),
         ]) },
         { use StaffQuery::*; all([
-            AccountGroups, Keys, OperatorKey, OperatorSession(7), Team(house), Excerpt(house, Some(user), Some(7)), Memberships(user),
-            Deeds { house, before: 7, subject: Some(text()), limit: 8 }, Houses, Erasures(Some((at, erasure)), true),
+            AccountGroups, Keys, OperatorKey, OperatorSession(7), Team(organisation), Excerpt(organisation, Some(user), Some(7)), Memberships(user),
+            Deeds { house: organisation, before: 7, subject: Some(text()), limit: 8 }, Houses, Erasures(Some((at, erasure)), true),
         ]) },
         { use StaffAnswer::*; all([
             AccountGroups(7), Keys(Box::new(keys)), OperatorKey(Some(private)), OperatorSession(Some(at)), Team(Box::default()),
-            Memberships(vec![(house, text(), rank)]), Deeds(vec![]), Houses([(house, summary)].into()), Erasures(vec![(at, erasure)]),
+            Memberships(vec![(organisation, text(), rank)]), Deeds(vec![]), Houses([(organisation, summary)].into()), Erasures(vec![(at, erasure)]),
         ]) },
         // Stored things are found by these.
         vec![format!("{:x} {:x} {:x} {:x}", AddressKey::of_mail("A+x@b").0, AddressKey::of_login("i", "s").0, ExactAddress::of("A+x@b").0, account_id(1).0)],

@@ -1,28 +1,28 @@
 //! Members, invitations, the log, erasures and keys.
 
 use super::*;
-use crate::identity::audit_log::Deeds;
+use crate::identity::audit_log::AuditLog;
 use TeamChange::*;
 
-const HOUSE: OrganisationId = OrganisationId(1);
+const ORGANISATION: OrganisationId = OrganisationId(1);
 const OPERATOR: u128 = 0;
 
 fn mail(number: u128) -> String {
     format!("u{number}@example.org")
 }
 
-fn invite(number: u128, rank: Rank) -> TeamChange {
+fn invite(number: u128, rank: MemberRole) -> TeamChange {
     Invite(number as u64, mail(number), rank, LanguageCode::USUAL)
 }
 
 impl Bench<Directory> {
     /// A house whose admin is user 1.
-    pub(super) fn house() -> Self {
+    pub(super) fn organisation() -> Self {
         let mut bench = Self::of(GroupId::DIRECTORY);
         bench
             .ask(DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(1), name: "Opera".into() }))
             .unwrap();
-        bench.employ(1, Rank::Admin);
+        bench.employ(1, MemberRole::Admin);
         bench
     }
 
@@ -32,10 +32,10 @@ impl Bench<Directory> {
 
     pub(super) fn team(&mut self, by: u128, change: TeamChange) -> Result<Outcome, Refusal> {
         let by = if by == OPERATOR { Actor::Operator } else { Actor::Person(UserId(by), format!("u{by}")) };
-        self.staff(StaffCommand::Team(HOUSE, by, change))
+        self.staff(StaffCommand::Team(ORGANISATION, by, change))
     }
 
-    pub(super) fn offer(&mut self, by: u128, number: u128, rank: Rank) {
+    pub(super) fn offer(&mut self, by: u128, number: u128, rank: MemberRole) {
         self.team(by, invite(number, rank)).and(self.team(OPERATOR, Seal(number as u64, 7))).unwrap();
     }
 
@@ -43,7 +43,7 @@ impl Bench<Directory> {
         self.team(number, Accept(number as u64, 7, mail(number)))
     }
 
-    fn employ(&mut self, number: u128, rank: Rank) {
+    fn employ(&mut self, number: u128, rank: MemberRole) {
         self.offer(OPERATOR, number, rank);
         self.accept(number).unwrap();
     }
@@ -54,9 +54,9 @@ impl Bench<Directory> {
     }
 
     fn log(&self, subject: Option<&str>) -> Vec<String> {
-        let query = StaffQuery::Deeds { house: HOUSE, before: u64::MAX, subject: subject.map(Into::into), limit: 9 };
-        let StaffAnswer::Deeds(deeds) = self.look(query) else { panic!() };
-        deeds.into_iter().map(|(_, deed)| [vec![deed.action], deed.subjects].concat().join(" ")).collect()
+        let query = StaffQuery::Deeds { house: ORGANISATION, before: u64::MAX, subject: subject.map(Into::into), limit: 9 };
+        let StaffAnswer::Deeds(audit_entries) = self.look(query) else { panic!() };
+        audit_entries.into_iter().map(|(_, audit_entry)| [vec![audit_entry.action], audit_entry.subjects].concat().join(" ")).collect()
     }
 
     /// The names of former keys and operators' keys, each with the minute until which it is trusted.
@@ -71,53 +71,53 @@ impl Bench<Directory> {
 
 #[test]
 fn the_last_admin_stays_until_the_house_is_closed() {
-    let mut bench = Bench::house();
+    let mut bench = Bench::organisation();
     assert_eq!(bench.team(1, Remove(UserId(1))), denied(Denial::LastAdmin));
-    assert_eq!(bench.team(OPERATOR, SetRank(UserId(1), Rank::Door)), denied(Denial::LastAdmin));
-    bench.employ(2, Rank::Door);
-    bench.team(1, SetRank(UserId(2), Rank::Admin)).and(bench.team(1, Remove(UserId(1)))).unwrap();
+    assert_eq!(bench.team(OPERATOR, SetRank(UserId(1), MemberRole::Door)), denied(Denial::LastAdmin));
+    bench.employ(2, MemberRole::Door);
+    bench.team(1, SetRank(UserId(2), MemberRole::Admin)).and(bench.team(1, Remove(UserId(1)))).unwrap();
     let works = |bench: &Bench<_>, user| bench.look(StaffQuery::Memberships(UserId(user)));
     assert_eq!(works(&bench, 1), StaffAnswer::Memberships(vec![]));
-    assert_eq!(works(&bench, 2), StaffAnswer::Memberships(vec![(HOUSE, "Opera".into(), Rank::Admin)]));
+    assert_eq!(works(&bench, 2), StaffAnswer::Memberships(vec![(ORGANISATION, "Opera".into(), MemberRole::Admin)]));
     bench.team(OPERATOR, SetClosed(true)).unwrap();
     assert_eq!(works(&bench, 2), StaffAnswer::Memberships(vec![]));
-    assert_eq!(bench.team(OPERATOR, invite(3, Rank::Admin)), denied(Denial::Closed));
+    assert_eq!(bench.team(OPERATOR, invite(3, MemberRole::Admin)), denied(Denial::Closed));
     assert_eq!(bench.log(None), ["close", "leave", "role", "join", "invite", "join", "invite"]);
 }
 
 #[test]
 fn an_invitation_is_for_one_address_once_and_seven_days() {
-    let mut bench = Bench::house();
-    (2..=3).for_each(|number| bench.offer(1, number, Rank::Door));
+    let mut bench = Bench::organisation();
+    (2..=3).for_each(|number| bench.offer(1, number, MemberRole::Door));
     assert_eq!(bench.team(9, Accept(2, 7, mail(9))), denied(Denial::OtherAddress));
     assert_eq!(bench.team(2, Accept(2, 8, mail(2))), Err(Refusal::NoSuchSignIn));
     bench.wait(7 * DAY - 1);
     assert_eq!([bench.accept(2), bench.accept(2)], [Ok(Outcome::Done), Err(Refusal::NoSuchSignIn)]);
-    assert_eq!(bench.team(1, invite(2, Rank::Admin)), Err(Refusal::AlreadyExists));
+    assert_eq!(bench.team(1, invite(2, MemberRole::Admin)), Err(Refusal::AlreadyExists));
     bench.wait(1);
     assert_eq!(bench.accept(3), Err(Refusal::NoSuchSignIn));
 }
 
 #[test]
 fn who_was_removed_makes_no_way_back() {
-    let mut bench = Bench::house();
-    bench.employ(2, Rank::Admin);
-    bench.employ(3, Rank::Door);
-    bench.offer(2, 4, Rank::Admin);
+    let mut bench = Bench::organisation();
+    bench.employ(2, MemberRole::Admin);
+    bench.employ(3, MemberRole::Door);
+    bench.offer(2, 4, MemberRole::Admin);
     bench.team(1, Remove(UserId(2))).unwrap();
     assert_eq!(bench.accept(4), Err(Refusal::NoSuchSignIn));
     for change in
-        [invite(5, Rank::Admin), SetRank(UserId(3), Rank::Admin), Remove(UserId(3)), AddKey(1, api_key(Timestamp(DAY)))]
+        [invite(5, MemberRole::Admin), SetRank(UserId(3), MemberRole::Admin), Remove(UserId(3)), AddKey(1, api_key(Timestamp(DAY)))]
     {
         assert_eq!(bench.team(2, change), Err(Refusal::NoSuchUser));
     }
-    assert_eq!(bench.team(3, SetRank(UserId(3), Rank::Admin)), Err(Refusal::NoSuchUser));
+    assert_eq!(bench.team(3, SetRank(UserId(3), MemberRole::Admin)), Err(Refusal::NoSuchUser));
     assert_eq!(bench.team(3, Remove(UserId(3))), Ok(Outcome::Done));
 }
 
 #[test]
 fn an_entry_that_is_done_never_changes() {
-    let mut bench = Bench::house();
+    let mut bench = Bench::organisation();
     let begin = || Begin("refund".into(), vec!["o1".into()]);
     assert_eq!([bench.team(1, begin()), bench.team(1, begin())], [stored(3), stored(4)]);
     let more = |subject: &str| Some(vec![subject.into()]);
@@ -131,23 +131,23 @@ fn an_entry_that_is_done_never_changes() {
 
 #[test]
 fn the_oldest_entries_of_a_house_make_room() {
-    let (mut deeds, other) = (Deeds::default(), OrganisationId(2));
+    let (mut audit_entries, other) = (AuditLog::default(), OrganisationId(2));
     let subjects: Vec<String> = (0..499).map(|number| number.to_string()).collect();
-    let deed =
-        Deed { at: Timestamp(1), by: Actor::Operator, action: "block".into(), subjects, detail: vec![], is_done: true };
-    for house in [other].into_iter().chain([HOUSE; 402]) {
-        deeds.add(house, deed.clone()).unwrap();
+    let audit_entry =
+        AuditEntry { at: Timestamp(1), by: Actor::Operator, action: "block".into(), subjects, detail: vec![], is_done: true };
+    for organisation in [other].into_iter().chain([ORGANISATION; 402]) {
+        audit_entries.add(organisation, audit_entry.clone()).unwrap();
     }
-    let numbers = |house, subject| Vec::from_iter(deeds.page(house, 5, subject, 9).into_iter().map(|it| it.0));
+    let numbers = |organisation, subject| Vec::from_iter(audit_entries.page(organisation, 5, subject, 9).into_iter().map(|it| it.0));
     assert_eq!(
-        [numbers(HOUSE, None), numbers(HOUSE, Some("7")), numbers(other, None)],
+        [numbers(ORGANISATION, None), numbers(ORGANISATION, Some("7")), numbers(other, None)],
         [vec![4, 3], vec![4, 3], vec![1]]
     );
 }
 
 #[test]
 fn an_erasure_is_remembered_for_400_days() {
-    let mut bench = Bench::house();
+    let mut bench = Bench::organisation();
     let [first, second] = [1, 2].map(|user| (Timestamp(user), Erasure::Account(UserId(user.into()))));
     let note = |(at, erasure), is_done| StaffCommand::NoteErasure(erasure, at, is_done);
     bench.staff(note(first, false)).and(bench.staff(note(second, false))).and(bench.staff(note(first, true))).unwrap();
@@ -160,7 +160,7 @@ fn an_erasure_is_remembered_for_400_days() {
 
 #[test]
 fn keys_turn_with_an_overlap_that_only_gets_shorter() {
-    let mut bench = Bench::house();
+    let mut bench = Bench::organisation();
     let mut turn_to = |ask| bench.staff(StaffCommand::TurnKeys(ask)).map(|_| bench.trusted());
     let minutes = |count| Some(Millis(count * MINUTE));
     assert_eq!(turn_to(turn(0, minutes(9))).unwrap(), "o0");

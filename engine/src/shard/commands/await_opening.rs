@@ -9,7 +9,7 @@ impl Shard {
     pub(crate) fn await_opening(&mut self, ask: &AwaitOpening, events: &mut Events) -> Result<Outcome, Refusal> {
         let (id, now) = (ask.showtime, self.state.now);
         let showtime = self.showtime(id)?;
-        let (head, opens_at) = (&showtime.line.head, showtime.sale().opens_at);
+        let (head, opens_at) = (&showtime.queue.head, showtime.sale().opens_at);
         let is_drawn = showtime.sale().method == Method::Draw;
         match head.state {
             QueueState::Scheduled | QueueState::Prequeue if !head.awaits_beacon => return Ok(Outcome::Done),
@@ -20,10 +20,10 @@ impl Shard {
 
         if self.state.rules().undoes_early_calls {
             self.undo_calls(id, events);
-            self.showtime_mut(id).line.await_opening(now);
+            self.showtime_mut(id).queue.await_opening(now);
             self.wait_for_opening(id, events);
         } else {
-            self.showtime_mut(id).line.await_opening(now);
+            self.showtime_mut(id).queue.await_opening(now);
             self.deadlines.replace(None, opens_at, Due::Opening(id));
             events.push(id, Event::PrequeueStarted);
         }
@@ -34,12 +34,12 @@ impl Shard {
     /// Takes back what an early opening gave to those in line: calls, sessions and unpaid seats. They keep their places,
     /// and are called first once the line opens. Whoever is paying stays inside.
     fn undo_calls(&mut self, id: ShowtimeId, events: &mut Events) {
-        let in_line = self.holds.iter().filter(|(_, hold)| hold.showtime == id && hold.ticket.is_some());
-        let holds: Vec<_> = in_line.map(|(counter, hold)| (self.hold_id(counter), hold.user, hold.order)).collect();
+        let queued = self.holds.iter().filter(|(_, hold)| hold.showtime == id && hold.ticket.is_some());
+        let holds: Vec<_> = queued.map(|(counter, hold)| (self.hold_id(counter), hold.user, hold.order)).collect();
         for (hold, user, order) in holds {
             match order {
                 None => self.give_back(hold, events),
-                Some(order) if self.under_way.get(order.counter()).is_some() => {}
+                Some(order) if self.pending_payments.get(order.counter()).is_some() => {}
                 Some(order) => {
                     let canceled = self.cancel_order(&CancelOrder { order, user }, events);
                     assert!(canceled.is_ok(), "the order of a live hold is not paid");
@@ -48,21 +48,21 @@ impl Shard {
         }
 
         let (now, mut undone) = (self.state.now, Vec::new());
-        for (at, due) in self.showtimes[&id].ends_inside() {
-            let line = &mut self.showtime_mut(id).line;
+        for (at, due) in self.showtimes[&id].admission_deadlines() {
+            let queue = &mut self.showtime_mut(id).queue;
             match due {
-                Due::Claims(_, segment) => undone.extend(line.undo_calls(segment, now)),
+                Due::Claims(_, segment) => undone.extend(queue.undo_calls(segment, now)),
                 Due::ClaimAgain(_, ticket) => {
-                    line.undo_call_again(ticket, now);
+                    queue.undo_call_again(ticket, now);
                     undone.push(ticket);
                 }
                 Due::Session(_, ticket) => {
-                    let owner = line.owner(ticket).unwrap_or_default();
+                    let owner = queue.owner(ticket).unwrap_or_default();
                     if self.holds_with(id, owner, ticket) {
                         continue;
                     }
                     let showtime = self.showtime_mut(id);
-                    showtime.line.undo_session(ticket, now);
+                    showtime.queue.undo_session(ticket, now);
                     showtime.extended.remove(ticket.0);
                     undone.push(ticket);
                 }
@@ -81,12 +81,12 @@ impl Shard {
     pub(crate) fn wait_for_opening(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
         let showtime = self.showtime_mut(id);
-        let (sale, awaits_beacon) = (showtime.sale(), showtime.line.head.awaits_beacon);
+        let (sale, awaits_beacon) = (showtime.sale(), showtime.queue.head.awaits_beacon);
         let (joins_at, opens_at, is_drawn) = (sale.prequeue_at, sale.opens_at, sale.method == Method::Draw);
         if awaits_beacon || joins_at.map_or(is_drawn, |at| at <= now) {
             self.start_prequeue(id, events);
         } else {
-            showtime.line.set_state(QueueState::Scheduled);
+            showtime.queue.set_state(QueueState::Scheduled);
             self.deadlines.replace(None, joins_at, Due::Prequeue(id));
             events.push(id, Event::QueueScheduled);
         }

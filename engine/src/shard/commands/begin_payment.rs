@@ -20,7 +20,7 @@ impl Shard {
             return Ok(recorded);
         }
 
-        self.put_under_way(ask.order, ask.payment);
+        self.mark_payment_pending(ask.order, ask.payment);
         Ok(Outcome::Done)
     }
 
@@ -35,7 +35,7 @@ impl Shard {
         if order.state != OrderState::PendingPayment {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
-        if let Some(&PaymentUnderWay { payment, begun_at }) = self.under_way.get(ask.order.counter())
+        if let Some(&PaymentUnderWay { payment, begun_at }) = self.pending_payments.get(ask.order.counter())
             && payment != ask.payment
         {
             return Err(Refusal::PaymentInProgress { payment, begun_at });
@@ -43,10 +43,10 @@ impl Shard {
         Ok(None)
     }
 
-    pub(super) fn put_under_way(&mut self, order: OrderId, payment: PaymentId) {
+    pub(super) fn mark_payment_pending(&mut self, order: OrderId, payment: PaymentId) {
         // A repeated command means that the provider is asked again, so the time starts again.
-        self.under_way.remove(order.counter());
-        self.under_way.insert(order.counter(), PaymentUnderWay { payment, begun_at: self.state.now });
+        self.pending_payments.remove(order.counter());
+        self.pending_payments.insert(order.counter(), PaymentUnderWay { payment, begun_at: self.state.now });
     }
 
     pub(crate) fn give_up_payment(&mut self, ask: &GiveUpPayment) -> Result<Outcome, Refusal> {
@@ -64,9 +64,9 @@ impl Shard {
 
     /// Called when the result of a payment is known, whether or not the payment was begun.
     pub(crate) fn end_payment(&mut self, order: OrderId, payment: PaymentId) {
-        if self.under_way.get(order.counter()).is_some_and(|begun| begun.payment == payment) {
-            self.under_way.remove(order.counter());
-            self.transactions.set_look(order, TransactionKind::Payment, None);
+        if self.pending_payments.get(order.counter()).is_some_and(|begun| begun.payment == payment) {
+            self.pending_payments.remove(order.counter());
+            self.transactions.set_next_poll(order, TransactionKind::Payment, None);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! `BlockSeats`, `BlockFreeSeats`: blocks seats for everybody, or for everybody but one channel.
 
-use crate::group_state::{Events, check_text, check_typed};
+use crate::group_state::{Events, check_text, check_user_text};
 use crate::shard::Shard;
 use crate::shard::seating::BLOCKS_MAX;
 use crate::{BlockSeats, Event, Outcome, Refusal, SeatId};
@@ -37,7 +37,7 @@ impl Shard {
         events: &mut Events,
     ) -> Result<Vec<SeatId>, Refusal> {
         let seats = distinct_seats(&ask.seats)?;
-        check_typed(self.state.rules(), "reason", &ask.reason, 1, 200)?;
+        check_user_text(self.state.rules(), "reason", &ask.reason, 1, 200)?;
         if let Some(channel) = &ask.channel {
             check_text("channel", channel, 1, 100)?;
         }

@@ -17,7 +17,7 @@ impl Shard {
         let hold_id = order.hold;
         let hold = self.free_hold(hold_id);
         if self.state.rules().ends_are_final {
-            self.transactions.change(ask.order, |dealings| dealings.was_canceled = true);
+            self.transactions.change(ask.order, |payment_history| payment_history.was_canceled = true);
         }
         let order = self.order_mut(ask.order);
         order.state = closed_state(order, OrderState::Canceled);
@@ -25,7 +25,7 @@ impl Shard {
         let (user, places, total) = (order.user, order.places.clone(), order.total);
         events.push(order.showtime, Event::OrderCanceled { order: ask.order, user, places, total });
         events.push(order.showtime, Event::HoldReleased { hold: hold_id, places: hold.places.clone() });
-        self.tell_blocked_again(order.showtime, &hold.places.seats, events);
+        self.emit_blocked_again(order.showtime, &hold.places.seats, events);
         self.end_admission_if_bought(&hold, events);
         Ok(Outcome::Ordered { order: Box::new(order) })
     }

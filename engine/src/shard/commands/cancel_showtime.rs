@@ -3,7 +3,7 @@
 //! How far it has come is part of the state, and the next step is a deadline. So no crash stops it half-way, and no step
 //! takes long, however many orders there are.
 
-use crate::group_state::{Events, check_typed};
+use crate::group_state::{Events, check_user_text};
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
 use crate::shard::showtime::Showtime;
@@ -18,7 +18,7 @@ const STEP_PAUSE: Millis = Millis(20);
 
 /// A showtime that was called off, and how far its orders are dealt with.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct CalledOff {
+pub(crate) struct CancellationProgress {
     pub(crate) cancellation: Cancellation,
     /// So many orders, from the first on, are still to be dealt with. The newest come first: they may be about to be paid.
     pub(crate) left: u64,
@@ -29,44 +29,44 @@ pub(crate) struct CalledOff {
 impl Showtime {
     /// When more of its orders are paid back.
     pub(crate) fn repayment_due(&self) -> Option<Timestamp> {
-        self.called_off.as_ref().filter(|called_off| called_off.left > 0).map(|called_off| called_off.step_at)
+        self.cancellation.as_ref().filter(|progress| progress.left > 0).map(|progress| progress.step_at)
     }
 
     /// Refuses what a showtime that was called off cannot do.
-    pub(crate) fn must_take_place(&self) -> Result<(), Refusal> {
-        if self.called_off.as_ref().is_some() { Err(Refusal::ShowtimeCanceled) } else { Ok(()) }
+    pub(crate) fn require_not_cancelled(&self) -> Result<(), Refusal> {
+        if self.cancellation.as_ref().is_some() { Err(Refusal::ShowtimeCanceled) } else { Ok(()) }
     }
 }
 
 impl Shard {
     pub(crate) fn cancel_showtime(&mut self, ask: &CancelShowtime, events: &mut Events) -> Result<Outcome, Refusal> {
-        check_typed(self.state.rules(), "reason", &ask.reason, 1, 200)?;
+        check_user_text(self.state.rules(), "reason", &ask.reason, 1, 200)?;
         let (id, now) = (ask.showtime, self.state.now);
-        if self.showtime(id)?.called_off.as_ref().is_some() {
+        if self.showtime(id)?.cancellation.as_ref().is_some() {
             return Ok(Outcome::Done);
         }
 
         self.close_queue(&CloseQueue { showtime: id }, events)?;
         let cancellation = Cancellation { at: now, reason: ask.reason.clone() };
         let left = self.showtimes[&id].orders.len() as u64;
-        self.plan_repayment(id, CalledOff { cancellation, left, step_at: now });
+        self.schedule_refund_batch(id, CancellationProgress { cancellation, left, step_at: now });
         events.push(id, Event::ShowtimeCanceled { reason: ask.reason.clone() });
         Ok(Outcome::Done)
     }
 
     /// Deals with the next orders of a showtime that was called off. The deadline is already removed.
-    pub(crate) fn repay(&mut self, id: ShowtimeId, events: &mut Events) {
+    pub(crate) fn refund_next_batch(&mut self, id: ShowtimeId, events: &mut Events) {
         let showtime = &self.showtimes[&id];
-        let called_off = showtime.called_off.as_ref().expect("only what was called off is repaid").clone();
-        let left = called_off.left.saturating_sub(self.state.bounds.repaid_per_step);
-        let counters = showtime.orders[left as usize..called_off.left as usize].to_vec();
+        let progress = showtime.cancellation.as_ref().expect("only what was called off is repaid").clone();
+        let left = progress.left.saturating_sub(self.state.bounds.refunded_per_step);
+        let counters = showtime.orders[left as usize..progress.left as usize].to_vec();
         for counter in counters.into_iter().rev() {
             let found = self.orders.get(counter).expect("a showtime lists orders that exist");
             let (order, user) = (found.order, found.user);
             let done = match found.state {
                 OrderState::PendingPayment => self.cancel_order(&CancelOrder { order, user }, events),
                 OrderState::Completed => {
-                    let reason = called_off.cancellation.reason.clone();
+                    let reason = progress.cancellation.reason.clone();
                     self.refund_part(&RefundPart { order, part: OrderPart::Whole, keeps_places: false, reason }, events)
                 }
                 OrderState::Canceled | OrderState::Expired | OrderState::RefundDue | OrderState::Refunded => continue,
@@ -74,29 +74,29 @@ impl Shard {
             done.expect("nothing refuses an order in this state");
             events.push(id, Event::BuyerInformed { order, news: crate::News::CalledOff });
         }
-        self.plan_repayment(id, CalledOff { left, step_at: self.state.now + STEP_PAUSE, ..called_off });
+        self.schedule_refund_batch(id, CancellationProgress { left, step_at: self.state.now + STEP_PAUSE, ..progress });
     }
 
-    fn plan_repayment(&mut self, id: ShowtimeId, called_off: CalledOff) {
+    fn schedule_refund_batch(&mut self, id: ShowtimeId, progress: CancellationProgress) {
         let showtime = self.showtime_mut(id);
-        showtime.called_off.set(Some(called_off));
+        showtime.cancellation.set(Some(progress));
         let due = showtime.repayment_due();
         self.deadlines.replace(None, due, Due::Repayment(id));
     }
 
     /// Checks that nothing is sold any more where a cancellation has come by.
     pub(crate) fn audit_cancellation(&self, showtime: &Showtime) -> Result<(), String> {
-        let Some(called_off) = showtime.called_off.as_ref() else { return Ok(()) };
-        let done = usize::try_from(called_off.left).ok().and_then(|left| showtime.orders.get(left..));
+        let Some(progress) = showtime.cancellation.as_ref() else { return Ok(()) };
+        let done = usize::try_from(progress.left).ok().and_then(|left| showtime.orders.get(left..));
         let mut done = done.ok_or("more orders are to be paid back than there are")?.iter();
         let is_live =
             |order: &crate::OrderView| matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
         if done.any(|&counter| self.orders.get(counter).is_some_and(is_live)) {
             return Err("an order has outlived the cancellation of its showtime".into());
         }
-        if showtime.line.head.state != crate::QueueState::Closed {
+        if showtime.queue.head.state != crate::QueueState::Closed {
             return Err("a showtime that was called off is on sale".into());
         }
-        check_typed(self.state.rules(), "reason", &called_off.cancellation.reason, 1, 200).map_err(|it| it.to_string())
+        check_user_text(self.state.rules(), "reason", &progress.cancellation.reason, 1, 200).map_err(|it| it.to_string())
     }
 }

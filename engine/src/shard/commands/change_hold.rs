@@ -15,7 +15,7 @@ impl Shard {
         let showtime = self.showtime(id)?;
         let sale = showtime.sale();
         let mut added = match &ask.add {
-            Some(choice) => showtime.named_places(choice).map_err(|refusal| inside("add", refusal))?,
+            Some(choice) => showtime.named_places(choice).map_err(|refusal| prefix_field("add", refusal))?,
             None => Places::default(),
         };
         let (mut removed, kept) = take_out(&hold.places, ask.remove.as_ref())?;
@@ -36,21 +36,21 @@ impl Shard {
             if count(&kept).saturating_add(more) > sale.seats_per_hold_max {
                 return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
             }
-            let taken = self.taken_by_family(showtime, ask.user);
+            let taken = self.taken_by_linked_ids(showtime, ask.user);
             if (taken - count(&removed)).saturating_add(more) > sale.seats_per_buyer_max {
                 return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
             }
         }
-        let in_the_way = showtime.in_the_way(&added.seats, channel);
-        if !in_the_way.is_empty() {
-            return Err(Refusal::SeatsUnavailable { seats: in_the_way });
+        let unavailable = showtime.unavailable_seats(&added.seats, channel);
+        if !unavailable.is_empty() {
+            return Err(Refusal::SeatsUnavailable { seats: unavailable });
         }
         if sale.prevent_orphans {
             // Checked like a new hold with the resulting seats. Seats that are alone already do not count.
             let seats = sorted(&kept.seats, &added.seats);
-            let mut alone = showtime.left_alone(&seats, channel, &removed.seats);
-            alone.retain(|&seat| !showtime.is_alone(seat, channel));
-            if !alone.is_empty() && showtime.can_spare_alone(seats.len() as u32, channel, &hold.places.seats) {
+            let mut alone = showtime.orphaned_by(&seats, channel, &removed.seats);
+            alone.retain(|&seat| !showtime.is_orphan(seat, channel));
+            if !alone.is_empty() && showtime.can_avoid_orphans(seats.len() as u32, channel, &hold.places.seats) {
                 return Err(Refusal::LeavesOrphan { seats: alone });
             }
         }
@@ -98,14 +98,14 @@ impl Shard {
 
         let back = removed.seats.clone();
         events.push(id, Event::HoldChanged { hold: ask.hold, user: ask.user, added, removed });
-        self.tell_blocked_again(id, &back, events);
+        self.emit_blocked_again(id, &back, events);
     }
 }
 
 /// Refuses a change that no hold can have.
 fn check_change(ask: &ChangeHold) -> Result<(), Refusal> {
     for (part, choice) in [("add", &ask.add), ("remove", &ask.remove)] {
-        choice.as_ref().map_or(Ok(()), |choice| check_choice(choice).map_err(|refusal| inside(part, refusal)))?;
+        choice.as_ref().map_or(Ok(()), |choice| check_choice(choice).map_err(|refusal| prefix_field(part, refusal)))?;
     }
     let is_twice = match (&ask.add, &ask.remove) {
         (None, None) => return Err(Refusal::out_of_bounds("add", "nothing is to be added, and nothing removed")),
@@ -122,7 +122,7 @@ fn check_change(ask: &ChangeHold) -> Result<(), Refusal> {
 }
 
 /// The refusal of a field that is part of another.
-fn inside(part: &str, refusal: Refusal) -> Refusal {
+fn prefix_field(part: &str, refusal: Refusal) -> Refusal {
     match refusal {
         Refusal::OutOfBounds { field, reason } => Refusal::out_of_bounds(format!("{part}.{field}"), reason),
         refusal => refusal,

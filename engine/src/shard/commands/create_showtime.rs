@@ -5,7 +5,7 @@ use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
 use crate::shard::showtime::{Showtime, content_hash};
-use crate::{CreateShowtime, Event, Money, Outcome, PRICE_MAX, Refusal, SEAT_KEPT_BACK, SeatId, SeatMap};
+use crate::{CreateShowtime, Event, Money, Outcome, PRICE_MAX, Refusal, SEAT_BLOCKED, SeatId, SeatMap};
 
 /// Refuses a price list that does not fit the seat map.
 pub(crate) fn check_prices(seat_map: &SeatMap, prices: &[Money]) -> Result<(), Refusal> {
@@ -52,8 +52,8 @@ impl Shard {
         }
 
         let rules = self.state.rules();
-        let mut showtime = Showtime::new(ask, self.layouts.of(&ask.seat_map, rules), &self.state.bounds);
-        showtime.line.follow(rules);
+        let mut showtime = Showtime::new(ask, self.layouts.intern(&ask.seat_map, rules), &self.state.bounds);
+        showtime.queue.set_rules(rules);
         let commitment = showtime.commitment();
         self.showtimes.insert(ask.showtime, showtime);
         for (at, due) in [
@@ -65,17 +65,17 @@ impl Shard {
         }
 
         events.push(ask.showtime, Event::ShowtimeCreated { organisation: ask.organisation, commitment });
-        self.keep_back(ask, events);
+        self.block_plan_seats(ask, events);
         self.join_at_once(ask.showtime, events);
         Ok(Outcome::ShowtimeCreated { showtime: ask.showtime, commitment })
     }
 
     /// Blocks the seats that the plan keeps back, before anybody can hold them.
-    fn keep_back(&mut self, ask: &CreateShowtime, events: &mut Events) {
-        let seats = ask.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_KEPT_BACK != 0);
+    fn block_plan_seats(&mut self, ask: &CreateShowtime, events: &mut Events) {
+        let seats = ask.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_BLOCKED != 0);
         let seats: Vec<SeatId> = seats.map(|(_, id)| SeatId(id)).collect();
         for seats in seats.chunks(SEATS_NAMED_MAX) {
-            let reason = crate::KEPT_BY_PLAN.to_owned();
+            let reason = crate::PLAN_BLOCK_REASON.to_owned();
             self.showtime_mut(ask.showtime).block(seats, &reason, None);
             events.push(ask.showtime, Event::SeatsBlocked { seats: seats.to_vec(), reason });
         }

@@ -5,7 +5,7 @@ use super::leave_queue::standing_of;
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
-use crate::shard::queue::Standing;
+use crate::shard::queue::TicketStanding;
 use crate::shard::showtime::Showtime;
 use crate::{Event, ExtendSession, Millis, Outcome, QueueState, Refusal, ShowtimeId, TicketNumber, Timestamp};
 
@@ -14,13 +14,13 @@ impl Shard {
         let (id, ticket) = (ask.showtime, ask.ticket);
         let showtime = self.showtime(id)?;
         let standing = standing_of(showtime, ticket, ask.user)?;
-        if showtime.line.head.state == QueueState::Closed {
+        if showtime.queue.head.state == QueueState::Closed {
             return Err(self.wrong_queue_state(id));
         }
         let until = match standing {
-            Standing::Shopping { until } => until,
-            Standing::Done | Standing::Left | Standing::Expired => return Err(Refusal::TicketOver),
-            Standing::Prequeue | Standing::Waiting | Standing::Called { .. } => return Err(Refusal::NotAdmitted),
+            TicketStanding::Shopping { until } => until,
+            TicketStanding::Done | TicketStanding::Left | TicketStanding::Expired => return Err(Refusal::TicketOver),
+            TicketStanding::Prequeue | TicketStanding::Waiting | TicketStanding::Called { .. } => return Err(Refusal::NotAdmitted),
         };
         if showtime.more_time_for(ticket) == Millis(0) {
             return Err(Refusal::SessionTotalReached);
@@ -50,16 +50,16 @@ impl Shard {
         }
         let given = showtime.extended.remove(ticket.0).unwrap_or(Millis(0));
         showtime.extended.insert(ticket.0, Millis(given.0 + (later - until).0));
-        showtime.line.move_session(ticket, later);
+        showtime.queue.move_session(ticket, later);
         events.push(id, Event::AdmissionExtended { ticket, expires_at: later });
         later
     }
 
     /// Whether a session whose time is over goes on, because something is held with it. The deadline is already removed.
-    pub(crate) fn goes_on_shopping(&mut self, id: ShowtimeId, ticket: TicketNumber, events: &mut Events) -> bool {
+    pub(crate) fn extend_session_for_hold(&mut self, id: ShowtimeId, ticket: TicketNumber, events: &mut Events) -> bool {
         let showtime = &self.showtimes[&id];
-        let Standing::Shopping { until } = showtime.line.standing(ticket) else { return false };
-        let buyer = showtime.line.owner(ticket).and_then(|owner| showtime.buyers.get(&owner));
+        let TicketStanding::Shopping { until } = showtime.queue.standing(ticket) else { return false };
+        let buyer = showtime.queue.owner(ticket).and_then(|owner| showtime.buyers.get(&owner));
         let holds = buyer.into_iter().flat_map(|buyer| buyer.holds.iter()).filter_map(|hold| self.live_hold(hold));
         let held = holds.filter(|hold| hold.ticket == Some(ticket) && hold.order.is_none());
         let Some(held_until) = held.map(|hold| hold.expires_at).max() else { return false };

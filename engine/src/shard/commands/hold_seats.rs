@@ -4,7 +4,7 @@ use super::leave_queue::standing_of;
 use crate::group_state::{Events, check_text};
 use crate::shard::Shard;
 use crate::shard::hold::count;
-use crate::shard::queue::Standing;
+use crate::shard::queue::TicketStanding;
 use crate::shard::showtime::Showtime;
 use crate::{
     BestSeats, HoldSeats, Method, Outcome, Places, QueueState, Refusal, SEATS_PER_HOLD_MAX, SeatChoice, SeatId,
@@ -38,13 +38,13 @@ impl Shard {
         if wanted_count > sale.seats_per_hold_max {
             return Err(Refusal::TooManySeats { max: sale.seats_per_hold_max });
         }
-        let taken = self.taken_by_family(showtime, ask.user);
+        let taken = self.taken_by_linked_ids(showtime, ask.user);
         if taken.saturating_add(wanted_count) > sale.seats_per_buyer_max {
             return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
         }
-        let in_the_way = showtime.in_the_way(&wanted.seats, channel);
-        if !in_the_way.is_empty() {
-            return Err(Refusal::SeatsUnavailable { seats: in_the_way });
+        let unavailable = showtime.unavailable_seats(&wanted.seats, channel);
+        if !unavailable.is_empty() {
+            return Err(Refusal::SeatsUnavailable { seats: unavailable });
         }
         for &(area, quantity) in &wanted.areas {
             let available = showtime.free_places(area);
@@ -60,16 +60,16 @@ impl Shard {
             SeatChoice::Named(_) | SeatChoice::Area { .. } => wanted,
         };
         if sale.prevent_orphans && matches!(ask.choice, SeatChoice::Named(_)) {
-            let alone = showtime.left_alone(&places.seats, channel, &[]);
-            if !alone.is_empty() && showtime.can_spare_alone(wanted_count, channel, &[]) {
+            let alone = showtime.orphaned_by(&places.seats, channel, &[]);
+            if !alone.is_empty() && showtime.can_avoid_orphans(wanted_count, channel, &[]) {
                 return Err(Refusal::LeavesOrphan { seats: alone });
             }
         }
 
         // Change, and tell.
-        let ticket = ask.ticket.filter(|_| matches!(standing, Some(Standing::Shopping { .. })));
+        let ticket = ask.ticket.filter(|_| matches!(standing, Some(TicketStanding::Shopping { .. })));
         let ttl = sale.hold_ttl;
-        let id = self.make_hold(ask.showtime, ask.user, ticket, places, ttl, events);
+        let id = self.create_hold(ask.showtime, ask.user, ticket, places, ttl, events);
         if ask.channel.is_some() {
             self.holds.get_mut(id.counter()).expect("it was made just now").channel.clone_from(&ask.channel);
         }
@@ -85,7 +85,7 @@ impl Shard {
             && !best.companion
             && self.showtimes.contains_key(&ask.showtime)
         {
-            self.showtime_mut(ask.showtime).remember_best(best.quantity);
+            self.showtime_mut(ask.showtime).cache_best_runs(best.quantity);
         }
     }
 
@@ -93,25 +93,25 @@ impl Shard {
     pub(crate) fn check_may_hold(
         &self,
         id: ShowtimeId,
-        standing: Option<Standing>,
+        standing: Option<TicketStanding>,
         channel: Option<&str>,
     ) -> Result<(), Refusal> {
         let showtime = self.showtime(id)?;
-        let has_line = match showtime.sale().method {
+        let has_queue = match showtime.sale().method {
             Method::Reject => return Err(Refusal::SaleRejects),
             Method::Passthrough => false,
             Method::Draw | Method::Fifo => true,
         };
-        let is_shopping = matches!(standing, Some(Standing::Shopping { .. }));
-        match showtime.line.head.state {
+        let is_shopping = matches!(standing, Some(TicketStanding::Shopping { .. }));
+        match showtime.queue.head.state {
             QueueState::Open => {}
-            QueueState::Paused if has_line => {}
+            QueueState::Paused if has_queue => {}
             // The buyer was admitted before the early opening was taken back.
-            QueueState::Prequeue if has_line && is_shopping => {}
+            QueueState::Prequeue if has_queue && is_shopping => {}
             _ => return Err(self.wrong_queue_state(id)),
         }
         let is_passing = channel.is_some() && showtime.lets_codes_pass();
-        if has_line && !is_shopping && !is_passing { Err(Refusal::NotAdmitted) } else { Ok(()) }
+        if has_queue && !is_shopping && !is_passing { Err(Refusal::NotAdmitted) } else { Ok(()) }
     }
 }
 
@@ -119,7 +119,7 @@ impl Showtime {
     /// Whether the seats of channels are held without a ticket. Nothing else is free then, so nobody in line is passed
     /// over, and the line would never call those who have a code.
     pub(crate) fn lets_codes_pass(&self) -> bool {
-        self.line.may_be_passed() && !self.has_free_seats()
+        self.queue.may_be_passed() && !self.has_free_seats()
     }
 
     /// The places that a choice names. None for a search for the best seats: it runs once it is clear that the buyer

@@ -3,14 +3,14 @@
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
-use crate::shard::queue::Standing;
+use crate::shard::queue::TicketStanding;
 use crate::shard::showtime::Showtime;
 use crate::{Event, HoldId, LeaveQueue, Outcome, Refusal, TicketNumber, UserId};
 
 /// The standing of this buyer's ticket.
-pub(crate) fn standing_of(showtime: &Showtime, ticket: TicketNumber, user: UserId) -> Result<Standing, Refusal> {
-    match showtime.line.owner(ticket) {
-        Some(owner) if owner == user => Ok(showtime.line.standing(ticket)),
+pub(crate) fn standing_of(showtime: &Showtime, ticket: TicketNumber, user: UserId) -> Result<TicketStanding, Refusal> {
+    match showtime.queue.owner(ticket) {
+        Some(owner) if owner == user => Ok(showtime.queue.standing(ticket)),
         _ => Err(Refusal::NoSuchTicket),
     }
 }
@@ -20,18 +20,18 @@ impl Shard {
         let showtime = self.showtime(ask.showtime)?;
         let standing = standing_of(showtime, ask.ticket, ask.user)?;
         match standing {
-            Standing::Done | Standing::Expired => return Err(Refusal::TicketOver),
-            Standing::Left => return Ok(Outcome::Done),
-            Standing::Prequeue | Standing::Waiting | Standing::Called { .. } | Standing::Shopping { .. } => {}
+            TicketStanding::Done | TicketStanding::Expired => return Err(Refusal::TicketOver),
+            TicketStanding::Left => return Ok(Outcome::Done),
+            TicketStanding::Prequeue | TicketStanding::Waiting | TicketStanding::Called { .. } | TicketStanding::Shopping { .. } => {}
         }
 
         let holds: Vec<HoldId> =
             showtime.buyers.get(&ask.user).map_or(Vec::new(), |buyer| buyer.holds.iter().collect());
-        if let Standing::Called { segment, claim_by } = standing {
+        if let TicketStanding::Called { segment, claim_by } = standing {
             self.end_call_again(ask.showtime, ask.ticket, segment, claim_by);
         }
-        if let Some(until) = self.showtime_mut(ask.showtime).line.leave(ask.ticket) {
-            self.forget_end(ask.showtime, until, Due::Session(ask.showtime, ask.ticket));
+        if let Some(until) = self.showtime_mut(ask.showtime).queue.leave(ask.ticket) {
+            self.remove_admission_deadline(ask.showtime, until, Due::Session(ask.showtime, ask.ticket));
             self.showtime_mut(ask.showtime).extended.remove(ask.ticket.0);
         }
         events.push(ask.showtime, Event::QueueLeft { ticket: ask.ticket });

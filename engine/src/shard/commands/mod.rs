@@ -70,9 +70,9 @@ impl Shard {
             ShardCommand::RecordBeacon(ask) => self.record_beacon(ask, events),
             ShardCommand::SetLimits(ask) => self.state.set_limits(ask, events),
             ShardCommand::RegisterSink(ask) => {
-                self.must_be_plain(&ask.sink).and_then(|()| self.state.register_sink(ask))
+                self.require_unleased(&ask.sink).and_then(|()| self.state.register_sink(ask))
             }
-            ShardCommand::AcknowledgeEvents(ask) => self.acknowledge_plain(ask),
+            ShardCommand::AcknowledgeEvents(ask) => self.acknowledge_unleased(ask),
             ShardCommand::RemoveSink(ask) => self.remove_sink(ask),
             ShardCommand::RaiseLevel(ask) => self.raise_level(ask),
             ShardCommand::ChangeHold(ask) => self.change_hold(ask, events),
@@ -114,9 +114,9 @@ impl Shard {
             ShardCommand::WriteToHolders(ask) => self.write_to_holders(ask),
             ShardCommand::ResendTickets(ask) => self.resend_tickets(ask, events),
             ShardCommand::NoteMailBounce(ask) => self.note_mail_bounce(ask),
-            ShardCommand::AskErrand(ask) => self.ask_errand(ask, events),
+            ShardCommand::AskErrand(ask) => self.ask_job(ask, events),
             ShardCommand::CloseUnused(ask) => self.close_unused(ask, events),
-            ShardCommand::People(ask) => self.change_people(ask, events),
+            ShardCommand::People(ask) => self.execute_identity_command(ask, events),
         }
     }
 }

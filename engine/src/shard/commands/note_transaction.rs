@@ -19,20 +19,20 @@ impl Shard {
             return Err(Refusal::out_of_bounds("state", "an outcome is recorded, not noted"));
         }
         let mut noted = self.transaction(ask.order, ask.id)?.clone();
-        let is_live = noted.is_under_way() && self.under_way_as(ask.order, ask.id) == Some(noted.kind);
+        let is_live = noted.is_under_way() && self.pending_kind(ask.order, ask.id) == Some(noted.kind);
         if noted.reference != ask.reference && !(is_live && noted.reference.is_empty()) {
             return Ok(transacted(noted));
         }
 
         noted.reference.clone_from(&ask.reference);
-        for (known, told) in [(&mut noted.charge, &ask.charge), (&mut noted.url, &ask.url)] {
+        for (known, reported) in [(&mut noted.charge, &ask.charge), (&mut noted.url, &ask.url)] {
             if known.is_empty() {
-                known.clone_from(told);
+                known.clone_from(reported);
             }
         }
         if is_live {
             if ask.look_at.is_some() {
-                self.transactions.set_look(ask.order, noted.kind, ask.look_at);
+                self.transactions.set_next_poll(ask.order, noted.kind, ask.look_at);
             }
             let may_end = noted.kind == Kind::Payment || noted.reference.is_empty();
             noted.state = ask.state.filter(|&state| state != State::Ended || may_end).unwrap_or(noted.state);
@@ -69,7 +69,7 @@ impl Shard {
                 ..Transaction::new(ask.id, ask.kind, way, ask.amount, now)
             },
         };
-        self.check_room(ask.order, ask.id)?;
+        self.check_transaction_limit(ask.order, ask.id)?;
 
         if noted.is_under_way() || noted.state == State::Done && ask.state == State::Ended {
             noted.state = ask.state;
@@ -80,18 +80,18 @@ impl Shard {
 
     pub(crate) fn take_look(&mut self, ask: &TakeLook) -> Result<Outcome, Refusal> {
         self.order(ask.order)?;
-        let kind = self.under_way_as(ask.order, ask.id).ok_or(Refusal::InUse)?;
-        if self.transactions.look_at(ask.order.counter(), kind).is_some_and(|at| at > self.state.now) {
+        let kind = self.pending_kind(ask.order, ask.id).ok_or(Refusal::InUse)?;
+        if self.transactions.next_poll(ask.order.counter(), kind).is_some_and(|at| at > self.state.now) {
             return Err(Refusal::InUse);
         }
 
-        self.transactions.set_look(ask.order, kind, Some(ask.until));
+        self.transactions.set_next_poll(ask.order, kind, Some(ask.until));
         Ok(Outcome::Done)
     }
 
     /// Whether this is the payment under way of an order, or its planned refund.
-    fn under_way_as(&self, order: OrderId, id: PaymentId) -> Option<Kind> {
-        if self.under_way.get(order.counter()).is_some_and(|begun| begun.payment == id) {
+    fn pending_kind(&self, order: OrderId, id: PaymentId) -> Option<Kind> {
+        if self.pending_payments.get(order.counter()).is_some_and(|begun| begun.payment == id) {
             return Some(Kind::Payment);
         }
         self.due_refunds.get(order.counter()).filter(|planned| planned.refund == id).map(|_| Kind::Refund)

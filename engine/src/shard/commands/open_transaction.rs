@@ -2,12 +2,12 @@
 
 use super::record_payment::check_amount;
 use crate::shard::Shard;
-use crate::shard::transactions::{check_way, transacted};
+use crate::shard::transactions::{check_payment_method, transacted};
 use crate::{BeginPayment, OpenPayment, OpenRefund, Outcome, Refusal, Transaction, TransactionKind};
 
 impl Shard {
     pub(crate) fn open_payment(&mut self, ask: &OpenPayment) -> Result<Outcome, Refusal> {
-        check_way(&ask.way)?;
+        check_payment_method(&ask.way)?;
         let (order, payment) = (ask.order, ask.payment);
         let found = self.order_of(order, ask.user)?;
         let (total, is_recorded) = (found.total, self.known_payment(found, payment).is_some());
@@ -23,16 +23,16 @@ impl Shard {
         if let Some(recorded) = self.check_begin(&BeginPayment { order, user: ask.user, payment })? {
             return Ok(recorded);
         }
-        self.check_room(order, payment)?;
+        self.check_transaction_limit(order, payment)?;
 
-        self.put_under_way(order, payment);
+        self.mark_payment_pending(order, payment);
         let fresh = || Transaction::new(payment, TransactionKind::Payment, &ask.way, total, self.state.now);
         let open = known.filter(Transaction::is_under_way).unwrap_or_else(fresh);
         Ok(transacted(self.put_transaction(order, open)))
     }
 
     pub(crate) fn open_refund(&mut self, ask: &OpenRefund) -> Result<Outcome, Refusal> {
-        check_way(&ask.way)?;
+        check_payment_method(&ask.way)?;
         check_amount(ask.amount, 1)?;
         self.order(ask.order)?;
         match self.transactions.get(ask.order, ask.refund) {
@@ -46,7 +46,7 @@ impl Shard {
         if ask.amount.amount > due {
             return Err(Refusal::MoreThanDue { due });
         }
-        self.check_room(ask.order, ask.refund)?;
+        self.check_transaction_limit(ask.order, ask.refund)?;
 
         let open = Transaction::new(ask.refund, TransactionKind::Refund, &ask.way, ask.amount, self.state.now);
         Ok(transacted(self.put_transaction(ask.order, Transaction { of: ask.of, ..open })))

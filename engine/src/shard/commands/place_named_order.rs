@@ -1,6 +1,6 @@
 //! `PlaceNamedOrder`: places an order with the buyer's name.
 
-use crate::group_state::{Events, check_email, check_typed};
+use crate::group_state::{Events, check_email, check_user_text};
 use crate::shard::Shard;
 use crate::{BUYER_LEN_MAX, Outcome, PlaceNamedOrder, Refusal};
 
@@ -19,7 +19,7 @@ impl Shard {
 
 /// Refuses an invalid name of a buyer: too short, too long, or with control characters.
 pub(crate) fn check_name(rules: crate::Rules, name: &str) -> Result<(), Refusal> {
-    check_typed(rules, "name", name, 1, BUYER_LEN_MAX)?;
+    check_user_text(rules, "name", name, 1, BUYER_LEN_MAX)?;
     match name.chars().any(char::is_control) {
         true => Err(Refusal::out_of_bounds("name", "it has a control character")),
         false => Ok(()),

@@ -10,11 +10,11 @@ impl Shard {
     pub(crate) fn place_order(&mut self, ask: &PlaceOrder, events: &mut Events) -> Result<Outcome, Refusal> {
         check_email(&ask.email)?;
         let hold = self.hold_of(ask.hold, ask.user)?;
-        self.showtime(hold.showtime)?.must_take_place()?;
+        self.showtime(hold.showtime)?.require_not_cancelled()?;
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
-        self.check_address(hold.showtime, &ask.email, count(&hold.places))?;
+        self.check_address_limit(hold.showtime, &ask.email, count(&hold.places))?;
         let showtime = self.showtime(hold.showtime)?;
         let orders_len = showtime.buyers.get(&ask.user).map_or(0, |buyer| buyer.orders.len());
         if orders_len >= showtime.sale().seats_per_buyer_max as usize + self.state.bounds.spare_orders_max {
@@ -57,8 +57,8 @@ impl Shard {
         showtime.buyers.get_mut(&order.user).expect("a buyer with a hold is known").orders.push(id);
         showtime.orders.push(id.counter());
         self.orders.insert(id.counter(), order.clone());
-        self.people.index_order(&order, self.showtimes[&order.showtime].organisation(), true);
-        self.change_address(id, |taken| taken + count(&order.places));
+        self.identity.index_order(&order, self.showtimes[&order.showtime].organisation(), true);
+        self.update_address_count(id, |taken| taken + count(&order.places));
 
         let (user, places, total) = (order.user, order.places.clone(), order.total);
         events.push(order.showtime, Event::OrderPlaced { order: id, user, places, total, pay_by });

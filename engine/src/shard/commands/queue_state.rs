@@ -4,7 +4,7 @@
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
-use crate::shard::queue::{Segment, Standing, Step};
+use crate::shard::queue::{Segment, TicketStanding, Step};
 use crate::shard::showtime::Showtime;
 use crate::{
     CloseQueue, CloseUnused, Event, Method, OpenQueue, Outcome, PauseQueue, QueueState, Refusal, ResumeQueue,
@@ -14,8 +14,8 @@ use crate::{
 impl Shard {
     pub(crate) fn open_queue(&mut self, ask: &OpenQueue, events: &mut Events) -> Result<Outcome, Refusal> {
         let showtime = self.showtime(ask.showtime)?;
-        showtime.must_take_place()?;
-        let (head, sale) = (&showtime.line.head, showtime.sale());
+        showtime.require_not_cancelled()?;
+        let (head, sale) = (&showtime.queue.head, showtime.sale());
         let is_closed = head.state == QueueState::Closed;
         match head.state {
             QueueState::Scheduled | QueueState::Prequeue if head.awaits_beacon => return Err(Refusal::BeaconMissing),
@@ -32,64 +32,64 @@ impl Shard {
         }
 
         if is_closed {
-            self.reopen_line(ask.showtime, events);
+            self.reopen_queue(ask.showtime, events);
         } else {
-            self.forget_schedule(ask.showtime, true);
+            self.cancel_schedule(ask.showtime, true);
             self.open_or_await(ask.showtime, events);
         }
         Ok(Outcome::Done)
     }
 
     pub(crate) fn pause_queue(&mut self, ask: &PauseQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        match self.showtime(ask.showtime)?.line.head.state {
+        match self.showtime(ask.showtime)?.queue.head.state {
             QueueState::Open => {}
             QueueState::Paused => return Ok(Outcome::Done),
             _ => return Err(self.wrong_queue_state(ask.showtime)),
         }
 
-        self.showtime_mut(ask.showtime).line.set_state(QueueState::Paused);
+        self.showtime_mut(ask.showtime).queue.set_state(QueueState::Paused);
         self.schedule_step(ask.showtime);
         events.push(ask.showtime, Event::QueuePaused);
         Ok(Outcome::Done)
     }
 
     pub(crate) fn resume_queue(&mut self, ask: &ResumeQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        match self.showtime(ask.showtime)?.line.head.state {
+        match self.showtime(ask.showtime)?.queue.head.state {
             QueueState::Paused => {}
             QueueState::Open => return Ok(Outcome::Done),
             _ => return Err(self.wrong_queue_state(ask.showtime)),
         }
 
         let now = self.state.now;
-        let line = &mut self.showtime_mut(ask.showtime).line;
-        line.set_state(QueueState::Open);
+        let queue = &mut self.showtime_mut(ask.showtime).queue;
+        queue.set_state(QueueState::Open);
         // Nobody was called during the pause, so it must not count in the rate of the line.
-        line.measure_anew(now);
+        queue.reset_rate_samples(now);
         self.schedule_step(ask.showtime);
         events.push(ask.showtime, Event::QueueResumed);
         Ok(Outcome::Done)
     }
 
     pub(crate) fn close_queue(&mut self, ask: &CloseQueue, events: &mut Events) -> Result<Outcome, Refusal> {
-        if self.showtime(ask.showtime)?.line.head.state == QueueState::Closed {
+        if self.showtime(ask.showtime)?.queue.head.state == QueueState::Closed {
             return Ok(Outcome::Done);
         }
 
-        self.close_line(ask.showtime, events);
+        self.apply_closing(ask.showtime, events);
         Ok(Outcome::Done)
     }
 
     pub(crate) fn close_unused(&mut self, ask: &CloseUnused, events: &mut Events) -> Result<Outcome, Refusal> {
         let showtime = self.showtime(ask.showtime)?;
-        let has_buyers = showtime.line.head.joined > 0 || showtime.waitlist.len() > 0;
+        let has_buyers = showtime.queue.head.joined > 0 || showtime.waitlist.len() > 0;
         if has_buyers || showtime.live_holds > 0 || !showtime.orders.is_empty() {
             return Err(Refusal::InUse);
         }
-        if matches!(showtime.line.head.state, QueueState::Paused | QueueState::Closed) {
+        if matches!(showtime.queue.head.state, QueueState::Paused | QueueState::Closed) {
             return Err(self.wrong_queue_state(ask.showtime));
         }
 
-        self.close_line(ask.showtime, events);
+        self.apply_closing(ask.showtime, events);
         Ok(Outcome::Done)
     }
 
@@ -97,7 +97,7 @@ impl Shard {
     pub(crate) fn wrong_queue_state(&self, id: ShowtimeId) -> Refusal {
         match self.showtimes.get(&id) {
             Some(showtime) => {
-                let state = showtime.line.head.state;
+                let state = showtime.queue.head.state;
                 let is_ahead = matches!(state, QueueState::Scheduled | QueueState::Prequeue);
                 Refusal::WrongQueueState { state, opens_at: showtime.sale().opens_at.filter(|_| is_ahead) }
             }
@@ -106,14 +106,14 @@ impl Shard {
     }
 
     /// Removes the deadlines of planned times that are still ahead.
-    fn forget_schedule(&mut self, id: ShowtimeId, closing_stays: bool) {
+    fn cancel_schedule(&mut self, id: ShowtimeId, closing_stays: bool) {
         let showtime = &self.showtimes[&id];
-        let (state, sale) = (showtime.line.head.state, showtime.sale());
+        let (state, sale) = (showtime.queue.head.state, showtime.sale());
         let (prequeue_at, opens_at, closes_at) = (sale.prequeue_at, sale.opens_at, sale.closes_at);
         if state == QueueState::Scheduled {
             self.deadlines.replace(prequeue_at, None, Due::Prequeue(id));
         }
-        let awaits_beacon = showtime.line.head.awaits_beacon;
+        let awaits_beacon = showtime.queue.head.awaits_beacon;
         if matches!(state, QueueState::Scheduled | QueueState::Prequeue) && !awaits_beacon {
             self.deadlines.replace(opens_at, None, Due::Opening(id));
         }
@@ -122,13 +122,13 @@ impl Shard {
         }
     }
 
-    pub(crate) fn open_line(&mut self, id: ShowtimeId, events: &mut Events) {
+    pub(crate) fn apply_opening(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
         let sale = self.showtimes[&id].sale().clone();
         if sale.method == Method::Draw || self.showtimes[&id].lots_due.is_some() {
             self.draw_places(id, events);
         }
-        self.showtime_mut(id).line.open(now, &sale);
+        self.showtime_mut(id).queue.open(now, &sale);
         self.freed.insert(id);
         self.schedule_step(id);
         events.push(id, Event::QueueOpened);
@@ -136,7 +136,7 @@ impl Shard {
 
     /// Opens a closed line again. All tickets keep their places. A line that was closed before its draw opens like a
     /// new one, and one that was closed before its announced opening waits for it.
-    fn reopen_line(&mut self, id: ShowtimeId, events: &mut Events) {
+    fn reopen_queue(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
         let showtime = self.showtime_mut(id);
         let mut sale = showtime.sale().clone();
@@ -147,37 +147,37 @@ impl Shard {
             events.push(id, Event::SaleUpdated);
         }
         self.deadlines.replace(None, sale.closes_at, Due::Closing(id));
-        let waits = self.resume_time(id, events) && sale.opens_at.is_some_and(|at| at > now);
-        let line = &mut self.showtime_mut(id).line;
-        let is_undrawn = sale.method == Method::Draw && line.head.draw.is_none();
+        let waits = self.unfreeze_deadlines(id, events) && sale.opens_at.is_some_and(|at| at > now);
+        let queue = &mut self.showtime_mut(id).queue;
+        let is_undrawn = sale.method == Method::Draw && queue.head.draw.is_none();
         if is_undrawn {
-            line.forget_undrawn();
+            queue.clear_undrawn_places();
         }
         if is_undrawn || waits {
-            line.set_state(QueueState::Scheduled);
+            queue.set_state(QueueState::Scheduled);
             if self.state.rules().draws_on_time {
                 self.wait_for_opening(id, events);
-            } else if self.showtimes[&id].line.head.awaits_beacon {
+            } else if self.showtimes[&id].queue.head.awaits_beacon {
                 self.start_prequeue(id, events);
             } else {
                 self.open_or_await(id, events);
             }
         } else {
-            line.set_state(QueueState::Open);
-            line.measure_anew(now);
+            queue.set_state(QueueState::Open);
+            queue.reset_rate_samples(now);
             self.freed.insert(id);
             events.push(id, Event::QueueOpened);
         }
         self.schedule_step(id);
     }
 
-    fn close_line(&mut self, id: ShowtimeId, events: &mut Events) {
-        self.forget_schedule(id, false);
+    fn apply_closing(&mut self, id: ShowtimeId, events: &mut Events) {
+        self.cancel_schedule(id, false);
         if self.showtimes[&id].lots_due.is_some() {
             self.draw_places(id, events);
         }
-        self.stop_time(id);
-        self.showtime_mut(id).line.set_state(QueueState::Closed);
+        self.freeze_deadlines(id);
+        self.showtime_mut(id).queue.set_state(QueueState::Closed);
         events.push(id, Event::QueueClosed);
         self.end_waiting(id, events);
         self.schedule_step(id);
@@ -185,7 +185,7 @@ impl Shard {
 
     /// Lets buyers join. The deadline is already removed.
     pub(crate) fn start_prequeue(&mut self, id: ShowtimeId, events: &mut Events) {
-        self.showtime_mut(id).line.set_state(QueueState::Prequeue);
+        self.showtime_mut(id).queue.set_state(QueueState::Prequeue);
         events.push(id, Event::PrequeueStarted);
     }
 
@@ -194,7 +194,7 @@ impl Shard {
     pub(crate) fn join_at_once(&mut self, id: ShowtimeId, events: &mut Events) {
         let showtime = &self.showtimes[&id];
         let has_no_time = showtime.sale().method == Method::Draw && showtime.sale().prequeue_at.is_none();
-        let is_scheduled = showtime.line.head.state == QueueState::Scheduled;
+        let is_scheduled = showtime.queue.head.state == QueueState::Scheduled;
         if has_no_time && is_scheduled && self.state.rules().draws_join_at_once {
             self.start_prequeue(id, events);
         }
@@ -203,7 +203,7 @@ impl Shard {
     /// Opens the line at its time. The deadline is already removed.
     pub(crate) fn open_on_time(&mut self, id: ShowtimeId, events: &mut Events) {
         let showtime = &self.showtimes[&id];
-        if showtime.line.head.state == QueueState::Scheduled {
+        if showtime.queue.head.state == QueueState::Scheduled {
             let prequeue_at = showtime.sale().prequeue_at;
             self.deadlines.replace(prequeue_at, None, Due::Prequeue(id));
         }
@@ -215,14 +215,14 @@ impl Shard {
     fn open_or_await(&mut self, id: ShowtimeId, events: &mut Events) {
         let showtime = self.showtime_mut(id);
         if !showtime.lacks_beacon() {
-            self.open_line(id, events);
+            self.apply_opening(id, events);
             return;
         }
-        showtime.line.await_beacon();
-        self.note_closing(id);
+        showtime.queue.await_beacon();
+        self.record_entrants_closed(id);
         let showtime = &self.showtimes[&id];
-        let entrants = showtime.line.entrants();
-        if showtime.line.head.state == QueueState::Scheduled {
+        let entrants = showtime.queue.entrants();
+        if showtime.queue.head.state == QueueState::Scheduled {
             self.start_prequeue(id, events);
         }
         if let Some(entrants) = entrants.filter(|_| self.state.rules().tells_entrants) {
@@ -234,17 +234,17 @@ impl Shard {
     pub(crate) fn close_on_time(&mut self, id: ShowtimeId, events: &mut Events) {
         let closes_at = self.showtimes[&id].sale().closes_at;
         self.deadlines.replace(None, closes_at, Due::Closing(id));
-        self.close_line(id, events);
+        self.apply_closing(id, events);
     }
 
     /// When the next step is due, by the state alone: a step of admission or, for a closed line, of ending its
     /// waitlist.
     pub(crate) fn wanted_step(showtime: &Showtime) -> Option<Timestamp> {
-        if showtime.line.head.state == QueueState::Closed {
-            return showtime.line.after_last_step().filter(|_| showtime.waitlist.len() > 0);
+        if showtime.queue.head.state == QueueState::Closed {
+            return showtime.queue.after_last_step().filter(|_| showtime.waitlist.len() > 0);
         }
         match showtime.sale().method {
-            Method::Draw | Method::Fifo => showtime.line.next_step(showtime.sale(), showtime.free_to_call()),
+            Method::Draw | Method::Fifo => showtime.queue.next_step(showtime.sale(), showtime.free_to_call()),
             Method::Passthrough | Method::Reject => None,
         }
     }
@@ -275,15 +275,15 @@ impl Shard {
         let now = self.state.now;
         let showtime = self.showtime_mut(id);
         showtime.step_due = None;
-        if showtime.line.head.state == QueueState::Closed {
+        if showtime.queue.head.state == QueueState::Closed {
             self.end_waiting(id, events);
             self.schedule_step(id);
             return;
         }
         let (sale, free) = (showtime.sale().clone(), showtime.free_to_call());
-        let Step { again, segment, claim_by } = showtime.line.step(now, &sale, free);
+        let Step { again, segment, claim_by } = showtime.queue.step(now, &sale, free);
         let called =
-            segment.map(|number| (number, showtime.line.segment(number).expect("it was made just now").clone()));
+            segment.map(|number| (number, showtime.queue.segment(number).expect("it was made just now").clone()));
         if !again.is_empty() {
             again.iter().for_each(|&ticket| self.deadlines.insert(claim_by, Due::ClaimAgain(id, ticket)));
             events.push(id, Event::QueueRecalled { tickets: again, claim_by });
@@ -304,13 +304,13 @@ impl Shard {
         claim_by: Timestamp,
     ) {
         if segment.is_none() {
-            self.forget_end(id, claim_by, Due::ClaimAgain(id, ticket));
+            self.remove_admission_deadline(id, claim_by, Due::ClaimAgain(id, ticket));
         }
     }
 
     /// Ends the time to claim of a buyer who was called again. The deadline is already removed.
     pub(crate) fn expire_claim_again(&mut self, id: ShowtimeId, ticket: TicketNumber, events: &mut Events) {
-        let place = self.showtime_mut(id).line.miss_again(ticket);
+        let place = self.showtime_mut(id).queue.miss_again(ticket);
         events.push(id, Event::ClaimsMissed { from: place, to: place, count: 1 });
         self.schedule_step(id);
     }
@@ -318,9 +318,9 @@ impl Shard {
     /// Ends the time to claim for the places of one step. The deadline is already removed.
     pub(crate) fn expire_claims(&mut self, id: ShowtimeId, number: u64, events: &mut Events) {
         let showtime = self.showtime_mut(id);
-        let segment = showtime.line.segment(number).expect("a live segment has a deadline");
+        let segment = showtime.queue.segment(number).expect("a live segment has a deadline");
         let (from, to) = (segment.from, segment.to);
-        let count = showtime.line.end_segment(number);
+        let count = showtime.queue.end_segment(number);
         if count > 0 {
             events.push(id, Event::ClaimsMissed { from, to, count });
         }
@@ -329,17 +329,17 @@ impl Shard {
 
     /// Ends a session whose time is over. A ticket that has bought is done. The deadline is already removed.
     pub(crate) fn expire_session(&mut self, id: ShowtimeId, ticket: TicketNumber, events: &mut Events) {
-        if self.goes_on_shopping(id, ticket, events) {
+        if self.extend_session_for_hold(id, ticket, events) {
             return;
         }
         let showtime = self.showtime_mut(id);
         showtime.extended.remove(ticket.0);
-        let line = &mut showtime.line;
-        let has_bought = line.has_bought(ticket);
+        let queue = &mut showtime.queue;
+        let has_bought = queue.has_bought(ticket);
         if has_bought {
-            line.finish(ticket);
+            queue.finish(ticket);
         } else {
-            line.expire_session(ticket);
+            queue.expire_session(ticket);
         }
         self.schedule_step(id);
         events.push(id, if has_bought { Event::AdmissionDone { ticket } } else { Event::AdmissionExpired { ticket } });
@@ -348,10 +348,10 @@ impl Shard {
     /// Ends the admission of a buyer who has bought and has nothing left to pay.
     pub(crate) fn finish_admission(&mut self, id: ShowtimeId, ticket: TicketNumber, events: &mut Events) {
         let showtime = self.showtimes.get_mut(&id).expect("the caller found the showtime");
-        let Standing::Shopping { until } = showtime.line.standing(ticket) else { return };
-        showtime.line.finish(ticket);
+        let TicketStanding::Shopping { until } = showtime.queue.standing(ticket) else { return };
+        showtime.queue.finish(ticket);
         showtime.extended.remove(ticket.0);
-        self.forget_end(id, until, Due::Session(id, ticket));
+        self.remove_admission_deadline(id, until, Due::Session(id, ticket));
         self.schedule_step(id);
         events.push(id, Event::AdmissionDone { ticket });
     }

@@ -10,7 +10,7 @@ impl Shard {
         let from = self.order(ask.order)?.email.clone();
 
         if from != ask.email {
-            self.note_order(ask.order, OrderChanged::Readdressed { from });
+            self.record_order_change(ask.order, OrderChanged::Readdressed { from });
         }
         self.move_address(ask.order, &ask.email);
         Ok(Outcome::Ordered { order: Box::new(self.order_mut(ask.order).clone()) })

@@ -26,13 +26,13 @@ impl Shard {
         }
         // If the randomness were known while buyers can still join, somebody could choose entrants until the order
         // suits them.
-        let head = &showtime.line.head;
+        let head = &showtime.queue.head;
         if head.state != QueueState::Prequeue || !head.awaits_beacon {
             return Err(self.wrong_queue_state(ask.showtime));
         }
 
         self.showtime_mut(ask.showtime).set_beacon(ask.randomness.clone());
-        self.open_line(ask.showtime, events);
+        self.apply_opening(ask.showtime, events);
         Ok(Outcome::Done)
     }
 }

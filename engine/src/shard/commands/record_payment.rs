@@ -2,8 +2,8 @@
 
 use crate::group_state::Events;
 use crate::shard::Shard;
-use crate::shard::order::{AMOUNT_MAX, CAPTURED_MAX, capture, captured_in, closed_state, has_many_currencies};
-use crate::shard::payment_history::forgets_failures;
+use crate::shard::order::{AMOUNT_MAX, CAPTURED_MAX, capture, captured_in, closed_state, exceeds_currency_limit};
+use crate::shard::payment_history::is_at_failure_limit;
 use crate::{
     Event, Money, OrderId, OrderState, Outcome, PaymentOutcome, PaymentView, RecordPayment, Refusal, TransactionKind,
 };
@@ -21,7 +21,7 @@ pub(crate) fn check_amount(amount: Money, min: i64) -> Result<(), Refusal> {
 }
 
 /// What an order does with money that was taken for it.
-enum Use {
+enum PaymentEffect {
     /// It is paid in time.
     Complete,
     /// It lost its hold, and its seats are still free.
@@ -45,8 +45,8 @@ impl Shard {
         check_amount(ask.amount, 0)?;
         let order = self.order(ask.order)?;
         // It would be due for refund, and a refund of 0 is refused, so it would stay due for ever.
-        let is_nothing = ask.outcome == PaymentOutcome::Succeeded && ask.amount.amount == 0;
-        if is_nothing && ask.amount != order.total {
+        let is_zero = ask.outcome == PaymentOutcome::Succeeded && ask.amount.amount == 0;
+        if is_zero && ask.amount != order.total {
             let reason = "0 pays for nothing but a free order, in its currency";
             return Err(Refusal::out_of_bounds("amount", reason));
         }
@@ -55,15 +55,15 @@ impl Shard {
             known = index;
             // A failure reported after the success, or either reported again, changes nothing. A success reported after
             // the failure is new: the provider tried again under the same id.
-            let is_news = payment.outcome == PaymentOutcome::Failed && ask.outcome == PaymentOutcome::Succeeded;
+            let is_new = payment.outcome == PaymentOutcome::Failed && ask.outcome == PaymentOutcome::Succeeded;
             let is_same = payment.amount == ask.amount;
             if payment.refund || !is_same && payment.outcome == ask.outcome {
                 return Err(Refusal::PaymentIdReused);
             }
-            if !is_news {
+            if !is_new {
                 return Ok(Outcome::PaymentKnown { payment: ask.payment, order: Box::new(order.clone()) });
             }
-        } else if ask.outcome == PaymentOutcome::Failed && forgets_failures(order) {
+        } else if ask.outcome == PaymentOutcome::Failed && is_at_failure_limit(order) {
             // It is answered like the others, and leaves no trace.
             unremembered = Some(Box::new(order.clone()));
         }
@@ -72,25 +72,25 @@ impl Shard {
         {
             return Err(Refusal::AtCapacity { what: "amounts of the order".into() });
         }
-        if ask.outcome == PaymentOutcome::Succeeded && has_many_currencies(order, ask.amount.currency) {
+        if ask.outcome == PaymentOutcome::Succeeded && exceeds_currency_limit(order, ask.amount.currency) {
             return Err(Refusal::AtCapacity { what: "currencies of the order".into() });
         }
-        if ask.outcome == PaymentOutcome::Succeeded && self.has_many_successes(order, false) {
+        if ask.outcome == PaymentOutcome::Succeeded && self.is_at_success_limit(order, false) {
             return Err(Refusal::AtCapacity { what: "payments of the order".into() });
         }
         let is_enough = ask.amount.currency == order.total.currency
             && ask.amount.amount + order.refund_due.amount >= order.total.amount;
         let is_right = ask.amount == order.total || adds_up && is_enough && order.total.amount > 0;
         let purpose = match order.state {
-            OrderState::PendingPayment if is_right => Use::Complete,
-            _ if !is_right => Use::Return("the amount is not that of the order"),
-            OrderState::PendingPayment | OrderState::Completed => Use::Return("the order was paid already"),
+            OrderState::PendingPayment if is_right => PaymentEffect::Complete,
+            _ if !is_right => PaymentEffect::Return("the amount is not that of the order"),
+            OrderState::PendingPayment | OrderState::Completed => PaymentEffect::Return("the order was paid already"),
             // The first two owe nothing, the others owe or owed money. All have lost their hold.
             OrderState::Canceled | OrderState::Expired | OrderState::RefundDue | OrderState::Refunded => {
-                self.check_rebook(order).map_or_else(Use::Return, |()| Use::Rebook)
+                self.check_rebook(order).map_or_else(PaymentEffect::Return, |()| PaymentEffect::Rebook)
             }
         };
-        if is_nothing && matches!(purpose, Use::Return(_)) {
+        if is_zero && matches!(purpose, PaymentEffect::Return(_)) {
             // No money has moved. Like a failure beyond the limit, it is answered and leaves no trace.
             return Ok(Outcome::Ordered { order: Box::new(order.clone()) });
         }
@@ -103,7 +103,7 @@ impl Shard {
         let now = self.state.now;
         let payment =
             PaymentView { payment: ask.payment, outcome: ask.outcome, amount: ask.amount, at: now, refund: false };
-        self.note_payment(ask.order, known, payment);
+        self.append_payment(ask.order, known, payment);
         let order = self.order_mut(ask.order);
         let (showtime, id, amount) = (order.showtime, ask.order, ask.amount);
         match ask.outcome {
@@ -111,14 +111,14 @@ impl Shard {
                 events.push(showtime, Event::PaymentFailed { order: id, payment: ask.payment, amount });
             }
             PaymentOutcome::Succeeded => {
-                capture(order, amount, !matches!(purpose, Use::Return(_)));
+                capture(order, amount, !matches!(purpose, PaymentEffect::Return(_)));
                 events.push(showtime, Event::PaymentSucceeded { order: id, payment: ask.payment, amount });
-                let surplus = if let Use::Return(_) = purpose { 0 } else { amount.amount - order.total.amount };
+                let surplus = if let PaymentEffect::Return(_) = purpose { 0 } else { amount.amount - order.total.amount };
                 order.refund_due.amount += surplus;
                 match purpose {
-                    Use::Complete => self.complete_order(id, events),
-                    Use::Rebook => self.rebook_order(id, events),
-                    Use::Return(reason) => {
+                    PaymentEffect::Complete => self.complete_order(id, events),
+                    PaymentEffect::Rebook => self.rebook_order(id, events),
+                    PaymentEffect::Return(reason) => {
                         if !matches!(order.state, OrderState::PendingPayment | OrderState::Completed) {
                             order.state = closed_state(order, order.state);
                         }
@@ -127,7 +127,7 @@ impl Shard {
                     }
                 }
                 if surplus != 0 {
-                    self.note_surplus(id, Money { amount: surplus, ..amount }, events);
+                    self.record_surplus(id, Money { amount: surplus, ..amount }, events);
                 }
             }
         }
@@ -135,7 +135,7 @@ impl Shard {
     }
 
     /// A transfer has bought the seats with more than the total, or with less and what came before it.
-    fn note_surplus(&mut self, order: OrderId, amount: Money, events: &mut Events) {
+    fn record_surplus(&mut self, order: OrderId, amount: Money, events: &mut Events) {
         if amount.amount > 0 {
             let reason = "the amount is more than that of the order".to_owned();
             events.push(self.order_mut(order).showtime, Event::RefundDue { order, amount, reason });

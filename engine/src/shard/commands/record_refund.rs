@@ -4,13 +4,13 @@ use super::record_payment::check_amount;
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::shard::order::{closed_state, due_in, owes};
-use crate::shard::payment_history::forgets_failures;
+use crate::shard::payment_history::is_at_failure_limit;
 use crate::{
     Event, OrderState, Outcome, PaymentOutcome, PaymentView, RecordRefund, Refusal, TransactionKind, TransactionState,
 };
 
 /// What a report about a refund changes, with the index at which the order lists the refund, if it does.
-enum News {
+enum RefundEffect {
     /// Nothing: it was reported before, or the order remembers no more failures. This is the answer.
     None(Outcome),
     /// The refund succeeded or failed.
@@ -21,15 +21,15 @@ enum News {
 
 impl Shard {
     pub(crate) fn record_refund(&mut self, ask: &RecordRefund, events: &mut Events) -> Result<Outcome, Refusal> {
-        let news = self.refund_news(ask)?;
+        let effect = self.refund_effect(ask)?;
 
-        if !matches!(news, News::None(Outcome::PaymentKnown { .. })) {
+        if !matches!(effect, RefundEffect::None(Outcome::PaymentKnown { .. })) {
             self.close_transaction(ask.order, (ask.refund, TransactionKind::Refund), ask.outcome, ask.amount);
         }
-        let outcome = match news {
-            News::None(outcome) => outcome,
-            News::Ended(known) => self.book_refund(ask, known, events),
-            News::Bounced(known) => self.bounce_refund(ask, known, events),
+        let outcome = match effect {
+            RefundEffect::None(outcome) => outcome,
+            RefundEffect::Ended(known) => self.book_refund(ask, known, events),
+            RefundEffect::Bounced(known) => self.bounce_refund(ask, known, events),
         };
         self.plan_refund(ask.order, Some((ask.refund, ask.outcome)));
         Ok(outcome)
@@ -37,47 +37,47 @@ impl Shard {
 
     /// Refuses a report as [`record_refund`](Self::record_refund) would.
     pub(super) fn check_refund(&self, ask: &RecordRefund) -> Result<(), Refusal> {
-        self.refund_news(ask).map(drop)
+        self.refund_effect(ask).map(drop)
     }
 
     /// Decides what a report changes, or why it is refused.
-    fn refund_news(&self, ask: &RecordRefund) -> Result<News, Refusal> {
+    fn refund_effect(&self, ask: &RecordRefund) -> Result<RefundEffect, Refusal> {
         check_amount(ask.amount, 1)?;
         let order = self.order(ask.order)?;
         // Two gateways may hear of one refund, and the one that heard "done" before it bounced may come second.
         let noted = self.transactions.get(ask.order, ask.refund).map(|it| (it.kind, it.state));
         if noted == Some((TransactionKind::Refund, TransactionState::Failed)) {
-            return Ok(News::None(Outcome::PaymentKnown { payment: ask.refund, order: Box::new(order.clone()) }));
+            return Ok(RefundEffect::None(Outcome::PaymentKnown { payment: ask.refund, order: Box::new(order.clone()) }));
         }
         let (mut known, mut is_known) = (None, false);
         if let Some((index, refund)) = self.known_payment(order, ask.refund) {
             (known, is_known) = (index, true);
             let has_bounced = self.has_bounced(ask.order, ask.refund);
             // The provider tried again under the same id. For a refund that bounced this is an old report.
-            let is_news =
+            let is_new =
                 refund.outcome == PaymentOutcome::Failed && ask.outcome == PaymentOutcome::Succeeded && !has_bounced;
-            if !refund.refund || refund.amount != ask.amount && !is_news {
+            if !refund.refund || refund.amount != ask.amount && !is_new {
                 return Err(Refusal::PaymentIdReused);
             }
             if refund.outcome == PaymentOutcome::Succeeded && ask.outcome == PaymentOutcome::Failed {
-                return Ok(News::Bounced(known));
+                return Ok(RefundEffect::Bounced(known));
             }
-            if !is_news {
+            if !is_new {
                 let order = Box::new(order.clone());
-                return Ok(News::None(Outcome::PaymentKnown { payment: ask.refund, order }));
+                return Ok(RefundEffect::None(Outcome::PaymentKnown { payment: ask.refund, order }));
             }
         }
         let due = due_in(order, ask.amount.currency);
         if ask.outcome == PaymentOutcome::Succeeded && ask.amount.amount > due {
             return Err(Refusal::MoreThanDue { due });
         }
-        if ask.outcome == PaymentOutcome::Succeeded && self.has_many_successes(order, true) {
+        if ask.outcome == PaymentOutcome::Succeeded && self.is_at_success_limit(order, true) {
             return Err(Refusal::AtCapacity { what: "refunds of the order".into() });
         }
-        if !is_known && ask.outcome == PaymentOutcome::Failed && forgets_failures(order) {
-            return Ok(News::None(Outcome::Ordered { order: Box::new(order.clone()) }));
+        if !is_known && ask.outcome == PaymentOutcome::Failed && is_at_failure_limit(order) {
+            return Ok(RefundEffect::None(Outcome::Ordered { order: Box::new(order.clone()) }));
         }
-        Ok(News::Ended(known))
+        Ok(RefundEffect::Ended(known))
     }
 
     /// Books a refund that succeeded, or notes that it failed.
@@ -85,7 +85,7 @@ impl Shard {
         let now = self.state.now;
         let refund =
             PaymentView { payment: ask.refund, outcome: ask.outcome, amount: ask.amount, at: now, refund: true };
-        self.note_payment(ask.order, known, refund);
+        self.append_payment(ask.order, known, refund);
         let order = self.order_mut(ask.order);
         let (id, refund, amount) = (ask.order, ask.refund, ask.amount);
         match ask.outcome {
@@ -111,7 +111,7 @@ impl Shard {
     /// The buyer's bank returned refunded money, days after the provider had sent it. The money is due as before.
     fn bounce_refund(&mut self, ask: &RecordRefund, known: Option<usize>, events: &mut Events) -> Outcome {
         let (id, refund, amount, at) = (ask.order, ask.refund, ask.amount, self.state.now);
-        self.note_bounce(id, known, PaymentView { payment: refund, outcome: ask.outcome, amount, at, refund: true });
+        self.record_refund_bounce(id, known, PaymentView { payment: refund, outcome: ask.outcome, amount, at, refund: true });
         let order = self.order_mut(id);
         if amount.currency == order.total.currency {
             order.refunded.amount -= amount.amount;

@@ -1,9 +1,9 @@
 //! `RefundOrder`, `RefundPart`: makes money due for refund, with or without taking back the seats.
 
-use crate::group_state::{Events, check_typed};
+use crate::group_state::{Events, check_user_text};
 use crate::shard::Shard;
 use crate::shard::hold::{count, exchanged, sorted};
-use crate::shard::order::{closed_state, kept};
+use crate::shard::order::{closed_state, net_captured};
 use crate::{
     Event, Money, OrderId, OrderPart, OrderState, OrderView, Outcome, Places, RefundOrder, RefundPart, Refusal,
 };
@@ -28,14 +28,14 @@ impl Shard {
 
     /// The refund for a part of an order, or why there can be none.
     pub(crate) fn refund_of(&self, ask: &RefundPart) -> Result<Refund, Refusal> {
-        check_typed(self.state.rules(), "reason", &ask.reason, 0, 200)?;
+        check_user_text(self.state.rules(), "reason", &ask.reason, 0, 200)?;
         check_part(&ask.part)?;
         let order = self.order(ask.order)?;
         let part = places_of(order, &ask.part)?;
         if order.state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
-        let left = kept(order);
+        let left = net_captured(order);
         let charged = self.charged(order, &part);
         let price = match ask.part {
             OrderPart::Amount(amount) => amount,
@@ -57,7 +57,7 @@ impl Shard {
     pub(crate) fn refund_part(&mut self, ask: &RefundPart, events: &mut Events) -> Result<Outcome, Refusal> {
         let Refund { part, charged, keeps_places, amount } = self.refund_of(ask)?;
 
-        self.note_order(ask.order, crate::OrderChanged::Refunded { amount, reason: ask.reason.clone() });
+        self.record_order_change(ask.order, crate::OrderChanged::Refunded { amount, reason: ask.reason.clone() });
         let free = exchanged(&part, &Places::default(), &charged);
         if keeps_places {
             self.change_paid_back(ask.order, &charged, &Places::default());
@@ -108,7 +108,7 @@ impl Shard {
         let showtime = self.showtime_mut(showtime_id);
         showtime.take_back(&back);
         showtime.change_taken(user, |taken| taken - count(&back));
-        self.change_address(ask.order, |taken| taken - count(&back));
+        self.update_address_count(ask.order, |taken| taken - count(&back));
         self.freed.insert(showtime_id);
         if self.state.rules().keeps_refunded {
             let number = ask.order.counter();

@@ -11,7 +11,7 @@ impl Shard {
 
         let from = self.names.remove(ask.order.counter());
         if from.as_ref() != Some(&ask.name) {
-            self.note_order(ask.order, OrderChanged::Renamed { from });
+            self.record_order_change(ask.order, OrderChanged::Renamed { from });
         }
         self.names.insert(ask.order.counter(), ask.name.clone());
         Ok(Outcome::Ordered { order })

@@ -5,7 +5,7 @@ use crate::{LINK_RENEWALS_MAX, OrderId, Outcome, Refusal, RenewLink};
 
 impl Shard {
     pub(crate) fn renew_link(&mut self, ask: &RenewLink) -> Result<Outcome, Refusal> {
-        let before = self.link_of(ask.order)?;
+        let before = self.link_generation(ask.order)?;
         if before >= LINK_RENEWALS_MAX {
             return Err(Refusal::AtCapacity { what: "links of the order".into() });
         }
@@ -16,7 +16,7 @@ impl Shard {
     }
 
     /// The generation of the link that opens an order.
-    pub(crate) fn link_of(&self, order: OrderId) -> Result<u8, Refusal> {
+    pub(crate) fn link_generation(&self, order: OrderId) -> Result<u8, Refusal> {
         self.order(order).map(|_| self.links.get(order.counter()).copied().unwrap_or(0))
     }
 }

@@ -12,7 +12,7 @@ impl Shard {
         self.showtime(ask.showtime)?;
 
         let now = self.state.now;
-        self.showtime_mut(ask.showtime).line.report(&ask.heard, now);
+        self.showtime_mut(ask.showtime).queue.report(&ask.heard, now);
         self.schedule_step(ask.showtime);
         Ok(Outcome::Done)
     }

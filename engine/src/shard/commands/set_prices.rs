@@ -9,14 +9,14 @@ impl Shard {
     pub(crate) fn set_prices(&mut self, ask: &SetPrices, events: &mut Events) -> Result<Outcome, Refusal> {
         check_each_price(&ask.prices.iter().flatten().copied().collect::<Vec<_>>())?;
         let showtime = self.showtime(ask.showtime)?;
-        let (before, nothing) = (showtime.prices().to_vec(), showtime.no_money());
+        let (before, nothing) = (showtime.prices().to_vec(), showtime.zero_amount());
         let kept = before.iter().chain(std::iter::repeat(&nothing));
         let prices: Vec<Money> = ask.prices.iter().zip(kept).map(|(new, old)| new.unwrap_or(*old)).collect();
         if prices.iter().any(|price| price.currency != nothing.currency) {
             return Err(Refusal::out_of_bounds("prices", format!("the showtime sells in {}", nothing.currency)));
         }
         check_prices(&showtime.seat_map, &prices)?;
-        showtime.must_take_place()?;
+        showtime.require_not_cancelled()?;
         if prices == before {
             return Ok(Outcome::Done);
         }

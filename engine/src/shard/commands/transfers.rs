@@ -5,7 +5,7 @@ use super::record_payment::check_amount;
 use crate::group_state::{Events, check_text};
 use crate::shard::Shard;
 use crate::shard::deadlines::Due;
-use crate::shard::transactions::{check_memo, check_way};
+use crate::shard::transactions::{check_memo, check_payment_method};
 use crate::{
     AwaitTransfer, BY_TRANSFER, Event, Millis, OfferTransfer, OrderState, Outcome, PaymentOutcome, REFERENCE_LEN_MAX,
     RecordOwnRefund, RecordPayment, RecordRefund, RecordTransfer, Refusal, TRANSFER_DAYS_MAX, Transaction,
@@ -13,7 +13,7 @@ use crate::{
 };
 
 /// For how long a refund that a provider has not answered keeps the house from paying it itself.
-const UNANSWERED_FOR: Millis = Millis(24 * 60 * 60 * 1_000);
+const PROVIDER_REFUND_TIMEOUT: Millis = Millis(24 * 60 * 60 * 1_000);
 
 pub(crate) fn check_terms(terms: Option<TransferTerms>) -> Result<(), Refusal> {
     match terms.map(|terms| terms.days).filter(|days| !(1..=TRANSFER_DAYS_MAX).contains(days)) {
@@ -36,7 +36,7 @@ impl Shard {
         let (id, now) = (ask.order, self.state.now);
         let order = self.order_of(id, ask.user)?;
         let is_pending = order.state == OrderState::PendingPayment;
-        if is_pending && self.transactions.of(id).is_some_and(|dealings| dealings.awaits_transfer) {
+        if is_pending && self.transactions.of(id).is_some_and(|history| history.awaits_transfer) {
             return Ok(Outcome::Ordered { order: Box::new(order.clone()) });
         }
         let terms = self.showtime(order.showtime)?.transfer.get();
@@ -45,15 +45,15 @@ impl Shard {
         if !is_pending {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
-        if let Some(&PaymentUnderWay { payment, begun_at }) = self.under_way.get(id.counter()) {
+        if let Some(&PaymentUnderWay { payment, begun_at }) = self.pending_payments.get(id.counter()) {
             return Err(Refusal::PaymentInProgress { payment, begun_at });
         }
 
         let (showtime, hold, ticket, before) = (order.showtime, order.hold, order.ticket, order.pay_by);
         let pay_by = deadline.max(before);
         self.deadlines.replace(Some(before), Some(pay_by), Due::Order(id));
-        self.end_at(Due::Order(id), pay_by, Millis(0));
-        self.transactions.change(id, |dealings| dealings.awaits_transfer = true);
+        self.set_expiry(Due::Order(id), pay_by, Millis(0));
+        self.transactions.change(id, |history| history.awaits_transfer = true);
         events.push(showtime, Event::TransferAwaited { order: id, hold, pay_by });
         if let Some(ticket) = ticket {
             let is_choice =
@@ -72,7 +72,7 @@ impl Shard {
         check_memo(self.state.rules(), &ask.memo)?;
         let (id, order) = (ask.order, self.order(ask.order)?);
         let known = |payment| Ok(Outcome::PaymentKnown { payment, order: Box::new(order.clone()) });
-        let all = self.transactions.of(id).map_or(&[][..], |dealings| &dealings.transactions);
+        let all = self.transactions.of(id).map_or(&[][..], |history| &history.transactions);
         let mut transfers = all.iter().filter(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER);
         let has_line = !ask.line.is_empty();
         if let Some(booked) = transfers.clone().find(|it| it.id == ask.payment || has_line && it.reference == ask.line)
@@ -82,7 +82,7 @@ impl Shard {
         if !has_line && order.state == OrderState::Completed {
             return Err(Refusal::WrongOrderState { state: order.state });
         }
-        let is_begun = self.under_way.get(id.counter()).is_some_and(|begun| begun.payment == ask.payment);
+        let is_begun = self.pending_payments.get(id.counter()).is_some_and(|begun| begun.payment == ask.payment);
         if is_begun || self.known_payment(order, ask.payment).is_some() || all.iter().any(|it| it.id == ask.payment) {
             return Err(Refusal::PaymentIdReused);
         }
@@ -92,7 +92,7 @@ impl Shard {
             self.put_transaction(id, Transaction { reference: ask.line.clone(), ..confirmed });
             return outcome;
         }
-        self.check_room(id, ask.payment)?;
+        self.check_transaction_limit(id, ask.payment)?;
 
         let paid =
             RecordPayment { order: id, payment: ask.payment, outcome: PaymentOutcome::Succeeded, amount: ask.amount };
@@ -111,7 +111,7 @@ impl Shard {
 
     pub(crate) fn record_own_refund(&mut self, ask: &RecordOwnRefund, events: &mut Events) -> Result<Outcome, Refusal> {
         check_amount(ask.amount, 1)?;
-        check_way(&ask.way)?;
+        check_payment_method(&ask.way)?;
         check_memo(self.state.rules(), &ask.memo)?;
         let (id, now, order) = (ask.order, self.state.now, self.order(ask.order)?);
         let known = self.transactions.get(id, ask.refund);
@@ -122,7 +122,7 @@ impl Shard {
         }
         let open = self.open_refund_of(id).cloned();
         if let Some(open) = &open
-            && (open.state == TransactionState::Pending || open.begun_at + UNANSWERED_FOR > now)
+            && (open.state == TransactionState::Pending || open.begun_at + PROVIDER_REFUND_TIMEOUT > now)
         {
             return Err(Refusal::PaymentInProgress { payment: open.id, begun_at: open.begun_at });
         }
@@ -132,7 +132,7 @@ impl Shard {
         let paid =
             RecordRefund { order: id, refund: ask.refund, outcome: PaymentOutcome::Succeeded, amount: ask.amount };
         self.check_refund(&paid)?;
-        self.check_room(id, ask.refund)?;
+        self.check_transaction_limit(id, ask.refund)?;
 
         if let Some(open) = open {
             self.put_transaction(id, Transaction { state: TransactionState::Ended, ..open });

@@ -12,7 +12,7 @@ impl Shard {
         let before = showtime.sale().clone();
         let sale = ask.patch.apply(&before);
         sale.validate()?;
-        let head = &showtime.line.head;
+        let head = &showtime.queue.head;
         let is_ahead = matches!(head.state, QueueState::Scheduled | QueueState::Prequeue);
         let has_plan = before.method == Method::Draw && before.beacon.is_some();
         for (field, changes, is_late) in [
@@ -49,14 +49,14 @@ impl Shard {
         let (rules, now) = (self.state.rules(), self.state.now);
         if sale != before {
             let showtime = self.showtime_mut(id);
-            showtime.line.count_credit(now, &before);
-            showtime.line.clamp_credit(&sale);
+            showtime.queue.count_credit(now, &before);
+            showtime.queue.clamp_credit(&sale);
             if sale.admission.rate_per_minute != before.admission.rate_per_minute {
-                showtime.line.measure_anew(now);
+                showtime.queue.reset_rate_samples(now);
             }
             showtime.set_sale(sale.clone());
             if sale.opens_at != before.opens_at && rules.draws_on_time {
-                showtime.note_opening(before.opens_at, now);
+                showtime.record_opening_change(before.opens_at, now);
             }
             self.showtimes.move_opening(id, before.opens_at, sale.opens_at);
             self.schedule_step(id);

@@ -1,9 +1,9 @@
 //! `SetGate`, `AddCodes` and `Qualify`: who may take part in a sale.
 
 use crate::group_state::{Events, check_text};
-use crate::identity::{check_room, halves};
+use crate::identity::{check_capacity, split_u128};
 use crate::shard::Shard;
-use crate::{Admits, CODES_AT_ONCE_MAX, Credentials, Denial, Gate, JoinQueue, Outcome, Refusal, ShowtimeId, UserId};
+use crate::{SaleAudience, CODES_AT_ONCE_MAX, Credentials, Denial, Gate, JoinQueue, Outcome, Refusal, ShowtimeId, UserId};
 
 /// The most invitation codes of a sale.
 const CODES_MAX: usize = 200_000;
@@ -11,21 +11,21 @@ const CODES_MAX: usize = 200_000;
 const PASSED_MAX: usize = 10_000_000;
 
 fn key(showtime: ShowtimeId, id: u128) -> [u64; 3] {
-    let [high, low] = halves(id);
+    let [high, low] = split_u128(id);
     [showtime.0, high, low]
 }
 
 impl Shard {
     pub(super) fn set_gate(&mut self, id: ShowtimeId, gate: &Gate) -> Result<Outcome, Refusal> {
-        if let Admits::Provider(name) = &gate.admits {
+        if let SaleAudience::Provider(name) = &gate.admits {
             check_text("provider", name, 1, 40)?;
         }
         self.showtime(id)?;
 
-        let mut view = self.people.gates.get(&[id.0]).cloned().unwrap_or_default();
+        let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
         if view.gate != *gate {
             (view.gate, view.version) = (gate.clone(), view.version.saturating_add(1));
-            self.people.gates.insert([id.0], view);
+            self.identity.gates.insert([id.0], view);
         }
         Ok(Outcome::Done)
     }
@@ -35,16 +35,16 @@ impl Shard {
             return Err(Refusal::out_of_bounds("codes", format!("there are more than {CODES_AT_ONCE_MAX}")));
         }
         self.showtime(id)?;
-        let mut view = self.people.gates.get(&[id.0]).cloned().unwrap_or_default();
-        check_room("invitation codes", (view.codes as usize).saturating_add(codes.len()), CODES_MAX + 1)?;
+        let mut view = self.identity.gates.get(&[id.0]).cloned().unwrap_or_default();
+        check_capacity("invitation codes", (view.codes as usize).saturating_add(codes.len()), CODES_MAX + 1)?;
 
         for &code in codes {
-            if !self.people.claims.contains_key(&key(id, code)) {
-                self.people.claims.insert(key(id, code), None);
+            if !self.identity.claims.contains_key(&key(id, code)) {
+                self.identity.claims.insert(key(id, code), None);
                 view.codes += 1;
             }
         }
-        self.people.gates.insert([id.0], view);
+        self.identity.gates.insert([id.0], view);
         Ok(Outcome::Done)
     }
 
@@ -56,48 +56,48 @@ impl Shard {
         joins: bool,
         events: &mut Events,
     ) -> Result<Outcome, Refusal> {
-        let house = self.showtime(showtime)?.organisation();
+        let organisation = self.showtime(showtime)?.organisation();
         let join = |shard: &mut Self, events: &mut Events| match joins {
-            true => shard.join_line(&JoinQueue { showtime, user }, true, events),
+            true => shard.enqueue_buyer(&JoinQueue { showtime, user }, true, events),
             false => Ok(Outcome::Done),
         };
-        let has_ticket = joins && self.showtimes[&showtime].has_place(user);
+        let has_ticket = joins && self.showtimes[&showtime].has_active_ticket(user);
         if has_ticket || self.check_gate(showtime, user).is_ok() {
             return join(self, events);
         }
-        let mut view = self.people.gates[&[showtime.0]].clone();
+        let mut view = self.identity.gates[&[showtime.0]].clone();
         let claim = match &view.gate.admits {
-            Admits::Anybody => Some(None),
-            Admits::Confirmed => shown.address.map(|address| Some(address.0)),
-            Admits::Invited => shown.code.map(Some),
-            Admits::Provider(name) => shown.logins.iter().find(|it| it.provider == *name).map(|it| Some(it.key.0)),
-            Admits::Shop => (shown.shop == Some(house)).then_some(None),
+            SaleAudience::Anybody => Some(None),
+            SaleAudience::Confirmed => shown.address.map(|address| Some(address.0)),
+            SaleAudience::Invited => shown.code.map(Some),
+            SaleAudience::Provider(name) => shown.logins.iter().find(|it| it.provider == *name).map(|it| Some(it.key.0)),
+            SaleAudience::Shop => (shown.shop == Some(organisation)).then_some(None),
         };
         let claim = claim.filter(|_| shown.has_worked || !view.gate.needs_work).ok_or(Denial::NotEligible)?;
         let claim = claim.map(|claim| key(showtime, claim));
-        let before = claim.and_then(|claim| self.people.claims.get(&claim).copied());
+        let before = claim.and_then(|claim| self.identity.claims.get(&claim).copied());
         match before {
-            None if view.gate.admits == Admits::Invited => return Err(Denial::NoSuchCode.into()),
-            Some(Some(other)) if self.people.head(other) != self.people.head(user) => return Err(Denial::Used.into()),
-            _ => check_room("people who have passed a gate", self.people.passed.len(), PASSED_MAX)?,
+            None if view.gate.admits == SaleAudience::Invited => return Err(Denial::NoSuchCode.into()),
+            Some(Some(other)) if self.identity.canonical_id(other) != self.identity.canonical_id(user) => return Err(Denial::Used.into()),
+            _ => check_capacity("people who have passed a gate", self.identity.passed.len(), PASSED_MAX)?,
         }
 
         let outcome = join(self, events)?;
-        claim.into_iter().for_each(|claim| self.people.claims.insert(claim, Some(user)));
-        self.people.passed.insert(key(showtime, user.0), view.version);
+        claim.into_iter().for_each(|claim| self.identity.claims.insert(claim, Some(user)));
+        self.identity.passed.insert(key(showtime, user.0), view.version);
         if before == Some(None) {
             view.codes_used = view.codes_used.saturating_add(1);
-            self.people.gates.insert([showtime.0], view);
+            self.identity.gates.insert([showtime.0], view);
         }
         Ok(outcome)
     }
 
     /// Refuses somebody who has not passed the gate of a sale, under any of their ids.
     pub(crate) fn check_gate(&self, id: ShowtimeId, user: UserId) -> Result<(), Denial> {
-        let Some(view) = self.people.gates.get(&[id.0]).filter(|view| view.gate != Gate::default()) else {
+        let Some(view) = self.identity.gates.get(&[id.0]).filter(|view| view.gate != Gate::default()) else {
             return Ok(());
         };
-        let has_passed = |one: UserId| self.people.passed.get(&key(id, one.0)) == Some(&view.version);
-        if self.people.family(user).any(has_passed) { Ok(()) } else { Err(Denial::NotEligible) }
+        let has_passed = |one: UserId| self.identity.passed.get(&key(id, one.0)) == Some(&view.version);
+        if self.identity.linked_ids(user).any(has_passed) { Ok(()) } else { Err(Denial::NotEligible) }
     }
 }

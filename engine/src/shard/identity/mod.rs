@@ -6,11 +6,11 @@ mod privacy;
 
 use super::Shard;
 use crate::group_state::Events;
-use crate::identity::account_store::{self, Register};
+use crate::identity::account_store::{self, AccountStore};
 use crate::row::{CorruptRow, Row, RowWriter};
 use crate::stored_map::StoredMap;
 use crate::{
-    Errand, Event, Forgotten, GateView, Look, OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery,
+    RelayJob, Event, ErasureLevel, GateView, QueryStep, OrganisationId, Outcome, PeopleAnswer, PeopleCommand, PeopleQuery,
     Refusal, ShardAnswer, ShowtimeId, UserId,
 };
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,13 +18,13 @@ use std::collections::{BTreeMap, BTreeSet};
 const TABLE_GATES: u8 = 0x4c;
 const TABLE_CLAIMS: u8 = 0x4d;
 const TABLE_PASSED: u8 = 0x4e;
-const TABLE_FORMERS: u8 = 0x4f;
+const TABLE_MERGED_GUESTS: u8 = 0x4f;
 const TABLE_FORGOTTEN: u8 = 0x50;
 pub(super) const TABLES: std::ops::RangeInclusive<u8> = account_store::TABLES[0]..=TABLE_FORGOTTEN;
 
 #[derive(Debug, Default)]
-pub(super) struct People {
-    register: Register,
+pub(super) struct IdentityState {
+    register: AccountStore,
     /// By showtime.
     gates: StoredMap<1, GateView>,
     /// By showtime and the halves of a code, mailbox or login: who has used it. `None` for a code that is free.
@@ -32,24 +32,24 @@ pub(super) struct People {
     /// By showtime and the halves of a user: the version of the gate that they have passed.
     passed: StoredMap<3, u64>,
     /// By the halves of an account: who it was before.
-    formers: StoredMap<2, Vec<UserId>>,
+    merged_guests: StoredMap<2, Vec<UserId>>,
     /// The same the other way round. Derived.
-    heirs: BTreeMap<UserId, UserId>,
+    merged_into: BTreeMap<UserId, UserId>,
     /// By showtime.
-    forgotten: StoredMap<1, Forgotten>,
+    forgotten: StoredMap<1, ErasureLevel>,
     /// For each order that has an address: some bits of that, some of its house, and its counter. Derived.
     by_address: BTreeSet<(u32, u32, u64)>,
     /// How many of those each showtime has. Derived.
     addressed: BTreeMap<ShowtimeId, u64>,
 }
 
-impl People {
+impl IdentityState {
     pub(super) fn write_all(&self, rows: &mut RowWriter) {
         self.register.write_all(rows);
         self.gates.write_all(TABLE_GATES, rows);
         self.claims.write_all(TABLE_CLAIMS, rows);
         self.passed.write_all(TABLE_PASSED, rows);
-        self.formers.write_all(TABLE_FORMERS, rows);
+        self.merged_guests.write_all(TABLE_MERGED_GUESTS, rows);
         self.forgotten.write_all(TABLE_FORGOTTEN, rows);
     }
 
@@ -58,7 +58,7 @@ impl People {
         self.gates.write_dirty(TABLE_GATES, rows);
         self.claims.write_dirty(TABLE_CLAIMS, rows);
         self.passed.write_dirty(TABLE_PASSED, rows);
-        self.formers.write_dirty(TABLE_FORMERS, rows);
+        self.merged_guests.write_dirty(TABLE_MERGED_GUESTS, rows);
         self.forgotten.write_dirty(TABLE_FORGOTTEN, rows);
     }
 
@@ -67,9 +67,9 @@ impl People {
             TABLE_GATES => self.gates.load(row),
             TABLE_CLAIMS => self.claims.load(row),
             TABLE_PASSED => self.passed.load(row),
-            TABLE_FORMERS => {
-                let key = self.formers.load(row).and(row.key_parts())?;
-                self.heirs.extend(self.formers[&key].iter().map(|former| (*former, UserId(crate::identity::whole(key)))));
+            TABLE_MERGED_GUESTS => {
+                let key = self.merged_guests.load(row).and(row.key_parts())?;
+                self.merged_into.extend(self.merged_guests[&key].iter().map(|former| (*former, UserId(crate::identity::join_u128(key)))));
                 Ok(())
             }
             TABLE_FORGOTTEN => self.forgotten.load(row),
@@ -79,12 +79,12 @@ impl People {
 }
 
 impl Shard {
-    pub(super) fn change_people(&mut self, command: &PeopleCommand, events: &mut Events) -> Result<Outcome, Refusal> {
-        if let Some(result) = self.people.register.execute(command, self.state.now) {
+    pub(super) fn execute_identity_command(&mut self, command: &PeopleCommand, events: &mut Events) -> Result<Outcome, Refusal> {
+        if let Some(result) = self.identity.register.execute(command, self.state.now) {
             let (outcome, mail) = result?;
             if let Some((user, mail)) = mail {
-                let errand = Box::new(Errand::AccountMail(user, mail));
-                events.push_group(Event::ErrandAsked { organisation: OrganisationId(0), errand });
+                let job = Box::new(RelayJob::AccountMail(user, mail));
+                events.push_group(Event::ErrandAsked { organisation: OrganisationId(0), errand: job });
             }
             return Ok(outcome);
         }
@@ -95,27 +95,27 @@ impl Shard {
                 self.qualify(showtime, user, credentials, joins, events)
             }
             PeopleCommand::Adopt { former, heir, ref showtimes } => self.adopt(former, heir, showtimes, events),
-            PeopleCommand::Erase(house, address, until) => Ok(self.erase(house, address, until)),
+            PeopleCommand::Erase(organisation, address, until) => Ok(self.erase(organisation, address, until)),
             PeopleCommand::Forget(showtime, what, from) => self.forget(showtime, what, from),
             PeopleCommand::Register(_) | PeopleCommand::Change(..) | PeopleCommand::Address(..) => Ok(Outcome::Done),
         }
     }
 
-    pub(super) fn look_for_people(&self, query: &PeopleQuery) -> Look<Self> {
-        let (people, now) = (&self.people, self.state.now);
-        Look::Answer(ShardAnswer::People(match *query {
+    pub(super) fn query_identity(&self, query: &PeopleQuery) -> QueryStep<Self> {
+        let (people, now) = (&self.identity, self.state.now);
+        QueryStep::Answer(ShardAnswer::People(match *query {
             PeopleQuery::Account(user) => PeopleAnswer::Account(people.register.account(user, now).map(Box::new)),
             PeopleQuery::Address(key) => PeopleAnswer::Address(people.register.address(key, now)),
             PeopleQuery::Gate(id) => PeopleAnswer::Gate(people.gates.get(&[id.0]).cloned().unwrap_or_default()),
-            PeopleQuery::Acting(user, thing) => PeopleAnswer::Acting(self.acting(user, thing)),
-            PeopleQuery::Traces(user) => return self.traces(people.selves(user).collect(), None, BTreeSet::new()),
+            PeopleQuery::Acting(user, thing) => PeopleAnswer::Acting(self.acting_user(user, thing)),
+            PeopleQuery::Traces(user) => return self.traces(people.with_merged_guests(user).collect(), None, BTreeSet::new()),
             PeopleQuery::Orders(address) => {
                 let orders = self.orders_of_address(address).take(200);
                 PeopleAnswer::Orders(
-                    orders.map(|it| (it.clone(), self.link_of(it.order).unwrap_or_default())).collect(),
+                    orders.map(|it| (it.clone(), self.link_generation(it.order).unwrap_or_default())).collect(),
                 )
             }
-            PeopleQuery::Unforgotten(ref houses) => PeopleAnswer::Unforgotten(self.unforgotten(houses)),
+            PeopleQuery::Unforgotten(ref organisations) => PeopleAnswer::Unforgotten(self.unforgotten(organisations)),
         }))
     }
 }

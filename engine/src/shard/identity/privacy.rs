@@ -1,25 +1,25 @@
 //! `Erase` and `Forget`: names and addresses leave orders. Seats, sums and payments stay, so that the books do.
 
-use super::People;
+use super::IdentityState;
 use crate::shard::Shard;
 use crate::{
-    ERASED_ADDRESS, ExactAddress, Forgotten, OrderChanged, OrderId, OrderState, OrderView, OrganisationId, Outcome,
+    ERASED_ADDRESS, ExactAddress, ErasureLevel, OrderChanged, OrderId, OrderState, OrderView, OrganisationId, Outcome,
     PutContact, Refusal, ShowtimeId, Timestamp,
 };
 use std::collections::BTreeMap;
 
 /// The most orders or rows that one command changes.
-const STEP: usize = 256;
+const BATCH_LEN: usize = 256;
 /// The most orders that an erasure looks at.
-const LOOKED_MAX: usize = 4 * STEP;
+const SCANNED_MAX: usize = 4 * BATCH_LEN;
 
-impl People {
+impl IdentityState {
     /// Notes that an order has an address, or has it no longer.
-    pub(crate) fn index_order(&mut self, order: &OrderView, house: OrganisationId, has_it: bool) {
+    pub(crate) fn index_order(&mut self, order: &OrderView, organisation: OrganisationId, is_indexed: bool) {
         if order.email != ERASED_ADDRESS {
-            let entry = (ExactAddress::of(&order.email).0 as u32, house.0 as u32, order.order.counter());
+            let entry = (ExactAddress::of(&order.email).0 as u32, organisation.0 as u32, order.order.counter());
             let count = self.addressed.entry(order.showtime).or_default();
-            match has_it {
+            match is_indexed {
                 true => *count += u64::from(self.by_address.insert(entry)),
                 false => *count -= u64::from(self.by_address.remove(&entry)),
             }
@@ -32,71 +32,71 @@ fn is_open(order: &OrderView) -> bool {
     order.state == OrderState::PendingPayment || crate::shard::order::owes(order)
 }
 
-fn is_meant(order: &OrderView, what: Forgotten) -> bool {
+fn should_anonymise(order: &OrderView, what: ErasureLevel) -> bool {
     let is_unpaid = matches!(order.state, OrderState::Canceled | OrderState::Expired) && order.captured.amount == 0;
-    !is_open(order) && (what == Forgotten::All || what == Forgotten::Unpaid && is_unpaid)
+    !is_open(order) && (what == ErasureLevel::All || what == ErasureLevel::Unpaid && is_unpaid)
 }
 
 impl Shard {
     /// The newest first.
     pub(super) fn orders_of_address(&self, address: ExactAddress) -> impl Iterator<Item = &OrderView> {
-        let entries = self.people.by_address.range((address.0 as u32, 0, 0)..=(address.0 as u32, u32::MAX, u64::MAX));
+        let entries = self.identity.by_address.range((address.0 as u32, 0, 0)..=(address.0 as u32, u32::MAX, u64::MAX));
         let mut counters: Vec<u64> = entries.map(|entry| entry.2).collect();
         counters.sort_unstable();
         let orders = counters.into_iter().rev().filter_map(|counter| self.orders.get(counter));
         orders.filter(move |it| ExactAddress::of(&it.email) == address)
     }
 
-    pub(super) fn erase(&mut self, house: OrganisationId, address: ExactAddress, until: Timestamp) -> Outcome {
-        let entry = |counter| (address.0 as u32, house.0 as u32, counter);
-        let orders = self.people.by_address.range(entry(0)..=entry(u64::MAX)).filter_map(|it| self.orders.get(it.2));
+    pub(super) fn erase(&mut self, organisation: OrganisationId, address: ExactAddress, until: Timestamp) -> Outcome {
+        let entry = |counter| (address.0 as u32, organisation.0 as u32, counter);
+        let orders = self.identity.by_address.range(entry(0)..=entry(u64::MAX)).filter_map(|it| self.orders.get(it.2));
         let (mut found, mut has_more) = (Vec::new(), false);
         for (looked, order) in orders.take_while(|order| order.placed_at <= until).enumerate() {
-            if found.len() == STEP || looked == LOOKED_MAX {
+            if found.len() == BATCH_LEN || looked == SCANNED_MAX {
                 has_more = true;
                 break;
             }
-            if ExactAddress::of(&order.email) == address && self.showtimes.is_of_house(order.showtime, house) {
+            if ExactAddress::of(&order.email) == address && self.showtimes.is_of_organisation(order.showtime, organisation) {
                 has_more |= is_open(order);
                 found.extend((!is_open(order)).then_some(order.order));
             }
         }
-        found.iter().for_each(|order| self.blank(*order));
+        found.iter().for_each(|order| self.anonymise_order(*order));
         Outcome::Mended { count: found.len() as u64, has_more }
     }
 
-    pub(super) fn forget(&mut self, id: ShowtimeId, what: Forgotten, from: u64) -> Result<Outcome, Refusal> {
+    pub(super) fn forget(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
         self.showtime(id)?;
 
-        let People { claims, passed, .. } = &mut self.people;
+        let IdentityState { claims, passed, .. } = &mut self.identity;
         let keys: Vec<_> =
-            claims.under(&[id.0]).map(|it| *it.0).chain(passed.under(&[id.0]).map(|it| *it.0)).take(STEP).collect();
+            claims.with_prefix(&[id.0]).map(|it| *it.0).chain(passed.with_prefix(&[id.0]).map(|it| *it.0)).take(BATCH_LEN).collect();
         keys.iter().for_each(|&key| _ = (claims.remove(key), passed.remove(key)));
-        if keys.len() == STEP {
+        if keys.len() == BATCH_LEN {
             return Ok(Outcome::Mended { count: from, has_more: true });
         }
-        let counters = if what == Forgotten::Entries { &[][..] } else { &self.showtimes[&id].orders };
+        let counters = if what == ErasureLevel::Entries { &[][..] } else { &self.showtimes[&id].orders };
         let from = usize::try_from(from).unwrap_or(usize::MAX).min(counters.len());
-        let (to, len) = ((from + STEP).min(counters.len()), counters.len());
+        let (to, len) = ((from + BATCH_LEN).min(counters.len()), counters.len());
         let orders = counters[from..to].iter().filter_map(|&counter| self.orders.get(counter));
         let is_personal = |it: &&OrderView| it.email != ERASED_ADDRESS || self.names.get(it.order.counter()).is_some();
         let found: Vec<OrderId> =
-            orders.filter(is_personal).filter(|it| is_meant(it, what)).map(|it| it.order).collect();
-        found.into_iter().for_each(|order| self.blank(order));
+            orders.filter(is_personal).filter(|it| should_anonymise(it, what)).map(|it| it.order).collect();
+        found.into_iter().for_each(|order| self.anonymise_order(order));
         // While an order was left out, or one may still come, the showtime is looked at again later.
-        let is_left = what == Forgotten::All && self.people.addressed.get(&id).is_some_and(|count| *count > 0);
-        if to == len && !is_left && (what == Forgotten::Entries || self.showtimes[&id].live_holds == 0) {
-            self.people.forgotten.insert([id.0], what.max(self.people.forgotten.get(&[id.0]).copied().unwrap_or(what)));
+        let is_left = what == ErasureLevel::All && self.identity.addressed.get(&id).is_some_and(|count| *count > 0);
+        if to == len && !is_left && (what == ErasureLevel::Entries || self.showtimes[&id].live_holds == 0) {
+            self.identity.forgotten.insert([id.0], what.max(self.identity.forgotten.get(&[id.0]).copied().unwrap_or(what)));
         }
         Ok(Outcome::Mended { count: to as u64, has_more: to < len })
     }
 
-    fn blank(&mut self, id: OrderId) {
+    fn anonymise_order(&mut self, id: OrderId) {
         self.move_address(id, ERASED_ADDRESS);
         self.names.remove(id.counter());
         if let Some(mut notes) = self.notes.remove(id.counter()) {
             notes.retain(|note| matches!(note.change, OrderChanged::Refunded { .. }));
-            notes.into_iter().for_each(|note| self.keep_note(id, note));
+            notes.into_iter().for_each(|note| self.append_order_note(id, note));
         }
         let &mut OrderView { showtime, user, .. } = self.order_mut(id);
         // It is refused only if they never were in line.
@@ -105,11 +105,11 @@ impl Shard {
 
     pub(super) fn unforgotten(
         &self,
-        houses: &[OrganisationId],
-    ) -> Vec<(ShowtimeId, Option<OrganisationId>, Option<Forgotten>)> {
-        let mut all: BTreeMap<_, _> = self.people.gates.keys().map(|&[id]| (ShowtimeId(id), None)).collect();
-        all.extend(houses.iter().flat_map(|&house| self.showtimes.of_house(house).map(move |id| (id, Some(house)))));
-        let all = all.into_iter().map(|(id, house)| (id, house, self.people.forgotten.get(&[id.0]).copied()));
-        all.filter(|(_, house, done)| done.is_none() || house.is_some() && *done != Some(Forgotten::All)).collect()
+        organisations: &[OrganisationId],
+    ) -> Vec<(ShowtimeId, Option<OrganisationId>, Option<ErasureLevel>)> {
+        let mut all: BTreeMap<_, _> = self.identity.gates.keys().map(|&[id]| (ShowtimeId(id), None)).collect();
+        all.extend(organisations.iter().flat_map(|&organisation| self.showtimes.of_organisation(organisation).map(move |id| (id, Some(organisation)))));
+        let all = all.into_iter().map(|(id, organisation)| (id, organisation, self.identity.forgotten.get(&[id.0]).copied()));
+        all.filter(|(_, organisation, done)| done.is_none() || organisation.is_some() && *done != Some(ErasureLevel::All)).collect()
     }
 }

@@ -16,7 +16,7 @@ impl Model {
     /// Executes a command, if it is of this topic.
     pub(super) fn execute_amend(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
-            ShardCommand::CancelShowtime(ask) => self.call_off(ask),
+            ShardCommand::CancelShowtime(ask) => self.cancel_showtime(ask),
             ShardCommand::SetPrices(ask) => self.set_prices(ask),
             ShardCommand::RenewLink(ask) => self.renew_link(ask.order),
             ShardCommand::PutPicture(ask) => self.put_picture(ask),
@@ -25,11 +25,11 @@ impl Model {
         result.map(Some)
     }
 
-    pub(super) fn must_take_place(&self, id: ShowtimeId) -> Result<(), Refusal> {
+    pub(super) fn require_not_cancelled(&self, id: ShowtimeId) -> Result<(), Refusal> {
         if self.show(id)?.called_off.is_some() { Err(Refusal::ShowtimeCanceled) } else { Ok(()) }
     }
 
-    fn call_off(&mut self, ask: &CancelShowtime) -> Result<Outcome, Refusal> {
+    fn cancel_showtime(&mut self, ask: &CancelShowtime) -> Result<Outcome, Refusal> {
         check_typed(self.level, "reason", &ask.reason, 1, 200)?;
         let (id, now) = (ask.showtime, self.now);
         if self.show(id)?.called_off.is_none() {
@@ -39,16 +39,16 @@ impl Model {
             let left = self.orders.iter().filter(|order| order.showtime == id).map(|order| order.order).collect();
             let told = Cancellation { at: now, reason: ask.reason.clone() };
             self.show_mut(id).called_off = Some(ModelCancellation { told, left, step_at: now });
-            self.tell_of(id, Event::ShowtimeCanceled { reason: ask.reason.clone() });
+            self.emit_for(id, Event::ShowtimeCanceled { reason: ask.reason.clone() });
         }
         Ok(Outcome::Done)
     }
 
     /// One step of paying everybody back.
-    pub(super) fn repay_some(&mut self, id: ShowtimeId) {
+    pub(super) fn refund_batch(&mut self, id: ShowtimeId) {
         self.told_before = self.records.len() as u64;
         let mut called_off = self.shows[&id].called_off.clone().unwrap();
-        for _ in 0..self.bounds.repaid_per_step {
+        for _ in 0..self.bounds.refunded_per_step {
             let Some(order) = called_off.left.pop() else { break };
             let OrderView { state, user, .. } = self.orders[self.order_index(order).unwrap()];
             if state == OrderState::PendingPayment {
@@ -58,7 +58,7 @@ impl Model {
             } else {
                 continue;
             }
-            self.tell_of(id, Event::BuyerInformed { order, news: News::CalledOff });
+            self.emit_for(id, Event::BuyerInformed { order, news: News::CalledOff });
         }
         called_off.step_at = self.now + Millis(20);
         self.show_mut(id).called_off = Some(called_off);
@@ -75,7 +75,7 @@ impl Model {
         if ask.prices.len() != before.len() {
             return Err(bounds("prices", format!("{} prices for {} categories", ask.prices.len(), before.len())));
         }
-        self.must_take_place(ask.showtime)?;
+        self.require_not_cancelled(ask.showtime)?;
         let prices: Vec<Money> = (0..before.len()).map(|at| ask.prices[at].unwrap_or(before[at])).collect();
         if prices != before {
             if show.earlier_prices.len() == 100 {
@@ -85,7 +85,7 @@ impl Model {
             let show = self.show_mut(ask.showtime);
             show.earlier_prices.push(EarlierPrices { last_hold, prices: before });
             show.prices.clone_from(&prices);
-            self.tell_of(ask.showtime, Event::PricesChanged { prices });
+            self.emit_for(ask.showtime, Event::PricesChanged { prices });
         }
         Ok(Outcome::Done)
     }
@@ -115,7 +115,7 @@ impl Model {
             let pictures = after.iter().filter(|put| is_counted(put)).filter_map(|put| put.picture.as_ref());
             pictures.map(|picture| picture.size().max(1_024)).sum()
         };
-        if taken(&|put| put.organisation == ask.organisation) > self.bounds.house_pictures_len_max {
+        if taken(&|put| put.organisation == ask.organisation) > self.bounds.organisation_pictures_len_max {
             return Err(Refusal::AtCapacity { what: "pictures of the organisation".into() });
         }
         if taken(&|_| true) > self.bounds.pictures_len_max {
@@ -125,9 +125,9 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn particulars(&self, id: ShowtimeId) -> Particulars {
+    pub(crate) fn terms(&self, id: ShowtimeId) -> ShowtimeTerms {
         let (show, view) = (&self.shows[&id], self.showtime_view(id));
-        Particulars {
+        ShowtimeTerms {
             prices: show.prices.clone(),
             earlier: show.earlier_prices.clone(),
             cancellation: show.called_off.as_ref().map(|called_off| called_off.told.clone()),

@@ -58,7 +58,7 @@ impl Model {
     }
 
     /// The remembered reply to a request that was answered before.
-    pub(super) fn answer_again(&self, envelope: &Envelope<ShardCommand>) -> Option<Reply> {
+    pub(super) fn replay_reply(&self, envelope: &Envelope<ShardCommand>) -> Option<Reply> {
         let id = envelope.request?;
         let index = self.answered.iter().rposition(|known| known.id == id).filter(|&index| self.is_known(index))?;
         let known = &self.answered[index];
@@ -87,7 +87,7 @@ impl Model {
 
     /// Forgets a few requests that are too old or too many.
     pub(super) fn forget_requests(&mut self) {
-        for _ in 0..self.bounds.requests_forgotten_max {
+        for _ in 0..self.bounds.requests_evicted_max {
             if self.answered.is_empty() || self.is_known(0) {
                 return;
             }
@@ -114,7 +114,7 @@ impl Model {
                 if !of.is_lapsed && of.acknowledged < self.forgotten {
                     of.is_lapsed = true;
                     let acknowledged = of.acknowledged;
-                    self.tell(None, Event::SinkLapsed { sink, acknowledged });
+                    self.emit(None, Event::SinkLapsed { sink, acknowledged });
                 }
             }
         }
@@ -144,7 +144,7 @@ impl Model {
             (self.requests_max, self.request_age_max, self.event_age_min) =
                 (requests_max, request_age_max, event_age_min);
             (self.events_max, self.tickets_max) = (events_max, tickets_max);
-            self.tell(None, told);
+            self.emit(None, told);
         }
         Ok(Outcome::Done)
     }

@@ -1,7 +1,7 @@
 //! Seats: who has them, holding them, releasing them, blocking them.
 
 use super::layout::{Need, Wanted};
-use super::show::{At, ModelBlock, Show};
+use super::show::{ModelTicketState, ModelBlock, Show};
 use super::{Model, bounds, check_len, size};
 use crate::*;
 use std::collections::BTreeSet;
@@ -154,7 +154,7 @@ impl Model {
     }
 
     pub(super) fn size_area(&mut self, ask: &SizeArea) -> Result<Outcome, Refusal> {
-        let &SizeArea { showtime, area, capacity, kept_back } = ask;
+        let &SizeArea { showtime, area, capacity, kept_back: blocked } = ask;
         if let Some(capacity @ 1_000_001..) = capacity {
             return Err(bounds("capacity", format!("{capacity} is more than 1000000")));
         }
@@ -162,15 +162,15 @@ impl Model {
             return Err(Refusal::NoSuchArea(area));
         }
         let (before, counts) = (self.area_size(showtime, area), self.area(showtime, area));
-        let (capacity, kept_back) = (capacity.unwrap_or(before.capacity), kept_back.unwrap_or(before.kept_back));
-        let (size, taken) = (AreaSize { capacity, kept_back }, counts.held + counts.sold);
-        if i64::from(capacity) - i64::from(kept_back) < i64::from(taken) {
-            let reason = format!("{capacity} places are too few for {taken} held or sold and {kept_back} kept back");
+        let (capacity, blocked) = (capacity.unwrap_or(before.capacity), blocked.unwrap_or(before.kept_back));
+        let (size, taken) = (AreaSize { capacity, kept_back: blocked }, counts.held + counts.sold);
+        if i64::from(capacity) - i64::from(blocked) < i64::from(taken) {
+            let reason = format!("{capacity} places are too few for {taken} held or sold and {blocked} kept back");
             return Err(bounds("capacity", reason));
         }
         if size != before {
             self.show_mut(showtime).sized.push((area, size));
-            self.tell_of(showtime, Event::AreaSized { area, size });
+            self.emit_for(showtime, Event::AreaSized { area, size });
         }
         Ok(Outcome::Done)
     }
@@ -245,14 +245,14 @@ impl Model {
         check_choice("", &ask.choice)?;
         let show = self.show(id)?;
         if let Some(number) = ask.ticket
-            && show.has_line()
+            && show.has_queue()
         {
             show.ticket_of(number, ask.user)?;
         }
         let mut places = named(show, &ask.choice)?;
         let ticket = self.admitted(id, ask.user, ask.ticket, ask.channel.is_some())?;
         let sale = &show.sale;
-        if !show.has_line() && ask.channel.is_none() && !self.has_passed(id, ask.user) {
+        if !show.has_queue() && ask.channel.is_none() && !self.has_passed(id, ask.user) {
             return Err(Denial::NotEligible.into());
         }
         let wanted = if let SeatChoice::Best(best) = &ask.choice { best.quantity } else { size(&places) };
@@ -318,7 +318,7 @@ impl Model {
             Method::Draw | Method::Fifo if show.lets_hold(ticket) => {
                 let index = ticket.map(|number| show.ticket_of(number, user)).transpose()?;
                 match index.map(|index| &show.tickets[index].at) {
-                    Some(At::Shopping(_)) => Ok(ticket),
+                    Some(ModelTicketState::Shopping(_)) => Ok(ticket),
                     _ if has_code && self.lets_codes_pass(id) => Ok(None),
                     _ => Err(Refusal::NotAdmitted),
                 }
@@ -337,7 +337,7 @@ impl Model {
         self.holds_made += 1;
         let id = HoldId::new(self.group, self.holds_made);
         let expires_at = self.now + self.shows[&showtime].sale.hold_ttl;
-        self.tell_of(showtime, Event::SeatsHeld { hold: id, user, places: places.clone(), expires_at });
+        self.emit_for(showtime, Event::SeatsHeld { hold: id, user, places: places.clone(), expires_at });
         let (channel, order) = (None, None);
         let hold = ModelHold { showtime, user, ticket, places, channel, held_at: self.now, expires_at, order };
         self.holds.insert(id, hold);
@@ -374,7 +374,7 @@ impl Model {
         }
         if expires_at != hold.expires_at {
             self.holds.get_mut(&ask.hold).unwrap().expires_at = expires_at;
-            self.tell_of(hold.showtime, Event::HoldExtended { hold: ask.hold, expires_at });
+            self.emit_for(hold.showtime, Event::HoldExtended { hold: ask.hold, expires_at });
         }
         Ok(Outcome::Held { hold: Box::new(self.hold_view(ask.hold)) })
     }
@@ -498,7 +498,7 @@ impl Model {
             set(self, &after);
             // Seats that were given back and found again count as neither.
             let (added, removed) = (without_seats(&more, &back), without_seats(&back, &more));
-            self.tell_of(id, Event::HoldChanged { hold: ask.hold, user: ask.user, added, removed: removed.clone() });
+            self.emit_for(id, Event::HoldChanged { hold: ask.hold, user: ask.user, added, removed: removed.clone() });
             self.blocked_again(id, &removed);
         }
         Ok(Outcome::Held { hold: Box::new(self.hold_view(ask.hold)) })
@@ -525,10 +525,10 @@ impl Model {
     /// Releases a hold without an order.
     pub(super) fn give_back(&mut self, id: HoldId) {
         let hold = self.end_hold(id);
-        self.tell_of(hold.showtime, Event::HoldReleased { hold: id, places: hold.places.clone() });
+        self.emit_for(hold.showtime, Event::HoldReleased { hold: id, places: hold.places.clone() });
         self.blocked_again(hold.showtime, &hold.places);
         if let Some(entry) = self.take_offer(id) {
-            self.tell_of(hold.showtime, Event::WaitlistLeft { entry: entry.id, user: entry.user });
+            self.emit_for(hold.showtime, Event::WaitlistLeft { entry: entry.id, user: entry.user });
         }
         self.end_admission(hold.showtime, hold.ticket);
     }
@@ -536,10 +536,10 @@ impl Model {
     /// Ends a hold without an order whose time is over.
     pub(super) fn expire_hold(&mut self, id: HoldId) {
         let hold = self.end_hold(id);
-        self.tell_of(hold.showtime, Event::HoldExpired { hold: id, places: hold.places.clone() });
+        self.emit_for(hold.showtime, Event::HoldExpired { hold: id, places: hold.places.clone() });
         self.blocked_again(hold.showtime, &hold.places);
         if let Some(entry) = self.take_offer(id) {
-            self.tell_of(hold.showtime, Event::WaitlistExpired { entry: entry.id, user: entry.user });
+            self.emit_for(hold.showtime, Event::WaitlistExpired { entry: entry.id, user: entry.user });
         }
         self.end_admission(hold.showtime, hold.ticket);
     }
@@ -553,7 +553,7 @@ impl Model {
             let rest = left.iter().copied().filter(|seat| block.seats.contains(seat));
             let seats: Vec<SeatId> = std::iter::once(first).chain(rest).collect();
             left.retain(|seat| !seats.contains(seat));
-            self.tell_of(id, Event::SeatsBlocked { seats, reason: block.reason });
+            self.emit_for(id, Event::SeatsBlocked { seats, reason: block.reason });
         }
     }
 
@@ -576,7 +576,7 @@ impl Model {
         show.lift(&seats);
         let (channel, reason) = (ask.channel.clone(), ask.reason.clone());
         show.blocks.push(ModelBlock { seats: seats.clone(), channel, reason: reason.clone() });
-        self.tell_of(ask.showtime, Event::SeatsBlocked { seats, reason });
+        self.emit_for(ask.showtime, Event::SeatsBlocked { seats, reason });
         Ok(taken)
     }
 
@@ -594,7 +594,7 @@ impl Model {
         self.show_mut(ask.showtime).lift(&all);
         if !seats.is_empty() {
             let places = Places { seats: seats.into(), areas: Vec::new() };
-            self.tell_of(ask.showtime, Event::SeatsReleased { places, reason: "unblocked".into() });
+            self.emit_for(ask.showtime, Event::SeatsReleased { places, reason: "unblocked".into() });
         }
         if self.level < 3 {
             return Ok(Outcome::Done);

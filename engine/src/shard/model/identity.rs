@@ -1,8 +1,8 @@
 //! Gates, families, erasing and forgetting. Accounts are the machine's own register: `people/tests` has its rules.
 
-use super::show::{At, Show};
+use super::show::{ModelTicketState, Show};
 use super::{Model, bounds, check_len};
-use crate::identity::account_store::Register;
+use crate::identity::account_store::AccountStore;
 use crate::*;
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ const STEP: usize = 256;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct ModelPeople {
-    register: Register,
+    register: AccountStore,
     gates: BTreeMap<ShowtimeId, GateView>,
     /// Who has used a code, mailbox or login. `None` for a code that is free.
     claims: BTreeMap<(ShowtimeId, u128), Option<UserId>>,
@@ -20,7 +20,7 @@ pub(super) struct ModelPeople {
     /// Former selves with their accounts, in the order in which they came to them.
     heirs: Vec<(UserId, UserId)>,
     /// All that was ever forgotten to the end.
-    forgotten: Vec<(ShowtimeId, Forgotten)>,
+    forgotten: Vec<(ShowtimeId, ErasureLevel)>,
 }
 
 fn is_open(order: &OrderView) -> bool {
@@ -33,13 +33,13 @@ fn full(what: &str) -> Refusal {
 
 impl Show {
     /// The number and standing of somebody's last ticket.
-    fn last_ticket(&self, user: UserId) -> Option<(u64, &At)> {
+    fn last_ticket(&self, user: UserId) -> Option<(u64, &ModelTicketState)> {
         let index = self.tickets.iter().rposition(|ticket| ticket.user == user)?;
         Some((index as u64 + 1, &self.tickets[index].at))
     }
 
     pub(super) fn has_place(&self, user: UserId) -> bool {
-        matches!(self.last_ticket(user), Some((_, At::InLine | At::Back | At::Called(_) | At::Shopping(_))))
+        matches!(self.last_ticket(user), Some((_, ModelTicketState::InLine | ModelTicketState::Back | ModelTicketState::Called(_) | ModelTicketState::Shopping(_))))
     }
 }
 
@@ -51,8 +51,8 @@ impl Model {
             PeopleCommand::Register(_) | PeopleCommand::Change(..) | PeopleCommand::Address(..) => {
                 let (outcome, mail) = self.people.register.execute(ask, self.now).unwrap()?;
                 if let Some((user, mail)) = mail {
-                    let errand = Box::new(Errand::AccountMail(user, mail));
-                    self.tell(None, Event::ErrandAsked { organisation: OrganisationId(0), errand });
+                    let job = Box::new(RelayJob::AccountMail(user, mail));
+                    self.emit(None, Event::ErrandAsked { organisation: OrganisationId(0), errand: job });
                 }
                 Ok(outcome)
             }
@@ -62,7 +62,7 @@ impl Model {
                 self.qualify(showtime, user, credentials, joins)
             }
             PeopleCommand::Adopt { former, heir, ref showtimes } => self.adopt(former, heir, showtimes),
-            PeopleCommand::Erase(house, address, until) => Ok(self.erase(house, address, until)),
+            PeopleCommand::Erase(organisation, address, until) => Ok(self.erase(organisation, address, until)),
             PeopleCommand::Forget(id, what, from) => self.forget_show(id, what, from),
         };
         result.map(Some)
@@ -73,7 +73,7 @@ impl Model {
     }
 
     fn set_gate(&mut self, id: ShowtimeId, gate: &Gate) -> Result<Outcome, Refusal> {
-        if let Admits::Provider(name) = &gate.admits {
+        if let SaleAudience::Provider(name) = &gate.admits {
             check_len("provider", name, 1, 40)?;
         }
         self.show(id)?;
@@ -108,18 +108,18 @@ impl Model {
         let (show, GateView { gate, version, .. }) = (self.show(id)?, self.gate(id));
         let is_asked = !(self.has_passed(id, user) || joins && show.has_place(user));
         let (claim, is_enough) = match &gate.admits {
-            Admits::Anybody => (None, true),
-            Admits::Shop => (None, shown.shop == Some(show.created.organisation)),
-            Admits::Confirmed => (shown.address.map(|address| address.0), false),
-            Admits::Invited => (shown.code, false),
-            Admits::Provider(name) => (shown.logins.iter().find(|it| it.provider == *name).map(|it| it.key.0), false),
+            SaleAudience::Anybody => (None, true),
+            SaleAudience::Shop => (None, shown.shop == Some(show.created.organisation)),
+            SaleAudience::Confirmed => (shown.address.map(|address| address.0), false),
+            SaleAudience::Invited => (shown.code, false),
+            SaleAudience::Provider(name) => (shown.logins.iter().find(|it| it.provider == *name).map(|it| it.key.0), false),
         };
         let before = claim.and_then(|claim| self.people.claims.get(&(id, claim)).copied());
         if is_asked {
             if claim.is_none() && !is_enough || gate.needs_work && !shown.has_worked {
                 return Err(Denial::NotEligible.into());
             }
-            if gate.admits == Admits::Invited && before.is_none() {
+            if gate.admits == SaleAudience::Invited && before.is_none() {
                 return Err(Denial::NoSuchCode.into());
             }
             if before.flatten().is_some_and(|other| !self.family(user).contains(&other)) {
@@ -160,11 +160,11 @@ impl Model {
             let (ticket, buyer) = (show.last_ticket(user), self.buyer_view(id, user));
             let at = ticket.map(|(_, at)| at);
             let reasons = [
-                matches!(at, Some(At::Shopping(_))),
-                matches!(at, Some(At::Called(_))),
+                matches!(at, Some(ModelTicketState::Shopping(_))),
+                matches!(at, Some(ModelTicketState::Called(_))),
                 !buyer.holds.is_empty(),
-                matches!(at, Some(At::InLine | At::Back)),
-                at == Some(&At::Missed),
+                matches!(at, Some(ModelTicketState::InLine | ModelTicketState::Back)),
+                at == Some(&ModelTicketState::Missed),
                 !buyer.orders.is_empty(),
                 true,
             ];
@@ -189,7 +189,7 @@ impl Model {
         for &id in showtimes {
             let Some(show) = self.shows.get(&id).filter(|_| self.head(former) == heir).cloned() else { continue };
             for user in self.by_urgency(id, heir).into_iter().filter(|user| show.has_place(*user)).skip(1) {
-                if let Some((number, At::InLine | At::Back)) = show.last_ticket(user) {
+                if let Some((number, ModelTicketState::InLine | ModelTicketState::Back)) = show.last_ticket(user) {
                     self.leave(&LeaveQueue { showtime: id, user, ticket: TicketNumber(number) }).unwrap();
                 }
             }
@@ -204,11 +204,11 @@ impl Model {
         self.show_mut(showtime).post.contacts.remove(&user);
     }
 
-    fn erase(&mut self, house: OrganisationId, address: ExactAddress, until: Timestamp) -> Outcome {
+    fn erase(&mut self, organisation: OrganisationId, address: ExactAddress, until: Timestamp) -> Outcome {
         let is_meant = |model: &Self, index: usize| {
             let order = &model.orders[index];
-            let is_of_house = model.shows[&order.showtime].created.organisation == house;
-            is_of_house && has_address(order, address) && order.placed_at <= until
+            let is_of_organisation = model.shows[&order.showtime].created.organisation == organisation;
+            is_of_organisation && has_address(order, address) && order.placed_at <= until
         };
         let all = 0..self.orders.len();
         let found =
@@ -217,7 +217,7 @@ impl Model {
         Outcome::Mended { count: found.len() as u64, has_more: all.into_iter().any(|index| is_meant(self, index)) }
     }
 
-    fn forget_show(&mut self, id: ShowtimeId, what: Forgotten, from: u64) -> Result<Outcome, Refusal> {
+    fn forget_show(&mut self, id: ShowtimeId, what: ErasureLevel, from: u64) -> Result<Outcome, Refusal> {
         self.show(id)?;
         let ModelPeople { claims, passed, .. } = &mut self.people;
         let keys = Vec::from_iter(claims.keys().chain(passed.keys()).copied().filter(|key| key.0 == id).take(STEP));
@@ -226,21 +226,21 @@ impl Model {
         if keys.len() == STEP {
             return Ok(Outcome::Mended { count: from, has_more: true });
         }
-        let is_of_show = |index: &usize| self.orders[*index].showtime == id && what > Forgotten::Entries;
+        let is_of_show = |index: &usize| self.orders[*index].showtime == id && what > ErasureLevel::Entries;
         let all: Vec<usize> = (0..self.orders.len()).filter(is_of_show).collect();
         for &index in all.iter().skip(from as usize).take(STEP) {
             let order = &self.orders[index];
             let is_unpaid =
                 matches!(order.state, OrderState::Canceled | OrderState::Expired) && order.captured.amount == 0;
             let is_personal = order.email != ERASED_ADDRESS || self.names.contains_key(&order.order);
-            if is_personal && !is_open(order) && (is_unpaid || what == Forgotten::All) {
+            if is_personal && !is_open(order) && (is_unpaid || what == ErasureLevel::All) {
                 self.blank(index);
             }
         }
         let count = from.saturating_add(STEP as u64).min(all.len() as u64);
         let has_more = count < all.len() as u64;
-        let is_held = what > Forgotten::Entries && self.holds.values().any(|hold| hold.showtime == id);
-        let is_left = what == Forgotten::All && all.iter().any(|index| self.orders[*index].email != ERASED_ADDRESS);
+        let is_held = what > ErasureLevel::Entries && self.holds.values().any(|hold| hold.showtime == id);
+        let is_left = what == ErasureLevel::All && all.iter().any(|index| self.orders[*index].email != ERASED_ADDRESS);
         if !has_more && !is_held && !is_left {
             self.people.forgotten.push((id, what));
         }
@@ -256,13 +256,13 @@ impl Model {
             PeopleQuery::Gate(id) => PeopleAnswer::Gate(self.gate(id)),
             PeopleQuery::Acting(user, thing) => {
                 let owner = match thing {
-                    Thing::Showtime(id) => self.shows.get(&id).map(|_| self.by_urgency(id, user)[0]),
-                    Thing::Ticket(TicketId { showtime, number }) => {
+                    ResourceId::Showtime(id) => self.shows.get(&id).map(|_| self.by_urgency(id, user)[0]),
+                    ResourceId::Ticket(TicketId { showtime, number }) => {
                         let index = (number.0 as usize).wrapping_sub(1);
                         self.shows.get(&showtime).and_then(|show| show.tickets.get(index)).map(|ticket| ticket.user)
                     }
-                    Thing::Hold(id) => self.holder(id).map(|holder| holder.user),
-                    Thing::Order(id) => self.orders.iter().find(|order| order.order == id).map(|order| order.user),
+                    ResourceId::Hold(id) => self.holder(id).map(|holder| holder.user),
+                    ResourceId::Order(id) => self.orders.iter().find(|order| order.order == id).map(|order| order.user),
                 };
                 PeopleAnswer::Acting(owner.filter(|owner| self.selves(user).contains(owner)).unwrap_or(user))
             }
@@ -281,13 +281,13 @@ impl Model {
                 let orders = self.orders.iter().rev().filter(|order| has_address(order, address));
                 PeopleAnswer::Orders(orders.map(|order| (order.clone(), self.link_of(order.order))).collect())
             }
-            PeopleQuery::Unforgotten(ref houses) => {
+            PeopleQuery::Unforgotten(ref organisations) => {
                 let unforgotten = |(&id, show): (&ShowtimeId, &Show)| {
-                    let house = Some(show.created.organisation).filter(|house| houses.contains(house));
+                    let organisation = Some(show.created.organisation).filter(|organisation| organisations.contains(organisation));
                     let done = forgotten.iter().filter(|(of, _)| *of == id).map(|(_, what)| *what).max();
                     let is_due =
-                        house.is_some() && done < Some(Forgotten::All) || gates.contains_key(&id) && done.is_none();
-                    is_due.then_some((id, house, done))
+                        organisation.is_some() && done < Some(ErasureLevel::All) || gates.contains_key(&id) && done.is_none();
+                    is_due.then_some((id, organisation, done))
                 };
                 PeopleAnswer::Unforgotten(self.shows.iter().filter_map(unforgotten).collect())
             }

@@ -1,6 +1,6 @@
 //! More time for buyers inside, and the limit for an address.
 
-use super::show::{At, Show};
+use super::show::{ModelTicketState, Show};
 use super::{Model, size};
 use crate::*;
 
@@ -35,13 +35,13 @@ impl Model {
         let show = self.show_mut(id);
         let left = show.time_left(number);
         let ticket = &mut show.tickets[number as usize - 1];
-        let At::Shopping(until) = ticket.at else { panic!() };
+        let ModelTicketState::Shopping(until) = ticket.at else { panic!() };
         let more = wanted.0.saturating_sub(until.0).min(left);
         if more > 0 {
             let expires_at = until + Millis(more);
             ticket.extended += more;
-            ticket.at = At::Shopping(expires_at);
-            self.tell_of(id, Event::AdmissionExtended { ticket: TicketNumber(number), expires_at });
+            ticket.at = ModelTicketState::Shopping(expires_at);
+            self.emit_for(id, Event::AdmissionExtended { ticket: TicketNumber(number), expires_at });
         }
     }
 
@@ -52,8 +52,8 @@ impl Model {
             return Err(show.wrong_state());
         }
         match show.tickets[index].at {
-            At::Shopping(_) => {}
-            At::Done | At::Left | At::Missed | At::Expired => return Err(Refusal::TicketOver),
+            ModelTicketState::Shopping(_) => {}
+            ModelTicketState::Done | ModelTicketState::Left | ModelTicketState::Missed | ModelTicketState::Expired => return Err(Refusal::TicketOver),
             _ => return Err(Refusal::NotAdmitted),
         }
         if show.time_left(ask.ticket.0) == 0 {

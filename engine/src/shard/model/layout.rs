@@ -1,6 +1,6 @@
 //! The seats and their neighbours. The best seats, and those left alone, are found by looking at every candidate.
 
-use crate::neighbours::{as_listed, by_place};
+use crate::neighbours::{as_listed, by_position};
 use crate::*;
 
 /// A seat with everything about it that never changes.
@@ -51,7 +51,7 @@ impl Layout {
         let mut row = 0;
         for (listed, section) in map.sections.iter().zip(0..) {
             let rows: Vec<RowOfSeats<'_>> = map.rows().filter(|row| row.section.name == listed.name).collect();
-            for placed in if seats_by_place { by_place(listed) } else { as_listed(listed) } {
+            for placed in if seats_by_place { by_position(listed) } else { as_listed(listed) } {
                 let listed = &rows[placed.row];
                 for (number, has_aisle) in placed.seats {
                     let seat = &listed.row.seats[number];

@@ -32,7 +32,7 @@ use group::{Answered, ModelSink};
 use holds::ModelHold;
 use relays::{ModelLane, ModelLease, ModelLog};
 use sha2::{Digest, Sha256};
-pub(crate) use show::At;
+pub(crate) use show::ModelTicketState;
 #[cfg(test)]
 pub(crate) use show::ModelTicket;
 pub(crate) use show::Show;
@@ -92,7 +92,7 @@ pub struct Model {
     /// The next refund of each order that owes money.
     pub(crate) due_refunds: BTreeMap<OrderId, DueRefund>,
     /// The transactions of each order that has any.
-    pub(crate) dealings: BTreeMap<OrderId, Dealings>,
+    pub(crate) payment_history: BTreeMap<OrderId, PaymentHistory>,
     /// When gateways next ask about a payment under way or a planned refund, and whether it is a refund.
     looks: BTreeMap<(OrderId, bool), Timestamp>,
     /// The terms of sales that take transfers.
@@ -178,7 +178,7 @@ fn check_typed(level: Level, field: &str, text: &str, min: usize, max: usize) ->
 impl Model {
     /// A group without any data.
     pub fn new(group: GroupId) -> Self {
-        Self::with_bounds(group, Bounds::PRODUCT)
+        Self::with_bounds(group, Bounds::PRODUCTION)
     }
 
     pub(crate) fn with_bounds(group: GroupId, bounds: Bounds) -> Self {
@@ -200,7 +200,7 @@ impl Model {
             past_holders: BTreeMap::new(),
             under_way: BTreeMap::new(),
             due_refunds: BTreeMap::new(),
-            dealings: BTreeMap::new(),
+            payment_history: BTreeMap::new(),
             looks: BTreeMap::new(),
             transfers: BTreeMap::new(),
             told_before: 0,
@@ -236,7 +236,7 @@ impl Model {
     }
 
     /// Records an event: numbered, stamped and linked to the last one of its showtime.
-    fn tell(&mut self, showtime: Option<ShowtimeId>, event: Event) {
+    fn emit(&mut self, showtime: Option<ShowtimeId>, event: Event) {
         let sequence = self.records.len() as u64 + 1;
         let before = self.records.iter().rev().find(|record| record.showtime == showtime);
         let mut bytes = before.map_or([0; 32], |record| record.chain).to_vec();
@@ -248,13 +248,13 @@ impl Model {
         self.records.push(EventRecord { sequence, at: self.now, showtime, event, chain });
     }
 
-    fn tell_of(&mut self, showtime: ShowtimeId, event: Event) {
-        self.tell(Some(showtime), event);
+    fn emit_for(&mut self, showtime: ShowtimeId, event: Event) {
+        self.emit(Some(showtime), event);
     }
 
     pub(crate) fn apply(&mut self, at: Timestamp, envelope: &Envelope<ShardCommand>) -> Reply {
         self.advance(at);
-        if let Some(reply) = self.answer_again(envelope) {
+        if let Some(reply) = self.replay_reply(envelope) {
             self.forget_requests();
             return reply;
         }
@@ -295,7 +295,7 @@ impl Model {
                 dues.push((since + Millis(30 * 60_000), ModelDue::Resumption(id)));
             } else {
                 for (ticket, number) in show.tickets.iter().zip(1..) {
-                    if let At::Shopping(until) = ticket.at {
+                    if let ModelTicketState::Shopping(until) = ticket.at {
                         dues.push((until, ModelDue::Session(id, number)));
                     }
                 }
@@ -339,11 +339,11 @@ impl Model {
                     let ticket = &mut self.show_mut(id).tickets[number as usize - 1];
                     let number = TicketNumber(number);
                     if ticket.has_bought {
-                        ticket.put(At::Done);
-                        self.tell_of(id, Event::AdmissionDone { ticket: number });
+                        ticket.put(ModelTicketState::Done);
+                        self.emit_for(id, Event::AdmissionDone { ticket: number });
                     } else {
-                        ticket.put(At::Expired);
-                        self.tell_of(id, Event::AdmissionExpired { ticket: number });
+                        ticket.put(ModelTicketState::Expired);
+                        self.emit_for(id, Event::AdmissionExpired { ticket: number });
                     }
                 }
                 ModelDue::Claims(id, from) => self.expire_claims(id, from),
@@ -351,8 +351,8 @@ impl Model {
                 ModelDue::Admission(id) if self.shows[&id].state == QueueState::Closed => self.end_waiting(id),
                 ModelDue::Admission(id) => self.admit(id),
                 ModelDue::Offers(id) => self.show_mut(id).offers_due = None,
-                ModelDue::Repayment(id) => self.repay_some(id),
-                ModelDue::Post(id) => self.post_some(id),
+                ModelDue::Repayment(id) => self.refund_batch(id),
+                ModelDue::Post(id) => self.notify_batch(id),
                 ModelDue::Resumption(id) => {
                     let now = self.now;
                     self.show_mut(id).still_since = None;
@@ -376,7 +376,7 @@ impl Model {
             Self::execute_late,
             Self::execute_amend,
             Self::execute_transactions,
-            Self::execute_post,
+            Self::execute_notifications,
             Self::execute_relays,
             Self::execute_people,
         ];

@@ -1,8 +1,8 @@
 //! Orders and what was paid for them.
 
-use super::show::At;
+use super::show::ModelTicketState;
 use super::{Model, bounds, check_len, size};
-use crate::shard::due_refunds::{refund_id, retry_pause};
+use crate::shard::due_refunds::{refund_id, retry_backoff};
 use crate::*;
 
 /// Whether any money is due for refund.
@@ -140,7 +140,7 @@ impl Model {
     pub(super) fn order(&mut self, ask: &PlaceOrder) -> Result<Outcome, Refusal> {
         check_address(&ask.email)?;
         let hold = self.hold_of(ask.hold, ask.user)?;
-        self.must_take_place(hold.showtime)?;
+        self.require_not_cancelled(hold.showtime)?;
         if hold.order.is_some() {
             return Err(Refusal::HoldHasOrder);
         }
@@ -179,9 +179,9 @@ impl Model {
         held.order = Some(id);
         held.expires_at = pay_by;
         let (user, places) = (ask.user, hold.places);
-        self.tell_of(hold.showtime, Event::OrderPlaced { order: id, user, places, total, pay_by });
+        self.emit_for(hold.showtime, Event::OrderPlaced { order: id, user, places, total, pay_by });
         if let Some(entry) = self.take_offer(ask.hold) {
-            self.tell_of(hold.showtime, Event::WaitlistAccepted { entry: entry.id, user: entry.user });
+            self.emit_for(hold.showtime, Event::WaitlistAccepted { entry: entry.id, user: entry.user });
         }
         Ok(Outcome::Ordered { order: Box::new(order) })
     }
@@ -259,8 +259,8 @@ impl Model {
         let order = &mut self.orders[index];
         order.state = without_seats(order, OrderState::Expired);
         let (showtime, user, places, total) = (order.showtime, order.user, order.places.clone(), order.total);
-        self.tell_of(showtime, Event::OrderExpired { order: id, user, places: places.clone(), total });
-        self.tell_of(showtime, Event::HoldExpired { hold, places: places.clone() });
+        self.emit_for(showtime, Event::OrderExpired { order: id, user, places: places.clone(), total });
+        self.emit_for(showtime, Event::HoldExpired { hold, places: places.clone() });
         self.blocked_again(showtime, &places);
         self.end_admission(showtime, self.orders[index].ticket);
     }
@@ -278,14 +278,14 @@ impl Model {
         }
         let hold = self.drop_order_hold(ask.order);
         if self.level >= 3 {
-            self.dealings.entry(ask.order).or_default().was_canceled = true;
+            self.payment_history.entry(ask.order).or_default().was_canceled = true;
         }
         let order = &mut self.orders[index];
         order.state = without_seats(order, OrderState::Canceled);
         let order = order.clone();
         let (showtime, user, places, total) = (order.showtime, order.user, order.places.clone(), order.total);
-        self.tell_of(showtime, Event::OrderCanceled { order: ask.order, user, places: places.clone(), total });
-        self.tell_of(showtime, Event::HoldReleased { hold, places: places.clone() });
+        self.emit_for(showtime, Event::OrderCanceled { order: ask.order, user, places: places.clone(), total });
+        self.emit_for(showtime, Event::HoldReleased { hold, places: places.clone() });
         self.blocked_again(showtime, &places);
         self.end_admission(showtime, order.ticket);
         Ok(Outcome::Ordered { order: Box::new(order) })
@@ -330,12 +330,12 @@ impl Model {
         let showtime = order.showtime;
         let there = ask.amount.amount + order.refund_due.amount;
         let is_right = ask.amount == order.total || adds_up && !is_foreign && (1..=there).contains(&order.total.amount);
-        let was_canceled = self.dealings.get(&ask.order).is_some_and(|dealings| dealings.was_canceled);
+        let was_canceled = self.payment_history.get(&ask.order).is_some_and(|payment_history| payment_history.was_canceled);
         let is_canceled = self.level >= 3 && (was_canceled || order.state == OrderState::Canceled);
         let is_closed = self.level >= 3 && self.shows[&showtime].state == QueueState::Closed;
         let is_lost = !matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
         let is_refunded = order.places.seats.is_empty() && order.places.areas.is_empty();
-        let is_off = self.must_take_place(showtime).is_err();
+        let is_off = self.require_not_cancelled(showtime).is_err();
         let is_free = !is_refunded && !is_off && self.is_all_free(&order);
         let has_room = self.may_have_more(&order);
         let is_allowed = has_room && self.check_mailbox(showtime, &order.email, &order.places).is_ok();
@@ -352,7 +352,7 @@ impl Model {
         let told = PaymentView { payment, outcome, amount, at: self.now, refund: false };
         keep(stored, &mut self.older_payments, slot, told, self.bounds.payments_listed_max);
         if ask.outcome == PaymentOutcome::Failed {
-            self.tell_of(showtime, Event::PaymentFailed { order: ask.order, payment, amount });
+            self.emit_for(showtime, Event::PaymentFailed { order: ask.order, payment, amount });
             return Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) });
         }
         if amount.currency == stored.total.currency {
@@ -363,13 +363,13 @@ impl Model {
         } else {
             stored.foreign.push(ForeignMoney { captured: amount, refunded: Money { amount: 0, ..amount } });
         }
-        self.tell_of(showtime, Event::PaymentSucceeded { order: ask.order, payment, amount });
+        self.emit_for(showtime, Event::PaymentSucceeded { order: ask.order, payment, amount });
         if completes {
             self.complete(index);
             if amount.amount > order.total.amount {
                 let amount = Money { amount: amount.amount - order.total.amount, ..amount };
                 let reason = "the amount is more than that of the order".into();
-                self.tell_of(showtime, Event::RefundDue { order: ask.order, amount, reason });
+                self.emit_for(showtime, Event::RefundDue { order: ask.order, amount, reason });
             }
             if amount != order.total {
                 self.plan_refund(ask.order, None);
@@ -390,7 +390,7 @@ impl Model {
                 _ if !has_room => "the buyer has as many seats as the sale allows",
                 _ => "the address has as many seats as the sale allows",
             };
-            self.tell_of(showtime, Event::RefundDue { order: ask.order, amount, reason: reason.into() });
+            self.emit_for(showtime, Event::RefundDue { order: ask.order, amount, reason: reason.into() });
             self.plan_refund(ask.order, None);
         }
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
@@ -421,14 +421,14 @@ impl Model {
         let before = self.orders[index].clone();
         let (id, showtime, user, total) = (before.order, before.showtime, before.user, before.total);
         self.orders[index].state = OrderState::Completed;
-        self.tell_of(showtime, Event::SeatsPurchased { order: id, places: before.places.clone() });
-        self.tell_of(showtime, Event::OrderCompleted { order: id, user, places: before.places.clone(), total });
+        self.emit_for(showtime, Event::SeatsPurchased { order: id, places: before.places.clone() });
+        self.emit_for(showtime, Event::OrderCompleted { order: id, user, places: before.places.clone(), total });
         // Bought through its channel, a seat loses its block.
         self.show_mut(showtime).lift(&before.places.seats);
         if let Some(number) = before.ticket {
             // A late payment counts for no later session.
             let ticket = &mut self.show_mut(showtime).tickets[number.0 as usize - 1];
-            ticket.has_bought |= matches!(ticket.at, At::Shopping(_));
+            ticket.has_bought |= matches!(ticket.at, ModelTicketState::Shopping(_));
         }
         if before.state == OrderState::PendingPayment {
             self.drop_order_hold(id);
@@ -441,9 +441,9 @@ impl Model {
         let Some(number) = ticket else { return };
         let holds = self.holds.values().any(|hold| (hold.showtime, hold.ticket) == (id, ticket));
         let ticket = &mut self.show_mut(id).tickets[number.0 as usize - 1];
-        if matches!(ticket.at, At::Shopping(_)) && ticket.has_bought && !holds {
-            ticket.put(At::Done);
-            self.tell_of(id, Event::AdmissionDone { ticket: number });
+        if matches!(ticket.at, ModelTicketState::Shopping(_)) && ticket.has_bought && !holds {
+            ticket.put(ModelTicketState::Done);
+            self.emit_for(id, Event::AdmissionDone { ticket: number });
         }
     }
 
@@ -551,10 +551,10 @@ impl Model {
                 }
                 refunded.areas.sort();
             }
-            self.tell_of(showtime, Event::SeatsReleased { places: back, reason: reason.into() });
+            self.emit_for(showtime, Event::SeatsReleased { places: back, reason: reason.into() });
         }
         if amount.amount > 0 {
-            self.tell_of(showtime, Event::RefundDue { order: id, amount, reason: reason.into() });
+            self.emit_for(showtime, Event::RefundDue { order: id, amount, reason: reason.into() });
             self.plan_refund(id, None);
         }
         Ok(Outcome::Ordered { order: Box::new(order) })
@@ -588,7 +588,7 @@ impl Model {
         if let Some(&due) = due.iter().find(|due| due.amount > 0) {
             let amount = Money { amount: due.amount.min(1_000_000_000_000_000), ..due };
             let refund = refund_id(id, self.told_before, amount, failures);
-            let from = self.now + Millis(retry_pause(failures));
+            let from = self.now + Millis(retry_backoff(failures));
             self.due_refunds.insert(id, DueRefund { refund, amount, from, failures });
         }
     }
@@ -640,7 +640,7 @@ impl Model {
             keep(stored, &mut self.older_payments, slot, told, self.bounds.payments_listed_max);
         }
         if ask.outcome == PaymentOutcome::Failed {
-            self.tell_of(order.showtime, Event::RefundFailed { order: ask.order, refund, amount });
+            self.emit_for(order.showtime, Event::RefundFailed { order: ask.order, refund, amount });
         } else {
             if amount.currency == stored.total.currency {
                 stored.refund_due.amount -= amount.amount;
@@ -651,7 +651,7 @@ impl Model {
             if stored.state == OrderState::RefundDue && !owes(stored) {
                 stored.state = OrderState::Refunded;
             }
-            self.tell_of(order.showtime, Event::PaymentRefunded { order: ask.order, refund, amount });
+            self.emit_for(order.showtime, Event::PaymentRefunded { order: ask.order, refund, amount });
         }
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
     }

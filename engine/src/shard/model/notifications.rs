@@ -8,19 +8,19 @@ const DAY: u64 = 86_400_000;
 
 /// The post of one showtime.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct ModelPost {
+pub(crate) struct ModelNotifications {
     /// The last word on its start.
     pub(crate) start: Option<SetStart>,
     is_to_remind: bool,
     /// Each with the orders that no step has come to yet, the oldest first.
-    circulars: Vec<(News, Vec<OrderId>)>,
+    announcements: Vec<(News, Vec<OrderId>)>,
     /// No step is taken before this.
     step_at: Timestamp,
     pub(crate) messages: Vec<HolderMessage>,
     pub(crate) contacts: BTreeMap<UserId, Contact>,
 }
 
-impl ModelPost {
+impl ModelNotifications {
     fn remind_at(&self) -> Option<Timestamp> {
         self.start.as_ref().filter(|_| self.is_to_remind).map(|start| Timestamp(start.starts_at.0 - DAY))
     }
@@ -32,7 +32,7 @@ impl ModelPost {
     /// The times at which something is to be done.
     pub(super) fn dues(&self) -> Vec<Timestamp> {
         let mut dues = Vec::from_iter(self.remind_at());
-        if !self.circulars.is_empty() {
+        if !self.announcements.is_empty() {
             dues.push(self.step_at);
         }
         if !self.contacts.is_empty() {
@@ -68,7 +68,7 @@ fn check_contact(contact: &Contact) -> Result<(), Refusal> {
 
 impl Model {
     /// Executes a command, if it is of this topic.
-    pub(super) fn execute_post(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
+    pub(super) fn execute_notifications(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         match command {
             ShardCommand::SetLanguage(ask) => {
                 check_language(ask.language)?;
@@ -80,7 +80,7 @@ impl Model {
             ShardCommand::WriteToHolders(ask) => self.write_to_holders(ask)?,
             ShardCommand::ResendTickets(ask) => match self.orders[self.order_index(ask.order)?] {
                 OrderView { state: OrderState::Completed, showtime, order, .. } => {
-                    self.tell_of(showtime, Event::TicketsRequested { order });
+                    self.emit_for(showtime, Event::TicketsRequested { order });
                 }
                 OrderView { state, .. } => return Err(Refusal::WrongOrderState { state }),
             },
@@ -90,13 +90,13 @@ impl Model {
                 check_len("why", &ask.why, 0, 300)?;
                 self.order_index(ask.order)?;
             }
-            ShardCommand::AskErrand(AskErrand { organisation, errand }) => {
-                if let Errand::TrialMail { kind, language, to } = errand {
+            ShardCommand::AskErrand(AskErrand { organisation, errand: job }) => {
+                if let RelayJob::TrialMail { kind, language, to } = job {
                     check_len("kind", kind, 1, 40)?;
                     check_language(*language)?;
                     check_email(to)?;
                 }
-                self.tell(None, Event::ErrandAsked { organisation: *organisation, errand: Box::new(errand.clone()) });
+                self.emit(None, Event::ErrandAsked { organisation: *organisation, errand: Box::new(job.clone()) });
                 return Ok(Some(Outcome::Stored { version: self.last_sequence() }));
             }
             _ => return Ok(None),
@@ -131,10 +131,10 @@ impl Model {
             return Ok(());
         }
         post.is_to_remind = now.0 + DAY < ask.starts_at.0;
-        post.circulars.retain(|(news, _)| *news != News::Reminder);
-        if let (Some(known), Ok(())) = (known, self.must_take_place(id)) {
-            self.begin_circular(id, News::Moved);
-            self.tell_of(id, Event::StartChanged { starts_at: ask.starts_at, before: known.starts_at });
+        post.announcements.retain(|(news, _)| *news != News::Reminder);
+        if let (Some(known), Ok(())) = (known, self.require_not_cancelled(id)) {
+            self.begin_announcement(id, News::Moved);
+            self.emit_for(id, Event::StartChanged { starts_at: ask.starts_at, before: known.starts_at });
         }
         Ok(())
     }
@@ -150,36 +150,36 @@ impl Model {
             return Err(Refusal::AtCapacity { what: "messages to ticket holders".into() });
         }
         messages.push(message);
-        self.begin_circular(ask.showtime, News::Message(index));
+        self.begin_announcement(ask.showtime, News::Message(index));
         Ok(())
     }
 
-    fn begin_circular(&mut self, id: ShowtimeId, news: News) {
+    fn begin_announcement(&mut self, id: ShowtimeId, news: News) {
         let orders = self.orders.iter().filter(|order| order.showtime == id).map(|order| order.order).collect();
         let now = self.now;
         let post = &mut self.show_mut(id).post;
-        post.circulars.retain(|(other, _)| *other != news);
-        post.circulars.push((news, orders));
-        post.circulars.retain(|(_, left)| !left.is_empty());
+        post.announcements.retain(|(other, _)| *other != news);
+        post.announcements.push((news, orders));
+        post.announcements.retain(|(_, left)| !left.is_empty());
         post.step_at = post.step_at.max(now);
     }
 
     /// One step: the reminder begins, the first circular goes on, and contacts that are over are removed.
-    pub(super) fn post_some(&mut self, id: ShowtimeId) {
-        let (now, takes_place) = (self.now, self.must_take_place(id).is_ok());
+    pub(super) fn notify_batch(&mut self, id: ShowtimeId) {
+        let (now, takes_place) = (self.now, self.require_not_cancelled(id).is_ok());
         let post = &mut self.show_mut(id).post;
         if post.remind_at().is_some_and(|at| at <= now) {
             post.is_to_remind = false;
             let starts_at = post.start.as_ref().unwrap().starts_at;
             if takes_place && now < starts_at {
-                self.begin_circular(id, News::Reminder);
-                self.tell_of(id, Event::ReminderDue { starts_at });
+                self.begin_announcement(id, News::Reminder);
+                self.emit_for(id, Event::ReminderDue { starts_at });
             }
         }
         let mut post = self.shows[&id].post.clone();
-        post.circulars.retain(|(news, _)| takes_place || matches!(news, News::Message(_)));
-        for _ in 0..self.bounds.informed_per_step {
-            let Some((news, Some(order))) = post.circulars.first_mut().map(|(news, left)| (*news, left.pop())) else {
+        post.announcements.retain(|(news, _)| takes_place || matches!(news, News::Message(_)));
+        for _ in 0..self.bounds.notified_per_step {
+            let Some((news, Some(order))) = post.announcements.first_mut().map(|(news, left)| (*news, left.pop())) else {
                 break;
             };
             let state = self.orders[self.order_index(order).unwrap()].state;
@@ -188,10 +188,10 @@ impl Model {
                 || was_sent_home
                 || (state, news) == (OrderState::PendingPayment, News::Moved)
             {
-                self.tell_of(id, Event::BuyerInformed { order, news });
+                self.emit_for(id, Event::BuyerInformed { order, news });
             }
         }
-        post.circulars.retain(|(_, left)| !left.is_empty());
+        post.announcements.retain(|(_, left)| !left.is_empty());
         if post.contacts_end().is_some_and(|end| end <= now) {
             post.contacts = post.contacts.into_iter().skip(self.bounds.ended_per_step).collect();
         }

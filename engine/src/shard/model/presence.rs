@@ -1,6 +1,6 @@
 //! Who inside is still there, what is free for those in line, and outages.
 
-use super::show::{At, Show};
+use super::show::{ModelTicketState, Show};
 use super::{Model, bounds, size};
 use crate::*;
 
@@ -42,7 +42,7 @@ impl Model {
             show.sells_openly |= available > 0 && show.state == QueueState::Open;
             show.free = u64::from(if available > 0 || show.sells_openly { available } else { behind_codes });
             for (ticket, number) in show.tickets.iter_mut().zip(1..) {
-                ticket.is_holding = matches!(ticket.at, At::Shopping(_)) && with_tickets.contains(&number);
+                ticket.is_holding = matches!(ticket.at, ModelTicketState::Shopping(_)) && with_tickets.contains(&number);
                 if ticket.is_holding && ticket.is_gone {
                     (ticket.is_gone, ticket.heard_at) = (false, Some(now));
                 }
@@ -76,7 +76,7 @@ impl Model {
             return Ok(Outcome::Done);
         };
         for ticket in show.tickets.iter_mut().filter(|ticket| ticket.is_inside() && !ticket.is_holding) {
-            let was_called_before = matches!(ticket.at, At::Called(_)) && ticket.step < steps;
+            let was_called_before = matches!(ticket.at, ModelTicketState::Called(_)) && ticket.step < steps;
             ticket.is_gone |= ticket.heard_at.map_or(was_called_before, |heard_at| heard_at <= at);
         }
         Ok(Outcome::Done)
@@ -121,7 +121,7 @@ impl Model {
             }
         }
         if count > 0 {
-            self.tell(only, Event::DeadlinesMoved { by, earliest });
+            self.emit(only, Event::DeadlinesMoved { by, earliest });
         }
     }
 }
@@ -131,7 +131,7 @@ impl Show {
     pub(super) fn move_ends(&mut self, to: impl Fn(Timestamp) -> Timestamp) -> usize {
         let calls = self.calls.iter_mut().map(|call| &mut call.claim_by).chain(self.calls_again.values_mut());
         let sessions = self.tickets.iter_mut().filter_map(|ticket| match &mut ticket.at {
-            At::Shopping(at) => Some(at),
+            ModelTicketState::Shopping(at) => Some(at),
             _ => None,
         });
         let mut count = 0;
@@ -147,13 +147,13 @@ impl Show {
     fn follow_calls(&mut self) {
         for call in self.calls.clone() {
             for place in call.from..=call.to {
-                if let At::Called(at) = &mut self.at_place(place).at {
+                if let ModelTicketState::Called(at) = &mut self.at_place(place).at {
                     *at = call.claim_by;
                 }
             }
         }
         for (number, claim_by) in self.calls_again.clone() {
-            self.tickets[number as usize - 1].at = At::Called(claim_by);
+            self.tickets[number as usize - 1].at = ModelTicketState::Called(claim_by);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Tickets: joining, leaving, being called, claiming.
 
 use super::Model;
-use super::show::{At, CALL, Call, ModelTicket};
+use super::show::{ModelTicketState, CALL, Call, ModelTicket};
 use crate::*;
 
 impl Model {
@@ -27,10 +27,10 @@ impl Model {
         }
         let before = show.tickets.iter().rposition(|ticket| ticket.user == ask.user);
         let is_over = |index: usize| {
-            matches!(show.tickets[index].at, At::Done | At::Left | At::Missed | At::Expired) && self.level >= 2
+            matches!(show.tickets[index].at, ModelTicketState::Done | ModelTicketState::Left | ModelTicketState::Missed | ModelTicketState::Expired) && self.level >= 2
         };
         let comes_again = before.is_some_and(is_over);
-        let kept = before.filter(|index| show.tickets[*index].at == At::Missed && self.level >= 3);
+        let kept = before.filter(|index| show.tickets[*index].at == ModelTicketState::Missed && self.level >= 3);
         if let Some(index) = before.filter(|_| !comes_again) {
             return Ok(Outcome::Queued { ticket: Box::new(self.ticket_view(id, index as u64 + 1)), joined: false });
         }
@@ -52,12 +52,12 @@ impl Model {
         }
         let show = self.show_mut(id);
         let is_by_lot = kept.is_none() && show.joins_by_lot(level);
-        if show.count_at(At::InLine) + show.count_at(At::Back) == 0 {
+        if show.count_at(ModelTicketState::InLine) + show.count_at(ModelTicketState::Back) == 0 {
             show.count_anew(now);
         }
         let number = match kept {
             Some(index) => {
-                show.tickets[index].put(At::Back);
+                show.tickets[index].put(ModelTicketState::Back);
                 index as u64 + 1
             }
             None => {
@@ -72,7 +72,7 @@ impl Model {
         };
         let steps = show.step_at().is_some_and(|at| at <= now);
         let ticket = TicketNumber(number);
-        self.tell_of(
+        self.emit_for(
             id,
             match kept {
                 Some(_) => Event::QueueReturned { ticket },
@@ -89,12 +89,12 @@ impl Model {
         let show = self.show(ask.showtime)?;
         let index = show.ticket_of(ask.ticket, ask.user)?;
         match show.tickets[index].at {
-            At::Done | At::Missed | At::Expired => return Err(Refusal::TicketOver),
-            At::Left => return Ok(Outcome::Done),
-            At::InLine | At::Back | At::Called(_) | At::Shopping(_) => {}
+            ModelTicketState::Done | ModelTicketState::Missed | ModelTicketState::Expired => return Err(Refusal::TicketOver),
+            ModelTicketState::Left => return Ok(Outcome::Done),
+            ModelTicketState::InLine | ModelTicketState::Back | ModelTicketState::Called(_) | ModelTicketState::Shopping(_) => {}
         }
         let show = self.show_mut(ask.showtime);
-        show.tickets[index].put(At::Left);
+        show.tickets[index].put(ModelTicketState::Left);
         show.calls_again.remove(&ask.ticket.0);
         let is_entrant = match show.sale.method {
             Method::Draw => !show.awaits_beacon || ask.ticket.0 <= show.entrants,
@@ -103,7 +103,7 @@ impl Model {
         if show.is_ahead() && is_entrant {
             show.unplaced.insert(ask.ticket.0);
         }
-        self.tell_of(ask.showtime, Event::QueueLeft { ticket: ask.ticket });
+        self.emit_for(ask.showtime, Event::QueueLeft { ticket: ask.ticket });
         let holds: Vec<HoldId> = self.holds.keys().copied().collect();
         for id in holds {
             let hold = &self.holds[&id];
@@ -119,26 +119,26 @@ impl Model {
         let show = self.show(id)?;
         let index = show.ticket_of(ask.ticket, ask.user)?;
         let at = show.tickets[index].at.clone();
-        if show.is_ahead() && matches!(at, At::InLine | At::Back) || show.state == QueueState::Closed {
+        if show.is_ahead() && matches!(at, ModelTicketState::InLine | ModelTicketState::Back) || show.state == QueueState::Closed {
             return Err(show.wrong_state());
         }
         let expires_at = match at {
-            At::InLine | At::Back => {
+            ModelTicketState::InLine | ModelTicketState::Back => {
                 return Err(Refusal::NotCalledYet { ahead: show.ahead(show.place_of(ask.ticket.0).unwrap()) });
             }
-            At::Called(_) => {
+            ModelTicketState::Called(_) => {
                 let expires_at = self.now + show.sale.admission.session_ttl;
                 let heard_at = Some(self.now).filter(|_| self.level >= 3);
                 let show = self.show_mut(id);
                 show.calls_again.remove(&ask.ticket.0);
-                show.tickets[index].put(At::Shopping(expires_at));
+                show.tickets[index].put(ModelTicketState::Shopping(expires_at));
                 show.tickets[index].heard_at = heard_at;
                 show.claimed += 1;
-                self.tell_of(id, Event::AdmissionClaimed { ticket: ask.ticket, expires_at });
+                self.emit_for(id, Event::AdmissionClaimed { ticket: ask.ticket, expires_at });
                 expires_at
             }
-            At::Shopping(expires_at) => expires_at,
-            At::Done | At::Left | At::Missed | At::Expired => return Err(Refusal::TicketOver),
+            ModelTicketState::Shopping(expires_at) => expires_at,
+            ModelTicketState::Done | ModelTicketState::Left | ModelTicketState::Missed | ModelTicketState::Expired => return Err(Refusal::TicketOver),
         };
         Ok(Outcome::Claimed { ticket: Box::new(self.ticket_view(id, ask.ticket.0)), expires_at })
     }
@@ -167,14 +167,14 @@ impl Model {
         }
         for &number in &again {
             let ticket = &mut show.tickets[number as usize - 1];
-            ticket.put(At::Called(claim_by));
+            ticket.put(ModelTicketState::Called(claim_by));
             ticket.heard_at = Some(now);
             show.calls_again.insert(number, claim_by);
         }
         for place in &called {
             let step = show.steps_made;
             let ticket = show.at_place(*place);
-            ticket.put(At::Called(claim_by));
+            ticket.put(ModelTicketState::Called(claim_by));
             ticket.step = step;
         }
         let new = called.last().map(|&to| (show.cursor + 1, to));
@@ -185,10 +185,10 @@ impl Model {
         }
         if !again.is_empty() {
             let tickets = again.into_iter().map(TicketNumber).collect();
-            self.tell_of(id, Event::QueueRecalled { tickets, claim_by });
+            self.emit_for(id, Event::QueueRecalled { tickets, claim_by });
         }
         if let Some((from, to)) = new {
-            self.tell_of(id, Event::QueueAdmitted { from, to, claim_by });
+            self.emit_for(id, Event::QueueAdmitted { from, to, claim_by });
         }
     }
 
@@ -196,10 +196,10 @@ impl Model {
     pub(super) fn expire_call_again(&mut self, id: ShowtimeId, number: u64) {
         let show = self.show_mut(id);
         show.calls_again.remove(&number);
-        show.tickets[number as usize - 1].put(At::Missed);
+        show.tickets[number as usize - 1].put(ModelTicketState::Missed);
         show.missed += 1;
         let place = show.line.iter().position(|other| *other == number).unwrap() as u64 + 1;
-        self.tell_of(id, Event::ClaimsMissed { from: place, to: place, count: 1 });
+        self.emit_for(id, Event::ClaimsMissed { from: place, to: place, count: 1 });
     }
 
     /// Ends the time to claim for the tickets that were called together.
@@ -210,14 +210,14 @@ impl Model {
         let mut count = 0;
         for place in from..=to {
             let ticket = show.at_place(place);
-            if matches!(ticket.at, At::Called(_)) {
-                ticket.put(At::Missed);
+            if matches!(ticket.at, ModelTicketState::Called(_)) {
+                ticket.put(ModelTicketState::Missed);
                 count += 1;
             }
         }
         show.missed += count;
         if count > 0 {
-            self.tell_of(id, Event::ClaimsMissed { from, to, count });
+            self.emit_for(id, Event::ClaimsMissed { from, to, count });
         }
     }
 }

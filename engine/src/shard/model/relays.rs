@@ -21,9 +21,9 @@ pub(crate) struct ModelLane {
     pub(crate) sink: String,
     pub(crate) lane: Lane,
     /// In order.
-    pub(crate) parcels: Vec<Parcel>,
+    pub(crate) messages: Vec<OutboxMessage>,
     failures: u32,
-    setback: Setback,
+    failure: DeliveryFailure,
 }
 
 /// The log of a receiver.
@@ -32,7 +32,7 @@ pub(crate) struct ModelLog {
     pub(crate) sink: String,
     pub(crate) receiver: u64,
     /// The oldest first.
-    pub(crate) tries: Vec<Try>,
+    pub(crate) tries: Vec<DeliveryAttempt>,
 }
 
 impl ModelLane {
@@ -46,12 +46,12 @@ impl ModelLane {
     }
 
     fn make_due(&mut self, now: Timestamp) {
-        (self.failures, self.setback.next_at) = (0, Some(now));
+        (self.failures, self.failure.next_at) = (0, Some(now));
     }
 
     /// The room that its parcels take.
     fn size(&self) -> usize {
-        self.parcels.iter().map(|parcel| codec::encode(parcel).len().max(256)).sum()
+        self.messages.iter().map(|message| codec::encode(message).len().max(256)).sum()
     }
 }
 
@@ -71,11 +71,11 @@ impl Model {
             ShardCommand::LeaseSink(ask) => self.lease(ask),
             ShardCommand::AcknowledgeLeased(ask) => self.acknowledge_leased(ask),
             ShardCommand::ParkDeliveries(ask) => self.park_all(ask),
-            ShardCommand::MendLanes(ask) => self.mend(ask),
+            ShardCommand::MendLanes(ask) => self.resolve_dead_letters(ask),
             ShardCommand::Redeliver(ask) => self.redeliver(ask),
             _ => return Ok(None),
         };
-        self.lanes.retain(|parked| !parked.parcels.is_empty());
+        self.lanes.retain(|parked| !parked.messages.is_empty());
         result.map(Some)
     }
 
@@ -114,7 +114,7 @@ impl Model {
         self.records.get(sequence as usize).map(|record| record.at)
     }
 
-    fn must_own(&self, sink: &str, owner: u128) -> Result<(), Refusal> {
+    fn require_lease_owner(&self, sink: &str, owner: u128) -> Result<(), Refusal> {
         if self.leases.get(sink).ok_or(Refusal::NoSuchSink)?.owner == owner { Ok(()) } else { Err(Refusal::NotLeased) }
     }
 
@@ -123,14 +123,14 @@ impl Model {
         let idle = ask.progress.iter().filter(|progress| progress.delivered.is_empty()).count();
         check_count("progress", idle + ask.progress.iter().flat_map(|progress| &progress.delivered).count())?;
         check_count("tries", ask.tries.len())?;
-        for setback in ask.progress.iter().flat_map(|progress| &progress.setback) {
-            check_len("why", &setback.why, 0, 300)?;
+        for failure in ask.progress.iter().flat_map(|progress| &progress.setback) {
+            check_len("why", &failure.why, 0, 300)?;
         }
         for tried in &ask.tries {
             check_len("said", &tried.said, 0, 300)?;
         }
         self.check_sequence(ask.sequence)?;
-        self.must_own(&ask.sink, ask.owner)?;
+        self.require_lease_owner(&ask.sink, ask.owner)?;
         self.acknowledge(&AcknowledgeEvents { sink: ask.sink.clone(), sequence: ask.sequence })?;
         let (now, next) = (self.now, self.time_after(self.sinks[&ask.sink].acknowledged));
         let lease = self.leases.get_mut(&ask.sink).unwrap();
@@ -140,12 +140,12 @@ impl Model {
         }
         for progress in &ask.progress {
             for parked in self.lanes.iter_mut().filter(|it| it.is_among(&ask.sink, Lanes::One(progress.lane))) {
-                parked.parcels.retain(|parcel| !progress.delivered.contains(&parcel.id()));
+                parked.messages.retain(|message| !progress.delivered.contains(&message.id()));
                 if !progress.delivered.is_empty() {
                     parked.make_due(now);
                 }
-                if let Some(setback) = &progress.setback {
-                    (parked.failures, parked.setback) = (parked.failures + 1, setback.clone());
+                if let Some(failure) = &progress.setback {
+                    (parked.failures, parked.failure) = (parked.failures + 1, failure.clone());
                 }
             }
         }
@@ -159,13 +159,13 @@ impl Model {
     }
 
     fn keep_log(&mut self, mut log: ModelLog) {
-        let len = |tries: &[Try]| tries.iter().map(|tried| codec::encode(tried).len()).sum::<usize>();
-        while log.tries.len() > self.bounds.tries_max || log.tries.len() > 1 && len(&log.tries) > 65_536 {
+        let len = |tries: &[DeliveryAttempt]| tries.iter().map(|tried| codec::encode(tried).len()).sum::<usize>();
+        while log.tries.len() > self.bounds.delivery_attempts_max || log.tries.len() > 1 && len(&log.tries) > 65_536 {
             log.tries.remove(0);
         }
         self.logs.retain(|other| (&other.sink, other.receiver) != (&log.sink, log.receiver));
         self.logs.sort_by_key(|log| (log.tries.last().unwrap().at, self.leases[&log.sink].number, log.receiver));
-        if self.logs.len() == self.bounds.logs_max {
+        if self.logs.len() == self.bounds.delivery_logs_max {
             self.logs.remove(0);
         }
         self.logs.push(log);
@@ -179,7 +179,7 @@ impl Model {
                 return Err(bounds("lanes", "one has no parcels, or an impossible showtime"));
             }
         }
-        self.must_own(&ask.sink, ask.owner)?;
+        self.require_lease_owner(&ask.sink, ask.owner)?;
         Ok(Outcome::Parked { parked: ask.lanes.iter().map(|lane| self.park(&ask.sink, lane)).collect() })
     }
 
@@ -188,17 +188,17 @@ impl Model {
         let before = self.lanes.clone();
         let is_it = |parked: &ModelLane| parked.is_among(sink, Lanes::One(ask.lane));
         if !self.lanes.iter().any(is_it) {
-            let (sink, setback) = (sink.to_owned(), ask.setback.clone());
-            self.lanes.push(ModelLane { sink, lane: ask.lane, parcels: Vec::new(), failures: 0, setback });
+            let (sink, failure) = (sink.to_owned(), ask.setback.clone());
+            self.lanes.push(ModelLane { sink, lane: ask.lane, messages: Vec::new(), failures: 0, failure });
             self.lanes.sort_by_key(|parked| parked.lane);
         }
         let parked = self.lanes.iter_mut().find(|parked| is_it(parked)).unwrap();
-        for parcel in &ask.parcels {
-            if parked.parcels.iter().all(|other| other.id() != parcel.id()) {
-                parked.parcels.push(parcel.clone());
+        for message in &ask.parcels {
+            if parked.messages.iter().all(|other| other.id() != message.id()) {
+                parked.messages.push(message.clone());
             }
         }
-        parked.parcels.sort_by_key(Parcel::id);
+        parked.messages.sort_by_key(OutboxMessage::id);
         let takes_too_much = |size: fn(&ModelLane) -> usize, max: usize| {
             let own = self.lanes.iter().filter(|parked| parked.is_among(sink, Lanes::Of(ask.lane.receiver)));
             let (own, all) = (own.map(size).sum::<usize>(), self.lanes.iter().map(size).sum::<usize>());
@@ -211,27 +211,27 @@ impl Model {
         true
     }
 
-    fn mend(&mut self, ask: &MendLanes) -> Result<Outcome, Refusal> {
+    fn resolve_dead_letters(&mut self, ask: &MendLanes) -> Result<Outcome, Refusal> {
         self.leases.get(&ask.sink).ok_or(Refusal::NoSuchSink)?;
-        let (now, max, mut found) = (self.now, self.bounds.mended_per_step as u64, 0);
+        let (now, max, mut found) = (self.now, self.bounds.dead_letters_per_step as u64, 0);
         let mut is_in_time = || {
             found += 1;
             found <= max
         };
         for parked in self.lanes.iter_mut().filter(|parked| parked.is_among(&ask.sink, ask.lanes)) {
-            let is_fresh = parked.failures == 0 && parked.setback.next_at.is_some_and(|at| at <= now);
+            let is_fresh = parked.failures == 0 && parked.failure.next_at.is_some_and(|at| at <= now);
             match ask.remedy {
-                Remedy::Retry if !is_fresh && is_in_time() => parked.make_due(now),
-                Remedy::Skip(id) if parked.parcels.iter().any(|parcel| parcel.id() == id) && is_in_time() => {
-                    parked.parcels.retain(|parcel| parcel.id() != id);
+                DeadLetterAction::Retry if !is_fresh && is_in_time() => parked.make_due(now),
+                DeadLetterAction::Skip(id) if parked.messages.iter().any(|message| message.id() == id) && is_in_time() => {
+                    parked.messages.retain(|message| message.id() != id);
                     parked.make_due(now);
                 }
-                Remedy::Drop => parked.parcels.retain(|_| !is_in_time()),
-                Remedy::Retry | Remedy::Skip(_) => {}
+                DeadLetterAction::Drop => parked.messages.retain(|_| !is_in_time()),
+                DeadLetterAction::Retry | DeadLetterAction::Skip(_) => {}
             }
         }
         if found > 0 {
-            self.tell(None, Event::LanesMended { sink: ask.sink.clone() });
+            self.emit(None, Event::LanesMended { sink: ask.sink.clone() });
         }
         Ok(Outcome::Mended { count: found.min(max), has_more: found > max })
     }
@@ -239,18 +239,18 @@ impl Model {
     fn redeliver(&mut self, ask: &Redeliver) -> Result<Outcome, Refusal> {
         self.leases.get(&ask.sink).ok_or(Refusal::NoSuchSink)?;
         let tried = self.tries_of(&ask.sink, ask.receiver).into_iter().rfind(|tried| tried.parcel.id() == ask.parcel);
-        let parcel = tried.ok_or(Refusal::NoSuchDelivery)?.parcel;
-        let lane = Lane { receiver: ask.receiver, showtime: parcel.record.showtime, key: 0 };
-        let setback = Setback { next_at: None, why: String::new() };
-        if !self.park(&ask.sink, &ParkDelivery { lane, parcels: vec![parcel], setback }) {
+        let message = tried.ok_or(Refusal::NoSuchDelivery)?.parcel;
+        let lane = Lane { receiver: ask.receiver, showtime: message.record.showtime, key: 0 };
+        let failure = DeliveryFailure { next_at: None, why: String::new() };
+        if !self.park(&ask.sink, &ParkDelivery { lane, parcels: vec![message], setback: failure }) {
             return Err(Refusal::AtCapacity { what: "parked deliveries".into() });
         }
         self.lanes.iter_mut().find(|parked| parked.is_among(&ask.sink, Lanes::One(lane))).unwrap().make_due(self.now);
-        self.tell(None, Event::LanesMended { sink: ask.sink.clone() });
+        self.emit(None, Event::LanesMended { sink: ask.sink.clone() });
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn tries_of(&self, sink: &str, receiver: u64) -> Vec<Try> {
+    pub(crate) fn tries_of(&self, sink: &str, receiver: u64) -> Vec<DeliveryAttempt> {
         let log = self.logs.iter().filter(|log| log.sink == sink && log.receiver == receiver);
         log.flat_map(|log| log.tries.clone()).collect()
     }
@@ -258,7 +258,7 @@ impl Model {
     pub(crate) fn sinks_view(&self, only: Option<&str>) -> SinksView {
         let view = |(name, lease): (&String, &ModelLease)| {
             let (sink, lanes) = (&self.sinks[name], || self.lanes.iter().filter(|parked| parked.sink == *name));
-            let given_up = lanes().filter(|parked| parked.setback.next_at.is_none());
+            let given_up = lanes().filter(|parked| parked.failure.next_at.is_none());
             SinkView {
                 sink: name.clone(),
                 acknowledged: sink.acknowledged,
@@ -268,9 +268,9 @@ impl Model {
                     None => self.time_after(sink.acknowledged),
                 },
                 leased_until: lease.until,
-                parked: lanes().flat_map(|parked| &parked.parcels).count() as u64,
-                given_up: given_up.flat_map(|parked| &parked.parcels).count() as u64,
-                next_at: lanes().filter_map(|parked| parked.setback.next_at).min(),
+                parked: lanes().flat_map(|parked| &parked.messages).count() as u64,
+                given_up: given_up.flat_map(|parked| &parked.messages).count() as u64,
+                next_at: lanes().filter_map(|parked| parked.failure.next_at).min(),
             }
         };
         let wanted = self.leases.iter().filter(|(name, _)| only.is_none_or(|only| only == *name));
@@ -281,12 +281,12 @@ impl Model {
         let is_wanted = |it: &&ModelLane| it.is_among(&filter.sink, filter.lanes) && Some(it.lane) > filter.after;
         let view = |parked: &ModelLane| LaneView {
             lane: parked.lane,
-            len: parked.parcels.len() as u64,
-            first: parked.parcels[0].id(),
-            kind: parked.parcels[0].record.event.kind().into(),
-            since: parked.parcels[0].record.at,
+            len: parked.messages.len() as u64,
+            first: parked.messages[0].id(),
+            kind: parked.messages[0].record.event.kind().into(),
+            since: parked.messages[0].record.at,
             failures: parked.failures,
-            setback: parked.setback.clone(),
+            setback: parked.failure.clone(),
         };
         self.lanes.iter().filter(is_wanted).take(filter.limit.min(500) as usize).map(view).collect()
     }
@@ -295,7 +295,7 @@ impl Model {
     pub(crate) fn parked_view(&self, sink: &str, lane: Lane, limit: u32) -> ParkedView {
         let parked = self.lanes.iter().find(|parked| parked.is_among(sink, Lanes::One(lane)));
         parked.map_or_else(ParkedView::default, |parked| ParkedView {
-            parcels: parked.parcels.iter().take(limit.min(500) as usize).cloned().collect(),
+            parcels: parked.messages.iter().take(limit.min(500) as usize).cloned().collect(),
             failures: parked.failures,
         })
     }

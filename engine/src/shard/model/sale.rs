@@ -1,7 +1,7 @@
 //! Showtimes: how they are made, their settings, and how their lines open and close.
 
 use super::show::ModelTicket;
-use super::{At, Model, Show, bounds};
+use super::{ModelTicketState, Model, Show, bounds};
 use crate::*;
 use sha2::{Digest, Sha256};
 
@@ -77,8 +77,8 @@ impl Model {
             return Err(Refusal::AlreadyExists);
         }
         self.shows.insert(id, Show { skips_leavers: self.level >= 2, ..Show::new(ask, self.level) });
-        self.tell_of(id, Event::ShowtimeCreated { organisation: ask.organisation, commitment });
-        let seats = ask.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_KEPT_BACK != 0);
+        self.emit_for(id, Event::ShowtimeCreated { organisation: ask.organisation, commitment });
+        let seats = ask.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_BLOCKED != 0);
         let seats: Vec<SeatId> = seats.map(|(_, id)| SeatId(id)).collect();
         if !seats.is_empty() {
             let reason = "kept back by the plan of the house".to_owned();
@@ -119,7 +119,7 @@ impl Model {
             }
             show.sale = new.clone();
             show.clamp_credit();
-            self.tell_of(ask.showtime, Event::SaleUpdated);
+            self.emit_for(ask.showtime, Event::SaleUpdated);
             self.join_at_once(ask.showtime);
         }
         Ok(Outcome::SaleUpdated { sale: Box::new(new) })
@@ -129,7 +129,7 @@ impl Model {
         super::check_typed(self.level, "text", ask.text.as_deref().unwrap_or_default(), 0, 500)?;
         if self.show(ask.showtime)?.message != ask.text {
             self.show_mut(ask.showtime).message = ask.text.clone();
-            self.tell_of(ask.showtime, Event::QueueMessageSet { text: ask.text.clone() });
+            self.emit_for(ask.showtime, Event::QueueMessageSet { text: ask.text.clone() });
         }
         Ok(Outcome::Done)
     }
@@ -158,7 +158,7 @@ impl Model {
 
     pub(super) fn start_prequeue(&mut self, id: ShowtimeId) {
         self.show_mut(id).state = QueueState::Prequeue;
-        self.tell_of(id, Event::PrequeueStarted);
+        self.emit_for(id, Event::PrequeueStarted);
     }
 
     /// Starts joining at once for a draw that sets no time for it.
@@ -179,7 +179,7 @@ impl Model {
         }
         if show.sale.closes_at.is_some_and(|at| at <= now) {
             show.sale.closes_at = None;
-            self.tell_of(id, Event::SaleUpdated);
+            self.emit_for(id, Event::SaleUpdated);
         }
         let show = self.show_mut(id);
         let waits = std::mem::take(&mut show.closed_ahead) && show.sale.opens_at.is_some_and(|at| at > now);
@@ -195,12 +195,12 @@ impl Model {
             show.line.extend(show.line.len() as u64 + 1..=show.tickets.len() as u64);
             show.state = QueueState::Open;
             show.count_anew(now);
-            self.tell_of(id, Event::QueueOpened);
+            self.emit_for(id, Event::QueueOpened);
             return;
         }
         let entrants = if show.awaits_beacon { show.entrants as usize } else { show.tickets.len() };
         let tickets = show.tickets[..entrants].iter().zip(1..);
-        show.unplaced.extend(tickets.filter(|(ticket, _)| ticket.at == At::Left).map(|(_, number)| number));
+        show.unplaced.extend(tickets.filter(|(ticket, _)| ticket.at == ModelTicketState::Left).map(|(_, number)| number));
         show.state = QueueState::Scheduled;
         match self.shows[&id].awaits_beacon {
             true => self.start_prequeue(id),
@@ -215,7 +215,7 @@ impl Model {
         let show = self.show_mut(id);
         let joins_now = show.sale.prequeue_at.map_or(show.sale.method == Method::Draw, |at| at <= now);
         show.state = QueueState::Scheduled;
-        if joins_now { self.start_prequeue(id) } else { self.tell_of(id, Event::QueueScheduled) }
+        if joins_now { self.start_prequeue(id) } else { self.emit_for(id, Event::QueueScheduled) }
     }
 
     /// Opens the line at its time.
@@ -233,12 +233,12 @@ impl Model {
             self.start_prequeue(id);
         }
         if let Some(entrants) = self.shows[&id].fixed().filter(|_| self.level >= 2) {
-            self.tell_of(id, Event::EntrantsFixed(entrants));
+            self.emit_for(id, Event::EntrantsFixed(entrants));
         }
     }
 
     pub(super) fn open_now(&mut self, id: ShowtimeId) -> Result<Outcome, Refusal> {
-        self.must_take_place(id)?;
+        self.require_not_cancelled(id)?;
         let show = self.show(id)?;
         if show.is_ahead() {
             if show.awaits_beacon {
@@ -277,7 +277,7 @@ impl Model {
         show.counted_calls.get_or_insert((now, Vec::new()));
         match self.level {
             3.. => self.wait_for_opening(id),
-            _ => self.tell_of(id, Event::PrequeueStarted),
+            _ => self.emit_for(id, Event::PrequeueStarted),
         }
         Ok(Outcome::Done)
     }
@@ -299,12 +299,12 @@ impl Model {
         let paying: Vec<TicketNumber> =
             self.holds.values().filter(|hold| hold.showtime == id).filter_map(|hold| hold.ticket).collect();
         let show = self.show_mut(id);
-        let nobody_waits = show.count_at(At::InLine) + show.count_at(At::Back) == 0;
+        let nobody_waits = show.count_at(ModelTicketState::InLine) + show.count_at(ModelTicketState::Back) == 0;
         let mut tickets = Vec::new();
         for (ticket, number) in show.tickets.iter_mut().zip((1..).map(TicketNumber)) {
-            let was_claimed = matches!(ticket.at, At::Shopping(_));
+            let was_claimed = matches!(ticket.at, ModelTicketState::Shopping(_));
             if ticket.is_inside() && !(was_claimed && paying.contains(&number)) {
-                ticket.put(At::Back);
+                ticket.put(ModelTicketState::Back);
                 ticket.extended = 0;
                 show.claimed -= u64::from(was_claimed);
                 show.missed += 1;
@@ -317,7 +317,7 @@ impl Model {
             if nobody_waits {
                 show.count_anew(now);
             }
-            self.tell_of(id, Event::CallsUndone { tickets });
+            self.emit_for(id, Event::CallsUndone { tickets });
         }
     }
 
@@ -342,7 +342,7 @@ impl Model {
         if show.skips_leavers {
             show.counted_calls = Some((now, Vec::new()));
         }
-        self.tell_of(id, Event::QueueOpened);
+        self.emit_for(id, Event::QueueOpened);
     }
 
     /// When a list that is closed now counts as closed: at its planned time, if nothing has happened since.
@@ -371,7 +371,7 @@ impl Model {
         show.line = (1..=show.tickets.len() as u64).collect();
         show.line[..bundle.entrants as usize].sort_by_key(|number| shuffle.position_of(number - 1));
         show.bundle = Some(bundle.clone());
-        self.tell_of(id, Event::DrawPublished(Box::new(bundle)));
+        self.emit_for(id, Event::DrawPublished(Box::new(bundle)));
     }
 
     pub(super) fn close(&mut self, id: ShowtimeId) {
@@ -384,7 +384,7 @@ impl Model {
         let has_calls = show.tickets.iter().any(ModelTicket::is_inside);
         show.still_since = Some(now).filter(|_| has_calls && is_third);
         show.state = QueueState::Closed;
-        self.tell_of(id, Event::QueueClosed);
+        self.emit_for(id, Event::QueueClosed);
         self.end_waiting(id);
     }
 
@@ -403,7 +403,7 @@ impl Model {
             if to == QueueState::Open {
                 show.count_anew(now);
             }
-            self.tell_of(id, event);
+            self.emit_for(id, event);
         } else if show.state != to {
             return Err(show.wrong_state());
         }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The standing of a ticket.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) enum At {
+pub(crate) enum ModelTicketState {
     InLine,
     /// In line again, after a missed call.
     Back,
@@ -23,7 +23,7 @@ pub(crate) enum At {
 #[derive(Debug, Clone)]
 pub(crate) struct ModelTicket {
     pub(crate) user: UserId,
-    pub(crate) at: At,
+    pub(crate) at: ModelTicketState,
     /// Whether a hold of this ticket was bought.
     pub(super) has_bought: bool,
     /// The step of admission that called it first, counted from 0.
@@ -40,16 +40,16 @@ pub(crate) struct ModelTicket {
 
 impl ModelTicket {
     pub(super) fn new(user: UserId) -> Self {
-        let (at, step) = (At::InLine, 0);
+        let (at, step) = (ModelTicketState::InLine, 0);
         Self { user, at, has_bought: false, step, heard_at: None, is_gone: false, is_holding: false, extended: 0 }
     }
 
     pub(super) fn is_inside(&self) -> bool {
-        matches!(self.at, At::Called(_) | At::Shopping(_))
+        matches!(self.at, ModelTicketState::Called(_) | ModelTicketState::Shopping(_))
     }
 
     /// The buyer is no longer inside, or is called again.
-    pub(super) fn put(&mut self, at: At) {
+    pub(super) fn put(&mut self, at: ModelTicketState) {
         (self.at, self.heard_at, self.is_gone) = (at, None, false);
     }
 }
@@ -76,7 +76,7 @@ pub(crate) struct Show {
     pub(crate) prices: Vec<Money>,
     pub(super) earlier_prices: Vec<EarlierPrices>,
     pub(super) called_off: Option<super::amend::ModelCancellation>,
-    pub(crate) post: super::notifications::ModelPost,
+    pub(crate) post: super::notifications::ModelNotifications,
     pub(crate) layout: Layout,
     pub(crate) sale: Sale,
     pub(crate) state: QueueState,
@@ -153,7 +153,7 @@ impl Show {
             prices: created.prices.clone(),
             earlier_prices: Vec::new(),
             called_off: None,
-            post: super::notifications::ModelPost::default(),
+            post: super::notifications::ModelNotifications::default(),
             layout: Layout::new(&created.seat_map, level >= 2),
             sale: created.sale.clone(),
             state: QueueState::Scheduled,
@@ -225,11 +225,11 @@ impl Show {
     /// Whether the line is open, or this ticket was admitted when it was.
     pub(super) fn lets_hold(&self, ticket: Option<TicketNumber>) -> bool {
         let found = ticket.and_then(|ticket| self.tickets.get((ticket.0 as usize).wrapping_sub(1)));
-        let is_inside = found.is_some_and(|ticket| matches!(ticket.at, At::Shopping(_)));
+        let is_inside = found.is_some_and(|ticket| matches!(ticket.at, ModelTicketState::Shopping(_)));
         matches!(self.state, QueueState::Open | QueueState::Paused) || self.state == QueueState::Prequeue && is_inside
     }
 
-    pub(super) fn has_line(&self) -> bool {
+    pub(super) fn has_queue(&self) -> bool {
         matches!(self.sale.method, Method::Fifo | Method::Draw)
     }
 
@@ -317,17 +317,17 @@ impl Show {
 
     /// Tickets that wait to be called again, in order of place.
     pub(super) fn back(&self) -> Vec<u64> {
-        self.line.iter().copied().filter(|number| self.tickets[*number as usize - 1].at == At::Back).collect()
+        self.line.iter().copied().filter(|number| self.tickets[*number as usize - 1].at == ModelTicketState::Back).collect()
     }
 
-    pub(super) fn count_at(&self, at: At) -> u64 {
+    pub(super) fn count_at(&self, at: ModelTicketState) -> u64 {
         self.tickets.iter().filter(|ticket| ticket.at == at).count() as u64
     }
 
     /// Places that wait to be called, in order.
     pub(super) fn waiting(&self) -> Vec<u64> {
         let places =
-            self.line.iter().zip(1..).filter(|(number, _)| self.tickets[**number as usize - 1].at == At::InLine);
+            self.line.iter().zip(1..).filter(|(number, _)| self.tickets[**number as usize - 1].at == ModelTicketState::InLine);
         places.map(|(_, place)| place).collect()
     }
 
@@ -344,7 +344,7 @@ impl Show {
                     break;
                 }
                 let number = self.line[place as usize - 1];
-                let is_waiting = self.tickets[number as usize - 1].at == At::InLine;
+                let is_waiting = self.tickets[number as usize - 1].at == ModelTicketState::InLine;
                 let is_news = self.unplaced.remove(&number);
                 if is_waiting {
                     called.push(place);
@@ -376,7 +376,7 @@ impl Show {
     fn ahead_of_new(&self, place: u64) -> u64 {
         let has_left = |place: &u64| {
             let number = self.line.get(*place as usize - 1).copied().unwrap_or(*place);
-            self.tickets[number as usize - 1].at == At::Left && !self.unplaced.contains(&number)
+            self.tickets[number as usize - 1].at == ModelTicketState::Left && !self.unplaced.contains(&number)
         };
         match self.skips_leavers {
             true => place.saturating_sub(self.cursor) - (self.cursor + 1..place).filter(has_left).count() as u64,
@@ -397,7 +397,7 @@ impl Show {
     /// When the next places can be called.
     pub(super) fn step_at(&self) -> Option<Timestamp> {
         let nobody_waits = self.waiting().is_empty() && self.back().is_empty();
-        if !self.has_line() || self.state != QueueState::Open || self.room() == 0 || nobody_waits {
+        if !self.has_queue() || self.state != QueueState::Open || self.room() == 0 || nobody_waits {
             return None;
         }
         // The first millisecond at which the credit is there.

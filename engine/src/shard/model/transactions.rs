@@ -1,7 +1,7 @@
 //! What providers call payments and refunds, who asks them next, and money that moves without them.
 
 use super::money::check_amount;
-use super::show::At;
+use super::show::ModelTicketState;
 use super::{Model, bounds, check_len, check_typed};
 use crate::TransactionKind::{Dispute, OutsideRefund, Payment, Refund};
 use crate::TransactionState::{Done, Ended, Failed, Open, Pending};
@@ -31,7 +31,7 @@ impl Model {
     }
 
     pub(crate) fn transactions(&self, order: OrderId) -> Vec<Transaction> {
-        self.dealings.get(&order).map(|dealings| dealings.transactions.clone()).unwrap_or_default()
+        self.payment_history.get(&order).map(|payment_history| payment_history.transactions.clone()).unwrap_or_default()
     }
 
     pub(super) fn find(&self, order: OrderId, id: PaymentId) -> Option<Transaction> {
@@ -52,7 +52,7 @@ impl Model {
         if ![Open, Pending].contains(&transaction.state) {
             transaction.url.clear();
         }
-        let all = &mut self.dealings.entry(order).or_default().transactions;
+        let all = &mut self.payment_history.entry(order).or_default().transactions;
         match all.iter().position(|known| known.id == transaction.id) {
             Some(at) => all[at] = transaction.clone(),
             None => {
@@ -203,7 +203,7 @@ impl Model {
         }
         self.show(ask.showtime)?;
         if self.transfers.remove(&ask.showtime) != ask.terms {
-            self.tell_of(ask.showtime, Event::TransferOffered { terms: ask.terms });
+            self.emit_for(ask.showtime, Event::TransferOffered { terms: ask.terms });
         }
         self.transfers.extend(ask.terms.map(|terms| (ask.showtime, terms)));
         Ok(Outcome::Done)
@@ -215,7 +215,7 @@ impl Model {
         if user != ask.user {
             return Err(Refusal::NoSuchOrder);
         }
-        let waits = std::mem::replace(&mut self.dealings.entry(ask.order).or_default().awaits_transfer, true);
+        let waits = std::mem::replace(&mut self.payment_history.entry(ask.order).or_default().awaits_transfer, true);
         if !waits || state != OrderState::PendingPayment {
             let end = |terms: &TransferTerms| (self.now.0 + u64::from(terms.days) * DAY).min(terms.until.0);
             let end = Timestamp(self.transfers.get(&showtime).map_or(0, end)).min(ask.latest);
@@ -230,13 +230,13 @@ impl Model {
             }
             let pay_by = pay_by.max(end);
             (self.orders[index].pay_by, self.holds.get_mut(&hold).unwrap().expires_at) = (pay_by, pay_by);
-            self.tell_of(showtime, Event::TransferAwaited { order: ask.order, hold, pay_by });
+            self.emit_for(showtime, Event::TransferAwaited { order: ask.order, hold, pay_by });
             let chooses = self.holds.values().any(|it| (it.showtime, it.ticket, it.order) == (showtime, ticket, None));
             if let Some(number) = ticket.filter(|_| !chooses) {
                 let ticket = &mut self.show_mut(showtime).tickets[number.0 as usize - 1];
-                if matches!(ticket.at, At::Shopping(_)) {
-                    ticket.put(At::Done);
-                    self.tell_of(showtime, Event::AdmissionDone { ticket: number });
+                if matches!(ticket.at, ModelTicketState::Shopping(_)) {
+                    ticket.put(ModelTicketState::Done);
+                    self.emit_for(showtime, Event::AdmissionDone { ticket: number });
                 }
             }
         }
@@ -316,7 +316,7 @@ impl Model {
     pub(crate) fn money_view(&self, order: &OrderView) -> MoneyView {
         MoneyView {
             order: order.clone(),
-            dealings: self.dealings.get(&order.order).cloned().unwrap_or_default(),
+            dealings: self.payment_history.get(&order.order).cloned().unwrap_or_default(),
             payment: self.under_way.get(&order.order).copied(),
             refund: self.due_refunds.get(&order.order).copied(),
         }

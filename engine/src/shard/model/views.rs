@@ -1,7 +1,7 @@
 //! The model's answers to all queries.
 
 use super::Model;
-use super::show::{At, Show};
+use super::show::{ModelTicketState, Show};
 use crate::*;
 use std::collections::BTreeMap;
 
@@ -12,22 +12,22 @@ impl Model {
         let place = show.place_of(number);
         let is_closed = self.level >= 2
             && show.state == QueueState::Closed
-            && matches!(ticket.at, At::InLine | At::Back | At::Called(_));
+            && matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Back | ModelTicketState::Called(_));
         let ahead = place.filter(|_| !is_closed).map(|place| show.ahead(place));
-        let moves = matches!(ticket.at, At::InLine | At::Back) && show.state == QueueState::Open && show.free > 0;
+        let moves = matches!(ticket.at, ModelTicketState::InLine | ModelTicketState::Back) && show.state == QueueState::Open && show.free > 0;
         TicketView {
             showtime: id,
             number: TicketNumber(number),
             user: ticket.user,
             state: match ticket.at {
                 _ if is_closed => TicketState::Closed,
-                At::InLine | At::Back if show.is_ahead() => TicketState::Prequeue,
-                At::InLine | At::Back => TicketState::Waiting,
-                At::Called(_) => TicketState::Called,
-                At::Shopping(_) => TicketState::Shopping,
-                At::Done => TicketState::Done,
-                At::Left => TicketState::Left,
-                At::Missed | At::Expired => TicketState::Expired,
+                ModelTicketState::InLine | ModelTicketState::Back if show.is_ahead() => TicketState::Prequeue,
+                ModelTicketState::InLine | ModelTicketState::Back => TicketState::Waiting,
+                ModelTicketState::Called(_) => TicketState::Called,
+                ModelTicketState::Shopping(_) => TicketState::Shopping,
+                ModelTicketState::Done => TicketState::Done,
+                ModelTicketState::Left => TicketState::Left,
+                ModelTicketState::Missed | ModelTicketState::Expired => TicketState::Expired,
             },
             place,
             ahead,
@@ -35,10 +35,10 @@ impl Model {
                 .filter(|_| moves)
                 .map(|ahead| show.eta(ahead, self.now) + show.stood(self.now, self.level).unwrap_or(0)),
             claim_by: match ticket.at {
-                At::Called(by) if !is_closed => Some(by),
+                ModelTicketState::Called(by) if !is_closed => Some(by),
                 _ => None,
             },
-            session_expires_at: if let At::Shopping(until) = ticket.at { Some(until) } else { None },
+            session_expires_at: if let ModelTicketState::Shopping(until) = ticket.at { Some(until) } else { None },
         }
     }
 
@@ -214,7 +214,7 @@ impl Model {
     }
 
     /// Everything that a buyer has in all showtimes. There are never so many orders that some are left out.
-    pub(crate) fn belongings(&self, user: UserId) -> Belongings {
+    pub(crate) fn holdings(&self, user: UserId) -> BuyerHoldings {
         let is_there = |id: ShowtimeId, user: UserId| {
             let ticket = self.ticket_views(id).into_iter().rfind(|ticket| ticket.user == user);
             let is_over = |state| matches!(state, TicketState::Done | TicketState::Left | TicketState::Expired);
@@ -224,7 +224,7 @@ impl Model {
         let orders = selves.iter().rev().flat_map(|&user| self.shows.keys().map(move |&id| (id, user)));
         let orders = orders.flat_map(|key| self.orders.iter().filter(move |it| (it.showtime, it.user) == key));
         let places = self.shows.keys().copied().filter(|&id| selves.iter().any(|user| is_there(id, *user))).collect();
-        Belongings { orders: orders.cloned().collect(), places }
+        BuyerHoldings { orders: orders.cloned().collect(), places }
     }
 
     fn category_counts(&self, id: ShowtimeId) -> Vec<CategoryCounts> {
@@ -304,10 +304,10 @@ impl Model {
                 joined: show.tickets.len() as u64,
                 called: show.called,
                 claimed: show.claimed,
-                done: show.count_at(At::Done),
-                left: show.count_at(At::Left),
+                done: show.count_at(ModelTicketState::Done),
+                left: show.count_at(ModelTicketState::Left),
                 missed: show.missed,
-                expired: show.count_at(At::Expired),
+                expired: show.count_at(ModelTicketState::Expired),
             },
         }
     }

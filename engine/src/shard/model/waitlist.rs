@@ -97,13 +97,13 @@ impl Model {
                 > self.shows[&showtime].sale.seats_per_buyer_max
             {
                 self.entries.retain(|entry| entry.id != id);
-                self.tell_of(showtime, Event::WaitlistExpired { entry: id, user });
+                self.emit_for(showtime, Event::WaitlistExpired { entry: id, user });
                 continue;
             }
             let hold = self.make_hold(showtime, user, None, places.clone());
             self.entries.iter_mut().find(|entry| entry.id == id).unwrap().hold = Some(hold);
             let expires_at = self.now + self.shows[&showtime].sale.hold_ttl;
-            self.tell_of(showtime, Event::WaitlistOffered { entry: id, user, hold, places, expires_at });
+            self.emit_for(showtime, Event::WaitlistOffered { entry: id, user, hold, places, expires_at });
         }
     }
 
@@ -124,7 +124,7 @@ impl Model {
             let waits = |entry: &ModelEntry| entry.showtime == id && entry.hold.is_none();
             let Some(index) = self.entries.iter().position(waits) else { return };
             let entry = self.entries.remove(index);
-            self.tell_of(id, Event::WaitlistExpired { entry: entry.id, user: entry.user });
+            self.emit_for(id, Event::WaitlistExpired { entry: entry.id, user: entry.user });
             self.show_mut(id).ended_at = self.now;
         }
     }
@@ -181,7 +181,7 @@ impl Model {
         self.entries_made += 1;
         let entry = OfferId::new(self.group, self.entries_made);
         self.entries.push(ModelEntry { id: entry, showtime: id, user: ask.user, wish, hold: None });
-        self.tell_of(id, Event::WaitlistJoined { entry, user: ask.user });
+        self.emit_for(id, Event::WaitlistJoined { entry, user: ask.user });
         Ok(Outcome::Waitlisted { entry, ahead: self.ahead(id, entry) })
     }
 
@@ -192,7 +192,7 @@ impl Model {
             Some(hold) => self.give_back(hold),
             None => {
                 self.entries.retain(|other| other.id != entry.id);
-                self.tell_of(entry.showtime, Event::WaitlistLeft { entry: entry.id, user: entry.user });
+                self.emit_for(entry.showtime, Event::WaitlistLeft { entry: entry.id, user: entry.user });
             }
         }
         Ok(Outcome::Done)

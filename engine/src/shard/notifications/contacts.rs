@@ -2,10 +2,10 @@
 
 use super::orders::check_language;
 use crate::group_state::{check_email, check_text};
-use crate::incremental::{Effort, cost};
+use crate::incremental::{QueryBudget, cost};
 use crate::shard::Shard;
 use crate::{
-    Contact, Look, Outcome, PLACES_PER_ANSWER_MAX, PutContact, Reachable, Refusal, ShardAnswer, ShowtimeId,
+    Contact, QueryStep, Outcome, PLACES_PER_ANSWER_MAX, PutContact, Reachable, Refusal, ShardAnswer, ShowtimeId,
     TicketNumber, TicketView, UserId,
 };
 use std::ops::RangeInclusive;
@@ -30,13 +30,13 @@ fn check(contact: &Contact) -> Result<(), Refusal> {
 impl Shard {
     pub(crate) fn put_contact(&mut self, ask: &PutContact) -> Result<Outcome, Refusal> {
         ask.contact.as_ref().map(check).transpose()?;
-        self.showtime(ask.showtime)?.line.ticket_of(ask.user).ok_or(Refusal::NoSuchTicket)?;
-        let (key, contacts) = (key(ask.showtime, ask.user), &self.post.contacts);
+        self.showtime(ask.showtime)?.queue.ticket_of(ask.user).ok_or(Refusal::NoSuchTicket)?;
+        let (key, contacts) = (key(ask.showtime, ask.user), &self.notifications.contacts);
         if ask.contact.is_some() && !contacts.contains_key(&key) && contacts.len() >= self.state.bounds.contacts_max {
             return Err(Refusal::AtCapacity { what: "contacts".into() });
         }
 
-        self.change_post(ask.showtime, |post| match &ask.contact {
+        self.update_notifications(ask.showtime, |post| match &ask.contact {
             Some(contact) => post.contacts.insert(key, contact.clone()),
             None => _ = post.contacts.remove(key),
         });
@@ -44,37 +44,37 @@ impl Shard {
     }
 
     /// Removes some contacts of a showtime.
-    pub(super) fn forget_contacts(&mut self, id: ShowtimeId) {
-        let some = self.post.contacts.under(&[id.0]).take(self.state.bounds.ended_per_step);
-        some.map(|(key, _)| *key).collect::<Vec<_>>().into_iter().for_each(|key| _ = self.post.contacts.remove(key));
+    pub(super) fn erase_contacts(&mut self, id: ShowtimeId) {
+        let some = self.notifications.contacts.with_prefix(&[id.0]).take(self.state.bounds.ended_per_step);
+        some.map(|(key, _)| *key).collect::<Vec<_>>().into_iter().for_each(|key| _ = self.notifications.contacts.remove(key));
     }
 
     pub(crate) fn contact_of(&self, id: ShowtimeId, number: TicketNumber) -> Option<(TicketView, Contact)> {
         let showtime = self.showtimes.get(&id)?;
-        let contact = self.post.contacts.get(&key(id, showtime.line.owner(number)?))?;
+        let contact = self.notifications.contacts.get(&key(id, showtime.queue.owner(number)?))?;
         Some((self.ticket_view(showtime, number), contact.clone()))
     }
 
-    pub(crate) fn reachable(&self, id: ShowtimeId, from: u64, to: u64) -> Look<Self> {
-        let showtime = self.showtimes.get(&id).filter(|_| self.post.contacts.under(&[id.0]).next().is_some());
-        let Some(showtime) = showtime else { return Look::Answer(ShardAnswer::Reachable(Reachable::default())) };
-        let to = to.min(showtime.line.head.joined);
+    pub(crate) fn reachable(&self, id: ShowtimeId, from: u64, to: u64) -> QueryStep<Self> {
+        let showtime = self.showtimes.get(&id).filter(|_| self.notifications.contacts.with_prefix(&[id.0]).next().is_some());
+        let Some(showtime) = showtime else { return QueryStep::Answer(ShardAnswer::Reachable(Reachable::default())) };
+        let to = to.min(showtime.queue.head.joined);
         let last = to.min(from.saturating_add(PLACES_PER_ANSWER_MAX - 1));
         self.find_reachable(id, from..=last, Reachable { tickets: Vec::new(), next: (last < to).then(|| last + 1) })
     }
 
-    fn find_reachable(&self, id: ShowtimeId, mut places: RangeInclusive<u64>, mut found: Reachable) -> Look<Self> {
-        let mut effort = Effort::new(&self.state.bounds);
+    fn find_reachable(&self, id: ShowtimeId, mut places: RangeInclusive<u64>, mut found: Reachable) -> QueryStep<Self> {
+        let mut effort = QueryBudget::new(&self.state.bounds);
         while let (Some(showtime), Some(place)) = (self.showtimes.get(&id), places.next()) {
             let has_contact = |number: &TicketNumber| {
-                showtime.line.owner(*number).is_some_and(|user| self.post.contacts.contains_key(&key(id, user)))
+                showtime.queue.owner(*number).is_some_and(|user| self.notifications.contacts.contains_key(&key(id, user)))
             };
-            found.tickets.extend(showtime.line.ticket_at(place, showtime.sale().method).filter(has_contact));
-            effort.spend(cost::PLACED);
+            found.tickets.extend(showtime.queue.ticket_at(place, showtime.sale().method).filter(has_contact));
+            effort.spend(cost::DRAW_POSITION);
             if effort.is_spent() {
-                return Look::More(Box::new(move |shard: &Self| shard.find_reachable(id, places, found)));
+                return QueryStep::More(Box::new(move |shard: &Self| shard.find_reachable(id, places, found)));
             }
         }
-        Look::Answer(ShardAnswer::Reachable(found))
+        QueryStep::Answer(ShardAnswer::Reachable(found))
     }
 }

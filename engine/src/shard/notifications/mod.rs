@@ -12,22 +12,22 @@ use crate::row::{CorruptRow, Row, RowWriter};
 use crate::stored_map::StoredMap;
 use crate::table::Table;
 use crate::{Contact, HolderMessage, LanguageCode, Millis, ShowtimeId, Timestamp};
-use announcements::Agenda;
+use announcements::NotificationSchedule;
 
-const TABLE_AGENDAS: u8 = 0x46;
+const TABLE_SCHEDULES: u8 = 0x46;
 const TABLE_MESSAGES: u8 = 0x47;
 const TABLE_CONTACTS: u8 = 0x48;
 const TABLE_LANGUAGES: u8 = 0x49;
-pub(super) const TABLES: std::ops::RangeInclusive<u8> = TABLE_AGENDAS..=TABLE_LANGUAGES;
+pub(super) const TABLES: std::ops::RangeInclusive<u8> = TABLE_SCHEDULES..=TABLE_LANGUAGES;
 
 const DAY: Millis = Millis::from_secs(24 * 60 * 60);
 /// The time between two steps.
 const STEP_PAUSE: Millis = Millis(20);
 
 #[derive(Debug, Default)]
-pub(super) struct Post {
+pub(super) struct Notifications {
     /// By showtime.
-    agendas: StoredMap<1, Agenda>,
+    schedules: StoredMap<1, NotificationSchedule>,
     /// By showtime and index.
     messages: StoredMap<2, HolderMessage>,
     /// By showtime, and the halves of the user.
@@ -36,29 +36,29 @@ pub(super) struct Post {
     languages: Table<LanguageCode>,
 }
 
-impl Post {
+impl Notifications {
     /// When the next thing is due in a showtime: its reminder, a step of a circular, or the end of its contacts.
     fn due(&self, id: ShowtimeId) -> Option<Timestamp> {
-        let agenda = self.agendas.get(&[id.0])?;
-        let circular = agenda.circulars.front().map(|_| agenda.step_at);
-        let contacts = self.contacts.under(&[id.0]).next().and(agenda.contacts_end()).map(|at| at.max(agenda.step_at));
-        [agenda.remind_at, circular, contacts].into_iter().flatten().min()
+        let schedule = self.schedules.get(&[id.0])?;
+        let announcement = schedule.announcements.front().map(|_| schedule.step_at);
+        let contacts = self.contacts.with_prefix(&[id.0]).next().and(schedule.contacts_end()).map(|at| at.max(schedule.step_at));
+        [schedule.remind_at, announcement, contacts].into_iter().flatten().min()
     }
 
     /// The same of all showtimes.
     pub(super) fn deadlines(&self) -> impl Iterator<Item = (Timestamp, Due)> {
-        self.agendas.keys().filter_map(|&[id]| Some((self.due(ShowtimeId(id))?, Due::Post(ShowtimeId(id)))))
+        self.schedules.keys().filter_map(|&[id]| Some((self.due(ShowtimeId(id))?, Due::Notifications(ShowtimeId(id)))))
     }
 
     pub(super) fn write_all(&self, rows: &mut RowWriter) {
-        self.agendas.write_all(TABLE_AGENDAS, rows);
+        self.schedules.write_all(TABLE_SCHEDULES, rows);
         self.messages.write_all(TABLE_MESSAGES, rows);
         self.contacts.write_all(TABLE_CONTACTS, rows);
         self.languages.write_all(TABLE_LANGUAGES, &[], rows);
     }
 
     pub(super) fn write_dirty(&mut self, rows: &mut RowWriter) {
-        self.agendas.write_dirty(TABLE_AGENDAS, rows);
+        self.schedules.write_dirty(TABLE_SCHEDULES, rows);
         self.messages.write_dirty(TABLE_MESSAGES, rows);
         self.contacts.write_dirty(TABLE_CONTACTS, rows);
         self.languages.write_dirty(TABLE_LANGUAGES, &[], rows);
@@ -66,7 +66,7 @@ impl Post {
 
     pub(super) fn load(&mut self, table: u8, row: &Row) -> Result<(), CorruptRow> {
         match table {
-            TABLE_AGENDAS => self.agendas.load(row),
+            TABLE_SCHEDULES => self.schedules.load(row),
             TABLE_MESSAGES => self.messages.load(row),
             TABLE_CONTACTS => self.contacts.load(row),
             _ => row.key_parts().and_then(|[page]| self.languages.load_page(page, row)),
@@ -76,38 +76,38 @@ impl Post {
 
 impl Shard {
     /// Makes a change, and moves the deadline of the showtime to where it belongs then.
-    fn change_post(&mut self, id: ShowtimeId, change: impl FnOnce(&mut Post)) {
-        let before = self.post.due(id);
-        change(&mut self.post);
-        self.deadlines.replace(before, self.post.due(id), Due::Post(id));
+    fn update_notifications(&mut self, id: ShowtimeId, change: impl FnOnce(&mut Notifications)) {
+        let before = self.notifications.due(id);
+        change(&mut self.notifications);
+        self.deadlines.replace(before, self.notifications.due(id), Due::Notifications(id));
     }
 
     /// Does what is due in a showtime, a little of each. The deadline is already removed.
-    pub(super) fn do_post(&mut self, id: ShowtimeId, events: &mut Events) {
+    pub(super) fn process_notifications(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
-        let mut agenda = self.post.agendas[&[id.0]].clone();
-        self.remind(id, &mut agenda, events);
-        self.circulate(id, &mut agenda, events);
-        if agenda.contacts_end().is_some_and(|end| end <= now) {
-            self.forget_contacts(id);
+        let mut schedule = self.notifications.schedules[&[id.0]].clone();
+        self.remind(id, &mut schedule, events);
+        self.announce_next_batch(id, &mut schedule, events);
+        if schedule.contacts_end().is_some_and(|end| end <= now) {
+            self.erase_contacts(id);
         }
-        agenda.step_at = now + STEP_PAUSE;
-        self.post.agendas.insert([id.0], agenda);
-        self.deadlines.replace(None, self.post.due(id), Due::Post(id));
+        schedule.step_at = now + STEP_PAUSE;
+        self.notifications.schedules.insert([id.0], schedule);
+        self.deadlines.replace(None, self.notifications.due(id), Due::Notifications(id));
     }
 
     /// Checks that all of it belongs to something that exists.
-    pub(super) fn audit_post(&self) -> Result<(), String> {
-        let Post { agendas, messages, contacts, languages } = &self.post;
-        let ids = agendas.keys().map(|key| key[0]).chain(messages.keys().map(|key| key[0]));
+    pub(super) fn audit_notifications(&self) -> Result<(), String> {
+        let Notifications { schedules, messages, contacts, languages } = &self.notifications;
+        let ids = schedules.keys().map(|key| key[0]).chain(messages.keys().map(|key| key[0]));
         if let Some(id) =
             ids.chain(contacts.keys().map(|key| key[0])).find(|id| self.showtime(ShowtimeId(*id)).is_err())
         {
             return Err(format!("{} has post and is missing", ShowtimeId(id)));
         }
-        for (&[id], agenda) in agendas.iter() {
+        for (&[id], schedule) in schedules.iter() {
             let orders = self.showtimes[&ShowtimeId(id)].orders.len() as u64;
-            if agenda.circulars.iter().any(|circular| !(1..=orders).contains(&circular.left)) {
+            if schedule.announcements.iter().any(|announcement| !(1..=orders).contains(&announcement.left)) {
                 return Err(format!("a circular of {} is for orders that it does not have", ShowtimeId(id)));
             }
         }

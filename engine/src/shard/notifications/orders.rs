@@ -2,9 +2,9 @@
 
 use crate::group_state::{Events, check_email, check_text};
 use crate::shard::Shard;
-use crate::shard::relays::check_said;
+use crate::shard::relays::check_response_text;
 use crate::{
-    Addressee, AskErrand, Errand, Event, LanguageCode, NoteMailBounce, OrderChanged, OrderId, OrderState, Outcome,
+    Addressee, AskErrand, RelayJob, Event, LanguageCode, NoteMailBounce, OrderChanged, OrderId, OrderState, Outcome,
     Refusal, ResendTickets, SetLanguage,
 };
 
@@ -17,9 +17,9 @@ impl Shard {
         check_language(ask.language)?;
         self.order(ask.order)?;
 
-        self.post.languages.remove(ask.order.counter());
+        self.notifications.languages.remove(ask.order.counter());
         if ask.language != LanguageCode::USUAL {
-            self.post.languages.insert(ask.order.counter(), ask.language);
+            self.notifications.languages.insert(ask.order.counter(), ask.language);
         }
         Ok(Outcome::Done)
     }
@@ -31,25 +31,25 @@ impl Shard {
         }
 
         events.push(order.showtime, Event::TicketsRequested { order: ask.order });
-        self.note_order(ask.order, OrderChanged::Resent { to: order.email.clone() });
+        self.record_order_change(ask.order, OrderChanged::Resent { to: order.email.clone() });
         Ok(Outcome::Done)
     }
 
     pub(crate) fn note_mail_bounce(&mut self, ask: &NoteMailBounce) -> Result<Outcome, Refusal> {
         ask.address.as_deref().map(|address| check_text("address", address, 1, 254)).transpose()?;
-        check_said("why", &ask.why)?;
+        check_response_text("why", &ask.why)?;
         let order = self.order(ask.order)?;
 
         let address = ask.address.as_ref().unwrap_or(&order.email).clone();
         let change = OrderChanged::Bounced { address, why: ask.why.clone() };
         if self.order_notes(ask.order).last().is_none_or(|last| last.change != change) {
-            self.note_order(ask.order, change);
+            self.record_order_change(ask.order, change);
         }
         Ok(Outcome::Done)
     }
 
-    pub(crate) fn ask_errand(&mut self, ask: &AskErrand, events: &mut Events) -> Result<Outcome, Refusal> {
-        if let Errand::TrialMail { kind, language, to } = &ask.errand {
+    pub(crate) fn ask_job(&mut self, ask: &AskErrand, events: &mut Events) -> Result<Outcome, Refusal> {
+        if let RelayJob::TrialMail { kind, language, to } = &ask.errand {
             check_text("kind", kind, 1, 40)?;
             check_language(*language)?;
             check_email(to)?;
@@ -60,8 +60,8 @@ impl Shard {
     }
 
     pub(crate) fn addressee(&self, id: OrderId) -> Option<Addressee> {
-        let (order, link) = (self.order(id).ok()?, self.link_of(id).ok()?);
-        let language = self.post.languages.get(id.counter()).copied().unwrap_or(LanguageCode::USUAL);
+        let (order, link) = (self.order(id).ok()?, self.link_generation(id).ok()?);
+        let language = self.notifications.languages.get(id.counter()).copied().unwrap_or(LanguageCode::USUAL);
         Some(Addressee { bought: self.bought_view(order), language, link })
     }
 }

@@ -1,7 +1,7 @@
 //! Admission: an exact leaky bucket, the room for active buyers, and one segment per step.
 
 use super::ticket::Flag;
-use super::{Line, Segment};
+use super::{Queue, Segment};
 use crate::{Calls, Millis, QueueState, Sale, TicketNumber, Timestamp};
 
 /// The least time between two steps of admission. Without it a slow line would need a step for every buyer.
@@ -37,7 +37,7 @@ pub(crate) struct Step {
     pub(crate) claim_by: Timestamp,
 }
 
-impl Line {
+impl Queue {
     /// Counts the credit up to `now`, before the rate changes.
     pub(crate) fn count_credit(&mut self, now: Timestamp, sale: &Sale) {
         let grown = u128::from((now - self.head.credit_at).0) * u128::from(sale.admission.rate_per_minute);
@@ -155,7 +155,7 @@ impl Line {
     }
 
     /// Records a step that calls nobody, after the line has closed.
-    pub(crate) fn note_step(&mut self, now: Timestamp) {
+    pub(crate) fn record_step(&mut self, now: Timestamp) {
         self.head.stepped_at = Some(now);
         self.head_dirty = true;
     }
@@ -166,7 +166,7 @@ impl Line {
     }
 
     /// Starts measuring the speed of the line anew, because the earlier speed says nothing about the next minutes.
-    pub(crate) fn measure_anew(&mut self, now: Timestamp) {
+    pub(crate) fn reset_rate_samples(&mut self, now: Timestamp) {
         self.head.samples = vec![(now, self.counted())];
         self.head_dirty = true;
     }
@@ -179,7 +179,7 @@ impl Line {
     /// Starts measuring anew after a change of rules, if the line is measured.
     pub(crate) fn measure_by_rules(&mut self, now: Timestamp) {
         if !self.head.samples.is_empty() {
-            self.measure_anew(now);
+            self.reset_rate_samples(now);
         }
     }
 

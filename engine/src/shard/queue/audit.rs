@@ -4,13 +4,13 @@ use super::admission::credit_max;
 use super::drawing::leaf_of;
 use super::gaps::Gaps;
 use super::ticket::Flag;
-use super::{Line, PAGE_LEN, Standing};
+use super::{Queue, PAGE_LEN, TicketStanding};
 use crate::draw::{self, Shuffle};
 use crate::merkle::{Frontier, Hash, node_hash};
 use crate::{Method, QueueReport, QueueState, Sale, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
 
-impl Line {
+impl Queue {
     /// Checks that the segments follow each other and end at the cursor.
     pub(super) fn check_segments(&self) -> Result<(), String> {
         let head = &self.head;
@@ -50,22 +50,22 @@ impl Line {
             }
             let place = self.place_of(number);
             match self.standing(number) {
-                Standing::Prequeue | Standing::Waiting => waiting += 1,
-                Standing::Called { segment, .. } => {
+                TicketStanding::Prequeue | TicketStanding::Waiting => waiting += 1,
+                TicketStanding::Called { segment, .. } => {
                     active += 1;
                     if let Some(segment) = segment {
                         *called_in.entry(segment).or_insert(0) += 1;
                     }
                 }
-                Standing::Shopping { .. } => {
+                TicketStanding::Shopping { .. } => {
                     active += 1;
                     report.claimed += 1;
                 }
-                Standing::Done => {
+                TicketStanding::Done => {
                     report.done += 1;
                     report.claimed += 1;
                 }
-                Standing::Left => {
+                TicketStanding::Left => {
                     report.left += 1;
                     let is_inside = ticket.flag() == Flag::LeftShopping;
                     report.claimed += u64::from(is_inside);
@@ -86,11 +86,11 @@ impl Line {
                         gaps.insert(place);
                     }
                 }
-                Standing::Expired if ticket.flag() == Flag::Expired => {
+                TicketStanding::Expired if ticket.flag() == Flag::Expired => {
                     report.expired += 1;
                     report.claimed += 1;
                 }
-                Standing::Expired => report.missed += 1,
+                TicketStanding::Expired => report.missed += 1,
             }
         }
         // Who came back had been called, and had missed the call.

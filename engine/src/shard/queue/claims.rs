@@ -1,24 +1,24 @@
 //! What follows a call: the claim, the session, and the end of either.
 
 use super::ticket::Flag;
-use super::{Line, Standing};
+use super::{Queue, TicketStanding};
 use crate::{TicketNumber, Timestamp};
 
-impl Line {
+impl Queue {
     /// Starts the session of a called ticket.
     pub(crate) fn claim(&mut self, number: TicketNumber, segment: Option<u64>, now: Timestamp, until: Timestamp) {
         self.end_call(number, segment);
         self.head.report.claimed += 1;
         self.head_dirty = true;
         self.ticket_mut(number).set(Flag::Shopping, until.0);
-        self.hear(number, now);
+        self.mark_seen(number, now);
     }
 
     /// A called ticket is claimed or given up.
     pub(super) fn end_call(&mut self, number: TicketNumber, segment: Option<u64>) {
         match segment {
             Some(segment) => {
-                self.forget_call(number, segment);
+                self.untrack_call(number, segment);
                 self.segments.get_mut(segment).expect("a called ticket has a live segment").called -= 1;
             }
             None => self.end_return(number),
@@ -26,8 +26,8 @@ impl Line {
     }
 
     pub(super) fn end_session(&mut self, number: TicketNumber, flag: Flag) {
-        assert!(matches!(self.standing(number), Standing::Shopping { .. }), "ended a session that was none");
-        self.forget_presence(number);
+        assert!(matches!(self.standing(number), TicketStanding::Shopping { .. }), "ended a session that was none");
+        self.untrack_presence(number);
         self.head.active -= 1;
         self.head_dirty = true;
         self.ticket_mut(number).set(flag, 0);
@@ -46,7 +46,7 @@ impl Line {
 
     /// Records a purchase made in a session, if the session goes on.
     pub(crate) fn mark_bought(&mut self, number: TicketNumber) {
-        if let Standing::Shopping { until } = self.standing(number) {
+        if let TicketStanding::Shopping { until } = self.standing(number) {
             self.ticket_mut(number).set(Flag::ShoppingBought, until.0);
         }
     }
@@ -70,7 +70,7 @@ impl Line {
 
     /// Ends the time to claim in a segment. Gives how many missed it.
     pub(crate) fn end_segment(&mut self, number: u64) -> u64 {
-        self.forget_calls(number);
+        self.untrack_calls(number);
         let segment = self.segments.get_mut(number).expect("a live segment has a deadline");
         let missed = std::mem::take(&mut segment.called);
         segment.is_over = true;

@@ -1,7 +1,7 @@
 //! Opening the line, and the proofs that the draw was fair.
 
 use super::admission::burst;
-use super::{Drawn, Line, PAGE_LEN};
+use super::{Drawn, Queue, PAGE_LEN};
 use crate::draw::{self, Shuffle};
 use crate::merkle::{self, Hash};
 use crate::{Calls, Entrants, Inclusion, QueueState, Receipt, Sale, TicketNumber, Timestamp, UserId};
@@ -11,7 +11,7 @@ pub(super) fn leaf_of(number: TicketNumber, user: UserId) -> Hash {
     merkle::leaf_hash(&merkle::leaf_data(number, &merkle::subject_hash(user)))
 }
 
-impl Line {
+impl Queue {
     /// Whether everybody in line can take part in a draw, and whoever joins now as well.
     pub(crate) fn takes_entrants(&self) -> bool {
         self.head.frontier.count() == self.head.joined
@@ -38,7 +38,7 @@ impl Line {
         }
         self.head.credit = burst(sale);
         self.head.credit_at = now;
-        self.measure_anew(now);
+        self.reset_rate_samples(now);
         if self.rules.counts_calls {
             (self.calls, self.calls_dirty) = (Some(Calls::new(now)), true);
         }

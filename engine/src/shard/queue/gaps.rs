@@ -23,7 +23,7 @@ struct Page {
 
 impl Page {
     /// Removes the gaps of a word that are among these bits, and gives how many there were.
-    fn forget(&mut self, word: usize, bits: u64) -> u64 {
+    fn clear(&mut self, word: usize, bits: u64) -> u64 {
         let forgotten = u64::from((self.bits[word] & bits).count_ones());
         self.bits[word] &= !bits;
         self.count -= forgotten;
@@ -117,12 +117,12 @@ impl Gaps {
                 mask = u64::MAX;
                 if left > u64::from(taken.count_ones()) {
                     left -= u64::from(taken.count_ones());
-                    self.len -= page.forget(word, u64::MAX);
+                    self.len -= page.clear(word, u64::MAX);
                     continue;
                 }
                 (1..left).for_each(|_| taken &= taken - 1);
                 let bit = taken.trailing_zeros();
-                self.len -= page.forget(word, (1 << bit) - 1);
+                self.len -= page.clear(word, (1 << bit) - 1);
                 if page.count == 0 {
                     entry.remove();
                 }

@@ -2,7 +2,7 @@
 
 use super::drawing::leaf_of;
 use super::ticket::{Flag, Ticket};
-use super::{Line, PAGE_LEN, Standing};
+use super::{Queue, PAGE_LEN, TicketStanding};
 use crate::{TicketNumber, Timestamp, UserId};
 use std::hash::BuildHasher;
 
@@ -11,13 +11,13 @@ pub(super) fn hash_of(user: UserId) -> u64 {
     crate::lookup::hasher(0x6c69_6e65).hash_one(user.0)
 }
 
-impl Line {
+impl Queue {
     /// Takes a new ticket. The caller has decided: the buyer has no ticket that is not over, and there is room.
     pub(crate) fn join(&mut self, user: UserId, is_drawn: bool, now: Timestamp) -> TicketNumber {
         self.head_dirty = true;
         if self.waiting() == 0 {
             // While nobody waited, the line was as fast as buyers came, which says nothing about its speed now.
-            self.measure_anew(now);
+            self.reset_rate_samples(now);
         }
         self.head.joined += 1;
         self.head.report.joined += 1;
@@ -55,7 +55,7 @@ impl Line {
 
     /// Forgets the places of tickets that were given up while the line was closed before its draw: the draw decides
     /// them.
-    pub(crate) fn forget_undrawn(&mut self) {
+    pub(crate) fn clear_undrawn_places(&mut self) {
         for number in self.gaps.take_until(self.head.frontier.count()) {
             self.unplaced.insert(number);
             self.ticket_mut(TicketNumber(number)).set(Flag::Left, 0);
@@ -68,25 +68,25 @@ impl Line {
         let mut flag = Flag::Left;
         let mut session = None;
         match self.standing(number) {
-            Standing::Prequeue if number.0 <= self.head.frontier.count() && self.head.draw.is_none() => {
+            TicketStanding::Prequeue if number.0 <= self.head.frontier.count() && self.head.draw.is_none() => {
                 // The draw decides its place.
                 self.unplaced.insert(number.0);
                 place = 0;
             }
             // It came back after a missed call.
-            Standing::Prequeue | Standing::Waiting if place <= self.head.cursor => self.end_return(number),
-            Standing::Prequeue | Standing::Waiting => {
+            TicketStanding::Prequeue | TicketStanding::Waiting if place <= self.head.cursor => self.end_return(number),
+            TicketStanding::Prequeue | TicketStanding::Waiting => {
                 self.gaps.insert(place);
             }
-            Standing::Called { segment, .. } => {
+            TicketStanding::Called { segment, .. } => {
                 self.end_call(number, segment);
-                self.forget_presence(number);
+                self.untrack_presence(number);
                 self.head.active -= 1;
                 flag = Flag::LeftCalled;
             }
-            Standing::Shopping { until } => {
+            TicketStanding::Shopping { until } => {
                 session = Some(until);
-                self.forget_presence(number);
+                self.untrack_presence(number);
                 flag = Flag::LeftShopping;
                 self.head.active -= 1;
             }

@@ -37,7 +37,7 @@ use ticket::{Flag, Ticket};
 
 pub(crate) use admission::Step;
 pub(crate) use progress::Progress;
-pub(crate) use rows::LineTables;
+pub(crate) use rows::QueueTables;
 
 /// Tickets per page.
 const PAGE_LEN: usize = 1_024;
@@ -59,7 +59,7 @@ pub(crate) struct Segment {
 
 /// The cursor and the counters: everything of a line that is small. Stored as one row.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct LineHead {
+pub(crate) struct QueueHead {
     pub(crate) state: QueueState,
     /// Tickets taken.
     pub(crate) joined: u64,
@@ -98,8 +98,8 @@ pub(crate) struct Drawn {
 }
 
 /// The line of a showtime.
-pub(crate) struct Line {
-    pub(crate) head: LineHead,
+pub(crate) struct Queue {
+    pub(crate) head: QueueHead,
     pages: Vec<Vec<Ticket>>,
     /// Ticket numbers by owner. Only looked up, never iterated.
     index: Index<u32>,
@@ -133,7 +133,7 @@ pub(crate) struct Line {
 
 /// Where a ticket stands: its state, with what belongs to the state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Standing {
+pub(crate) enum TicketStanding {
     /// Before the opening.
     Prequeue,
     /// In line and not called yet.
@@ -150,7 +150,7 @@ pub(crate) enum Standing {
     Expired,
 }
 
-impl Standing {
+impl TicketStanding {
     /// Whether the ticket can no longer be used.
     pub(crate) fn is_over(self) -> bool {
         matches!(self, Self::Done | Self::Left | Self::Expired)
@@ -169,7 +169,7 @@ impl Standing {
     }
 }
 
-impl Line {
+impl Queue {
     /// The latest time that the line has recorded.
     pub(crate) fn last_moment(&self) -> Timestamp {
         let sampled = self.head.samples.iter().map(|&(at, _)| at);
@@ -177,7 +177,7 @@ impl Line {
     }
 
     pub(crate) fn new(bounds: &Bounds) -> Self {
-        let head = LineHead {
+        let head = QueueHead {
             state: QueueState::Scheduled,
             joined: 0,
             entrants: 0,
@@ -276,7 +276,7 @@ impl Line {
     }
 
     /// Follows these rules from now on.
-    pub(crate) fn follow(&mut self, rules: Rules) {
+    pub(crate) fn set_rules(&mut self, rules: Rules) {
         self.rules = rules.up_to_level_3();
     }
 
@@ -293,28 +293,28 @@ impl Line {
     }
 
     /// The standing of a ticket, which must exist.
-    pub(crate) fn standing(&self, number: TicketNumber) -> Standing {
+    pub(crate) fn standing(&self, number: TicketNumber) -> TicketStanding {
         let ticket = self.ticket(number).expect("the caller found the ticket");
         match ticket.flag() {
-            Flag::Shopping | Flag::ShoppingBought => Standing::Shopping { until: Timestamp(ticket.detail()) },
-            Flag::Done => Standing::Done,
-            Flag::Left | Flag::LeftCalled | Flag::LeftShopping => Standing::Left,
-            Flag::Expired => Standing::Expired,
+            Flag::Shopping | Flag::ShoppingBought => TicketStanding::Shopping { until: Timestamp(ticket.detail()) },
+            Flag::Done => TicketStanding::Done,
+            Flag::Left | Flag::LeftCalled | Flag::LeftShopping => TicketStanding::Left,
+            Flag::Expired => TicketStanding::Expired,
             Flag::InLine => {
                 let place = self.place_of(number);
-                let in_line = if self.is_drawn() { Standing::Waiting } else { Standing::Prequeue };
+                let in_line = if self.is_drawn() { TicketStanding::Waiting } else { TicketStanding::Prequeue };
                 if place > self.head.cursor {
                     return in_line;
                 }
                 if let Some((segment, value)) = self.segment_of(place)
                     && !value.is_over
                 {
-                    return Standing::Called { segment: Some(segment), claim_by: value.claim_by };
+                    return TicketStanding::Called { segment: Some(segment), claim_by: value.claim_by };
                 }
                 match self.returned.tickets.get(number.0) {
                     Some(None) => in_line,
-                    Some(&Some(claim_by)) => Standing::Called { segment: None, claim_by },
-                    None => Standing::Expired,
+                    Some(&Some(claim_by)) => TicketStanding::Called { segment: None, claim_by },
+                    None => TicketStanding::Expired,
                 }
             }
         }
@@ -339,7 +339,7 @@ impl Line {
     }
 
     /// Notes that seats are on sale for everybody while the line is open.
-    pub(crate) fn note_open_sale(&mut self) {
+    pub(crate) fn record_public_sale(&mut self) {
         if self.head.state == QueueState::Open && !self.sells_openly {
             (self.sells_openly, self.attendance_dirty) = (true, true);
         }
@@ -395,7 +395,7 @@ impl Line {
     }
 }
 
-impl std::fmt::Debug for Line {
+impl std::fmt::Debug for Queue {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("Line").field("head", &self.head).field("gaps", &self.gaps.len()).finish_non_exhaustive()
     }

@@ -4,14 +4,14 @@
 //! Only a report makes buyers count as gone: while no gateway reports, nobody does. Nothing is stored for buyers who were
 //! called and never heard of, however many a step calls: those are counted by segment.
 
-use super::{Line, Standing};
+use super::{Queue, TicketStanding};
 use crate::table::Table;
 use crate::{Millis, TicketNumber, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How long buyers may be silent.
-const SILENCE_MAX: Millis = Millis(60_000);
+const IDLE_TIMEOUT: Millis = Millis(60_000);
 /// After a longer pause between two reports, everybody's silence is counted anew.
 const PAUSE_MAX: Millis = Millis(45_000);
 /// The least time between two reports that are remembered.
@@ -29,7 +29,7 @@ pub(super) struct Reports {
 
 /// A buyer inside of whom a gateway has heard.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Heard {
+pub(super) struct LastSeen {
     at: Timestamp,
     is_gone: bool,
 }
@@ -39,7 +39,7 @@ pub(super) struct Heard {
 pub(super) struct Presence {
     pub(super) reports: Reports,
     /// By ticket number.
-    pub(super) heard: Table<Heard>,
+    pub(super) heard: Table<LastSeen>,
     counts: Counts,
     /// Tickets inside with which something is held. Derived.
     holders: BTreeSet<u64>,
@@ -57,7 +57,7 @@ struct Counts {
 }
 
 impl Counts {
-    fn forget(&mut self, number: u64, heard: Heard) {
+    fn remove(&mut self, number: u64, heard: LastSeen) {
         if heard.is_gone {
             self.gone -= 1;
         } else {
@@ -68,12 +68,12 @@ impl Counts {
 
 impl Presence {
     /// A buyer who is called, in this segment if the call was the first, or who shops.
-    fn hear(&mut self, number: u64, segment: Option<u64>, now: Timestamp) {
-        let fresh = Heard { at: now, is_gone: false };
+    fn mark_seen(&mut self, number: u64, segment: Option<u64>, now: Timestamp) {
+        let fresh = LastSeen { at: now, is_gone: false };
         match self.heard.get_mut(number) {
             Some(heard) => {
                 let before = std::mem::replace(heard, fresh);
-                self.counts.forget(number, before);
+                self.counts.remove(number, before);
             }
             None => {
                 if let Some(segment) = segment {
@@ -97,15 +97,15 @@ impl Presence {
     }
 
     /// A buyer is no longer inside.
-    fn forget(&mut self, number: u64) {
+    fn remove(&mut self, number: u64) {
         self.holders.remove(&number);
         if let Some(heard) = self.heard.remove(number) {
-            self.counts.forget(number, heard);
+            self.counts.remove(number, heard);
         }
     }
 }
 
-impl Line {
+impl Queue {
     /// Buyers inside who take room.
     pub(crate) fn present(&self) -> u64 {
         self.head.active - self.presence.counts.gone
@@ -117,62 +117,62 @@ impl Line {
     }
 
     /// Notes that a buyer is there. Of those outside nothing is noted.
-    pub(crate) fn hear(&mut self, number: TicketNumber, now: Timestamp) {
+    pub(crate) fn mark_seen(&mut self, number: TicketNumber, now: Timestamp) {
         if !self.rules.notices_absence {
             return;
         }
         let segment = match self.presence.heard.get(number.0) {
             Some(_) => None,
             None => match self.standing(number) {
-                Standing::Called { segment, .. } => segment,
-                Standing::Shopping { .. } => None,
+                TicketStanding::Called { segment, .. } => segment,
+                TicketStanding::Shopping { .. } => None,
                 _ => return,
             },
         };
-        self.presence.hear(number.0, segment, now);
+        self.presence.mark_seen(number.0, segment, now);
     }
 
     /// Notes that something is held with a ticket. Who holds something takes room.
-    pub(crate) fn note_hold(&mut self, number: TicketNumber, now: Timestamp) {
-        if !matches!(self.standing(number), Standing::Shopping { .. }) {
+    pub(crate) fn record_hold(&mut self, number: TicketNumber, now: Timestamp) {
+        if !matches!(self.standing(number), TicketStanding::Shopping { .. }) {
             return;
         }
         self.presence.holders.insert(number.0);
         if self.presence.heard.get(number.0).is_some_and(|heard| heard.is_gone) {
-            self.hear(number, now);
+            self.mark_seen(number, now);
         }
     }
 
     /// The same while the state is loaded: everything else is there already.
     pub(crate) fn load_holder(&mut self, number: TicketNumber) {
-        if self.ticket(number).is_some() && matches!(self.standing(number), Standing::Shopping { .. }) {
+        if self.ticket(number).is_some() && matches!(self.standing(number), TicketStanding::Shopping { .. }) {
             self.presence.holders.insert(number.0);
         }
     }
 
     /// Notes that nothing is held with a ticket any more.
-    pub(crate) fn note_last_hold_ended(&mut self, number: TicketNumber) {
+    pub(crate) fn record_last_hold_ended(&mut self, number: TicketNumber) {
         self.presence.holders.remove(&number.0);
     }
 
     /// A ticket that was called in this segment is claimed or given up.
-    pub(super) fn forget_call(&mut self, number: TicketNumber, segment: u64) {
+    pub(super) fn untrack_call(&mut self, number: TicketNumber, segment: u64) {
         self.presence.end_call(number.0, segment);
     }
 
     /// A buyer is no longer inside.
-    pub(super) fn forget_presence(&mut self, number: TicketNumber) {
-        self.presence.forget(number.0);
+    pub(super) fn untrack_presence(&mut self, number: TicketNumber) {
+        self.presence.remove(number.0);
     }
 
     /// The time to claim is over for everybody who is still called in this segment.
-    pub(super) fn forget_calls(&mut self, segment: u64) {
+    pub(super) fn untrack_calls(&mut self, segment: u64) {
         let heard = self.presence.counts.called.remove(&segment).unwrap_or_default();
         if segment < self.presence.reports.silent_before {
             let called = self.segments.get(segment).map_or(0, |segment| segment.called);
             self.presence.counts.gone -= called - heard.len() as u64;
         }
-        heard.into_iter().for_each(|number| self.presence.forget(number));
+        heard.into_iter().for_each(|number| self.presence.remove(number));
     }
 
     /// Takes the report of a gateway: it has heard of these buyers since its last one. Whoever has been silent for a
@@ -180,7 +180,7 @@ impl Line {
     pub(crate) fn report(&mut self, heard: &[TicketNumber], now: Timestamp) {
         for &number in heard {
             if self.ticket(number).is_some() {
-                self.hear(number, now);
+                self.mark_seen(number, now);
             }
         }
         let reports = &mut self.presence.reports;
@@ -192,7 +192,7 @@ impl Line {
             reports.marks.push((now, self.head.next_segment));
         }
         self.attendance_dirty = true;
-        let old = reports.marks.partition_point(|&(at, _)| at + SILENCE_MAX <= now);
+        let old = reports.marks.partition_point(|&(at, _)| at + IDLE_TIMEOUT <= now);
         let Some(latest) = old.checked_sub(1) else { return };
         reports.marks.drain(..latest);
         let (listened_at, next_segment) = reports.marks[0];
@@ -219,10 +219,10 @@ impl Line {
         for (number, heard) in self.presence.heard.iter() {
             let standing = self.ticket(TicketNumber(number)).map(|_| self.standing(TicketNumber(number)));
             match standing {
-                Some(Standing::Called { segment: Some(segment), .. }) => {
+                Some(TicketStanding::Called { segment: Some(segment), .. }) => {
                     counts.called.entry(segment).or_default().insert(number);
                 }
-                Some(Standing::Called { .. } | Standing::Shopping { .. }) => {}
+                Some(TicketStanding::Called { .. } | TicketStanding::Shopping { .. }) => {}
                 _ => return Err(format!("ticket {number} was heard of and is not inside")),
             }
             if heard.is_gone {
@@ -250,7 +250,7 @@ impl Line {
 
     /// Checks what is derived. `holders` are the tickets with which something is held.
     pub(crate) fn audit_presence(&self, holders: &BTreeSet<u64>) -> Result<(), String> {
-        let is_inside = |number: &&u64| matches!(self.standing(TicketNumber(**number)), Standing::Shopping { .. });
+        let is_inside = |number: &&u64| matches!(self.standing(TicketNumber(**number)), TicketStanding::Shopping { .. });
         if !holders.iter().filter(is_inside).eq(&self.presence.holders) {
             return Err("the tickets that hold something do not match the holds".into());
         }

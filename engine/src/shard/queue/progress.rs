@@ -1,6 +1,6 @@
 //! How far tickets got, as far as their flags say. No place is computed for this, so a million are read in milliseconds.
 
-use super::Line;
+use super::Queue;
 use super::ticket::Flag;
 use crate::{TicketNumber, UserId};
 
@@ -17,7 +17,7 @@ pub(crate) enum Progress {
     },
 }
 
-impl Line {
+impl Queue {
     /// How far a ticket got; `None` if it does not exist.
     pub(crate) fn progress(&self, number: TicketNumber) -> Option<Progress> {
         let ticket = self.ticket(number)?;

@@ -1,6 +1,6 @@
 //! Buyers who missed their call and came back. They keep their places, and are called before the others.
 
-use super::{Line, Standing};
+use super::{Queue, TicketStanding};
 use crate::table::Table;
 use crate::{TicketNumber, Timestamp};
 use std::collections::BTreeMap;
@@ -16,17 +16,17 @@ pub(super) struct Returned {
     waiting: BTreeMap<u64, TicketNumber>,
 }
 
-impl Line {
+impl Queue {
     /// Whether this ticket was called and not claimed in time. Its place is kept.
     pub(crate) fn has_missed_call(&self, number: TicketNumber) -> bool {
         let is_unclaimed = self.ticket(number).is_some_and(|ticket| ticket.flag() == super::Flag::InLine);
-        is_unclaimed && self.standing(number) == Standing::Expired
+        is_unclaimed && self.standing(number) == TicketStanding::Expired
     }
 
     /// Puts a ticket that missed its call back in line. The caller has decided.
     pub(crate) fn come_back(&mut self, number: TicketNumber, now: Timestamp) {
         if self.waiting() == 0 {
-            self.measure_anew(now);
+            self.reset_rate_samples(now);
         }
         self.returned.tickets.insert(number.0, None);
         self.returned.count += 1;
@@ -56,7 +56,7 @@ impl Line {
             called.push(number);
         }
         self.head.active += called.len() as u64;
-        called.iter().for_each(|&number| self.hear(number, now));
+        called.iter().for_each(|&number| self.mark_seen(number, now));
         called
     }
 
@@ -71,7 +71,7 @@ impl Line {
     /// Ends the time to claim of a ticket that was called again. Gives its place.
     pub(crate) fn miss_again(&mut self, number: TicketNumber) -> u64 {
         self.end_return(number);
-        self.forget_presence(number);
+        self.untrack_presence(number);
         self.head.active -= 1;
         self.head.report.missed += 1;
         self.head_dirty = true;
@@ -81,7 +81,7 @@ impl Line {
     /// Undoes the calls of one step. Gives the tickets, which wait to be called again.
     pub(crate) fn undo_calls(&mut self, segment: u64, now: Timestamp) -> Vec<TicketNumber> {
         let called = self.segments.get(segment).map_or(0..=0, |segment| segment.from..=segment.to);
-        let is_called = |number: &TicketNumber| matches!(self.standing(*number), Standing::Called { .. });
+        let is_called = |number: &TicketNumber| matches!(self.standing(*number), TicketStanding::Called { .. });
         let tickets: Vec<_> = called.map(|place| self.number_at(place)).filter(is_called).collect();
         self.end_segment(segment);
         tickets.iter().for_each(|&ticket| self.come_back(ticket, now));

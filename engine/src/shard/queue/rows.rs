@@ -3,7 +3,7 @@
 use super::gaps::Gaps;
 use super::presence::Reports;
 use super::ticket::{Flag, Ticket};
-use super::{Line, PAGE_LEN};
+use super::{Queue, PAGE_LEN};
 use crate::TicketNumber;
 use crate::draw::Shuffle;
 use crate::group_state::TICKETS_MAX;
@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 
 /// The tables in which a line is stored.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct LineTables {
+pub(crate) struct QueueTables {
     pub(crate) tickets: u8,
     pub(crate) segments: u8,
     pub(crate) roots: u8,
@@ -31,7 +31,7 @@ struct Attendance {
     sells_openly: bool,
 }
 
-impl Line {
+impl Queue {
     fn page_row(page: &[Ticket]) -> Vec<u8> {
         let mut value = Vec::with_capacity(1 + 24 * page.len());
         value.push(ROW_VERSION);
@@ -43,7 +43,7 @@ impl Line {
     }
 
     /// Writes the pages of tickets and segments; the head is written by the showtime.
-    pub(crate) fn write_all(&self, tables: LineTables, showtime: u64, rows: &mut RowWriter) {
+    pub(crate) fn write_all(&self, tables: QueueTables, showtime: u64, rows: &mut RowWriter) {
         for (number, page) in self.pages.iter().enumerate() {
             rows.put(row_key(tables.tickets, &[showtime, number as u64]), Self::page_row(page));
         }
@@ -56,7 +56,7 @@ impl Line {
     }
 
     /// Lines without any have no such row, as those below level 3.
-    fn write_attendance(&self, tables: LineTables, showtime: u64, rows: &mut RowWriter) {
+    fn write_attendance(&self, tables: QueueTables, showtime: u64, rows: &mut RowWriter) {
         let reports = self.presence.reports.clone();
         let attendance = Attendance { reports, returned: self.returned.count, sells_openly: self.sells_openly };
         if attendance != Attendance::default() {
@@ -64,13 +64,13 @@ impl Line {
         }
     }
 
-    fn write_calls(&self, tables: LineTables, showtime: u64, rows: &mut RowWriter) {
+    fn write_calls(&self, tables: QueueTables, showtime: u64, rows: &mut RowWriter) {
         if let Some(calls) = &self.calls {
             rows.put(row_key(tables.calls, &[showtime]), row_value(calls));
         }
     }
 
-    pub(crate) fn write_dirty(&mut self, tables: LineTables, showtime: u64, rows: &mut RowWriter) {
+    pub(crate) fn write_dirty(&mut self, tables: QueueTables, showtime: u64, rows: &mut RowWriter) {
         for page in std::mem::take(&mut self.dirty) {
             rows.put(row_key(tables.tickets, &[showtime, page]), Self::page_row(&self.pages[page as usize]));
         }
@@ -159,7 +159,7 @@ impl Line {
         }
         (self.gaps, self.unplaced) = (gaps, unplaced);
         self.shuffle = self.head.draw.as_ref().map(|drawn| Shuffle::new(drawn.seed, self.head.entrants));
-        if !self.head.frontier.is_sound() || self.roots.len() != self.head.frontier.count() / PAGE_LEN as u64 {
+        if !self.head.frontier.is_consistent() || self.roots.len() != self.head.frontier.count() / PAGE_LEN as u64 {
             return Err("the tree over the entrants is not sound".into());
         }
         for page in 0..self.roots.len() {

@@ -1,19 +1,19 @@
 //! Dead letters: lanes that wait for another try, so that their sink can go on for everybody else.
 
-use super::{check_count, check_said, len_of};
+use super::{check_count, check_response_text, encoded_len};
 use crate::bounds::Bounds;
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::stored_map::StoredMap;
 use crate::{
-    Event, Lane, LaneFilter, LaneProgress, LaneView, Lanes, MendLanes, Outcome, PARKED_PER_ANSWER_MAX, Parcel,
-    ParcelId, ParkDeliveries, ParkDelivery, ParkedView, Refusal, Remedy, Setback, ShowtimeId, Timestamp,
+    Event, Lane, LaneFilter, LaneProgress, LaneView, Lanes, MendLanes, Outcome, PARKED_PER_ANSWER_MAX, OutboxMessage,
+    OutboxMessageId, ParkDeliveries, ParkDelivery, ParkedView, Refusal, DeadLetterAction, DeliveryFailure, ShowtimeId, Timestamp,
 };
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// What a parcel counts for at least, so that the bounds on bytes hold for its memory, and for the number of parcels.
-const COUNTS_FOR_MIN: usize = 256;
+const QUOTA_SIZE_MIN: usize = 256;
 /// No more parcels are added to an answer that has so many bytes.
 const ANSWER_LEN: usize = 256 << 10;
 
@@ -21,24 +21,24 @@ const ANSWER_LEN: usize = 256 << 10;
 type LaneKey = [u64; 4];
 
 #[derive(Debug, Default)]
-pub(super) struct Parking {
-    pub(super) lanes: StoredMap<4, Parked>,
+pub(super) struct DeadLetterQueue {
+    pub(super) lanes: StoredMap<4, ParkedLane>,
     /// By their lane and their id.
-    pub(super) parcels: StoredMap<6, Parcel>,
+    pub(super) messages: StoredMap<6, OutboxMessage>,
     /// The bytes that the parcels count for. Derived.
-    bytes: Shares,
+    bytes: QuotaUsage,
     /// The lanes. Derived.
-    lane_counts: Shares,
+    lane_counts: QuotaUsage,
 }
 
 /// How much of some room is taken: by each receiver of each sink, and in all.
 #[derive(Debug, Default, PartialEq, Eq)]
-struct Shares {
+struct QuotaUsage {
     each: BTreeMap<[u64; 2], usize>,
     all: usize,
 }
 
-impl Shares {
+impl QuotaUsage {
     /// No receiver gets more than half of the room that the others have left.
     fn has_room(&self, [sink, receiver, ..]: LaneKey, more: usize, max: usize) -> bool {
         let own = self.each.get(&[sink, receiver]).copied().unwrap_or(0);
@@ -58,11 +58,11 @@ impl Shares {
 }
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(super) struct Parked {
+pub(super) struct ParkedLane {
     /// How many parcels it has: at least one.
     len: u64,
     failures: u32,
-    setback: Setback,
+    failure: DeliveryFailure,
 }
 
 fn key_of(sink: u64, lane: Lane) -> LaneKey {
@@ -73,7 +73,7 @@ fn lane_of(&[_, receiver, showtime, key]: &LaneKey) -> Lane {
     Lane { receiver, showtime: (showtime != 0).then_some(ShowtimeId(showtime)), key }
 }
 
-fn parcel_key([sink, receiver, showtime, key]: LaneKey, (sequence, part): ParcelId) -> [u64; 6] {
+fn message_key([sink, receiver, showtime, key]: LaneKey, (sequence, part): OutboxMessageId) -> [u64; 6] {
     [sink, receiver, showtime, key, sequence, part]
 }
 
@@ -86,21 +86,21 @@ fn prefix(sink: u64, lanes: Lanes) -> Vec<u64> {
     }
 }
 
-fn counts_for(parcel: &Parcel) -> usize {
-    len_of(parcel).max(COUNTS_FOR_MIN)
+fn quota_size(message: &OutboxMessage) -> usize {
+    encoded_len(message).max(QUOTA_SIZE_MIN)
 }
 
-impl Parking {
+impl DeadLetterQueue {
     /// Parks all of the parcels, or none.
     pub(super) fn park(&mut self, sink: u64, ask: &ParkDelivery, bounds: &Bounds) -> bool {
         let lane = key_of(sink, ask.lane);
         // Of two with the same id, the first counts.
-        let mut new: BTreeMap<_, _> = ask.parcels.iter().rev().map(|it| (parcel_key(lane, it.id()), it)).collect();
-        new.retain(|key, _| !self.parcels.contains_key(key));
+        let mut new: BTreeMap<_, _> = ask.parcels.iter().rev().map(|it| (message_key(lane, it.id()), it)).collect();
+        new.retain(|key, _| !self.messages.contains_key(key));
         if new.is_empty() {
             return true;
         }
-        let more: usize = new.values().map(|parcel| counts_for(parcel)).sum();
+        let more: usize = new.values().map(|message| quota_size(message)).sum();
         let is_new = !self.lanes.contains_key(&lane);
         if !self.bytes.has_room(lane, more, bounds.parked_len_max)
             || is_new && !self.lane_counts.has_room(lane, 1, bounds.lanes_max)
@@ -109,19 +109,19 @@ impl Parking {
         }
 
         if is_new {
-            self.lanes.insert(lane, Parked { len: 0, failures: 0, setback: ask.setback.clone() });
+            self.lanes.insert(lane, ParkedLane { len: 0, failures: 0, failure: ask.setback.clone() });
             self.lane_counts.add(lane, 1);
         }
         self.lanes.get_mut(lane).expect("it is parked").len += new.len() as u64;
         self.bytes.add(lane, more);
-        new.into_iter().for_each(|(key, parcel)| self.parcels.insert(key, parcel.clone()));
+        new.into_iter().for_each(|(key, message)| self.messages.insert(key, message.clone()));
         true
     }
 
     /// Takes a parcel out of its lane. Gives whether it was there.
-    fn take(&mut self, lane: LaneKey, id: ParcelId) -> bool {
-        let Some(parcel) = self.parcels.remove(parcel_key(lane, id)) else { return false };
-        self.bytes.remove(lane, counts_for(&parcel));
+    fn take(&mut self, lane: LaneKey, id: OutboxMessageId) -> bool {
+        let Some(message) = self.messages.remove(message_key(lane, id)) else { return false };
+        self.bytes.remove(lane, quota_size(&message));
         let parked = self.lanes.get_mut(lane).expect("a parcel has a lane");
         parked.len -= 1;
         if parked.len == 0 {
@@ -134,27 +134,27 @@ impl Parking {
     /// Makes a lane due now, if it is parked, and forgets its failures.
     pub(super) fn make_due(&mut self, sink: u64, lane: Lane, now: Timestamp) {
         if let Some(parked) = self.lanes.get_mut(key_of(sink, lane)) {
-            (parked.failures, parked.setback.next_at) = (0, Some(now));
+            (parked.failures, parked.failure.next_at) = (0, Some(now));
         }
     }
 
-    pub(super) fn go_on(&mut self, sink: u64, progress: &LaneProgress, now: Timestamp) {
+    pub(super) fn record_progress(&mut self, sink: u64, progress: &LaneProgress, now: Timestamp) {
         let lane = key_of(sink, progress.lane);
         progress.delivered.iter().for_each(|&id| _ = self.take(lane, id));
         if !progress.delivered.is_empty() {
             self.make_due(sink, progress.lane, now);
         }
-        if let Some(setback) = &progress.setback
+        if let Some(failure) = &progress.setback
             && let Some(parked) = self.lanes.get_mut(lane)
         {
-            (parked.failures, parked.setback) = (parked.failures.saturating_add(1), setback.clone());
+            (parked.failures, parked.failure) = (parked.failures.saturating_add(1), failure.clone());
         }
     }
 
     /// Of a sink: how many parcels are parked, how many of them are given up, and when the next lane is due.
-    pub(super) fn sums(&self, sink: u64) -> (u64, u64, Option<Timestamp>) {
-        self.lanes.under(&[sink]).fold((0, 0, None), |(all, given_up, first), (_, parked)| {
-            match parked.setback.next_at {
+    pub(super) fn stats(&self, sink: u64) -> (u64, u64, Option<Timestamp>) {
+        self.lanes.with_prefix(&[sink]).fold((0, 0, None), |(all, given_up, first), (_, parked)| {
+            match parked.failure.next_at {
                 Some(at) => (all + parked.len, given_up, Some(first.map_or(at, |first| at.min(first)))),
                 None => (all + parked.len, given_up + parked.len, first),
             }
@@ -166,18 +166,18 @@ impl Parking {
     }
 
     /// The bytes and the lanes.
-    fn recount(&self) -> (Shares, Shares) {
-        let (mut bytes, mut lanes) = (Shares::default(), Shares::default());
-        self.parcels.iter().for_each(|(&[lane @ .., _, _], parcel)| bytes.add(lane, counts_for(parcel)));
+    fn recount(&self) -> (QuotaUsage, QuotaUsage) {
+        let (mut bytes, mut lanes) = (QuotaUsage::default(), QuotaUsage::default());
+        self.messages.iter().for_each(|(&[lane @ .., _, _], message)| bytes.add(lane, quota_size(message)));
         self.lanes.keys().for_each(|&lane| lanes.add(lane, 1));
         (bytes, lanes)
     }
 
     pub(super) fn audit(&self) -> Result<(), String> {
         let mut lens: BTreeMap<LaneKey, u64> = BTreeMap::new();
-        for (&[sink, receiver, showtime, key, sequence, part], parcel) in self.parcels.iter() {
-            if parcel.id() != (sequence, part) {
-                return Err(format!("parcel {sequence} calls itself {:?}", parcel.id()));
+        for (&[sink, receiver, showtime, key, sequence, part], message) in self.messages.iter() {
+            if message.id() != (sequence, part) {
+                return Err(format!("parcel {sequence} calls itself {:?}", message.id()));
             }
             *lens.entry([sink, receiver, showtime, key]).or_default() += 1;
         }
@@ -195,44 +195,44 @@ impl Shard {
     pub(crate) fn park_deliveries(&mut self, ask: &ParkDeliveries) -> Result<Outcome, Refusal> {
         check_count("parcels", ask.lanes.iter().map(|lane| lane.parcels.len()).sum())?;
         for lane in &ask.lanes {
-            check_said("why", &lane.setback.why)?;
+            check_response_text("why", &lane.setback.why)?;
             if lane.parcels.is_empty() || lane.lane.showtime == Some(ShowtimeId(0)) {
                 return Err(Refusal::out_of_bounds("lanes", "one has no parcels, or an impossible showtime"));
             }
         }
         let sink = self.leased_by(&ask.sink, ask.owner)?;
 
-        let parked = ask.lanes.iter().map(|lane| self.relays.parking.park(sink, lane, &self.state.bounds));
+        let parked = ask.lanes.iter().map(|lane| self.relays.dead_letters.park(sink, lane, &self.state.bounds));
         Ok(Outcome::Parked { parked: parked.collect() })
     }
 
     pub(crate) fn mend_lanes(&mut self, ask: &MendLanes, events: &mut Events) -> Result<Outcome, Refusal> {
         let sink = self.relays.number(&ask.sink).ok_or(Refusal::NoSuchSink)?;
 
-        let (now, max, parking) = (self.state.now, self.state.bounds.mended_per_step, &mut self.relays.parking);
+        let (now, max, dead_letters) = (self.state.now, self.state.bounds.dead_letters_per_step, &mut self.relays.dead_letters);
         let prefix = prefix(sink, ask.lanes);
-        let lanes = parking.lanes.under(&prefix);
-        let mut chosen: Vec<(LaneKey, Option<ParcelId>)> = match ask.remedy {
-            Remedy::Retry => {
+        let lanes = dead_letters.lanes.with_prefix(&prefix);
+        let mut chosen: Vec<(LaneKey, Option<OutboxMessageId>)> = match ask.remedy {
+            DeadLetterAction::Retry => {
                 let waiting =
-                    lanes.filter(|(_, parked)| parked.failures > 0 || parked.setback.next_at.is_none_or(|at| at > now));
+                    lanes.filter(|(_, parked)| parked.failures > 0 || parked.failure.next_at.is_none_or(|at| at > now));
                 waiting.take(max + 1).map(|(lane, _)| (*lane, None)).collect()
             }
-            Remedy::Skip(id) => {
-                let having = lanes.filter(|(lane, _)| parking.parcels.contains_key(&parcel_key(**lane, id)));
+            DeadLetterAction::Skip(id) => {
+                let having = lanes.filter(|(lane, _)| dead_letters.messages.contains_key(&message_key(**lane, id)));
                 having.take(max + 1).map(|(lane, _)| (*lane, Some(id))).collect()
             }
-            Remedy::Drop => {
-                let parcels = parking.parcels.under(&prefix).take(max + 1);
-                parcels.map(|(key, parcel)| ([key[0], key[1], key[2], key[3]], Some(parcel.id()))).collect()
+            DeadLetterAction::Drop => {
+                let messages = dead_letters.messages.with_prefix(&prefix).take(max + 1);
+                messages.map(|(key, message)| ([key[0], key[1], key[2], key[3]], Some(message.id()))).collect()
             }
         };
         let has_more = chosen.len() > max;
         chosen.truncate(max);
-        for &(lane, parcel) in &chosen {
-            parcel.into_iter().for_each(|id| _ = parking.take(lane, id));
-            if ask.remedy != Remedy::Drop {
-                parking.make_due(sink, lane_of(&lane), now);
+        for &(lane, message) in &chosen {
+            message.into_iter().for_each(|id| _ = dead_letters.take(lane, id));
+            if ask.remedy != DeadLetterAction::Drop {
+                dead_letters.make_due(sink, lane_of(&lane), now);
             }
         }
         if !chosen.is_empty() {
@@ -242,13 +242,13 @@ impl Shard {
     }
 
     pub(crate) fn lane_views(&self, filter: &LaneFilter) -> Vec<LaneView> {
-        let (Some(sink), parking) = (self.relays.number(&filter.sink), &self.relays.parking) else { return Vec::new() };
+        let (Some(sink), dead_letters) = (self.relays.number(&filter.sink), &self.relays.dead_letters) else { return Vec::new() };
         let prefix = prefix(sink, filter.lanes);
-        let Some((&first, _)) = parking.lanes.under(&prefix).next() else { return Vec::new() };
+        let Some((&first, _)) = dead_letters.lanes.with_prefix(&prefix).next() else { return Vec::new() };
         let after = filter.after.map(|lane| key_of(sink, lane));
-        let lanes = parking.lanes.range(first.max(after.unwrap_or(first))..).filter(|(key, _)| Some(**key) != after);
-        let view = |(key, parked): (&LaneKey, &Parked)| {
-            let (_, first) = parking.parcels.under(key).next().expect("a lane has a parcel");
+        let lanes = dead_letters.lanes.range(first.max(after.unwrap_or(first))..).filter(|(key, _)| Some(**key) != after);
+        let view = |(key, parked): (&LaneKey, &ParkedLane)| {
+            let (_, first) = dead_letters.messages.with_prefix(key).next().expect("a lane has a parcel");
             LaneView {
                 lane: lane_of(key),
                 len: parked.len,
@@ -256,7 +256,7 @@ impl Shard {
                 kind: first.record.event.kind().to_owned(),
                 since: first.record.at,
                 failures: parked.failures,
-                setback: parked.setback.clone(),
+                setback: parked.failure.clone(),
             }
         };
         let limit = filter.limit.min(PARKED_PER_ANSWER_MAX) as usize;
@@ -265,14 +265,14 @@ impl Shard {
 
     pub(crate) fn parked_view(&self, sink: &str, lane: Lane, limit: u32) -> ParkedView {
         let Some(lane) = self.relays.number(sink).map(|sink| key_of(sink, lane)) else { return ParkedView::default() };
-        let (parking, mut len) = (&self.relays.parking, 0);
-        let parcels = parking.parcels.under(&lane).take(limit.min(PARKED_PER_ANSWER_MAX) as usize);
-        let parcels = parcels.map(|(_, parcel)| parcel).take_while(|parcel| {
+        let (dead_letters, mut len) = (&self.relays.dead_letters, 0);
+        let messages = dead_letters.messages.with_prefix(&lane).take(limit.min(PARKED_PER_ANSWER_MAX) as usize);
+        let messages = messages.map(|(_, message)| message).take_while(|message| {
             let has_room = len < ANSWER_LEN;
-            len += len_of(parcel);
+            len += encoded_len(message);
             has_room
         });
-        let failures = parking.lanes.get(&lane).map_or(0, |parked| parked.failures);
-        ParkedView { parcels: parcels.cloned().collect(), failures }
+        let failures = dead_letters.lanes.get(&lane).map_or(0, |parked| parked.failures);
+        ParkedView { parcels: messages.cloned().collect(), failures }
     }
 }

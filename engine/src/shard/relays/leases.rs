@@ -1,6 +1,6 @@
 //! `LeaseSink` and `AcknowledgeLeased`: one relay at a time serves a sink, and the next goes on where it has stopped.
 
-use super::{check_count, check_said};
+use super::{check_count, check_response_text};
 use crate::group_state::check_text;
 use crate::shard::Shard;
 use crate::{
@@ -15,7 +15,7 @@ const LOOK_BACK: Millis = Millis::from_secs(60 * 60);
 
 /// A sink that relays serve.
 #[derive(Debug, Clone, Serialize, Deserialize)]
-pub(super) struct Leased {
+pub(super) struct SinkLease {
     pub(super) sink: String,
     /// Who has it, or had it last.
     owner: u128,
@@ -62,7 +62,7 @@ impl Shard {
             (now + Millis::from_secs(ask.seconds.into()), journal.sinks[&ask.sink].acknowledged);
         let free = || (0..).find(|number| !self.relays.leases.contains_key(&[*number]));
         let number = number.or_else(free).expect("sinks are few");
-        self.relays.leases.insert([number], Leased { sink: ask.sink.clone(), owner: ask.owner, until, reached, gap });
+        self.relays.leases.insert([number], SinkLease { sink: ask.sink.clone(), owner: ask.owner, until, reached, gap });
         Ok(Outcome::Leased { lease: Box::new(Lease { until, acknowledged, gap, histories: self.state.histories() }) })
     }
 
@@ -70,9 +70,9 @@ impl Shard {
         check_lease(&ask.sink, ask.seconds)?;
         check_count("progress", ask.progress.iter().map(|progress| progress.delivered.len().max(1)).sum())?;
         check_count("tries", ask.tries.len())?;
-        let mut setbacks = ask.progress.iter().filter_map(|progress| progress.setback.as_ref());
-        setbacks.try_for_each(|it| check_said("why", &it.why))?;
-        ask.tries.iter().try_for_each(|it| check_said("said", &it.said))?;
+        let mut failures = ask.progress.iter().filter_map(|progress| progress.setback.as_ref());
+        failures.try_for_each(|it| check_response_text("why", &it.why))?;
+        ask.tries.iter().try_for_each(|it| check_response_text("said", &it.said))?;
         self.state.check_sequence(ask.sequence)?;
         let number = self.leased_by(&ask.sink, ask.owner)?;
         self.state.acknowledge_events(&AcknowledgeEvents { sink: ask.sink.clone(), sequence: ask.sequence })?;
@@ -82,8 +82,8 @@ impl Shard {
         leased.until = now + Millis::from_secs(ask.seconds.into());
         leased.reached = journal.time_of(journal.sinks[&ask.sink].acknowledged + 1).unwrap_or(now);
         leased.gap = leased.gap.filter(|_| !ask.closes_gap);
-        ask.progress.iter().for_each(|progress| self.relays.parking.go_on(number, progress, now));
-        self.relays.log(number, &ask.tries, &self.state.bounds);
+        ask.progress.iter().for_each(|progress| self.relays.dead_letters.record_progress(number, progress, now));
+        self.relays.record_attempts(number, &ask.tries, &self.state.bounds);
         Ok(Outcome::Done)
     }
 
@@ -94,28 +94,28 @@ impl Shard {
     }
 
     /// Acknowledges events for a sink that no relay serves.
-    pub(crate) fn acknowledge_plain(&mut self, ask: &AcknowledgeEvents) -> Result<Outcome, Refusal> {
-        self.must_be_plain(&ask.sink).or_else(|refusal| self.state.check_sequence(ask.sequence).and(Err(refusal)))?;
+    pub(crate) fn acknowledge_unleased(&mut self, ask: &AcknowledgeEvents) -> Result<Outcome, Refusal> {
+        self.require_unleased(&ask.sink).or_else(|refusal| self.state.check_sequence(ask.sequence).and(Err(refusal)))?;
         self.state.acknowledge_events(ask)
     }
 
     /// Refuses a sink that relays serve.
-    pub(crate) fn must_be_plain(&self, sink: &str) -> Result<(), Refusal> {
+    pub(crate) fn require_unleased(&self, sink: &str) -> Result<(), Refusal> {
         self.relays.number(sink).map_or(Ok(()), |_| Err(Refusal::NotLeased))
     }
 
     /// Removes a sink, unless it has dead letters.
     pub(crate) fn remove_sink(&mut self, ask: &RemoveSink) -> Result<Outcome, Refusal> {
         let number = self.relays.number(&ask.sink);
-        if number.is_some_and(|number| self.relays.parking.lanes.under(&[number]).next().is_some()) {
+        if number.is_some_and(|number| self.relays.dead_letters.lanes.with_prefix(&[number]).next().is_some()) {
             return Err(Refusal::InUse);
         }
         let outcome = self.state.remove_sink(ask)?;
 
         if let Some(number) = number {
             self.relays.leases.remove([number]);
-            let logs: Vec<_> = self.relays.tries.under(&[number]).map(|(key, _)| *key).collect();
-            logs.into_iter().for_each(|key| _ = self.relays.tries.remove(key));
+            let logs: Vec<_> = self.relays.attempts.with_prefix(&[number]).map(|(key, _)| *key).collect();
+            logs.into_iter().for_each(|key| _ = self.relays.attempts.remove(key));
         }
         Ok(outcome)
     }
@@ -123,10 +123,10 @@ impl Shard {
     /// All sinks that relays serve, or only the one with this name.
     pub(crate) fn sinks_view(&self, only: Option<&str>) -> SinksView {
         let journal = &self.state.journal;
-        let view = |(&[number], leased): (&[u64; 1], &Leased)| {
+        let view = |(&[number], leased): (&[u64; 1], &SinkLease)| {
             let sink = &journal.sinks[&leased.sink];
             let missed = leased.gap.map(|gap| gap.from).or(sink.is_lapsed.then_some(leased.reached));
-            let (parked, given_up, next_at) = self.relays.parking.sums(number);
+            let (parked, given_up, next_at) = self.relays.dead_letters.stats(number);
             SinkView {
                 sink: leased.sink.clone(),
                 acknowledged: sink.acknowledged,

@@ -2,7 +2,7 @@
 //! seats are for few seats and nothing special, and most stretches have not changed since the request before.
 
 /// The most seats of a request for which runs are remembered.
-pub(crate) const REMEMBERED_MAX: u32 = 8;
+pub(crate) const CACHED_QUANTITY_MAX: u32 = 8;
 
 /// Seats side by side, with the sum of their distances. The lowest is the best.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -16,7 +16,7 @@ pub(crate) struct Run {
 pub(crate) struct BestRuns {
     pub(crate) quantity: u32,
     /// Whether they leave no free seat alone.
-    pub(crate) spare_alone: bool,
+    pub(crate) avoid_orphans: bool,
     /// The distance of each run; the highest number if there is none.
     distances: Vec<u64>,
     /// The first spot of each run.
@@ -27,21 +27,21 @@ pub(crate) struct BestRuns {
 
 impl BestRuns {
     /// Begins without any known run.
-    pub(crate) fn new(quantity: u32, spare_alone: bool, stretches: usize) -> Self {
+    pub(crate) fn new(quantity: u32, avoid_orphans: bool, stretches: usize) -> Self {
         let mut runs = Self {
             quantity,
-            spare_alone,
+            avoid_orphans,
             distances: vec![u64::MAX; stretches],
             firsts: vec![0; stretches],
             stale: vec![0; stretches.div_ceil(64)],
         };
-        (0..stretches).for_each(|stretch| runs.forget(stretch));
+        (0..stretches).for_each(|stretch| runs.invalidate(stretch));
         runs
     }
 
     /// Marks a stretch in which a seat has changed.
     #[inline]
-    pub(crate) fn forget(&mut self, stretch: usize) {
+    pub(crate) fn invalidate(&mut self, stretch: usize) {
         self.stale[stretch / 64] |= 1 << (stretch % 64);
     }
 

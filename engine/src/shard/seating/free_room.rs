@@ -26,13 +26,13 @@ impl FreeRoom {
             stale: vec![0; stretches.div_ceil(64)],
             is_stale: true,
         };
-        (0..stretches).for_each(|stretch| room.forget(stretch));
+        (0..stretches).for_each(|stretch| room.invalidate(stretch));
         room
     }
 
     /// Marks a stretch in which a seat has changed.
     #[inline]
-    pub(crate) fn forget(&mut self, stretch: usize) {
+    pub(crate) fn invalidate(&mut self, stretch: usize) {
         self.stale[stretch / 64] |= 1 << (stretch % 64);
         self.is_stale = true;
     }

@@ -4,7 +4,7 @@
 //! A search goes by *spots*: seats numbered in the order in which they stand, so that neighbours have consecutive
 //! numbers. Usually that is the order of their ids.
 
-use crate::neighbours::{as_listed, by_place};
+use crate::neighbours::{as_listed, by_position};
 use crate::{SEAT_COMPANION, SEAT_WHEELCHAIR, SeatId, SeatMap};
 
 /// Spots side by side without an aisle between: a row, or a part of one.
@@ -129,7 +129,7 @@ impl Layout {
                 first_seats.push(first_seat);
                 first_seat += row.seats.len() as u32;
             }
-            for placed in if seats_by_place { by_place(section) } else { as_listed(section) } {
+            for placed in if seats_by_place { by_position(section) } else { as_listed(section) } {
                 let listed = &section.rows[placed.row].seats;
                 for part in placed.seats.split_inclusive(|&(_, has_aisle)| has_aisle) {
                     let number = layout.stretches.len() as u32;

@@ -182,10 +182,10 @@ impl Seats {
         self.counts[category].move_some(before.state(), after.state(), 1);
         let stretch = self.layout.stretch(spot);
         let (word, bit) = stretch.bit(spot);
-        self.best_runs.iter_mut().for_each(|runs| runs.forget(stretch.rank as usize));
+        self.best_runs.iter_mut().for_each(|runs| runs.invalidate(stretch.rank as usize));
         for room in [0, 1 + category] {
             if let Some(room) = &mut self.rooms[room] {
-                room.forget(stretch.rank as usize);
+                room.invalidate(stretch.rank as usize);
             }
         }
         let is_free = after.state() == SeatState::Available;
@@ -202,16 +202,16 @@ impl Seats {
     }
 
     /// The best runs of `quantity` seats, if they were requested before.
-    pub(super) fn best_runs(&self, quantity: u32, spare_alone: bool) -> Option<&BestRuns> {
-        self.best_runs.iter().find(|runs| (runs.quantity, runs.spare_alone) == (quantity, spare_alone))
+    pub(super) fn best_runs(&self, quantity: u32, avoid_orphans: bool) -> Option<&BestRuns> {
+        self.best_runs.iter().find(|runs| (runs.quantity, runs.avoid_orphans) == (quantity, avoid_orphans))
     }
 
     /// Takes the best runs of `quantity` seats out, to be updated and put back.
-    pub(super) fn take_best_runs(&mut self, quantity: u32, spare_alone: bool) -> BestRuns {
-        let same = |runs: &BestRuns| (runs.quantity, runs.spare_alone) == (quantity, spare_alone);
+    pub(super) fn take_best_runs(&mut self, quantity: u32, avoid_orphans: bool) -> BestRuns {
+        let same = |runs: &BestRuns| (runs.quantity, runs.avoid_orphans) == (quantity, avoid_orphans);
         match self.best_runs.iter().position(same) {
             Some(index) => self.best_runs.swap_remove(index),
-            None => BestRuns::new(quantity, spare_alone, self.layout.by_distance.len()),
+            None => BestRuns::new(quantity, avoid_orphans, self.layout.by_distance.len()),
         }
     }
 

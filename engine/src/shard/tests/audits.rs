@@ -45,7 +45,7 @@ const LATER: Timestamp = Timestamp(1 << 40);
 type Bend = fn(&mut Shard);
 
 /// Damages a shard in each of these ways. The audit has to notice every one.
-fn audit_sees(shard: &Shard, bends: &[(&str, Bend)]) {
+fn assert_audit_detects(shard: &Shard, bends: &[(&str, Bend)]) {
     let mut unseen = Vec::new();
     for (name, bend) in bends {
         let mut shard = load(Bounds::SMALL, shard.rows()).unwrap();
@@ -61,30 +61,30 @@ fn audit_sees(shard: &Shard, bends: &[(&str, Bend)]) {
 #[test]
 fn what_the_line_counts_and_what_was_drawn_is_recounted() {
     let world = busy();
-    let report = world.shard.showtimes[&showtime_id()].line.head.report;
+    let report = world.shard.showtimes[&showtime_id()].queue.head.report;
     let QueueReport { joined, called, claimed, done, left, missed, expired } = report;
     let counts = [joined, called, claimed, done, left, missed, expired];
     assert!(counts.iter().all(|count| *count > 0), "a count that is 0 is not tested: {report:?}");
     type Bend = fn(&mut Showtime);
     let bends: [(&str, Bend); 15] = [
-        ("joined", |showtime| showtime.line.head.report.joined += 1),
-        ("called", |showtime| showtime.line.head.report.called += 1),
-        ("claimed", |showtime| showtime.line.head.report.claimed += 1),
-        ("done", |showtime| showtime.line.head.report.done += 1),
-        ("left", |showtime| showtime.line.head.report.left += 1),
-        ("missed", |showtime| showtime.line.head.report.missed += 1),
-        ("expired", |showtime| showtime.line.head.report.expired += 1),
+        ("joined", |showtime| showtime.queue.head.report.joined += 1),
+        ("called", |showtime| showtime.queue.head.report.called += 1),
+        ("claimed", |showtime| showtime.queue.head.report.claimed += 1),
+        ("done", |showtime| showtime.queue.head.report.done += 1),
+        ("left", |showtime| showtime.queue.head.report.left += 1),
+        ("missed", |showtime| showtime.queue.head.report.missed += 1),
+        ("expired", |showtime| showtime.queue.head.report.expired += 1),
         ("tickets", |showtime| {
-            showtime.line.head.joined += 1;
-            showtime.line.head.report.joined += 1;
+            showtime.queue.head.joined += 1;
+            showtime.queue.head.report.joined += 1;
         }),
-        ("entrants", |showtime| showtime.line.head.entrants += 1),
-        ("active", |showtime| showtime.line.head.active += 1),
-        ("seed", |showtime| showtime.line.head.draw.as_mut().unwrap().seed[0] ^= 1),
-        ("root", |showtime| showtime.line.head.draw.as_mut().unwrap().merkle_root[0] ^= 1),
-        ("the draw's beacon", |showtime| showtime.line.head.draw.as_mut().unwrap().beacon = None),
+        ("entrants", |showtime| showtime.queue.head.entrants += 1),
+        ("active", |showtime| showtime.queue.head.active += 1),
+        ("seed", |showtime| showtime.queue.head.draw.as_mut().unwrap().seed[0] ^= 1),
+        ("root", |showtime| showtime.queue.head.draw.as_mut().unwrap().merkle_root[0] ^= 1),
+        ("the draw's beacon", |showtime| showtime.queue.head.draw.as_mut().unwrap().beacon = None),
         ("beacon", |showtime| showtime.set_beacon(b"abd".to_vec())),
-        ("draw", |showtime| showtime.line.head.draw = None),
+        ("draw", |showtime| showtime.queue.head.draw = None),
     ];
     for (name, bend) in bends {
         let mut shard = load(Bounds::SMALL, world.shard.rows()).unwrap();
@@ -167,7 +167,7 @@ fn who_has_what_and_what_was_paid_is_recounted() {
         ("limits", |shard| shard.state.limits.events_max = 1),
     ];
     let world = sold();
-    audit_sees(&world.shard, &bends);
+    assert_audit_detects(&world.shard, &bends);
 }
 
 #[test]
@@ -207,7 +207,7 @@ fn what_orders_cost_and_when_things_happened_is_recounted() {
         ("a canceled order's total", |shard| order(shard, 3).total.amount += 1),
         ("a payment begun for no order", |shard| {
             let (payment, begun_at) = (PaymentId(1), Timestamp(0));
-            shard.under_way.insert(99, PaymentUnderWay { payment, begun_at });
+            shard.pending_payments.insert(99, PaymentUnderWay { payment, begun_at });
         }),
         ("what no order was refunded", |shard| shard.refunded.insert(99, Places::default())),
         ("money back for what an order has not", |shard| {
@@ -225,12 +225,12 @@ fn what_orders_cost_and_when_things_happened_is_recounted() {
         }),
         ("when it was held", |shard| shard.holds.get_mut(4).unwrap().held_at = LATER),
         ("when it was placed", |shard| order(shard, 1).placed_at = LATER),
-        ("when the credit was counted", |shard| showtime(shard).line.count_credit(LATER, &Sale::default())),
+        ("when the credit was counted", |shard| showtime(shard).queue.count_credit(LATER, &Sale::default())),
         ("when the last step was", |shard| {
-            showtime(shard).line.note_step(LATER);
+            showtime(shard).queue.record_step(LATER);
             shard.schedule_step(showtime_id());
         }),
-        ("when the line was measured", |shard| showtime(shard).line.measure_anew(LATER)),
+        ("when the line was measured", |shard| showtime(shard).queue.reset_rate_samples(LATER)),
         ("when it changed", |shard| showtime(shard).updated_at = LATER),
         ("when the last event was", |shard| shard.state.now = Timestamp(999)),
         ("offers", |shard| {
@@ -239,7 +239,7 @@ fn what_orders_cost_and_when_things_happened_is_recounted() {
             shard.deadlines.replace(None, at, due);
         }),
     ];
-    audit_sees(&world.shard, &bends);
+    assert_audit_detects(&world.shard, &bends);
 }
 
 #[test]
@@ -267,9 +267,9 @@ fn refunds_that_are_planned_for_nothing_or_not_at_all_are_noticed() {
         }),
         ("more than is owed", |shard| shard.due_refunds.get_mut(1).unwrap().amount.amount = 701),
         ("another currency", |shard| shard.due_refunds.get_mut(1).unwrap().amount.currency = Currency(*b"USD")),
-        ("begun in a time to come", |shard| shard.under_way.get_mut(2).unwrap().begun_at = LATER),
+        ("begun in a time to come", |shard| shard.pending_payments.get_mut(2).unwrap().begun_at = LATER),
     ];
-    audit_sees(&world.shard, &bends);
+    assert_audit_detects(&world.shard, &bends);
 }
 
 #[test]
@@ -332,7 +332,7 @@ fn an_entry_of_the_waitlist_for_what_cannot_be_waited_for_is_not_loaded() {
 #[test]
 fn more_entrants_than_tickets_are_not_loaded() {
     let mut world = busy();
-    world.shard.showtimes.get_mut(&showtime_id()).unwrap().line.head.entrants = 1 << 41;
+    world.shard.showtimes.get_mut(&showtime_id()).unwrap().queue.head.entrants = 1 << 41;
     let error = load(Bounds::SMALL, world.shard.rows()).unwrap_err();
     assert!(error.reason.ends_with("there are more entrants than tickets"), "{error}");
 }

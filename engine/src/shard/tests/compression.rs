@@ -8,7 +8,7 @@ const DAY: u64 = 86_400_000;
 const ORDERS: u64 = 150;
 
 /// Packs everything that may be packed, and drops what reading has unpacked.
-pub(super) fn pack_all(shard: &mut Shard) {
+pub(super) fn compress_all(shard: &mut Shard) {
     tidy(shard, Timestamp(u64::MAX));
 }
 
@@ -72,7 +72,7 @@ fn old_show_at(level: crate::Level) -> Shard {
 
 /// How many showtimes and pages of orders take all their memory.
 fn unpacked(shard: &Shard) -> (usize, usize) {
-    (shard.showtimes.unpacked(), shard.orders.pages_unpacked())
+    (shard.showtimes.unpacked(), shard.orders.pages_uncompressed())
 }
 
 #[test]
@@ -102,12 +102,12 @@ fn only_what_is_old_is_packed_and_only_what_is_needed_is_unpacked() {
 #[test]
 fn a_late_payment_is_applied_alike_whether_or_not_a_replica_has_packed() {
     let (mut packed, mut plain) = (old_show(), old_show());
-    pack_all(&mut packed);
+    compress_all(&mut packed);
     let replies = [&mut packed, &mut plain].map(|shard| send(shard, 400 * DAY, pay(1)).unwrap());
     assert_eq!(replies[0], replies[1]);
     assert_eq!(unpacked(&packed), (1, 2));
     assert_eq!(packed.drain_dirty(), plain.drain_dirty());
-    pack_all(&mut packed);
+    compress_all(&mut packed);
     assert_eq!((unpacked(&packed), packed.digest()), ((0, 1), plain.digest()));
     packed.audit().unwrap();
 }
@@ -116,7 +116,7 @@ fn a_late_payment_is_applied_alike_whether_or_not_a_replica_has_packed() {
 fn raising_the_level_from_3_decompresses_nothing() {
     let raise = |from| {
         let mut shard = old_show_at(from);
-        pack_all(&mut shard);
+        compress_all(&mut shard);
         assert_eq!(unpacked(&shard), (0, 1));
         send(&mut shard, DAY, ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 })).unwrap();
         assert_eq!(StateMachine::level(&shard), LEVEL_MAX);

@@ -7,7 +7,7 @@ use super::commands::ENTRIES;
 use super::*;
 use crate::directory::tests::precedence::reasons as directory_reasons;
 use crate::precedence::name_of;
-use crate::transcript::{MARK, is_told, lines, refusals};
+use crate::transcript::{MARK, matches_refusal, lines, refusals};
 use std::collections::BTreeSet;
 
 const TRANSCRIPTS: [&str; 18] = [
@@ -50,7 +50,7 @@ fn every_refusal_is_in_a_transcript() {
             refusal => refusal.to_string(),
         };
         let answers = || lines.iter().filter_map(|(_, right)| right.strip_prefix("refused: "));
-        if !answers().any(|answer| is_told(answer, &text)) {
+        if !answers().any(|answer| matches_refusal(answer, &text)) {
             missing.push(text);
         }
     }

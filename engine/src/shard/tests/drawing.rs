@@ -283,7 +283,7 @@ fn opened(count: u64, leaver: u64, bounds: Bounds) -> Shard {
 
 #[test]
 fn proofs_reach_over_pages() {
-    let mut shard = opened(3_000, 3_000, Bounds::PRODUCT);
+    let mut shard = opened(3_000, 3_000, Bounds::PRODUCTION);
     shard.apply(Timestamp(10_000), &[]);
     shard.audit().unwrap();
     let showtime = showtime_id();
@@ -309,12 +309,12 @@ fn proofs_reach_over_pages() {
 fn a_receipt_hashes_no_more_than_the_leaves_of_its_page() {
     // 35 full pages and a part of the next: roots over one, two, four and so on up to 32 pages, and those of the part.
     let count = 35 * 1_024 + 300;
-    let mut shard = opened(count, count, Bounds::PRODUCT);
+    let mut shard = opened(count, count, Bounds::PRODUCTION);
     shard.apply(Timestamp(10_000), &[]);
     shard.audit().unwrap();
     let restarted = Shard::load(GROUP, shard.rows().into_iter()).unwrap();
     for shard in [&shard, &restarted] {
-        let line = &shard.showtimes[&showtime_id()].line;
+        let line = &shard.showtimes[&showtime_id()].queue;
         for number in
             [1, 1_024, 1_025, 3_000, 4_097, 7_168, 7_169, 12_289, 16_385, 20_481, 28_673, 32_769, 35_840, count]
                 .map(TicketNumber)
@@ -410,7 +410,7 @@ fn the_ticket_of_a_place_is_known_once_the_line_is_open() {
 
 #[test]
 fn in_a_long_line_places_and_tickets_belong_together() {
-    let mut shard = opened(3_000, 700, Bounds::PRODUCT);
+    let mut shard = opened(3_000, 700, Bounds::PRODUCTION);
     let showtime = showtime_id();
     shard.apply(Timestamp(10_000), &[]);
     let joined: Vec<_> = (3_001..=3_005)

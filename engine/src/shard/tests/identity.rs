@@ -7,7 +7,7 @@ impl World {
     pub(super) fn show_people(&self, what: &str, user: UserId) -> String {
         let query = match what {
             "traces" => PeopleQuery::Traces(user),
-            "acting" => PeopleQuery::Acting(user, Thing::Showtime(showtime_id())),
+            "acting" => PeopleQuery::Acting(user, ResourceId::Showtime(showtime_id())),
             _ => PeopleQuery::Unforgotten(vec![OrganisationId(1)]),
         };
         let ShardAnswer::People(answer) = self.shard.query(&ShardQuery::People(query)) else { panic!() };

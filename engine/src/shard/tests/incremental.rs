@@ -10,7 +10,7 @@ const COST_MAX: usize = 200;
 
 /// Two showtimes with many orders each.
 fn busy() -> Shard {
-    let mut world = World::with_bounds(Bounds { look_cost_max: COST_MAX, ..Bounds::PRODUCT });
+    let mut world = World::with_bounds(Bounds { query_step_cost_max: COST_MAX, ..Bounds::PRODUCTION });
     world.is_checked = false;
     for showtime in 1..=2 {
         assert!(!world.run(&format!("0s box sale passthrough showtime={showtime}")).starts_with("refused"));
@@ -35,8 +35,8 @@ fn looks(shard: &Shard, query: &ShardQuery) -> (usize, ShardAnswer) {
         let reads = READS.replace(0);
         assert!(reads <= COST_MAX, "one look of {query:?} read {reads} values");
         match look {
-            Look::Answer(answer) => return (looks, answer),
-            Look::More(rest) => look = rest(shard),
+            QueryStep::Answer(answer) => return (looks, answer),
+            QueryStep::More(rest) => look = rest(shard),
         }
     }
     unreachable!("there is an answer");
@@ -75,7 +75,7 @@ fn no_query_reads_many_orders_at_once() {
 #[test]
 fn orders_that_come_during_a_query_are_counted_once() {
     let mut shard = busy();
-    let Look::More(rest) = shard.look(&ShardQuery::Report(showtime_id())) else { panic!("it is short") };
+    let QueryStep::More(rest) = shard.look(&ShardQuery::Report(showtime_id())) else { panic!("it is short") };
     let (user, choice) = (UserId(1), SeatChoice::Area { area: AreaId(0), quantity: 1 });
     let hold = HoldSeats { showtime: showtime_id(), user, ticket: None, channel: None, choice };
     let order = PlaceOrder { hold: HoldId::new(GROUP, 2 * ORDERS + 1), user, email: "ann@example.org".into() };
@@ -89,7 +89,7 @@ fn orders_that_come_during_a_query_are_counted_once() {
 
 #[test]
 fn a_line_of_a_million_is_counted_in_short_looks_while_more_join() {
-    let mut world = World::with_bounds(Bounds::PRODUCT);
+    let mut world = World::with_bounds(Bounds::PRODUCTION);
     world.is_checked = false;
     assert!(!world.run("0s box sale fifo").starts_with("refused"));
     let mut shard = world.shard;
@@ -100,11 +100,11 @@ fn a_line_of_a_million_is_counted_in_short_looks_while_more_join() {
     };
     (0..1_000).for_each(|batch| join(&mut shard, batch * 1_000..(batch + 1) * 1_000));
     let (mut look, mut looks) = (shard.look(&ShardQuery::Demand(showtime_id())), 0);
-    while let Look::More(rest) = look {
+    while let QueryStep::More(rest) = look {
         join(&mut shard, 1_000_000 + looks..1_000_001 + looks);
         (look, looks) = (rest(&shard), looks + 1);
     }
-    let Look::Answer(ShardAnswer::Demand(Some(demand))) = look else { panic!("another answer") };
+    let QueryStep::Answer(ShardAnswer::Demand(Some(demand))) = look else { panic!("another answer") };
     let line = demand.line.unwrap();
     assert!((10..100).contains(&looks), "{looks} looks");
     assert_eq!(u128::from(line.queued.still + line.called.still), 1_000_000 + looks);

@@ -141,7 +141,7 @@ fn load(bounds: Bounds, rows: impl IntoIterator<Item = Row>) -> Result<Shard, Co
 
 impl World {
     fn new() -> Self {
-        Self::with_bounds(Bounds::PRODUCT)
+        Self::with_bounds(Bounds::PRODUCTION)
     }
 
     fn with_bounds(bounds: Bounds) -> Self {
@@ -180,7 +180,7 @@ impl World {
         let loaded = load(self.shard.state.bounds, rows).unwrap();
         assert_eq!(loaded.digest(), self.shard.digest());
         assert_eq!(loaded.next_due(), self.shard.next_due());
-        compression::pack_all(&mut self.shard);
+        compression::compress_all(&mut self.shard);
     }
 
     /// Replaces the machine by one that is rebuilt from its rows.
@@ -222,7 +222,7 @@ impl World {
             Some(words.remove(index)[prefix.len()..].to_owned())
         };
         let channel = option("via");
-        let [capacity, kept_back] = ["capacity", "kept"].map(|name| option(name).map(|count| count.parse().unwrap()));
+        let [capacity, blocked] = ["capacity", "kept"].map(|name| option(name).map(|count| count.parse().unwrap()));
         let price = option("price").map(|price| eur(price.parse().unwrap()));
         let area = option("area").map_or(AreaId(0), |number| AreaId(number.parse().unwrap()));
         let mut ticket = option("ticket").map(|number| TicketNumber(number.parse().unwrap()));
@@ -247,7 +247,7 @@ impl World {
             _ => {
                 let words = &words[..];
                 let line =
-                    Line { words, who, user, showtime, ticket, known, channel, area, price, capacity, kept_back };
+                    Line { words, who, user, showtime, ticket, known, channel, area, price, capacity, blocked };
                 self.apply(at, request, commands::read(verb, line))
             }
         }
@@ -364,7 +364,7 @@ impl World {
                 let ShardAnswer::Repayment(Some(found)) = self.shard.query(&ShardQuery::Repayment(showtime)) else {
                     panic!()
                 };
-                let Repayment { waiting, under_way, refunded, returned, outstanding, failures, .. } = *found;
+                let RefundProgress { waiting, under_way, refunded, returned, outstanding, failures, .. } = *found;
                 let failed: Vec<_> = failures.iter().map(|(order, _)| order.counter()).collect();
                 let money = format!("{} back, {} to go", returned.amount, outstanding.amount);
                 format!("{waiting} wait, {under_way} under way, {failed:?} failed, {refunded} refunded, {money}")

@@ -7,7 +7,7 @@ impl World {
     /// What is known of the sink `mail`, of its parked lanes, or of the logs of its receivers.
     pub(super) fn show_relays(&self, what: &str) -> String {
         let sink = || "mail".to_owned();
-        let numbers = |parcels: Vec<Parcel>| list(parcels.iter().map(|it| it.record.sequence.to_string()), ",");
+        let numbers = |messages: Vec<OutboxMessage>| list(messages.iter().map(|it| it.record.sequence.to_string()), ",");
         match what {
             "sink" => {
                 let ShardAnswer::Sinks(view) = self.shard.query(&ShardQuery::Sinks(Some(sink()))) else { panic!() };
@@ -21,10 +21,10 @@ impl World {
             "lanes" => {
                 let filter = LaneFilter { sink: sink(), lanes: Lanes::All, after: None, limit: 100 };
                 let ShardAnswer::Lanes(lanes) = self.shard.query(&ShardQuery::Lanes(filter)) else { panic!() };
-                let of = |LaneView { lane, failures, setback, .. }| {
+                let of = |LaneView { lane, failures, setback: failure, .. }| {
                     let query = ShardQuery::Parked { sink: sink(), lane, limit: 100 };
                     let ShardAnswer::Parked(parked) = self.shard.query(&query) else { panic!() };
-                    let due = setback.next_at.map_or("given up".into(), |at| format!("at {}", time(at)));
+                    let due = failure.next_at.map_or("given up".into(), |at| format!("at {}", time(at)));
                     let failed = if failures > 0 { format!(" after {failures} failed") } else { String::new() };
                     format!("r{}/{}:{} {due}{failed}", lane.receiver, lane.key, numbers(parked.parcels))
                 };
@@ -34,8 +34,8 @@ impl World {
                 let of = |receiver| {
                     let query = ShardQuery::Tries { sink: sink(), receiver };
                     let ShardAnswer::Tries(tries) = self.shard.query(&query) else { panic!() };
-                    let parcels: Vec<_> = tries.into_iter().map(|tried| tried.parcel).collect();
-                    (!parcels.is_empty()).then(|| format!("r{receiver}:{}", numbers(parcels)))
+                    let messages: Vec<_> = tries.into_iter().map(|tried| tried.parcel).collect();
+                    (!messages.is_empty()).then(|| format!("r{receiver}:{}", numbers(messages)))
                 };
                 list((1..=3).filter_map(of), "; ")
             }

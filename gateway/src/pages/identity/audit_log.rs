@@ -1,69 +1,69 @@
 //! The audit log of a house.
 
-use super::shared::Answer;
-use crate::services::Desk;
+use super::shared::PageResult;
+use crate::services::AppState;
 use crate::http::extract::Query;
-use crate::pages::showtime_context::bill_of;
+use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, order_number};
-use crate::pages::visit::{Visit, patiently};
+use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::time::Instant;
-use vestibule_engine::{Actor, Deed, OrderId, OrganisationId, ShowtimeId};
-use vestibule_web::views::{DeedRow, Forms, Topic};
+use vestibule_engine::{Actor, AuditEntry, OrderId, OrganisationId, ShowtimeId};
+use vestibule_web::views::{AuditEntryRow, Forms, Topic};
 
 const PAGE_LEN: usize = 50;
 /// How many of the subjects of an entry are named.
-const NAMED_MAX: usize = 5;
+const SUBJECTS_MAX: usize = 5;
 /// After this long the remaining shows stand there by their ids: a group may be dead.
-const NAMING_PATIENCE: Duration = Duration::from_secs(2);
+const NAME_LOOKUP_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// An entry without its subjects, with its time in this zone.
-pub(crate) fn row(deed: Deed, zone: Option<&str>) -> DeedRow {
-    let (actor, name) = match deed.by {
+pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow {
+    let (actor, name) = match audit_entry.by {
         Actor::Person(_, name) => ("person", name),
         Actor::Key(_, name) => ("key", name),
         Actor::Operator => ("operator", String::new()),
     };
-    let Deed { at, action, detail, is_done, .. } = deed;
-    DeedRow { at: moment(at, zone), actor, name, action, detail, subjects: Vec::new(), more: 0, is_done }
+    let AuditEntry { at, action, detail, is_done, .. } = audit_entry;
+    AuditEntryRow { at: moment(at, zone), actor, name, action, detail, subjects: Vec::new(), more: 0, is_done }
 }
 
 /// `GET /organiser/log`
-pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> Answer {
-    let (desk, house, before) = (visit.desk.clone(), caller.organiser()?.organisation()?, query.parsed("before")?);
-    let mut found = patiently(|| desk.see_deeds(house, before, None, PAGE_LEN as u32 + 1)).await?;
+pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> PageResult {
+    let (app, organisation, before) = (visit.app.clone(), caller.organiser()?.organisation()?, query.parsed("before")?);
+    let mut found = with_retry(|| app.list_audit_entries(organisation, before, None, PAGE_LEN as u32 + 1)).await?;
     let older = (found.len() > PAGE_LEN).then(|| format!("/organiser/log?before={}", found[PAGE_LEN - 1].0));
     found.truncate(PAGE_LEN);
-    let until = Instant::now() + NAMING_PATIENCE;
-    let (mut deeds, mut known) = (Vec::new(), BTreeMap::new());
-    for (_, mut deed) in found {
-        let (ids, mut subjects) = (std::mem::take(&mut deed.subjects), Vec::new());
-        for id in ids.iter().take(NAMED_MAX) {
+    let until = Instant::now() + NAME_LOOKUP_TIMEOUT;
+    let (mut audit_entries, mut known) = (Vec::new(), BTreeMap::new());
+    for (_, mut audit_entry) in found {
+        let (ids, mut subjects) = (std::mem::take(&mut audit_entry.subjects), Vec::new());
+        for id in ids.iter().take(SUBJECTS_MAX) {
             if !known.contains_key(id) {
-                let named = tokio::time::timeout_at(until, subject(&desk, house, id)).await;
+                let named = tokio::time::timeout_at(until, resolve_subject(&app, organisation, id)).await;
                 known.insert(id.clone(), named.unwrap_or_else(|_| (id.clone(), None)));
             }
             subjects.extend(known.get(id).cloned());
         }
-        deeds.push(DeedRow { subjects, more: ids.len().saturating_sub(NAMED_MAX) as u64, ..row(deed, None) });
+        audit_entries.push(AuditEntryRow { subjects, more: ids.len().saturating_sub(SUBJECTS_MAX) as u64, ..row(audit_entry, None) });
     }
-    visit.sheet(Topic::Log { deeds, older }, Forms::default()).await
+    visit.render_identity_page(Topic::Log { deeds: audit_entries, older }, Forms::default()).await
 }
 
 /// What something is called, and its page.
-async fn subject(desk: &Desk, house: OrganisationId, id: &str) -> (String, Option<String>) {
+async fn resolve_subject(app: &AppState, organisation: OrganisationId, id: &str) -> (String, Option<String>) {
     if let Ok(order) = id.parse::<OrderId>() {
         return (order_number(order), Some(format!("/organiser/orders/{order}")));
     }
     if let Ok(showtime) = id.parse::<ShowtimeId>()
-        && let Ok(showtime) = desk.mirror.showtime(showtime).await
-        && showtime.info.organisation == house
-        && let Some(bill) = bill_of(desk, &showtime).await
+        && let Ok(showtime) = app.cache.showtime(showtime).await
+        && showtime.info.organisation == organisation
+        && let Some(cached_event) = load_event(app, &showtime).await
     {
         // All who may read the log may see the report.
-        return (bill.event.details.title.clone(), Some(format!("/organiser/showtimes/{id}/report")));
+        return (cached_event.event.details.title.clone(), Some(format!("/organiser/showtimes/{id}/report")));
     }
     (id.to_owned(), None)
 }

@@ -1,58 +1,58 @@
 //! Operators make, rename and close organisations, and invite their first admin.
 
-use super::shared::{Answer, done, marked, no_such_button, wrong_of};
+use super::shared::{PageResult, form_with_confirmation, form_with_error, unknown_action, to_field_error};
 use crate::http::extract::Query;
 use crate::pages::form::Form;
-use crate::pages::visit::{Visit, patiently};
+use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;
-use vestibule_engine::Rank;
-use vestibule_web::views::{Forms, HouseRow, Topic};
+use vestibule_engine::MemberRole;
+use vestibule_web::views::{Forms, OrganisationRow, Topic};
 
 const PATH: &str = "/cluster/organisations";
 
 /// `GET /cluster/organisations`. `?id=` opens one of them.
-pub(crate) async fn show(visit: Visit, query: Query) -> Answer {
-    let mut forms = done(&query);
+pub(crate) async fn show(visit: Visit, query: Query) -> PageResult {
+    let mut forms = form_with_confirmation(&query);
     forms.values.extend(query.text("id").map(|id| ("id".to_owned(), id.to_owned())));
-    draw(visit, forms).await
+    render_page(visit, forms).await
 }
 
 /// `POST /cluster/organisations`
-pub(crate) async fn change(caller: Caller, visit: Visit, form: Form) -> Answer {
-    let (desk, name, what) = (visit.desk.clone(), form.text("name"), form.text("do"));
+pub(crate) async fn change(caller: Caller, visit: Visit, form: Form) -> PageResult {
+    let (app, name, what) = (visit.app.clone(), form.text("name"), form.text("do"));
     let changed = match (what, form.parsed("id")) {
-        ("make", _) => patiently(|| desk.make_house(caller, name, &form.key)).await,
-        ("rename", Some(id)) => patiently(|| desk.rename_house(caller, id, name)).await.map(|()| id),
-        ("shut" | "reopen", Some(id)) => patiently(|| desk.close_house(id, what == "shut")).await.map(|()| id),
+        ("make", _) => with_retry(|| app.create_organisation(caller, name, &form.key)).await,
+        ("rename", Some(id)) => with_retry(|| app.rename_organisation(caller, id, name)).await.map(|()| id),
+        ("shut" | "reopen", Some(id)) => with_retry(|| app.set_organisation_closed(id, what == "shut")).await.map(|()| id),
         ("invite", Some(id)) => {
-            let whom = (form.text("email"), Rank::Admin);
-            patiently(|| desk.invite(caller, id, whom, visit.language, &form.key)).await.map(|_| id)
+            let whom = (form.text("email"), MemberRole::Admin);
+            with_retry(|| app.invite_member(caller, id, whom, visit.language, &form.key)).await.map(|_| id)
         }
-        _ => return Err(no_such_button()),
+        _ => return Err(unknown_action()),
     };
-    match changed.map_err(wrong_of) {
-        Ok(id) => visit.lead(&format!("{PATH}?id={id}&done={}", if what == "invite" { "invited" } else { "saved" })),
-        Err(wrong) if what == "make" => draw(visit, marked(&form, &["name"], wrong?)).await,
+    match changed.map_err(to_field_error) {
+        Ok(id) => visit.redirect_to(&format!("{PATH}?id={id}&done={}", if what == "invite" { "invited" } else { "saved" })),
+        Err(wrong) if what == "make" => render_page(visit, form_with_error(&form, &["name"], wrong?)).await,
         Err(wrong) => {
-            draw(
+            render_page(
                 visit,
-                marked(&form, &["id"], ("page", if what == "rename" { wrong.map(|_| "exists")? } else { wrong?.1 })),
+                form_with_error(&form, &["id"], ("page", if what == "rename" { wrong.map(|_| "exists")? } else { wrong?.1 })),
             )
             .await
         }
     }
 }
 
-async fn draw(mut visit: Visit, forms: Forms) -> Answer {
-    let houses = patiently(|| visit.desk.see_houses()).await?.into_iter();
-    let houses = houses.map(|it| HouseRow {
+async fn render_page(mut visit: Visit, forms: Forms) -> PageResult {
+    let organisations = with_retry(|| visit.app.list_organisations()).await?.into_iter();
+    let organisations = organisations.map(|it| OrganisationRow {
         id: it.id.to_string(),
         name: it.name,
         members: it.members,
         is_closed: it.is_closed,
     });
-    let mut houses: Vec<_> = houses.collect();
-    houses.sort_by_cached_key(|house| house.name.to_lowercase());
+    let mut organisations: Vec<_> = organisations.collect();
+    organisations.sort_by_cached_key(|organisation| organisation.name.to_lowercase());
     PATH.clone_into(&mut visit.path);
-    visit.sheet(Topic::Organisations { houses }, forms).await
+    visit.render_identity_page(Topic::Organisations { houses: organisations }, forms).await
 }

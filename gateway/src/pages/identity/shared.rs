@@ -1,7 +1,7 @@
 //! What the pages about people share: their forms, what is wrong with them, and where they lead.
 
-use crate::services::Desk;
-use crate::services::identity::{Arrival, Assertion, Entered};
+use crate::services::AppState;
+use crate::services::identity::{SignInContext, Assertion, IssuedSession};
 use crate::http::account_cookies;
 use crate::http::extract::Query;
 use crate::http::language;
@@ -12,8 +12,8 @@ use crate::tokens::Caller;
 use axum::response::Response;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
-use vestibule_engine::{GroupId, Strength};
-use vestibule_web::views::{Forms, PeoplePage, Topic};
+use vestibule_engine::{GroupId, AuthLevel};
+use vestibule_web::views::{Forms, IdentityPage, Topic};
 use vestibule_web::{Language, View};
 
 pub(super) const ACCOUNT: &str = "/account";
@@ -38,42 +38,42 @@ const DONE: [&str; 12] = [
 const NEXT_LEN_MAX: usize = 2_000;
 
 /// The answer of a handler.
-pub(super) type Answer = Result<Response, Problem>;
+pub(super) type PageResult = Result<Response, Problem>;
 
 /// Whether a browser stays on this site when it follows this.
-fn is_local(path: &str) -> bool {
+fn is_local_path(path: &str) -> bool {
     let is_plain = path.len() <= NEXT_LEN_MAX && path.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'\\');
     is_plain && path.starts_with('/') && !path.starts_with("//")
 }
 
 /// A path that leads on to `next`.
-pub(super) fn towards(path: &str, next: &str) -> String {
+pub(super) fn with_next_param(path: &str, next: &str) -> String {
     format!("{path}?next={}", form_urlencoded::byte_serialize(next.as_bytes()).collect::<String>())
 }
 
 /// Fields with these values.
-pub(super) fn filled(values: &[(&str, &str)]) -> Forms {
+pub(super) fn form_with_values(values: &[(&str, &str)]) -> Forms {
     let mut forms = Forms::default();
     forms.values = values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
     forms
 }
 
 /// No fields, and what the last form has done.
-pub(super) fn done(query: &Query) -> Forms {
+pub(super) fn form_with_confirmation(query: &Query) -> Forms {
     let mut forms = Forms::default();
-    forms.done = query.text("done").filter(|done| DONE.contains(done)).map(str::to_owned);
+    forms.done = query.text("done").filter(|written| DONE.contains(written)).map(str::to_owned);
     forms
 }
 
 /// These fields as they were typed, and what is wrong: with a field, or with the `page`.
-pub(super) fn marked(form: &Form, kept: &[&str], (field, why): (&str, &'static str)) -> Forms {
-    let mut forms = filled(&kept.iter().map(|&name| (name, form.text(name))).collect::<Vec<_>>());
+pub(super) fn form_with_error(form: &Form, kept: &[&str], (field, why): (&str, &'static str)) -> Forms {
+    let mut forms = form_with_values(&kept.iter().map(|&name| (name, form.text(name))).collect::<Vec<_>>());
     forms.wrong.insert(field.to_owned(), why);
     forms
 }
 
 /// The field that a problem is about, and its text. One that no form can explain is passed on.
-pub(super) fn wrong_of(problem: Problem) -> Result<(&'static str, &'static str), Problem> {
+pub(super) fn to_field_error(problem: Problem) -> Result<(&'static str, &'static str), Problem> {
     let member = |name| problem.member(name).and_then(|value| value.as_str()).unwrap_or_default();
     Ok(match (problem.code(), member("field")) {
         (Code::WeakPassword, _) => {
@@ -105,11 +105,11 @@ pub(super) fn wrong_of(problem: Problem) -> Result<(&'static str, &'static str),
 }
 
 /// The same for a form that shows a password, a code or a passkey. `refusal` is what it says if that was not accepted.
-pub(super) fn wrong_proof(
+pub(super) fn to_credential_error(
     problem: Problem,
     refusal: (&'static str, &'static str),
 ) -> Result<(&'static str, &'static str), Problem> {
-    if matches!(problem.code(), Code::WrongCredentials | Code::NoSuchSignIn) { Ok(refusal) } else { wrong_of(problem) }
+    if matches!(problem.code(), Code::WrongCredentials | Code::NoSuchSignIn) { Ok(refusal) } else { to_field_error(problem) }
 }
 
 /// The password in a form. Spaces at its ends belong to it.
@@ -117,7 +117,7 @@ pub(super) fn password(form: &Form) -> String {
     form.all("password").into_iter().next().unwrap_or_default()
 }
 
-pub(super) fn language_in(form: &Form) -> Option<Language> {
+pub(super) fn parse_language(form: &Form) -> Option<Language> {
     Language::OFFERED.into_iter().find(|language| language.code() == form.text("language"))
 }
 
@@ -128,25 +128,25 @@ pub(super) fn assertion(form: &Form) -> Assertion<'_> {
 }
 
 /// The services at which people can sign in: their names in paths, and for people.
-pub(super) fn providers(desk: &Desk) -> Vec<(String, String)> {
-    desk.people.providers().iter().map(|provider| (provider.name.clone(), provider.label.clone())).collect()
+pub(super) fn providers(app: &AppState) -> Vec<(String, String)> {
+    app.identity_state.providers().iter().map(|provider| (provider.name.clone(), provider.label.clone())).collect()
 }
 
 /// A button that no page has.
-pub(super) fn no_such_button() -> Problem {
+pub(super) fn unknown_action() -> Problem {
     Problem::malformed("the form does not say what to do").with("field", "do")
 }
 
 impl Visit {
     /// Where this step leads, if its address says so.
-    pub(super) fn asked_next(&self) -> Option<String> {
+    pub(super) fn next_param(&self) -> Option<String> {
         let (_, next) = language::pairs(self.path.split_once('?')?.1).find(|(name, _)| name == "next")?;
-        is_local(&next).then(|| next.into_owned())
+        is_local_path(&next).then(|| next.into_owned())
     }
 
     /// The same, or else the account.
-    pub(super) fn next(&self) -> String {
-        self.asked_next().unwrap_or_else(|| ACCOUNT.to_owned())
+    pub(super) fn next_path(&self) -> String {
+        self.next_param().unwrap_or_else(|| ACCOUNT.to_owned())
     }
 
     /// The visitor, if they are signed in to an account.
@@ -155,88 +155,88 @@ impl Visit {
     }
 
     /// Redirects.
-    pub(super) fn lead(self, path: &str) -> Answer {
-        self.go_on(path, None, None)
+    pub(super) fn redirect_to(self, path: &str) -> PageResult {
+        self.redirect(path, None, None)
     }
 
     /// Redirects to a step that leads back here.
-    pub(super) fn detour(self, step: &str) -> Answer {
-        let path = towards(step, &self.path);
-        self.lead(&path)
+    pub(super) fn redirect_via(self, step: &str) -> PageResult {
+        let path = with_next_param(step, &self.path);
+        self.redirect_to(&path)
     }
 
     /// The visitor as somebody who signs in with this form.
-    pub(super) async fn arrival(&self, headers: &HeaderMap, form: &Form) -> Result<Arrival, Problem> {
-        let arrival = account_cookies::arrival(&self.desk, headers, form.key.clone(), true).await?;
-        Ok(Arrival { language: self.language, ..arrival })
+    pub(super) async fn login_context(&self, headers: &HeaderMap, form: &Form) -> Result<SignInContext, Problem> {
+        let arrival = account_cookies::sign_in_context(&self.app, headers, form.key.clone(), true).await?;
+        Ok(SignInContext { language: self.language, ..arrival })
     }
 
     /// Gives the browser a session that has begun.
-    pub(super) async fn keep_session(&mut self, entered: &Entered) -> Result<(), Problem> {
-        account_cookies::entered(&self.desk, entered).await?.into_iter().for_each(|cookie| self.keep(cookie));
+    pub(super) async fn set_session_cookies(&mut self, entered: &IssuedSession) -> Result<(), Problem> {
+        account_cookies::after_sign_in(&self.app, entered).await?.into_iter().for_each(|cookie| self.add_cookie(cookie));
         Ok(())
     }
 
     /// The same, and leads on: by way of the second step, if the session waits for it.
-    pub(super) async fn enter(mut self, entered: &Entered, next: &str) -> Answer {
-        self.keep_session(entered).await?;
-        if entered.strength == Strength::Half { self.lead(&towards(VERIFY, next)) } else { self.lead(next) }
+    pub(super) async fn complete_login(mut self, entered: &IssuedSession, next: &str) -> PageResult {
+        self.set_session_cookies(entered).await?;
+        if entered.strength == AuthLevel::Half { self.redirect_to(&with_next_param(VERIFY, next)) } else { self.redirect_to(next) }
     }
 
     /// Renders one of these pages.
-    pub(super) async fn sheet(self, topic: Topic, forms: Forms) -> Answer {
+    pub(super) async fn render_identity_page(self, topic: Topic, forms: Forms) -> PageResult {
         let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-        let next = self.asked_next();
-        self.sheet_as(status, topic, forms, next.as_deref()).await
+        let next = self.next_param();
+        self.render_identity_page_with(status, topic, forms, next.as_deref()).await
     }
 
     /// The same with this status, and with links that lead on to `next`.
-    pub(super) async fn sheet_as(
+    pub(super) async fn render_identity_page_with(
         mut self,
         status: StatusCode,
         topic: Topic,
         forms: Forms,
         next: Option<&str>,
-    ) -> Answer {
+    ) -> PageResult {
         let mut settings = FrameSettings::default();
-        let house = self.on_duty.and_then(|caller| caller.organiser().ok()?.organisation().ok());
-        if let Some(house) = house {
-            settings.heading = self.desk.house_name(house).await;
+        let organisation = self.staff_caller.and_then(|caller| caller.organiser().ok()?.organisation().ok());
+        if let Some(organisation) = organisation {
+            settings.heading = self.app.organisation_name(organisation).await;
         }
         if matches!(
             topic,
             Topic::Step { step: "mailed" } | Topic::Account(_) | Topic::Team { .. } | Topic::Organisations { .. }
         ) {
             // Relays serve all groups alike.
-            self.details.relayed = self.desk.relayed(GroupId(1)).await;
+            self.details.relayed = self.app.cached_relay_capabilities(GroupId(1)).await;
         }
-        let onward = next.map(|next| towards("", next)).unwrap_or_default();
-        self.page(status, &View::People(PeoplePage { topic, forms, onward }), settings).await
+        let onward = next.map(|next| with_next_param("", next)).unwrap_or_default();
+        self.render(status, &View::People(IdentityPage { topic, forms, onward }), settings).await
     }
 
     /// Renders a page of one step.
-    pub(super) async fn step(self, step: &'static str, forms: Forms) -> Answer {
-        self.sheet(Topic::Step { step }, forms).await
+    pub(super) async fn render_step(self, step: &'static str, forms: Forms) -> PageResult {
+        self.render_identity_page(Topic::Step { step }, forms).await
     }
 
     /// Says that a link is used or over, if that is the problem.
-    pub(super) async fn over(self, problem: impl Into<Problem>) -> Answer {
+    pub(super) async fn render_expired_link(self, problem: impl Into<Problem>) -> PageResult {
         match problem.into() {
             problem if problem.code() != Code::NoSuchSignIn => Err(problem),
-            _ => self.sheet_as(StatusCode::GONE, Topic::Step { step: "over" }, Forms::default(), None).await,
+            _ => self.render_identity_page_with(StatusCode::GONE, Topic::Step { step: "over" }, Forms::default(), None).await,
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::is_local;
+    use super::is_local_path;
 
     #[test]
     fn a_step_leads_only_to_this_site() {
-        assert!(is_local("/") && is_local("/showtimes/showtime_1/entry?invitation=a%20b"));
+        assert!(is_local_path("/") && is_local_path("/showtimes/showtime_1/entry?invitation=a%20b"));
         for path in ["", "https://example.org", "//example.org", "/\\example.org", "/\t/example.org", "/ä", "a"] {
-            assert!(!is_local(path), "{path}");
+            assert!(!is_local_path(path), "{path}");
         }
     }
 }

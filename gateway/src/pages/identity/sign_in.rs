@@ -1,93 +1,93 @@
 //! Signing in and out, registering, and asking for a new password.
 
-use super::shared::{Answer, assertion, done, filled, marked, password, providers, wrong_of, wrong_proof};
+use super::shared::{PageResult, assertion, form_with_confirmation, form_with_values, form_with_error, password, providers, to_field_error, to_credential_error};
 use crate::http::account_cookies;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::visit::{Visit, patiently};
+use crate::pages::visit::{Visit, with_retry};
 use http::HeaderMap;
 use vestibule_engine::Purpose;
 use vestibule_web::views::{Forms, Topic};
 
 /// `GET /account/sign-in`
-pub(crate) async fn show(visit: Visit, query: Query) -> Answer {
-    draw(visit, done(&query)).await
+pub(crate) async fn show(visit: Visit, query: Query) -> PageResult {
+    render_page(visit, form_with_confirmation(&query)).await
 }
 
 /// `POST /account/sign-in`
-pub(crate) async fn take(visit: Visit, headers: HeaderMap, form: Form) -> Answer {
-    let (desk, email, next) = (visit.desk.clone(), form.text("email"), visit.next());
-    let (arrival, password) = (visit.arrival(&headers, &form).await?, password(&form));
+pub(crate) async fn submit(visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
+    let (app, email, next) = (visit.app.clone(), form.text("email"), visit.next_path());
+    let (arrival, password) = (visit.login_context(&headers, &form).await?, password(&form));
     let (entered, refusal) = match form.text("do") {
-        "link" => match desk.ask_link(email, Purpose::SignIn).await {
-            Ok(()) => return visit.step("mailed", filled(&[("email", email)])).await,
-            Err(fault) => (Err(fault), ("email", "own-email")),
+        "link" => match app.request_email_link(email, Purpose::SignIn).await {
+            Ok(()) => return visit.render_step("mailed", form_with_values(&[("email", email)])).await,
+            Err(error) => (Err(error), ("email", "own-email")),
         },
-        "passkey" => (desk.log_in_by_passkey(&assertion(&form), arrival).await, ("page", "passkey")),
-        _ if password.is_empty() => return draw(visit, marked(&form, &["email"], ("password", "needed"))).await,
-        _ => (desk.log_in_by_password(email, &password, None, &arrival).await, ("page", "credentials")),
+        "passkey" => (app.log_in_by_passkey(&assertion(&form), arrival).await, ("page", "passkey")),
+        _ if password.is_empty() => return render_page(visit, form_with_error(&form, &["email"], ("password", "needed"))).await,
+        _ => (app.log_in_by_password(email, &password, None, &arrival).await, ("page", "credentials")),
     };
     match entered {
-        Ok(entered) => visit.enter(&entered, &next).await,
-        Err(fault) => draw(visit, marked(&form, &["email"], wrong_proof(fault.into(), refusal)?)).await,
+        Ok(entered) => visit.complete_login(&entered, &next).await,
+        Err(error) => render_page(visit, form_with_error(&form, &["email"], to_credential_error(error.into(), refusal)?)).await,
     }
 }
 
-async fn draw(visit: Visit, forms: Forms) -> Answer {
+async fn render_page(visit: Visit, forms: Forms) -> PageResult {
     let topic =
-        Topic::SignIn { challenge: visit.desk.passkey_challenge(None).await?, providers: providers(&visit.desk) };
-    visit.sheet(topic, forms).await
+        Topic::SignIn { challenge: visit.app.create_passkey_challenge(None).await?, providers: providers(&visit.app) };
+    visit.render_identity_page(topic, forms).await
 }
 
 /// `GET /account/register`
-pub(crate) async fn show_register(visit: Visit) -> Answer {
-    visit.step("register", Forms::default()).await
+pub(crate) async fn show_register(visit: Visit) -> PageResult {
+    visit.render_step("register", Forms::default()).await
 }
 
 /// `POST /account/register`
-pub(crate) async fn register(mut visit: Visit, headers: HeaderMap, form: Form) -> Answer {
-    let (desk, email, password) = (visit.desk.clone(), form.text("email"), password(&form));
-    let (arrival, next) = (visit.arrival(&headers, &form).await?, visit.next());
-    match patiently(|| desk.register(email, &password, form.text("name"), &arrival)).await {
+pub(crate) async fn register(mut visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
+    let (app, email, password) = (visit.app.clone(), form.text("email"), password(&form));
+    let (arrival, next) = (visit.login_context(&headers, &form).await?, visit.next_path());
+    match with_retry(|| app.register_account(email, &password, form.text("name"), &arrival)).await {
         Ok(entered) => {
-            visit.keep_session(&entered).await?;
+            visit.set_session_cookies(&entered).await?;
             if let Some(sale) =
                 next.strip_prefix("/showtimes/").and_then(|rest| rest.split(['/', '?']).next()?.parse().ok())
             {
-                visit.keep(account_cookies::wanted(&desk, Some(sale))?);
+                visit.add_cookie(account_cookies::intended_sale_cookie(&app, Some(sale))?);
             }
-            visit.step("mailed", filled(&[("email", email), ("url", &next)])).await
+            visit.render_step("mailed", form_with_values(&[("email", email), ("url", &next)])).await
         }
-        Err(problem) => visit.step("register", marked(&form, &["name", "email"], wrong_of(problem)?)).await,
+        Err(problem) => visit.render_step("register", form_with_error(&form, &["name", "email"], to_field_error(problem)?)).await,
     }
 }
 
 /// `GET /account/reset`
-pub(crate) async fn show_forgotten(visit: Visit) -> Answer {
-    visit.step("forgotten", Forms::default()).await
+pub(crate) async fn show_forgot_password(visit: Visit) -> PageResult {
+    visit.render_step("forgotten", Forms::default()).await
 }
 
 /// `POST /account/reset`
-pub(crate) async fn ask_reset(visit: Visit, form: Form) -> Answer {
-    match visit.desk.ask_link(form.text("email"), Purpose::Reset).await {
-        Ok(()) => visit.step("mailed", filled(&[("email", form.text("email"))])).await,
-        Err(fault) => visit.step("forgotten", marked(&form, &["email"], wrong_of(fault.into())?)).await,
+pub(crate) async fn request_password_reset(visit: Visit, form: Form) -> PageResult {
+    match visit.app.request_email_link(form.text("email"), Purpose::Reset).await {
+        Ok(()) => visit.render_step("mailed", form_with_values(&[("email", form.text("email"))])).await,
+        Err(error) => visit.render_step("forgotten", form_with_error(&form, &["email"], to_field_error(error.into())?)).await,
     }
 }
 
 /// Ends the sessions of this browser, and removes all that it keeps of their owner.
 pub(crate) async fn sign_out(visit: &mut Visit, headers: &HeaderMap) -> Result<(), Problem> {
-    let desk = visit.desk.clone();
-    for caller in [visit.signed_in(), account_cookies::pending(&desk, headers).await].into_iter().flatten() {
-        patiently(|| desk.end_session(caller, None)).await?;
+    let app = visit.app.clone();
+    for caller in [visit.signed_in(), account_cookies::pending_session(&app, headers).await].into_iter().flatten() {
+        with_retry(|| app.end_session(caller, None)).await?;
     }
-    forget_owner(visit)
+    clear_browser_data(visit)
 }
 
 /// Removes what this browser keeps of whoever was signed in.
-pub(super) fn forget_owner(visit: &mut Visit) -> Result<(), Problem> {
-    account_cookies::signed_out(&visit.desk)?.into_iter().for_each(|cookie| visit.keep(cookie));
+pub(super) fn clear_browser_data(visit: &mut Visit) -> Result<(), Problem> {
+    account_cookies::signed_out(&visit.app)?.into_iter().for_each(|cookie| visit.add_cookie(cookie));
     visit.clears_storage = true;
     Ok(())
 }

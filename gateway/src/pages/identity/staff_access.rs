@@ -1,122 +1,122 @@
 //! The way into a house: by an invitation once, and with two factors every day.
 
-use super::account::house_line;
-use super::two_factor::step_for;
-use super::shared::{Answer, SIGN_IN, VERIFY, filled, marked, password, towards, wrong_of};
+use super::account::membership_row;
+use super::two_factor::required_auth_step;
+use super::shared::{PageResult, SIGN_IN, VERIFY, form_with_values, form_with_error, password, with_next_param, to_field_error};
 use super::sign_in::sign_out;
-use crate::services::identity::Invited;
+use crate::services::identity::VerifiedInvitation;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::http::session;
 use crate::pages::form::Form;
-use crate::pages::visit::{Visit, patiently};
+use crate::pages::visit::{Visit, with_retry};
 use axum::extract::Path;
 use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
 use vestibule_engine::{AddressKey, OrganisationId};
 use vestibule_web::views::{Forms, Topic};
 
-const WORK: &str = "/account/work";
+const STAFF_ACCESS_PATH: &str = "/account/work";
 
-fn way_into(house: OrganisationId) -> String {
-    format!("{WORK}?house={house}")
+fn staff_access_url(organisation: OrganisationId) -> String {
+    format!("{STAFF_ACCESS_PATH}?house={organisation}")
 }
 
 /// `GET /account/work`. It stores nothing: the cookie that it sets follows from the visitor's session.
-pub(crate) async fn show(visit: Visit, query: Query) -> Answer {
-    enter(visit, query.parsed("house").ok().flatten()).await
+pub(crate) async fn show(visit: Visit, query: Query) -> PageResult {
+    start_staff_session(visit, query.parsed("house").ok().flatten()).await
 }
 
 /// `POST /account/work`: one house of several.
-pub(crate) async fn choose(mut visit: Visit, form: Form) -> Answer {
-    let house = form.parsed("id");
-    visit.path = house.map_or_else(|| WORK.to_owned(), way_into);
-    enter(visit, house).await
+pub(crate) async fn choose(mut visit: Visit, form: Form) -> PageResult {
+    let organisation = form.parsed("id");
+    visit.path = organisation.map_or_else(|| STAFF_ACCESS_PATH.to_owned(), staff_access_url);
+    start_staff_session(visit, organisation).await
 }
 
-async fn enter(mut visit: Visit, wanted: Option<OrganisationId>) -> Answer {
-    let desk = visit.desk.clone();
-    let Some(caller) = visit.signed_in() else { return visit.detour(SIGN_IN) };
-    let (user, _, account) = match patiently(|| desk.own_account(caller)).await {
+async fn start_staff_session(mut visit: Visit, wanted: Option<OrganisationId>) -> PageResult {
+    let app = visit.app.clone();
+    let Some(caller) = visit.signed_in() else { return visit.redirect_via(SIGN_IN) };
+    let (user, _, account) = match with_retry(|| app.get_own_account(caller)).await {
         Ok(found) => found,
-        Err(problem) => return visit.detour(step_for(problem)?),
+        Err(problem) => return visit.redirect_via(required_auth_step(problem)?),
     };
-    let mut houses = patiently(|| desk.memberships(user)).await?;
-    houses.retain(|(house, ..)| wanted.is_none_or(|wanted| wanted == *house));
-    let house = match houses[..] {
+    let mut organisations = with_retry(|| app.list_memberships(user)).await?;
+    organisations.retain(|(organisation, ..)| wanted.is_none_or(|wanted| wanted == *organisation));
+    let organisation = match organisations[..] {
         [] => {
             return visit
-                .sheet_as(StatusCode::FORBIDDEN, Topic::Step { step: "no-house" }, Forms::default(), None)
+                .render_identity_page_with(StatusCode::FORBIDDEN, Topic::Step { step: "no-house" }, Forms::default(), None)
                 .await;
         }
-        [(house, ..)] => house,
+        [(organisation, ..)] => organisation,
         _ => {
             return visit
-                .sheet(Topic::Work { houses: houses.into_iter().map(house_line).collect() }, Forms::default())
+                .render_identity_page(Topic::Work { houses: organisations.into_iter().map(membership_row).collect() }, Forms::default())
                 .await;
         }
     };
-    let cookie = match patiently(|| desk.begin_work(caller, house)).await {
-        Ok((member, signed_in_at)) => session::organiser_cookie(&desk, member, signed_in_at).await?,
+    let cookie = match with_retry(|| app.begin_staff_session(caller, organisation)).await {
+        Ok((member, signed_in_at)) => session::organiser_cookie(&app, member, signed_in_at).await?,
         Err(problem) if problem.code() == Code::SecondFactorRequired && !account.has_factor() => {
-            return visit.detour("/account/factor");
+            return visit.redirect_via("/account/factor");
         }
-        Err(problem) => return visit.detour(step_for(problem)?),
+        Err(problem) => return visit.redirect_via(required_auth_step(problem)?),
     };
-    let Some(cookie) = cookie else { return visit.detour(VERIFY) };
-    visit.keep(cookie);
-    let next = visit.asked_next().unwrap_or_else(|| "/organiser".to_owned());
-    visit.lead(&next)
+    let Some(cookie) = cookie else { return visit.redirect_via(VERIFY) };
+    visit.add_cookie(cookie);
+    let next = visit.next_param().unwrap_or_else(|| "/organiser".to_owned());
+    visit.redirect_to(&next)
 }
 
 /// The step that an invitation is for this visitor.
-async fn step_of(visit: &Visit, invited: &Invited) -> Result<&'static str, Problem> {
+async fn invitation_step(visit: &Visit, invited: &VerifiedInvitation) -> Result<&'static str, Problem> {
     let Some(caller) = visit.signed_in() else {
         return Ok(if invited.has_account { "invited-known" } else { "invited-new" });
     };
-    let (.., account) = patiently(|| visit.desk.own_account(caller)).await?;
+    let (.., account) = with_retry(|| visit.app.get_own_account(caller)).await?;
     let is_theirs =
         account.confirmed().map(AddressKey::of_mail) == Some(AddressKey::of_mail(&invited.invitation.email));
     Ok(if is_theirs { "invited" } else { "invited-other" })
 }
 
 /// `GET /invitations/{token}`
-pub(crate) async fn show_invitation(Path(token): Path<String>, visit: Visit) -> Answer {
-    match patiently(|| visit.desk.see_invitation(&token)).await {
-        Ok(invited) => draw(visit, &invited, Forms::default()).await,
-        Err(problem) => visit.over(problem).await,
+pub(crate) async fn show_invitation(Path(token): Path<String>, visit: Visit) -> PageResult {
+    match with_retry(|| visit.app.get_invitation(&token)).await {
+        Ok(invited) => render_invitation(visit, &invited, Forms::default()).await,
+        Err(problem) => visit.render_expired_link(problem).await,
     }
 }
 
 /// `POST /invitations/{token}`
-pub(crate) async fn accept(Path(token): Path<String>, mut visit: Visit, headers: HeaderMap, form: Form) -> Answer {
-    let (desk, here) = (visit.desk.clone(), visit.path.clone());
-    let invited = match patiently(|| desk.see_invitation(&token)).await {
+pub(crate) async fn accept(Path(token): Path<String>, mut visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
+    let (app, here) = (visit.app.clone(), visit.path.clone());
+    let invited = match with_retry(|| app.get_invitation(&token)).await {
         Ok(invited) => invited,
-        Err(problem) => return visit.over(problem).await,
+        Err(problem) => return visit.render_expired_link(problem).await,
     };
-    let refused = match (step_of(&visit, &invited).await?, visit.signed_in()) {
-        ("invited", Some(caller)) => match desk.accept_invitation(caller, &token).await {
-            Ok(_) => return visit.lead(&way_into(invited.house)),
-            Err(fault) => fault,
+    let refused = match (invitation_step(&visit, &invited).await?, visit.signed_in()) {
+        ("invited", Some(caller)) => match app.accept_invitation(caller, &token).await {
+            Ok(_) => return visit.redirect_to(&staff_access_url(invited.organisation)),
+            Err(error) => error,
         },
         ("invited-new", _) => {
-            let arrival = visit.arrival(&headers, &form).await?;
-            match desk.accept_as_newcomer(&token, form.text("name"), &password(&form), &arrival).await {
-                Ok(entered) => return visit.enter(&entered, &way_into(invited.house)).await,
-                Err(fault) => fault,
+            let arrival = visit.login_context(&headers, &form).await?;
+            match app.accept_invitation_with_new_account(&token, form.text("name"), &password(&form), &arrival).await {
+                Ok(entered) => return visit.complete_login(&entered, &staff_access_url(invited.organisation)).await,
+                Err(error) => error,
             }
         }
-        ("invited-other", _) => return sign_out(&mut visit, &headers).await.and_then(|()| visit.lead(&here)),
-        _ => return visit.lead(&towards(SIGN_IN, &here)),
+        ("invited-other", _) => return sign_out(&mut visit, &headers).await.and_then(|()| visit.redirect_to(&here)),
+        _ => return visit.redirect_to(&with_next_param(SIGN_IN, &here)),
     };
-    draw(visit, &invited, marked(&form, &["name"], wrong_of(refused.into())?)).await
+    render_invitation(visit, &invited, form_with_error(&form, &["name"], to_field_error(refused.into())?)).await
 }
 
-async fn draw(visit: Visit, invited: &Invited, mut forms: Forms) -> Answer {
-    let (step, here, invitation) = (step_of(&visit, invited).await?, visit.path.clone(), &invited.invitation);
-    let told = [("house", &*invited.house_name), ("email", &invitation.email), ("role", invitation.rank.as_str())];
-    forms.values.extend(filled(&told).values);
+async fn render_invitation(visit: Visit, invited: &VerifiedInvitation, mut forms: Forms) -> PageResult {
+    let (step, here, invitation) = (invitation_step(&visit, invited).await?, visit.path.clone(), &invited.invitation);
+    let told = [("house", &*invited.organisation_name), ("email", &invitation.email), ("role", invitation.rank.as_str())];
+    forms.values.extend(form_with_values(&told).values);
     let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    visit.sheet_as(status, Topic::Step { step }, forms, Some(&here)).await
+    visit.render_identity_page_with(status, Topic::Step { step }, forms, Some(&here)).await
 }

@@ -1,66 +1,66 @@
 //! What the admins of a house look after: members, API keys, and for how long names are kept.
 
-use super::shared::{Answer, done, filled, language_in, marked, no_such_button, wrong_of};
-use crate::services::identity::{KeyId, NewKey};
+use super::shared::{PageResult, form_with_confirmation, form_with_values, parse_language, form_with_error, unknown_action, to_field_error};
+use crate::services::identity::{KeyId, ApiKeyParams};
 use crate::common::error::out_of_bounds;
 use crate::common::{validation, time_zones};
 use crate::http::extract::{Query, day};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::view_models::moment;
-use crate::pages::visit::{Visit, patiently};
+use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;
 use jiff::tz::TimeZone;
 use vestibule_api::Code;
 use vestibule_api::rights::{Scope, Scopes};
-use vestibule_engine::{ApiKey, Rank, TeamChange, Timestamp};
+use vestibule_engine::{ApiKey, MemberRole, TeamChange, Timestamp};
 use vestibule_web::views::{Forms, KeyRow, Listed, Topic};
 
 const TEAM: &str = "/organiser/team";
 const KEYS: &str = "/organiser/keys";
 const PRIVACY: &str = "/organiser/privacy";
 /// For how long a new key is offered, in milliseconds: with the rest of its last day that is a year.
-const KEY_LIFE: u64 = 364 * 24 * 60 * 60 * 1_000;
+const DEFAULT_KEY_TTL_MS: u64 = 364 * 24 * 60 * 60 * 1_000;
 
 /// `GET /organiser/team`
-pub(crate) async fn show_team(caller: Caller, visit: Visit, query: Query) -> Answer {
-    draw_team(caller, visit, done(&query)).await
+pub(crate) async fn show_team(caller: Caller, visit: Visit, query: Query) -> PageResult {
+    render_team(caller, visit, form_with_confirmation(&query)).await
 }
 
 /// `POST /organiser/team`
-pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Answer {
-    let (desk, house) = (visit.desk.clone(), caller.organiser()?.organisation()?);
-    let rank = || Rank::named(form.text("role")).ok_or_else(no_such_button);
-    let member = || form.parsed("id").ok_or_else(no_such_button);
-    let change = async |change: TeamChange| patiently(|| desk.change_team(caller, change.clone())).await;
-    let (changed, done) = match form.text("do") {
+pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> PageResult {
+    let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
+    let rank = || MemberRole::named(form.text("role")).ok_or_else(unknown_action);
+    let member = || form.parsed("id").ok_or_else(unknown_action);
+    let change = async |change: TeamChange| with_retry(|| app.change_team(caller, change.clone())).await;
+    let (changed, written) = match form.text("do") {
         "invite" => {
-            let (whom, language) = ((form.text("email"), rank()?), language_in(&form).unwrap_or(visit.language));
-            (patiently(|| desk.invite(caller, house, whom, language, &form.key)).await.map(drop), "invited")
+            let (whom, language) = ((form.text("email"), rank()?), parse_language(&form).unwrap_or(visit.language));
+            (with_retry(|| app.invite_member(caller, organisation, whom, language, &form.key)).await.map(drop), "invited")
         }
-        "withdraw" => (change(TeamChange::Withdraw(form.parsed("id").ok_or_else(no_such_button)?)).await, "removed"),
+        "withdraw" => (change(TeamChange::Withdraw(form.parsed("id").ok_or_else(unknown_action)?)).await, "removed"),
         "role" => (change(TeamChange::SetRank(member()?, rank()?)).await, "saved"),
         "sign-out" => (change(TeamChange::SignOut(member()?)).await, "signed-out"),
         "remove" => (change(TeamChange::Remove(member()?)).await, "removed"),
-        _ => return Err(no_such_button()),
+        _ => return Err(unknown_action()),
     };
     match changed {
         // Who has given up being an admin cannot see this page any more.
-        Ok(()) if member().is_ok_and(|user| user == caller.user) && rank().is_ok_and(|rank| rank != Rank::Admin) => {
-            visit.lead("/organiser")
+        Ok(()) if member().is_ok_and(|user| user == caller.user) && rank().is_ok_and(|rank| rank != MemberRole::Admin) => {
+            visit.redirect_to("/organiser")
         }
-        Ok(()) => visit.lead(&format!("{TEAM}?done={done}")),
+        Ok(()) => visit.redirect_to(&format!("{TEAM}?done={written}")),
         // Somebody else was faster.
-        Err(problem) if matches!(problem.code(), Code::NoSuchUser | Code::NoSuchSignIn) => visit.lead(TEAM),
+        Err(problem) if matches!(problem.code(), Code::NoSuchUser | Code::NoSuchSignIn) => visit.redirect_to(TEAM),
         Err(problem) => {
             let kept: &[&str] = if form.has("email") { &["email", "role", "language"] } else { &[] };
-            draw_team(caller, visit, marked(&form, kept, wrong_of(problem)?)).await
+            render_team(caller, visit, form_with_error(&form, kept, to_field_error(problem)?)).await
         }
     }
 }
 
-async fn draw_team(caller: Caller, mut visit: Visit, forms: Forms) -> Answer {
-    let team = *patiently(|| visit.desk.see_team(caller)).await?;
+async fn render_team(caller: Caller, mut visit: Visit, forms: Forms) -> PageResult {
+    let team = *with_retry(|| visit.app.get_team(caller)).await?;
     let members = team.members.into_iter().map(|(user, member)| {
         let (role, is_marked) = (member.rank.as_str(), user == caller.user);
         Listed { id: user.to_string(), name: member.name, email: member.email, role, at: None, is_marked }
@@ -72,43 +72,43 @@ async fn draw_team(caller: Caller, mut visit: Visit, forms: Forms) -> Answer {
     let [mut members, mut invitations]: [Vec<_>; 2] = [members.collect(), invitations.collect()];
     members.sort_by_cached_key(|member| member.name.to_lowercase());
     invitations.sort_by(|a, b| a.email.cmp(&b.email));
-    let roles = Rank::ALL.map(|rank| (rank.as_str(), Scopes::of(rank).names())).to_vec();
+    let roles = MemberRole::ALL.map(|rank| (rank.as_str(), Scopes::of(rank).names())).to_vec();
     TEAM.clone_into(&mut visit.path);
-    visit.sheet(Topic::Team { members, invitations, roles }, forms).await
+    visit.render_identity_page(Topic::Team { members, invitations, roles }, forms).await
 }
 
 /// `GET /organiser/keys`
-pub(crate) async fn show_keys(caller: Caller, visit: Visit, query: Query) -> Answer {
-    draw_keys(caller, visit, done(&query), &[], None).await
+pub(crate) async fn show_keys(caller: Caller, visit: Visit, query: Query) -> PageResult {
+    render_keys(caller, visit, form_with_confirmation(&query), &[], None).await
 }
 
 /// `POST /organiser/keys`
-pub(crate) async fn change_keys(caller: Caller, visit: Visit, form: Form) -> Answer {
-    let desk = visit.desk.clone();
+pub(crate) async fn change_keys(caller: Caller, visit: Visit, form: Form) -> PageResult {
+    let app = visit.app.clone();
     if form.text("do") == "remove" {
-        return match patiently(|| desk.remove_key(caller, form.text("id"))).await {
+        return match with_retry(|| app.revoke_api_key(caller, form.text("id"))).await {
             Err(problem) if problem.code() != Code::NoSuchKey => Err(problem),
-            _ => visit.lead(&format!("{KEYS}?done=removed")),
+            _ => visit.redirect_to(&format!("{KEYS}?done=removed")),
         };
     }
     let made = async {
-        let new = key_in(&form)?;
-        patiently(|| desk.add_key(caller, new.clone(), &form.key)).await
+        let new = parse_new_key(&form)?;
+        with_retry(|| app.create_api_key(caller, new.clone(), &form.key)).await
     };
     match made.await {
-        Ok((id, secret)) => draw_keys(caller, visit, Forms::default(), &[], Some((id.to_string(), secret))).await,
+        Ok((id, secret)) => render_keys(caller, visit, Forms::default(), &[], Some((id.to_string(), secret))).await,
         Err(problem) => {
-            let forms = marked(&form, &["name", "expiresAt", "showtimeIds", "redirectUris"], wrong_of(problem)?);
-            draw_keys(caller, visit, forms, &form.all("scopes"), None).await
+            let forms = form_with_error(&form, &["name", "expiresAt", "showtimeIds", "redirectUris"], to_field_error(problem)?);
+            render_keys(caller, visit, forms, &form.all("scopes"), None).await
         }
     }
 }
 
-fn key_in(form: &Form) -> Result<NewKey, Problem> {
+fn parse_new_key(form: &Form) -> Result<ApiKeyParams, Problem> {
     let end = day("expiresAt", form.text("expiresAt"))?.at(23, 59, 59, 0);
     let ends_at = time_zones::instant(end, &TimeZone::UTC).unwrap_or(Timestamp(0));
     let showtimes = form.text("showtimeIds").split([',', ' ', '\r', '\n']).filter(|id| !id.is_empty()).map(str::parse);
-    Ok(NewKey {
+    Ok(ApiKeyParams {
         name: form.text("name").to_owned(),
         scopes: form.all("scopes"),
         showtimes: showtimes.collect::<Result<_, _>>().map_err(|_| out_of_bounds("showtimeIds", "one is no id"))?,
@@ -117,16 +117,16 @@ fn key_in(form: &Form) -> Result<NewKey, Problem> {
     })
 }
 
-async fn draw_keys(
+async fn render_keys(
     caller: Caller,
     mut visit: Visit,
     mut forms: Forms,
     ticked: &[String],
     made: Option<(String, String)>,
-) -> Answer {
-    let (house, team) = (caller.organiser()?.organisation()?, *patiently(|| visit.desk.see_team(caller)).await?);
+) -> PageResult {
+    let (organisation, team) = (caller.organiser()?.organisation()?, *with_retry(|| visit.app.get_team(caller)).await?);
     let row = |(id, key): (u64, ApiKey)| KeyRow {
-        id: KeyId(house, id).to_string(),
+        id: KeyId(organisation, id).to_string(),
         name: key.name,
         scopes: Scopes(key.scopes).names(),
         bounds: key.showtimes.iter().map(ToString::to_string).chain(key.redirect_uris).collect(),
@@ -137,52 +137,52 @@ async fn draw_keys(
     keys.sort_by_cached_key(|key| key.name.to_lowercase());
     let offered = Scope::ALL.into_iter().filter(|scope| *scope != Scope::Team).map(Scope::as_str);
     let scopes = offered.map(|name| (name, ticked.iter().any(|it| it == name))).collect();
-    let end = time_zones::day(Timestamp(visit.desk.clock.now().0 + KEY_LIFE), &TimeZone::UTC);
+    let end = time_zones::day(Timestamp(visit.app.clock.now().0 + DEFAULT_KEY_TTL_MS), &TimeZone::UTC);
     forms.values.entry("expiresAt".to_owned()).or_insert_with(|| end.to_string());
     KEYS.clone_into(&mut visit.path);
-    visit.sheet(Topic::Keys { keys, scopes, made }, forms).await
+    visit.render_identity_page(Topic::Keys { keys, scopes, made }, forms).await
 }
 
 /// `GET /organiser/privacy`
-pub(crate) async fn show_privacy(caller: Caller, visit: Visit, query: Query) -> Answer {
-    draw_privacy(caller, visit, done(&query), false).await
+pub(crate) async fn show_privacy(caller: Caller, visit: Visit, query: Query) -> PageResult {
+    render_privacy(caller, visit, form_with_confirmation(&query), false).await
 }
 
 /// `POST /organiser/privacy`
-pub(crate) async fn set_retention(caller: Caller, visit: Visit, form: Form) -> Answer {
+pub(crate) async fn set_retention(caller: Caller, visit: Visit, form: Form) -> PageResult {
     // What is no number is out of bounds, as 0 is.
     let months = Some(form.parsed("months").unwrap_or(0)).filter(|_| !form.text("months").is_empty());
-    match patiently(|| visit.desk.change_team(caller, TeamChange::SetRetention(months))).await {
-        Ok(()) => visit.lead(&format!("{PRIVACY}?done=saved")),
-        Err(problem) => draw_privacy(caller, visit, marked(&form, &["months"], wrong_of(problem)?), false).await,
+    match with_retry(|| visit.app.change_team(caller, TeamChange::SetRetention(months))).await {
+        Ok(()) => visit.redirect_to(&format!("{PRIVACY}?done=saved")),
+        Err(problem) => render_privacy(caller, visit, form_with_error(&form, &["months"], to_field_error(problem)?), false).await,
     }
 }
 
 /// `POST /organiser/privacy/erase`: it asks first.
-pub(crate) async fn erase(caller: Caller, visit: Visit, form: Form) -> Answer {
-    match validation::address(form.text("email")).map_err(Problem::from) {
+pub(crate) async fn erase(caller: Caller, visit: Visit, form: Form) -> PageResult {
+    match validation::parse_email(form.text("email")).map_err(Problem::from) {
         Ok(email) if form.has("sure") => {
-            let (orders, is_all) = patiently(|| visit.desk.erase_person(caller, &email)).await?;
-            let done = if !is_all {
+            let (orders, is_all) = with_retry(|| visit.app.erase_person(caller, &email)).await?;
+            let written = if !is_all {
                 "erasing"
             } else if orders == 0 {
                 "nobody"
             } else {
                 "erased"
             };
-            visit.lead(&format!("{PRIVACY}?done={done}"))
+            visit.redirect_to(&format!("{PRIVACY}?done={written}"))
         }
-        Ok(email) => draw_privacy(caller, visit, filled(&[("email", &email)]), true).await,
-        Err(problem) => draw_privacy(caller, visit, marked(&form, &["email"], wrong_of(problem)?), false).await,
+        Ok(email) => render_privacy(caller, visit, form_with_values(&[("email", &email)]), true).await,
+        Err(problem) => render_privacy(caller, visit, form_with_error(&form, &["email"], to_field_error(problem)?), false).await,
     }
 }
 
-async fn draw_privacy(caller: Caller, mut visit: Visit, mut forms: Forms, asks: bool) -> Answer {
-    let months = patiently(|| visit.desk.see_team(caller)).await?.retention_months;
+async fn render_privacy(caller: Caller, mut visit: Visit, mut forms: Forms, asks: bool) -> PageResult {
+    let months = with_retry(|| visit.app.get_team(caller)).await?.retention_months;
     forms
         .values
         .entry("months".to_owned())
         .or_insert_with(|| months.map(|months| months.to_string()).unwrap_or_default());
     PRIVACY.clone_into(&mut visit.path);
-    visit.sheet(Topic::Privacy { asks }, forms).await
+    visit.render_identity_page(Topic::Privacy { asks }, forms).await
 }

@@ -1,15 +1,15 @@
 //! Second factors: showing one, and setting one up.
 
 use super::shared::{
-    ACCOUNT, Answer, SIGN_IN, VERIFY, assertion, filled, marked, password, towards, wrong_of, wrong_proof,
+    ACCOUNT, PageResult, SIGN_IN, VERIFY, assertion, form_with_values, form_with_error, password, with_next_param, to_field_error, to_credential_error,
 };
 use super::sign_in::sign_out;
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::services::identity::Attestation;
 use crate::http::account_cookies;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::visit::{Visit, patiently};
+use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;
 use http::HeaderMap;
 use vestibule_api::Code;
@@ -17,9 +17,9 @@ use vestibule_engine::Account;
 use vestibule_web::views::{Forms, NewPasskey, Topic};
 
 /// The session that is to show a factor: one that waits for it, or else that of the visitor.
-async fn proving(visit: &Visit, headers: &HeaderMap) -> Result<Option<(Caller, Box<Account>)>, Problem> {
-    for caller in [account_cookies::pending(&visit.desk, headers).await, visit.signed_in()].into_iter().flatten() {
-        match patiently(|| visit.desk.proving_account(caller)).await {
+async fn session_to_verify(visit: &Visit, headers: &HeaderMap) -> Result<Option<(Caller, Box<Account>)>, Problem> {
+    for caller in [account_cookies::pending_session(&visit.app, headers).await, visit.signed_in()].into_iter().flatten() {
+        match with_retry(|| visit.app.get_authenticating_account(caller)).await {
             Ok((_, account)) => return Ok(Some((caller, account))),
             Err(problem) if problem.code() == Code::SessionOver => {}
             Err(problem) => return Err(problem),
@@ -29,41 +29,41 @@ async fn proving(visit: &Visit, headers: &HeaderMap) -> Result<Option<(Caller, B
 }
 
 /// `GET /account/verify`
-pub(crate) async fn show_verify(visit: Visit, headers: HeaderMap) -> Answer {
-    let next = visit.next();
-    let Some((caller, account)) = proving(&visit, &headers).await? else { return visit.lead(&towards(SIGN_IN, &next)) };
-    draw_verify(visit, caller, &account, Forms::default()).await
+pub(crate) async fn show_verify(visit: Visit, headers: HeaderMap) -> PageResult {
+    let next = visit.next_path();
+    let Some((caller, account)) = session_to_verify(&visit, &headers).await? else { return visit.redirect_to(&with_next_param(SIGN_IN, &next)) };
+    render_verify(visit, caller, &account, Forms::default()).await
 }
 
 /// `POST /account/verify`
-pub(crate) async fn verify(mut visit: Visit, headers: HeaderMap, form: Form) -> Answer {
-    let (desk, next) = (visit.desk.clone(), visit.next());
-    let Some((caller, account)) = proving(&visit, &headers).await? else { return visit.lead(&towards(SIGN_IN, &next)) };
+pub(crate) async fn verify(mut visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
+    let (app, next) = (visit.app.clone(), visit.next_path());
+    let Some((caller, account)) = session_to_verify(&visit, &headers).await? else { return visit.redirect_to(&with_next_param(SIGN_IN, &next)) };
     let (proved, refusal) = match form.text("do") {
         "sign-out" => {
             sign_out(&mut visit, &headers).await?;
-            return visit.lead(&format!("{SIGN_IN}?done=signed-out"));
+            return visit.redirect_to(&format!("{SIGN_IN}?done=signed-out"));
         }
-        "passkey" => (desk.prove_by_passkey(caller, &assertion(&form)).await, ("page", "passkey")),
-        _ if account.has_factor() => (desk.prove(caller, form.text("code")).await, ("code", "code")),
-        _ => (desk.prove(caller, &password(&form)).await, ("password", "password")),
+        "passkey" => (app.reauthenticate_by_passkey(caller, &assertion(&form)).await, ("page", "passkey")),
+        _ if account.has_factor() => (app.reauthenticate(caller, form.text("code")).await, ("code", "code")),
+        _ => (app.reauthenticate(caller, &password(&form)).await, ("password", "password")),
     };
-    if let Err(fault) = proved {
-        return draw_verify(visit, caller, &account, marked(&form, &[], wrong_proof(fault.into(), refusal)?)).await;
+    if let Err(error) = proved {
+        return render_verify(visit, caller, &account, form_with_error(&form, &[], to_credential_error(error.into(), refusal)?)).await;
     }
-    account_cookies::proved(&desk, caller).await?.into_iter().for_each(|cookie| visit.keep(cookie));
-    visit.lead(&next)
+    account_cookies::after_authentication(&app, caller).await?.into_iter().for_each(|cookie| visit.add_cookie(cookie));
+    visit.redirect_to(&next)
 }
 
-async fn draw_verify(visit: Visit, caller: Caller, account: &Account, forms: Forms) -> Answer {
+async fn render_verify(visit: Visit, caller: Caller, account: &Account, forms: Forms) -> PageResult {
     let challenge =
-        if account.passkeys.is_empty() { None } else { Some(visit.desk.passkey_challenge(Some(caller)).await?) };
+        if account.passkeys.is_empty() { None } else { Some(visit.app.create_passkey_challenge(Some(caller)).await?) };
     let (has_app, has_password) = (account.authenticator.is_some(), account.password.is_some());
-    visit.sheet(Topic::Verify { has_factor: account.has_factor(), has_app, has_password, challenge }, forms).await
+    visit.render_identity_page(Topic::Verify { has_factor: account.has_factor(), has_app, has_password, challenge }, forms).await
 }
 
 /// The step that has to come first, if that is the problem.
-pub(super) fn step_for(problem: Problem) -> Result<&'static str, Problem> {
+pub(super) fn required_auth_step(problem: Problem) -> Result<&'static str, Problem> {
     match problem.code() {
         Code::SignInAgain | Code::SecondFactorRequired => Ok(VERIFY),
         Code::SessionOver => Ok(SIGN_IN),
@@ -72,11 +72,11 @@ pub(super) fn step_for(problem: Problem) -> Result<&'static str, Problem> {
 }
 
 /// The visitor and their account if they have just shown that it is theirs, or else the step that has to come first.
-async fn fresh(visit: &Visit) -> Result<Result<(Caller, Box<Account>), &'static str>, Problem> {
+async fn require_recent_auth(visit: &Visit) -> Result<Result<(Caller, Box<Account>), &'static str>, Problem> {
     let Some(caller) = visit.signed_in() else { return Ok(Err(SIGN_IN)) };
-    match patiently(|| visit.desk.fresh_account(caller)).await {
+    match with_retry(|| visit.app.require_recent_auth(caller)).await {
         Ok((.., account)) => Ok(Ok((caller, account))),
-        Err(problem) => step_for(problem).map(Err),
+        Err(problem) => required_auth_step(problem).map(Err),
     }
 }
 
@@ -85,85 +85,85 @@ fn label(account: &Account) -> &str {
     account.email.as_deref().unwrap_or(&account.wishes.name)
 }
 
-pub(super) async fn new_passkey(desk: &Desk, caller: Caller, account: &Account) -> Result<NewPasskey, Problem> {
-    let (challenge, user) = (desk.passkey_challenge(Some(caller)).await?, Desk::passkey_user(caller.session()?.0));
+pub(super) async fn new_passkey(app: &AppState, caller: Caller, account: &Account) -> Result<NewPasskey, Problem> {
+    let (challenge, user) = (app.create_passkey_challenge(Some(caller)).await?, AppState::passkey_user_handle(caller.session()?.0));
     Ok(NewPasskey { challenge, user, name: label(account).to_owned() })
 }
 
 /// Shows recovery codes if there are new ones, and leads on.
-pub(super) async fn recovery(visit: Visit, codes: Vec<String>) -> Answer {
-    let next = visit.asked_next().unwrap_or_else(|| format!("{ACCOUNT}?done=saved"));
+pub(super) async fn render_recovery_codes(visit: Visit, codes: Vec<String>) -> PageResult {
+    let next = visit.next_param().unwrap_or_else(|| format!("{ACCOUNT}?done=saved"));
     if codes.is_empty() {
-        visit.lead(&next)
+        visit.redirect_to(&next)
     } else {
-        visit.sheet(Topic::Recovery { codes }, filled(&[("url", &next)])).await
+        visit.render_identity_page(Topic::Recovery { codes }, form_with_values(&[("url", &next)])).await
     }
 }
 
 /// Adds the passkey in a form. Gives recovery codes if it is the first factor.
 pub(super) async fn add_passkey(
-    desk: &Desk,
+    app: &AppState,
     caller: Caller,
     headers: &HeaderMap,
     form: &Form,
 ) -> Result<Vec<String>, Problem> {
     let [challenge, client_data, attestation] = ["challenge", "clientData", "attestation"].map(|name| form.text(name));
     let answer = Attestation { challenge, client_data, attestation };
-    patiently(|| desk.add_passkey(caller, &answer, account_cookies::device(headers), &form.key)).await
+    with_retry(|| app.add_passkey(caller, &answer, account_cookies::device(headers), &form.key)).await
 }
 
 /// `GET /account/factor`: staff choose their first.
-pub(crate) async fn show_choice(visit: Visit) -> Answer {
-    draw_choice(visit, Forms::default()).await
+pub(crate) async fn show_choice(visit: Visit) -> PageResult {
+    render_choice(visit, Forms::default()).await
 }
 
 /// `POST /account/factor`
-pub(crate) async fn choose_passkey(visit: Visit, headers: HeaderMap, form: Form) -> Answer {
-    let (caller, _) = match fresh(&visit).await? {
+pub(crate) async fn choose_passkey(visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
+    let (caller, _) = match require_recent_auth(&visit).await? {
         Ok(fresh) => fresh,
-        Err(step) => return visit.detour(step),
+        Err(step) => return visit.redirect_via(step),
     };
-    match add_passkey(&visit.desk, caller, &headers, &form).await {
-        Ok(codes) => recovery(visit, codes).await,
-        Err(problem) => draw_choice(visit, marked(&form, &[], wrong_proof(problem, ("page", "passkey"))?)).await,
+    match add_passkey(&visit.app, caller, &headers, &form).await {
+        Ok(codes) => render_recovery_codes(visit, codes).await,
+        Err(problem) => render_choice(visit, form_with_error(&form, &[], to_credential_error(problem, ("page", "passkey"))?)).await,
     }
 }
 
-async fn draw_choice(visit: Visit, forms: Forms) -> Answer {
-    match fresh(&visit).await? {
+async fn render_choice(visit: Visit, forms: Forms) -> PageResult {
+    match require_recent_auth(&visit).await? {
         Ok((caller, account)) => {
-            let passkey = new_passkey(&visit.desk, caller, &account).await?;
-            visit.sheet(Topic::Factor { passkey }, forms).await
+            let passkey = new_passkey(&visit.app, caller, &account).await?;
+            visit.render_identity_page(Topic::Factor { passkey }, forms).await
         }
-        Err(step) => visit.detour(step),
+        Err(step) => visit.redirect_via(step),
     }
 }
 
 /// `GET /account/authenticator`. Its secret is stored only once the app has made a code from it.
-pub(crate) async fn show_app(visit: Visit) -> Answer {
-    let secret = visit.desk.authenticator_secret();
-    match fresh(&visit).await? {
-        Ok((_, account)) => draw_app(visit, &account, &secret, Forms::default()).await,
-        Err(step) => visit.detour(step),
+pub(crate) async fn show_totp_setup(visit: Visit) -> PageResult {
+    let secret = visit.app.generate_totp_secret();
+    match require_recent_auth(&visit).await? {
+        Ok((_, account)) => render_totp_setup(visit, &account, &secret, Forms::default()).await,
+        Err(step) => visit.redirect_via(step),
     }
 }
 
 /// `POST /account/authenticator`
-pub(crate) async fn set_app(visit: Visit, form: Form) -> Answer {
-    let (caller, account) = match fresh(&visit).await? {
+pub(crate) async fn enable_totp(visit: Visit, form: Form) -> PageResult {
+    let (caller, account) = match require_recent_auth(&visit).await? {
         Ok(fresh) => fresh,
-        Err(step) => return visit.detour(step),
+        Err(step) => return visit.redirect_via(step),
     };
     let secret = form.text("secret");
-    match patiently(|| visit.desk.set_authenticator(caller, secret, form.text("code"), &form.key)).await {
-        Ok(codes) => recovery(visit, codes).await,
-        Err(problem) => draw_app(visit, &account, secret, marked(&form, &[], wrong_of(problem)?)).await,
+    match with_retry(|| visit.app.set_authenticator(caller, secret, form.text("code"), &form.key)).await {
+        Ok(codes) => render_recovery_codes(visit, codes).await,
+        Err(problem) => render_totp_setup(visit, &account, secret, form_with_error(&form, &[], to_field_error(problem)?)).await,
     }
 }
 
-async fn draw_app(visit: Visit, account: &Account, secret: &str, forms: Forms) -> Answer {
-    let site = visit.desk.site();
+async fn render_totp_setup(visit: Visit, account: &Account, secret: &str, forms: Forms) -> PageResult {
+    let site = visit.app.site();
     let host = site.origin.split(['/', ':']).nth(3).unwrap_or_default();
-    let address = vestibule_auth::totp::address(secret, host, label(account));
-    visit.sheet(Topic::Authenticator { address, secret: secret.to_owned() }, forms).await
+    let address = vestibule_auth::totp::provisioning_uri(secret, host, label(account));
+    visit.render_identity_page(Topic::Authenticator { address, secret: secret.to_owned() }, forms).await
 }

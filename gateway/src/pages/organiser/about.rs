@@ -1,15 +1,15 @@
 //! What buyers read of an event, of its venue, and of who sells. The fields are named as in the API, and checked alike.
 
 use super::change::field_of;
-use super::edited_fields::{Refused, Wrongs, edited, forms};
+use super::edited_fields::{RejectedForm, FieldErrors, edited_value, form_state};
 use super::planner::local_time::ZONES;
-use crate::services::{Desk, EventChange, Kind, OF_EVENT, OF_SELLER, OF_VENUE, VenueChange};
-use crate::common::error::Fault;
+use crate::services::{AppState, EventChange, ProfileFieldKind, EVENT_PROFILE_FIELDS, SELLER_PROFILE_FIELDS, VENUE_PROFILE_FIELDS, VenueChange};
+use crate::common::error::ServiceError;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::view_models::show;
-use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
+use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
@@ -18,7 +18,7 @@ use http::StatusCode;
 use std::collections::BTreeMap;
 use vestibule_api::Code;
 use vestibule_engine::{EventId, Profile, ProfileOf, ShowtimeId};
-use vestibule_picture::Unfit;
+use vestibule_picture::ImageError;
 use vestibule_web::View;
 use vestibule_web::views::DescribeShow;
 
@@ -29,24 +29,24 @@ pub(crate) async fn show_page(
     visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
-    draw(id, caller, visit, query.text("done"), None, None).await
+    render_page(id, caller, visit, query.text("done"), None, None).await
 }
 
 /// The texts of a profile that were edited. Notes all that are wrong, and those of the `needed` fields that are empty.
-pub(super) fn read(form: &Form, kinds: &[(&str, Kind)], needed: &[&str]) -> (Profile, Wrongs) {
+pub(super) fn parse_profile_form(form: &Form, kinds: &[(&str, ProfileFieldKind)], needed: &[&str]) -> (Profile, FieldErrors) {
     let empty = needed.iter().filter(|name| form.text(name).is_empty());
-    let (mut texts, mut wrong) = (Profile::new(), empty.map(|&name| (name.to_owned(), "needed")).collect::<Wrongs>());
+    let (mut texts, mut wrong) = (Profile::new(), empty.map(|&name| (name.to_owned(), "needed")).collect::<FieldErrors>());
     for &(name, kind) in kinds {
         let why = match kind {
-            Kind::Number(_) => "number",
-            Kind::Line | Kind::Lines | Kind::Holder => "text",
-            Kind::Iban => "iban",
-            Kind::Bic => "bic",
-            Kind::Email => "email",
-            Kind::Phone => "phone",
-            Kind::Link => "link",
+            ProfileFieldKind::Number(_) => "number",
+            ProfileFieldKind::Line | ProfileFieldKind::Lines | ProfileFieldKind::Holder => "text",
+            ProfileFieldKind::Iban => "iban",
+            ProfileFieldKind::Bic => "bic",
+            ProfileFieldKind::Email => "email",
+            ProfileFieldKind::Phone => "phone",
+            ProfileFieldKind::Link => "link",
         };
-        match edited(form, name).map(|text| kind.checked(name, &text)) {
+        match edited_value(form, name).map(|text| kind.validate(name, &text)) {
             Some(Ok(text)) => texts.extend([(name.to_owned(), text)]),
             Some(Err(_)) => wrong.extend([(name.to_owned(), why)]),
             None => {}
@@ -62,47 +62,47 @@ pub(crate) async fn save_show(
     visit: Visit,
     request: Request,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
-    let (form, file) = Form::with_file(request, &desk).await?;
-    let (texts, mut wrong) = read(&form, OF_EVENT, &["title"]);
+    let app = visit.app.clone();
+    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (form, file) = Form::with_file(request, &app).await?;
+    let (texts, mut wrong) = parse_profile_form(&form, EVENT_PROFILE_FIELDS, &["title"]);
     let mut saved = Ok(());
     if wrong.is_empty() {
-        let stored = patiently(|| store_show(&desk, caller, showtime.info.event, &form, &texts, &file)).await;
+        let stored = with_retry(|| store_show(&app, caller, showtime.info.event, &form, &texts, &file)).await;
         saved = stored.map(|unfit| wrong.extend(unfit.map(|why| ("picture".to_owned(), why))));
     }
-    go_on(id, caller, visit, "show", Refused { form: &form, wrong }, saved).await
+    redirect_or_render(id, caller, visit, "show", RejectedForm { form: &form, errors: wrong }, saved).await
 }
 
 /// Stores what was edited. If the picture is refused, it says why, and the rest is stored all the same.
 async fn store_show(
-    desk: &Desk,
+    app: &AppState,
     caller: Caller,
     event: EventId,
     form: &Form,
     texts: &Profile,
     file: &Bytes,
-) -> Result<Option<&'static str>, Fault> {
-    let event = desk.own_event(caller, event).await?;
-    let [title, description, category] = ["title", "description", "category"].map(|name| edited(form, name));
+) -> Result<Option<&'static str>, ServiceError> {
+    let event = app.get_own_event(caller, event).await?;
+    let [title, description, category] = ["title", "description", "category"].map(|name| edited_value(form, name));
     let names = |text: String| text.lines().map(str::trim).filter(|name| !name.is_empty()).map(str::to_owned).collect();
     let change =
-        EventChange { title, description, category, city: None, performers: edited(form, "performers").map(names) };
-    desk.change_event(event, &form.key, None, change).await?;
+        EventChange { title, description, category, city: None, performers: edited_value(form, "performers").map(names) };
+    app.update_event(event, &form.key, None, change).await?;
     if !texts.is_empty() {
-        desk.change_facts(event, &form.key.step("facts"), texts).await?;
+        app.update_event_profile(event, &form.key.step("facts"), texts).await?;
     }
     let file = Some(file.clone()).filter(|file| !file.is_empty());
     if file.is_none() && !form.has("remove") {
         return Ok(None);
     }
-    match desk.put_picture(event, &form.key.step("picture"), file).await {
+    match app.put_picture(event, &form.key.step("picture"), file).await {
         Ok(_) => Ok(None),
-        Err(Fault::NoPicture(Unfit::Kind | Unfit::Damaged)) => Ok(Some("no-picture")),
-        Err(Fault::NoPicture(Unfit::TooLarge)) => Ok(Some("large")),
-        Err(Fault::NoPicture(Unfit::TooSmall)) => Ok(Some("small")),
-        Err(fault) if fault.code() == Code::AtCapacity => Ok(Some("quota")),
-        Err(fault) => Err(fault),
+        Err(ServiceError::InvalidImage(ImageError::Kind | ImageError::Damaged)) => Ok(Some("no-picture")),
+        Err(ServiceError::InvalidImage(ImageError::TooLarge)) => Ok(Some("large")),
+        Err(ServiceError::InvalidImage(ImageError::TooSmall)) => Ok(Some("small")),
+        Err(error) if error.code() == Code::AtCapacity => Ok(Some("quota")),
+        Err(error) => Err(error),
     }
 }
 
@@ -113,16 +113,16 @@ pub(crate) async fn save_venue(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
-    let (texts, wrong) = read(&form, OF_VENUE, &["name"]);
-    let [name, city, time_zone] = ["name", "city", "timeZone"].map(|name| edited(&form, name));
+    let app = visit.app.clone();
+    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (texts, wrong) = parse_profile_form(&form, VENUE_PROFILE_FIELDS, &["name"]);
+    let [name, city, time_zone] = ["name", "city", "timeZone"].map(|name| edited_value(&form, name));
     let change = VenueChange { name, city, time_zone, texts };
     let mut saved = Ok(());
     if wrong.is_empty() {
-        saved = patiently(|| desk.change_venue(caller, showtime.info.venue, &form.key, change.clone())).await.map(drop);
+        saved = with_retry(|| app.update_venue(caller, showtime.info.venue, &form.key, change.clone())).await.map(drop);
     }
-    go_on(id, caller, visit, "venue", Refused { form: &form, wrong }, saved).await
+    redirect_or_render(id, caller, visit, "venue", RejectedForm { form: &form, errors: wrong }, saved).await
 }
 
 /// `POST /organiser/showtimes/{id}/about/seller`
@@ -132,50 +132,50 @@ pub(crate) async fn save_seller(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
-    let (texts, wrong) = read(&form, OF_SELLER, &[]);
+    let app = visit.app.clone();
+    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (texts, wrong) = parse_profile_form(&form, SELLER_PROFILE_FIELDS, &[]);
     let mut saved = Ok(());
     if wrong.is_empty() {
-        saved = patiently(|| desk.change_seller(caller, showtime.info.organisation, &form.key, &texts)).await.map(drop);
+        saved = with_retry(|| app.update_seller_profile(caller, showtime.info.organisation, &form.key, &texts)).await.map(drop);
     }
-    go_on(id, caller, visit, "seller", Refused { form: &form, wrong }, saved).await
+    redirect_or_render(id, caller, visit, "seller", RejectedForm { form: &form, errors: wrong }, saved).await
 }
 
-async fn go_on(
+async fn redirect_or_render(
     id: ShowtimeId,
     caller: Caller,
     visit: Visit,
     what: &str,
-    mut sent: Refused<'_>,
+    mut sent: RejectedForm<'_>,
     saved: Result<(), Problem>,
 ) -> Result<Response, Problem> {
     let problem = match saved {
-        Ok(()) if sent.wrong.is_empty() => {
-            return visit.go_on(&format!("/organiser/showtimes/{id}/about?done={what}#{what}"), None, None);
+        Ok(()) if sent.errors.is_empty() => {
+            return visit.redirect(&format!("/organiser/showtimes/{id}/about?done={what}#{what}"), None, None);
         }
         Err(problem) if sent.form.has(field_of(&problem)) => {
-            sent.wrong.insert(field_of(&problem).to_owned(), "text");
+            sent.errors.insert(field_of(&problem).to_owned(), "text");
             None
         }
         saved => saved.err(),
     };
-    draw(id, caller, visit, None, Some(sent), problem).await
+    render_page(id, caller, visit, None, Some(sent), problem).await
 }
 
-async fn draw(
+async fn render_page(
     id: ShowtimeId,
     caller: Caller,
     mut visit: Visit,
-    done: Option<&str>,
-    refused: Option<Refused<'_>>,
+    written: Option<&str>,
+    refused: Option<RejectedForm<'_>>,
     problem: Option<Problem>,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (showtime, bill) = patiently(|| desk.own_show_now(caller, id)).await?;
+    let app = visit.app.clone();
+    let (showtime, cached_event) = with_retry(|| app.reload_own_showtime(caller, id)).await?;
     visit.path = format!("/organiser/showtimes/{id}/about");
-    visit.tell_picture(&bill);
-    let (info, details, venue) = (&showtime.info, &bill.event.details, showtime.billing().venue.clone());
+    visit.add_picture(&cached_event);
+    let (info, details, venue) = (&showtime.info, &cached_event.event.details, showtime.schedule().venue.clone());
     let mut saved: BTreeMap<String, String> = [
         ("title", details.title.clone()),
         ("description", details.description.clone()),
@@ -183,18 +183,18 @@ async fn draw(
         ("performers", details.performers.join("\n")),
         ("name", venue.name),
         ("city", venue.city),
-        ("timeZone", bill.zone(info.venue).unwrap_or_default().to_owned()),
+        ("timeZone", cached_event.zone(info.venue).unwrap_or_default().to_owned()),
     ]
     .map(|(name, text)| (name.to_owned(), text))
     .into();
     let profiles = [
-        (ProfileOf::Event(info.event), OF_EVENT),
-        (ProfileOf::Venue(info.venue), OF_VENUE),
-        (ProfileOf::Organisation(info.organisation), OF_SELLER),
+        (ProfileOf::Event(info.event), EVENT_PROFILE_FIELDS),
+        (ProfileOf::Venue(info.venue), VENUE_PROFILE_FIELDS),
+        (ProfileOf::Organisation(info.organisation), SELLER_PROFILE_FIELDS),
     ];
     for (of, kinds) in profiles {
         saved.extend(
-            kinds.iter().map(|&(name, _)| (name.to_owned(), bill.text(of, name).unwrap_or_default().to_owned())),
+            kinds.iter().map(|&(name, _)| (name.to_owned(), cached_event.text(of, name).unwrap_or_default().to_owned())),
         );
     }
     let status = match (&problem, &refused) {
@@ -203,7 +203,7 @@ async fn draw(
         (None, None) => StatusCode::OK,
     };
     let view =
-        DescribeShow { show: show(&showtime, Some(&bill)), forms: forms(saved, refused, done), zones: ZONES.clone() };
-    let (heading, notice) = (Some(bill.seller.clone()), problem.as_ref().and_then(notice_of));
-    visit.page(status, &View::DescribeShow(view), FrameSettings { heading, renew_after: None, notice }).await
+        DescribeShow { show: show(&showtime, Some(&cached_event)), forms: form_state(saved, refused, written), zones: ZONES.clone() };
+    let (heading, notice) = (Some(cached_event.seller.clone()), problem.as_ref().and_then(error_notice));
+    visit.render(status, &View::DescribeShow(view), FrameSettings { heading, refresh_secs: None, notice }).await
 }

@@ -10,8 +10,8 @@ pub(super) fn path_of(id: ShowtimeId) -> String {
 }
 
 /// That page, if this showtime is called off.
-pub(super) async fn instead(showtime: &Arc<Showtime>) -> Option<String> {
+pub(super) async fn redirect_path(showtime: &Arc<Showtime>) -> Option<String> {
     // Without a status, what is known has to do.
     let _ = showtime.status().await;
-    showtime.particulars().cancellation.is_some().then(|| path_of(showtime.id()))
+    showtime.terms().cancellation.is_some().then(|| path_of(showtime.id()))
 }

@@ -1,15 +1,15 @@
 //! Moves a showtime, changes its prices, or calls it off. Once it is called off, the page shows how far the refunds are.
 
 use super::cancelled::path_of;
-use super::edited_fields::{Refused, Wrongs, edited, forms};
-use super::planner::local_time::Clock;
-use super::planner::prices::{amount_of, write_amount};
-use crate::services::{Done, NewStart};
+use super::edited_fields::{RejectedForm, FieldErrors, edited_value, form_state};
+use super::planner::local_time::VenueTimeZone;
+use super::planner::prices::{parse_amount, format_amount};
+use crate::services::{WriteResult, RescheduleRequest};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::view_models::{moment, money, order_number, show};
-use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
+use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -21,10 +21,10 @@ use vestibule_web::views::{ChangeShow, Repayment};
 use vestibule_web::{View, minor_digits};
 
 /// How often the page reloads while refunds are under way.
-const LOOK_SECS: u32 = 5;
+const REFRESH_SECS: u32 = 5;
 
 /// What a page says was done while it asks whether to cancel.
-const ASKED: &str = "asked";
+const CONFIRM_CANCEL: &str = "asked";
 
 /// `GET /organiser/showtimes/{id}/change`
 pub(crate) async fn show_page(
@@ -33,30 +33,30 @@ pub(crate) async fn show_page(
     visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
-    draw(id, caller, visit, query.text("done").filter(|done| *done != ASKED), None, None).await
+    render_page(id, caller, visit, query.text("done").filter(|written| *written != CONFIRM_CANCEL), None, None).await
 }
 
 /// `POST /organiser/showtimes/{id}/change/move`
-pub(crate) async fn move_to(
+pub(crate) async fn reschedule(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (showtime, bill) = patiently(|| desk.own_show_now(caller, id)).await?;
-    let clock = Clock::of(bill.zone(showtime.info.venue));
-    let starts_at = match edited(&form, "starts").map(|text| clock.read(&text, "", &[])) {
+    let app = visit.app.clone();
+    let (showtime, cached_event) = with_retry(|| app.reload_own_showtime(caller, id)).await?;
+    let clock = VenueTimeZone::of(cached_event.zone(showtime.info.venue));
+    let starts_at = match edited_value(&form, "starts").map(|text| clock.parse(&text, "", &[])) {
         Some(Ok(starts_at)) => starts_at,
-        Some(Err(_)) => return refuse(id, caller, visit, &form, "starts", "time").await,
-        None => return refuse(id, caller, visit, &form, "starts", "same").await,
+        Some(Err(_)) => return render_field_error(id, caller, visit, &form, "starts", "time").await,
+        None => return render_field_error(id, caller, visit, &form, "starts", "same").await,
     };
-    let start = NewStart { starts_at, reason: form.text("why").to_owned(), alongside: form.has("alongside") };
-    match patiently(|| desk.move_showtime(caller, id, &form.key, start.clone())).await {
-        Err(problem) if problem.code() == Code::VenueTaken => refuse(id, caller, visit, &form, "starts", "taken").await,
-        Err(problem) if field_of(&problem) == "startsAt" => refuse(id, caller, visit, &form, "starts", "passed").await,
-        Err(problem) if field_of(&problem) == "reason" => refuse(id, caller, visit, &form, "why", "text").await,
-        moved => go_on(id, caller, visit, &form, "move", moved).await,
+    let start = RescheduleRequest { starts_at, reason: form.text("why").to_owned(), alongside: form.has("alongside") };
+    match with_retry(|| app.move_showtime(caller, id, &form.key, start.clone())).await {
+        Err(problem) if problem.code() == Code::VenueTaken => render_field_error(id, caller, visit, &form, "starts", "taken").await,
+        Err(problem) if field_of(&problem) == "startsAt" => render_field_error(id, caller, visit, &form, "starts", "passed").await,
+        Err(problem) if field_of(&problem) == "reason" => render_field_error(id, caller, visit, &form, "why", "text").await,
+        moved => redirect_or_render(id, caller, visit, &form, "move", moved).await,
     }
 }
 
@@ -67,22 +67,22 @@ pub(crate) async fn reprice(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
-    let (mut prices, mut wrong, before) = (BTreeMap::new(), Wrongs::new(), showtime.particulars());
+    let app = visit.app.clone();
+    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let (mut prices, mut wrong, before) = (BTreeMap::new(), FieldErrors::new(), showtime.terms());
     for (at, (category, price)) in showtime.layout.map.categories.iter().zip(&before.prices).enumerate() {
         let field = format!("price-{at}");
-        match edited(&form, &field).map(|text| amount_of(&text, &price.currency.to_string())) {
+        match edited_value(&form, &field).map(|text| parse_amount(&text, &price.currency.to_string())) {
             Some(Ok(amount)) => prices.extend([(category.name.clone(), Money { amount, ..*price })]),
             Some(Err(_)) => wrong.extend([(field, "price")]),
             None => {}
         }
     }
     if !wrong.is_empty() {
-        return draw(id, caller, visit, None, Some(Refused { form: &form, wrong }), None).await;
+        return render_page(id, caller, visit, None, Some(RejectedForm { form: &form, errors: wrong }), None).await;
     }
-    let changed = patiently(|| desk.change_prices(caller, id, &form.key, prices.clone())).await;
-    go_on(id, caller, visit, &form, "prices", changed).await
+    let changed = with_retry(|| app.update_prices(caller, id, &form.key, prices.clone())).await;
+    redirect_or_render(id, caller, visit, &form, "prices", changed).await
 }
 
 /// `POST /organiser/showtimes/{id}/change/cancel`: without `sure` it only asks a last time.
@@ -92,16 +92,16 @@ pub(crate) async fn cancel(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (desk, reason) = (visit.desk.clone(), form.text("reason"));
+    let (app, reason) = (visit.app.clone(), form.text("reason"));
     if reason.is_empty() {
-        return refuse(id, caller, visit, &form, "reason", "needed").await;
+        return render_field_error(id, caller, visit, &form, "reason", "needed").await;
     }
     if !form.has("sure") {
-        return draw(id, caller, visit, Some(ASKED), Some(Refused { form: &form, wrong: Wrongs::new() }), None).await;
+        return render_page(id, caller, visit, Some(CONFIRM_CANCEL), Some(RejectedForm { form: &form, errors: FieldErrors::new() }), None).await;
     }
-    match patiently(|| desk.cancel_showtime(caller, id, &form.key, reason)).await {
-        Err(problem) if field_of(&problem) == "reason" => refuse(id, caller, visit, &form, "reason", "text").await,
-        canceled => go_on(id, caller, visit, &form, "cancel", canceled).await,
+    match with_retry(|| app.cancel_showtime(caller, id, &form.key, reason)).await {
+        Err(problem) if field_of(&problem) == "reason" => render_field_error(id, caller, visit, &form, "reason", "text").await,
+        canceled => redirect_or_render(id, caller, visit, &form, "cancel", canceled).await,
     }
 }
 
@@ -110,7 +110,7 @@ pub(super) fn field_of(problem: &Problem) -> &str {
     problem.member("field").and_then(Value::as_str).unwrap_or_default()
 }
 
-async fn refuse(
+async fn render_field_error(
     id: ShowtimeId,
     caller: Caller,
     visit: Visit,
@@ -118,58 +118,58 @@ async fn refuse(
     field: &str,
     why: &'static str,
 ) -> Result<Response, Problem> {
-    draw(id, caller, visit, None, Some(Refused { form, wrong: [(field.to_owned(), why)].into() }), None).await
+    render_page(id, caller, visit, None, Some(RejectedForm { form, errors: [(field.to_owned(), why)].into() }), None).await
 }
 
-async fn go_on(
+async fn redirect_or_render(
     id: ShowtimeId,
     caller: Caller,
     visit: Visit,
     form: &Form,
     what: &str,
-    result: Result<Done<()>, Problem>,
+    result: Result<WriteResult<()>, Problem>,
 ) -> Result<Response, Problem> {
     match result {
-        Ok(_) => visit.go_on(&format!("{}?done={what}", path_of(id)), None, None),
+        Ok(_) => visit.redirect(&format!("{}?done={what}", path_of(id)), None, None),
         Err(problem) => {
-            draw(id, caller, visit, None, Some(Refused { form, wrong: Wrongs::new() }), Some(problem)).await
+            render_page(id, caller, visit, None, Some(RejectedForm { form, errors: FieldErrors::new() }), Some(problem)).await
         }
     }
 }
 
-async fn draw(
+async fn render_page(
     id: ShowtimeId,
     caller: Caller,
     mut visit: Visit,
     done: Option<&str>,
-    refused: Option<Refused<'_>>,
+    refused: Option<RejectedForm<'_>>,
     problem: Option<Problem>,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (showtime, bill) = patiently(|| desk.own_show_now(caller, id)).await?;
-    let back = patiently(|| desk.see_repayment(caller, id)).await?;
+    let app = visit.app.clone();
+    let (showtime, cached_event) = with_retry(|| app.reload_own_showtime(caller, id)).await?;
+    let back = with_retry(|| app.get_refund_progress(caller, id)).await?;
     visit.path = path_of(id);
-    visit.tell_change(&showtime, Some(&bill));
-    visit.details.relayed = desk.relayed(showtime.group()).await;
-    let (particulars, currency) = (showtime.particulars(), back.returned.currency.to_string());
+    visit.add_schedule_change(&showtime, Some(&cached_event));
+    visit.details.relayed = app.cached_relay_capabilities(showtime.group()).await;
+    let (terms, currency) = (showtime.terms(), back.returned.currency.to_string());
     let written =
-        |(at, price): (usize, &Money)| (format!("price-{at}"), write_amount(price.amount, minor_digits(&currency)));
-    let mut saved: BTreeMap<_, _> = particulars.prices.iter().enumerate().map(written).collect();
-    saved.insert("starts".to_owned(), Clock::of(bill.zone(showtime.info.venue)).write(showtime.starts_at()));
+        |(at, price): (usize, &Money)| (format!("price-{at}"), format_amount(price.amount, minor_digits(&currency)));
+    let mut saved: BTreeMap<_, _> = terms.prices.iter().enumerate().map(written).collect();
+    saved.insert("starts".to_owned(), VenueTimeZone::of(cached_event.zone(showtime.info.venue)).format(showtime.starts_at()));
     let status = match (&problem, &refused) {
         (Some(problem), _) => problem.status(),
-        (None, Some(refused)) if !refused.wrong.is_empty() => StatusCode::UNPROCESSABLE_ENTITY,
+        (None, Some(refused)) if !refused.errors.is_empty() => StatusCode::UNPROCESSABLE_ENTITY,
         (None, _) => StatusCode::OK,
     };
-    let by_hand = !desk.abilities_of(showtime.info.organisation).refunds;
-    let is_moving = particulars.cancellation.is_some() && back.waiting + back.under_way > 0 && !by_hand;
+    let by_hand = !app.provider_capabilities(showtime.info.organisation).refunds;
+    let is_moving = terms.cancellation.is_some() && back.waiting + back.under_way > 0 && !by_hand;
     let failures = back.failures.iter().map(|&(order, due)| (order.to_string(), order_number(order), money(due)));
-    let sale = patiently(|| showtime.status_now()).await?.view;
+    let sale = with_retry(|| showtime.status_now()).await?.view;
     let ends_at = sale.sale.closes_at.filter(|_| sale.state != QueueState::Closed);
     let view = ChangeShow {
-        sale_ends_at: ends_at.map(|at| moment(at, bill.zone(showtime.info.venue))),
-        show: show(&showtime, Some(&bill)),
-        forms: forms(saved, refused, done),
+        sale_ends_at: ends_at.map(|at| moment(at, cached_event.zone(showtime.info.venue))),
+        show: show(&showtime, Some(&cached_event)),
+        forms: form_state(saved, refused, done),
         categories: showtime.layout.map.categories.iter().map(|category| category.name.clone()).collect(),
         currency,
         repayment: Repayment {
@@ -183,7 +183,7 @@ async fn draw(
             by_hand,
         },
     };
-    let (heading, notice) = (Some(bill.seller.clone()), problem.as_ref().and_then(notice_of));
-    let settings = FrameSettings { heading, renew_after: is_moving.then_some(LOOK_SECS), notice };
-    visit.page(status, &View::ChangeShow(view), settings).await
+    let (heading, notice) = (Some(cached_event.seller.clone()), problem.as_ref().and_then(error_notice));
+    let settings = FrameSettings { heading, refresh_secs: is_moving.then_some(REFRESH_SECS), notice };
+    visit.render(status, &View::ChangeShow(view), settings).await
 }

@@ -1,22 +1,22 @@
 //! One showtime while it sells: its figures, and the controls of its line. Changes that can be undone need no
 //! confirmation; the next page offers to undo them, and has the previous values in its address.
 
-use super::sales_chart::course;
-use super::stats::figures;
-use super::edit_conflicts::{Field, marks, take_in};
-use crate::services::Steering;
+use super::sales_chart::build_sales_chart;
+use super::stats::sale_stats;
+use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
+use crate::services::QueueControl;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::showtime_context::bill_of;
+use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, show};
-use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
+use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_engine::{Method, QueueState, SalePatch, ShowtimeId, ShowtimeView, Timestamp};
 use vestibule_web::View;
-use vestibule_web::views::{Console, LineOrder, SavedField, Undo};
+use vestibule_web::views::{Console, QueueAction, SavedField, Undo};
 
 /// The value of `?did=` after a sale was published.
 pub(super) const PUBLISHED: &str = "publish";
@@ -28,7 +28,7 @@ struct Extras<'a> {
     is_new: bool,
     refused: Option<Problem>,
     /// What somebody else has changed since the page was opened, and the form that was sent from it.
-    theirs: Option<(Vec<SavedField>, &'a Form)>,
+    conflicts: Option<(Vec<SavedField>, &'a Form)>,
 }
 
 impl Extras<'_> {
@@ -47,12 +47,12 @@ fn fields(view: &ShowtimeView) -> (Vec<Field>, Vec<Field>) {
 
 /// Whether an order still means what it meant on its page: the sale is in the state that the page showed, or the order
 /// was carried out already. A page of an older version does not say its state.
-fn is_as_shown(form: &Form, given: LineOrder, state: QueueState) -> bool {
+fn is_action_current(form: &Form, given: QueueAction, state: QueueState) -> bool {
     let is_done = match given {
-        LineOrder::Pause => state == QueueState::Paused,
-        LineOrder::Resume | LineOrder::Open => state == QueueState::Open,
-        LineOrder::Close => state == QueueState::Closed,
-        LineOrder::Wait => matches!(state, QueueState::Scheduled | QueueState::Prequeue),
+        QueueAction::Pause => state == QueueState::Paused,
+        QueueAction::Resume | QueueAction::Open => state == QueueState::Open,
+        QueueAction::Close => state == QueueState::Closed,
+        QueueAction::Wait => matches!(state, QueueState::Scheduled | QueueState::Prequeue),
     };
     match (form.text("state"), state) {
         ("", _) => true,
@@ -75,39 +75,39 @@ pub(crate) async fn show_live(
     query: Query,
 ) -> Result<Response, Problem> {
     let is_new = query.text("did") == Some(PUBLISHED);
-    draw(id, caller, visit, Extras { undo: undo(&query), is_new, ..Extras::default() }).await
+    render_page(id, caller, visit, Extras { undo: undo(&query), is_new, ..Extras::default() }).await
 }
 
-async fn draw(
+async fn render_page(
     id: ShowtimeId,
     caller: Caller,
     mut visit: Visit,
-    Extras { undo, is_new, refused, theirs }: Extras<'_>,
+    Extras { undo, is_new, refused, conflicts }: Extras<'_>,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     visit.path = path_of(id);
-    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
-    if let Some(path) = super::cancelled::instead(&showtime).await {
-        return visit.go_on(&path, None, None);
+    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    if let Some(path) = super::cancelled::redirect_path(&showtime).await {
+        return visit.redirect(&path, None, None);
     }
-    let bill = bill_of(&desk, &showtime).await;
+    let cached_event = load_event(&app, &showtime).await;
     // Read from the leader: organisers who control a sale need current figures.
-    let status = patiently(|| showtime.status_now()).await?;
-    let figures = patiently(|| figures(&desk, caller, &showtime, bill.as_deref(), &status)).await?;
+    let status = with_retry(|| showtime.status_now()).await?;
+    let figures = with_retry(|| sale_stats(&app, caller, &showtime, cached_event.as_deref(), &status)).await?;
     // If this fails, only the curve of admissions is missing.
-    let calls = desk.see_calls(id).await.ok().flatten();
-    let zone = bill.as_deref().and_then(|bill| bill.zone(showtime.info.venue));
+    let calls = app.get_queue_call_history(id).await.ok().flatten();
+    let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
     // If this fails, the page has no curves, but figures and controls.
-    let course = course(&desk, &showtime, &status, &figures, calls.as_ref(), zone).await.ok().flatten();
+    let course = build_sales_chart(&app, &showtime, &status, &figures, calls.as_ref(), zone).await.ok().flatten();
     let venue = (showtime.layout.index.seat_count() > 0).then(|| showtime.info.venue.to_string());
-    let let_in = calls.map_or(0, |calls| calls.in_last_minute(desk.clock.now()));
+    let let_in = calls.map_or(0, |calls| calls.in_last_minute(app.clock.now()));
     let (pace, message) = fields(&status.view);
-    let seen = marks(&pace.into_iter().chain(message).collect::<Vec<_>>());
-    let (theirs, form) = theirs.unzip();
+    let seen = field_fingerprints(&pace.into_iter().chain(message).collect::<Vec<_>>());
+    let (conflicts, form) = conflicts.unzip();
     let typed = |name: &str| form.filter(|form| form.has(name)).map(|form| form.text(name).to_owned());
-    let successor = desk.see_succession(id).await.ok().and_then(|(_, successor)| successor);
+    let successor = app.get_showtime_replacements(id).await.ok().and_then(|(_, successor)| successor);
     let view = View::Console(Console {
-        show: show(&showtime, bill.as_deref()),
+        show: show(&showtime, cached_event.as_deref()),
         // In the first second after the opening, slightly more are admitted than the rate allows for a minute.
         let_in: figures.line.as_ref().map_or(0, |line| let_in.min(line.rate_max.into())),
         figures,
@@ -115,32 +115,32 @@ async fn draw(
         venue,
         message: typed("text").unwrap_or_else(|| status.view.message.clone().unwrap_or_default()),
         opens_for_good: status.view.sale.method == Method::Draw,
-        early: early(&status.view, desk.clock.now()).flatten().map(|at| moment(at, zone)),
+        early: restorable_opening(&status.view, app.clock.now()).flatten().map(|at| moment(at, zone)),
         undo,
         is_new,
     });
     visit.details.pace = typed("rate").zip(typed("inside")).map(|(rate, inside)| [rate, inside]);
     // If this fails, only the areas are missing.
     visit.details.areas =
-        desk.see_areas(caller, id).await.into_iter().flatten().map(super::seats::area_places).collect();
-    visit.details.office.payments_max = desk.abilities_of(showtime.info.organisation).per_minute;
+        app.list_areas(caller, id).await.into_iter().flatten().map(super::seats::area_places).collect();
+    visit.details.office.payments_max = app.provider_capabilities(showtime.info.organisation).per_minute;
     visit.details.successor = successor.map(|successor| successor.to_string());
-    (visit.details.seen, visit.details.theirs) = (seen, theirs);
+    (visit.details.seen, visit.details.theirs) = (seen, conflicts);
     let status = match (&refused, form) {
         (Some(problem), _) => problem.status(),
         (None, Some(_)) => StatusCode::PRECONDITION_FAILED,
         (None, None) => StatusCode::OK,
     };
     let settings = FrameSettings {
-        heading: desk.house_name(showtime.info.organisation).await,
-        notice: refused.as_ref().and_then(notice_of),
+        heading: app.organisation_name(showtime.info.organisation).await,
+        notice: refused.as_ref().and_then(error_notice),
         ..FrameSettings::default()
     };
-    visit.page(status, &view, settings).await
+    visit.render(status, &view, settings).await
 }
 
 /// Whether a sale was opened early and can wait for its opening again, and for which time: see [`AwaitOpening`].
-fn early(view: &ShowtimeView, now: Timestamp) -> Option<Option<Timestamp>> {
+fn restorable_opening(view: &ShowtimeView, now: Timestamp) -> Option<Option<Timestamp>> {
     let is_open = matches!(view.state, QueueState::Open | QueueState::Paused);
     let opens_at = view.sale.opens_at;
     (is_open && view.sale.method != Method::Draw && opens_at.is_none_or(|at| at > now)).then_some(opens_at)
@@ -153,118 +153,118 @@ fn undo(query: &Query) -> Option<Undo> {
         "pace" => Some(Undo::Pace { rate: number("rate")?, inside: number("inside")? }),
         "message" => Some(Undo::Message { text: query.text("text").unwrap_or_default().to_owned() }),
         name => {
-            let given = order(name)?;
+            let given = parse_queue_action(name)?;
             // An early opening is undone by waiting again, not by a pause.
-            let waits = given == LineOrder::Open && query.text("back") == Some(LineOrder::Wait.as_str());
-            Some(Undo::Order { given, back: if waits { LineOrder::Wait } else { given.back() } })
+            let waits = given == QueueAction::Open && query.text("back") == Some(QueueAction::Wait.as_str());
+            Some(Undo::Order { given, back: if waits { QueueAction::Wait } else { given.back() } })
         }
     }
 }
 
-fn order(name: &str) -> Option<LineOrder> {
-    LineOrder::ALL.into_iter().find(|order| order.as_str() == name)
+fn parse_queue_action(name: &str) -> Option<QueueAction> {
+    QueueAction::ALL.into_iter().find(|order| order.as_str() == name)
 }
 
 /// Redirects to the page, which offers to undo the change.
-fn done(visit: Visit, form: &Form, id: ShowtimeId, index: u64, undo: &[(&str, &str)]) -> Result<Response, Problem> {
+fn redirect_with_undo(visit: Visit, form: &Form, id: ShowtimeId, index: u64, undo: &[(&str, &str)]) -> Result<Response, Problem> {
     let mut path = path_of(id);
     // An undone change is not offered for undoing again.
     if form.text("undo").is_empty() && !undo.is_empty() {
         path = format!("{path}?{}", form_urlencoded::Serializer::new(String::new()).extend_pairs(undo).finish());
     }
-    visit.go_on(&path, Some((id.group(), index)), None)
+    visit.redirect(&path, Some((id.group(), index)), None)
 }
 
 /// `POST /organiser/showtimes/{id}/line`
-pub(crate) async fn steer(
+pub(crate) async fn control_queue(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     let given =
-        order(form.text("order")).ok_or_else(|| Problem::malformed("order: pause, resume, open, close or wait"))?;
-    let steering = match given {
-        LineOrder::Pause => Steering::Pause,
-        LineOrder::Resume => Steering::Resume,
-        LineOrder::Open => Steering::Open,
-        LineOrder::Close => Steering::Close,
-        LineOrder::Wait => Steering::Wait,
+        parse_queue_action(form.text("order")).ok_or_else(|| Problem::malformed("order: pause, resume, open, close or wait"))?;
+    let queue_control = match given {
+        QueueAction::Pause => QueueControl::Pause,
+        QueueAction::Resume => QueueControl::Resume,
+        QueueAction::Open => QueueControl::Open,
+        QueueAction::Close => QueueControl::Close,
+        QueueAction::Wait => QueueControl::Wait,
     };
-    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
-    let before = patiently(|| showtime.status_now()).await?.view.state;
-    if !is_as_shown(&form, given, before) {
+    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let before = with_retry(|| showtime.status_now()).await?.view.state;
+    if !is_action_current(&form, given, before) {
         // A colleague has ended the sale, or opened it: this order was meant for another state.
-        return draw(id, caller, visit, Extras { theirs: Some((Vec::new(), &form)), ..Extras::default() }).await;
+        return render_page(id, caller, visit, Extras { conflicts: Some((Vec::new(), &form)), ..Extras::default() }).await;
     }
-    match patiently(|| desk.steer(caller, id, &form.key, steering.clone())).await {
+    match with_retry(|| app.control_queue(caller, id, &form.key, queue_control.clone())).await {
         Ok(status) => {
             let mut undo = vec![("did", given.as_str())];
-            if given == LineOrder::Open && before != QueueState::Closed {
-                match early(&status.value.view, desk.clock.now()) {
-                    Some(_) => undo.push(("back", LineOrder::Wait.as_str())),
+            if given == QueueAction::Open && before != QueueState::Closed {
+                match restorable_opening(&status.value.view, app.clock.now()) {
+                    Some(_) => undo.push(("back", QueueAction::Wait.as_str())),
                     // A draw is final, so its opening cannot be undone.
                     None => undo.clear(),
                 }
             }
-            done(visit, &form, id, status.index, &undo)
+            redirect_with_undo(visit, &form, id, status.index, &undo)
         }
-        Err(problem) => draw(id, caller, visit, Extras::refused(problem)).await,
+        Err(problem) => render_page(id, caller, visit, Extras::refused(problem)).await,
     }
 }
 
 /// `POST /organiser/showtimes/{id}/pace`
-pub(crate) async fn set_pace(
+pub(crate) async fn set_admission_rate(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
-    let view = patiently(|| showtime.status_now()).await?.view;
+    let app = visit.app.clone();
+    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let view = with_retry(|| showtime.status_now()).await?.view;
     let before = view.sale.admission;
     let mut both = form.clone();
-    let theirs = take_in(fields(&view).0, &mut both);
+    let conflicts = merge_concurrent_changes(fields(&view).0, &mut both);
     let patch = SalePatch {
         rate_per_minute: Some(both.parsed("rate").unwrap_or(0)),
         active_max: Some(both.parsed("inside").unwrap_or(0)),
         ..SalePatch::default()
     };
     let wanted = (patch.rate_per_minute, patch.active_max);
-    if !theirs.is_empty() && wanted != (Some(before.rate_per_minute), Some(before.active_max)) {
-        return draw(id, caller, visit, Extras { theirs: Some((theirs, &both)), ..Extras::default() }).await;
+    if !conflicts.is_empty() && wanted != (Some(before.rate_per_minute), Some(before.active_max)) {
+        return render_page(id, caller, visit, Extras { conflicts: Some((conflicts, &both)), ..Extras::default() }).await;
     }
-    match patiently(|| desk.change_sale(caller, id, &form.key, patch.clone())).await {
+    match with_retry(|| app.update_sale(caller, id, &form.key, patch.clone())).await {
         Ok(sale) => {
             let (rate, inside) = (before.rate_per_minute.to_string(), before.active_max.to_string());
-            done(visit, &form, id, sale.index, &[("did", "pace"), ("rate", &rate), ("inside", &inside)])
+            redirect_with_undo(visit, &form, id, sale.index, &[("did", "pace"), ("rate", &rate), ("inside", &inside)])
         }
-        Err(problem) => draw(id, caller, visit, Extras::refused(problem)).await,
+        Err(problem) => render_page(id, caller, visit, Extras::refused(problem)).await,
     }
 }
 
 /// `POST /organiser/showtimes/{id}/message`
-pub(crate) async fn tell(
+pub(crate) async fn set_queue_message(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     // Forms send a line break as two characters.
     let text = form.text("text").replace("\r\n", "\n");
-    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
-    let view = patiently(|| showtime.status_now()).await?.view;
+    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    let view = with_retry(|| showtime.status_now()).await?.view;
     let before = view.message.clone().unwrap_or_default();
-    let theirs = take_in(fields(&view).1, &mut form.clone());
-    if !theirs.is_empty() {
-        return draw(id, caller, visit, Extras { theirs: Some((theirs, &form)), ..Extras::default() }).await;
+    let conflicts = merge_concurrent_changes(fields(&view).1, &mut form.clone());
+    if !conflicts.is_empty() {
+        return render_page(id, caller, visit, Extras { conflicts: Some((conflicts, &form)), ..Extras::default() }).await;
     }
-    let message = Steering::Message(Some(text).filter(|text| !text.is_empty()));
-    match patiently(|| desk.steer(caller, id, &form.key, message.clone())).await {
-        Ok(status) => done(visit, &form, id, status.index, &[("did", "message"), ("text", &before)]),
-        Err(problem) => draw(id, caller, visit, Extras::refused(problem)).await,
+    let message = QueueControl::Message(Some(text).filter(|text| !text.is_empty()));
+    match with_retry(|| app.control_queue(caller, id, &form.key, message.clone())).await {
+        Ok(status) => redirect_with_undo(visit, &form, id, status.index, &[("did", "message"), ("text", &before)]),
+        Err(problem) => render_page(id, caller, visit, Extras::refused(problem)).await,
     }
 }

@@ -1,10 +1,10 @@
 //! The figures that help to decide: those of one showtime, and those of several side by side.
 
-use crate::services::{COMPARED_MAX, Desk, ShowDemand};
+use crate::services::{COMPARED_MAX, AppState, DemandReport};
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::view_models::{moment, money, show};
-use crate::pages::visit::{FrameSettings, Visit, patiently};
+use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::tokens::Caller;
 use axum::extract::RawQuery;
 use axum::response::Response;
@@ -12,83 +12,83 @@ use futures::stream::{self, StreamExt};
 use http::StatusCode;
 use vestibule_engine::{Demand, OrganisationId, QueueState, ShowtimeId, Timestamp};
 use vestibule_web::View;
-use vestibule_web::views::{Comparison, Evenings, FunnelStep, ShowChoice, ShowFigures};
+use vestibule_web::views::{Comparison, ShowtimeListPage, FunnelStep, ShowChoice, ShowtimeStatsView};
 
 /// How many events, and how many of their showtimes, can be chosen from: those nearest to today.
 const EVENTS_MAX: u32 = 100;
 const CHOICES_MAX: usize = 200;
 /// How many are compared before any are chosen.
-const FIRST_CHOICE: usize = 5;
+const DEFAULT_COMPARED: usize = 5;
 /// How many showtimes are asked at once.
-const AT_ONCE: usize = 4;
+const CONCURRENCY: usize = 4;
 
 /// `GET /organiser/showtimes/{id}/figures`
 pub(crate) async fn show_one(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let found = patiently(|| desk.see_demand(caller, id)).await?;
-    let mut dates: Vec<_> = found.bill.on_offer().map(|other| (other.starts_at, other.showtime)).collect();
+    let app = visit.app.clone();
+    let found = with_retry(|| app.get_demand_report(caller, id)).await?;
+    let mut dates: Vec<_> = found.cached_event.on_offer().map(|other| (other.starts_at, other.showtime)).collect();
     dates.sort_by_key(|(at, _)| at.0.abs_diff(found.showtime.starts_at().0));
     visit.details.office.dates = dates.iter().take(COMPARED_MAX).map(|(_, id)| id.to_string()).collect();
-    visit.details.office.figures = Some(figures(&found).await);
-    visit.tell_change(&found.showtime, Some(&found.bill));
-    page(visit, found.showtime.info.organisation).await
+    visit.details.office.figures = Some(demand_stats(&found).await);
+    visit.add_schedule_change(&found.showtime, Some(&found.cached_event));
+    render_page(visit, found.showtime.info.organisation).await
 }
 
 /// `GET /organiser/figures`, with `show` for each showtime. One that gives no answer is named, and the others are shown.
 pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): RawQuery) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let house = caller.organiser()?.organisation()?;
-    let mut choices = patiently(|| choices(&desk, house)).await?;
+    let app = visit.app.clone();
+    let organisation = caller.organiser()?.organisation()?;
+    let mut choices = with_retry(|| choices(&app, organisation)).await?;
     let pairs = form_urlencoded::parse(query.as_deref().unwrap_or_default().as_bytes());
     let mut ids: Vec<ShowtimeId> =
         pairs.filter(|(name, _)| name == "show").filter_map(|(_, id)| id.parse().ok()).collect();
     ids.sort_unstable();
     ids.dedup();
     if ids.is_empty() {
-        ids = choices.iter().take(FIRST_CHOICE).map(|(id, _)| *id).collect();
+        ids = choices.iter().take(DEFAULT_COMPARED).map(|(id, _)| *id).collect();
     }
     let is_cut = ids.len() > COMPARED_MAX;
     ids.truncate(COMPARED_MAX);
-    let found = stream::iter(ids.clone()).map(async |id| match desk.see_demand(caller, id).await {
-        Ok(found) => Ok((figures(&found).await, found)),
-        Err(fault) => Err(fault.is_accident()),
+    let found = stream::iter(ids.clone()).map(async |id| match app.get_demand_report(caller, id).await {
+        Ok(found) => Ok((demand_stats(&found).await, found)),
+        Err(error) => Err(error.is_server_error()),
     });
-    let found: Vec<_> = found.buffered(AT_ONCE).collect().await;
+    let found: Vec<_> = found.buffered(CONCURRENCY).collect().await;
     let is_incomplete = found.iter().any(|found| matches!(found, Err(true)));
-    let (mut shows, found): (Vec<ShowFigures>, Vec<_>) = found.into_iter().flatten().unzip();
-    found.iter().for_each(|found| visit.tell_change(&found.showtime, Some(&found.bill)));
+    let (mut shows, found): (Vec<ShowtimeStatsView>, Vec<_>) = found.into_iter().flatten().unzip();
+    found.iter().for_each(|found| visit.add_schedule_change(&found.showtime, Some(&found.cached_event)));
     shows.sort_by_key(|figures| figures.show.starts_at.millis);
     choices.sort_by_key(|(_, choice)| choice.starts_at.millis);
     let choices = choices.into_iter().map(|(id, choice)| ShowChoice { is_chosen: ids.contains(&id), ..choice });
     let max = COMPARED_MAX as u64;
     visit.details.office.comparison =
         Some(Comparison { shows, choices: choices.collect(), max, is_cut, is_incomplete });
-    page(visit, house).await
+    render_page(visit, organisation).await
 }
 
 /// The details choose the page.
-async fn page(visit: Visit, house: OrganisationId) -> Result<Response, Problem> {
-    let settings = FrameSettings { heading: visit.desk.house_name(house).await, ..FrameSettings::default() };
-    visit.page(StatusCode::OK, &View::Evenings(Evenings::default()), settings).await
+async fn render_page(visit: Visit, organisation: OrganisationId) -> Result<Response, Problem> {
+    let settings = FrameSettings { heading: visit.app.organisation_name(organisation).await, ..FrameSettings::default() };
+    visit.render(StatusCode::OK, &View::Evenings(ShowtimeListPage::default()), settings).await
 }
 
 /// The showtimes of a house, past and coming, the nearest to today first.
-async fn choices(desk: &Desk, house: OrganisationId) -> Result<Vec<(ShowtimeId, ShowChoice)>, Problem> {
+async fn choices(app: &AppState, organisation: OrganisationId) -> Result<Vec<(ShowtimeId, ShowChoice)>, Problem> {
     let mut all = Vec::new();
-    for event in desk.see_events_of(house, None, EVENTS_MAX).await?.0 {
-        let Ok(bill) = desk.on_the_bill(event).await else { continue };
-        all.extend(bill.on_offer().map(|record| (record.starts_at, record.showtime, record.venue, bill.clone())));
+    for event in app.list_organisation_events(organisation, None, EVENTS_MAX).await?.0 {
+        let Ok(cached_event) = app.cached_event(event).await else { continue };
+        all.extend(cached_event.on_offer().map(|record| (record.starts_at, record.showtime, record.venue, cached_event.clone())));
     }
-    let now = desk.clock.now();
+    let now = app.clock.now();
     all.sort_by_key(|(at, id, ..)| (at.0.abs_diff(now.0), *id));
-    let choices = all.into_iter().take(CHOICES_MAX).map(|(at, id, venue, bill)| {
-        let (title, starts_at) = (bill.event.details.title.clone(), moment(at, bill.zone(venue)));
+    let choices = all.into_iter().take(CHOICES_MAX).map(|(at, id, venue, cached_event)| {
+        let (title, starts_at) = (cached_event.event.details.title.clone(), moment(at, cached_event.zone(venue)));
         (id, ShowChoice { showtime: id.to_string(), title, starts_at, is_chosen: false })
     });
     Ok(choices.collect())
 }
 
-async fn figures(found: &ShowDemand) -> ShowFigures {
+async fn demand_stats(found: &DemandReport) -> ShowtimeStatsView {
     let (showtime, demand, steps) = (&found.showtime, &found.demand, found.steps());
     let all = steps.first().map_or(0, |step| step.reached);
     let steps = steps.iter().map(|step| FunnelStep {
@@ -99,12 +99,12 @@ async fn figures(found: &ShowDemand) -> ShowFigures {
         gave_up: step.stage.gave_up,
     });
     let is_closed = showtime.status().await.is_ok_and(|status| status.view.state == QueueState::Closed);
-    let at = |at: Timestamp| moment(at, found.bill.zone(showtime.info.venue));
+    let at = |at: Timestamp| moment(at, found.cached_event.zone(showtime.info.venue));
     let [gross, returned, net] = found.money().map(money);
-    ShowFigures {
-        show: show(showtime, Some(&found.bill)),
+    ShowtimeStatsView {
+        show: show(showtime, Some(&found.cached_event)),
         steps: steps.collect(),
-        paid_outside: found.paid_outside(),
+        paid_outside: found.paid_without_queue(),
         is_over: is_closed || demand.sold == demand.for_sale,
         for_sale: demand.for_sale,
         sold: demand.sold,

@@ -37,50 +37,50 @@ impl Field {
     }
 
     /// The hash of a value of this field. It begins with a hash of the group.
-    fn mark(&self, value: &str) -> String {
-        format!("{}{}", short(self.group.as_deref().unwrap_or_default()), short(value))
+    fn fingerprint(&self, value: &str) -> String {
+        format!("{}{}", short_hash(self.group.as_deref().unwrap_or_default()), short_hash(value))
     }
 }
 
 /// The first characters of a hash of the text.
-pub(super) fn short(text: &str) -> String {
+pub(super) fn short_hash(text: &str) -> String {
     hex(&digest(&[text.as_bytes()])[..4])
 }
 
 /// The hashes for a page, which its forms send back as `seen`.
-pub(super) fn marks(fields: &[Field]) -> String {
-    let marks = fields.iter().map(|field| format!("{}:{}", field.name, field.mark(&field.value)));
+pub(super) fn field_fingerprints(fields: &[Field]) -> String {
+    let marks = fields.iter().map(|field| format!("{}:{}", field.name, field.fingerprint(&field.value)));
     marks.collect::<Vec<_>>().join(" ")
 }
 
 /// What others have saved since the page of this form was opened. Fields that were not edited there get the saved
 /// values.
-pub(super) fn take_in(fields: Vec<Field>, form: &mut Form) -> Vec<SavedField> {
+pub(super) fn merge_concurrent_changes(fields: Vec<Field>, form: &mut Form) -> Vec<SavedField> {
     let seen = form.text("seen").to_owned();
     let marks: BTreeMap<&str, &str> = seen.split(' ').filter_map(|word| word.split_once(':')).collect();
     if marks.is_empty() {
         // The page is of an older version.
         return Vec::new();
     }
-    let mut news = Vec::new();
+    let mut conflicts = Vec::new();
     for field in fields {
         let typed = match field.name.as_str() {
             "date" => form.all("date").join("\n"),
             name => form.text(name).replace("\r\n", "\n"),
         };
         let mark = marks.get(field.name.as_str()).copied().unwrap_or_default();
-        let now = field.mark(&field.value);
+        let now = field.fingerprint(&field.value);
         if mark == now || typed == field.value {
             continue;
         }
         // A value that was typed for another group does not count, such as a price for a category of another venue.
-        if mark == field.mark(&typed) || mark.get(..8) != now.get(..8) {
+        if mark == field.fingerprint(&typed) || mark.get(..8) != now.get(..8) {
             let several = field.name == "date";
             let values = if several { field.value.split('\n').map(str::to_owned).collect() } else { vec![field.value] };
             form.set(&field.name, values);
         }
         let name = field.name.split_once("price-").map_or(&*field.name, |_| "price").to_owned();
-        news.push(SavedField { field: name, group: field.group, value: field.shown });
+        conflicts.push(SavedField { field: name, group: field.group, value: field.shown });
     }
-    news
+    conflicts
 }

@@ -3,22 +3,22 @@
 use crate::pages::form::Form;
 use std::collections::BTreeMap;
 use vestibule_seatlist::whole_number as whole;
-use vestibule_web::views::Wrong;
+use vestibule_web::views::PlannerFieldError;
 
 /// Errors by field.
-pub(super) type Wrongs = BTreeMap<String, Wrong>;
+pub(super) type FieldErrors = BTreeMap<String, PlannerFieldError>;
 
 /// The value of a field: as typed, or else as saved.
-pub(super) fn typed(form: Option<&Form>, name: &str, kept: impl FnOnce() -> String) -> String {
+pub(super) fn submitted_or_saved(form: Option<&Form>, name: &str, kept: impl FnOnce() -> String) -> String {
     form.map_or_else(kept, |form| form.text(name).to_owned())
 }
 
 /// A whole number from a form, within bounds.
-pub(super) fn number(form: &Form, name: &str, max: u32, wrong: &mut Wrongs) -> u32 {
+pub(super) fn parse_number_field(form: &Form, name: &str, max: u32, wrong: &mut FieldErrors) -> u32 {
     match whole(form.text(name)).filter(|number| (1..=max).contains(number)) {
         Some(number) => number,
         None => {
-            let what = if form.text(name).is_empty() { Wrong::Needed } else { Wrong::Number };
+            let what = if form.text(name).is_empty() { PlannerFieldError::Needed } else { PlannerFieldError::Number };
             wrong.insert(name.to_owned(), what);
             1
         }

@@ -1,19 +1,19 @@
 //! One order, for organisers who help its buyer: its history, refunds, another address, a link to the tickets.
 
-use super::edited_fields::Refused;
-use super::order_transactions::books;
-use super::orders::standing;
-use super::refund_confirmation::{ask, refund_row};
-use super::edit_conflicts::{Field, marks, take_in};
-use crate::services::{OrderHere, Part, left_of, write_places};
+use super::edited_fields::RejectedForm;
+use super::order_transactions::transactions_view;
+use super::orders::order_status_view;
+use super::refund_confirmation::{render_refund_confirmation, refund_row};
+use super::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes};
+use crate::services::{OrderWithShowtime, RefundSelection, left_of, format_places};
 use crate::http::extract::{Id, Query};
 use crate::http::links::{place_link, short_link};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
 use crate::pages::identity::audit_log;
-use crate::pages::showtime_context::bill_of;
+use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{items, moment, money, order_number, show};
-use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
+use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -23,12 +23,12 @@ use vestibule_engine::{
 };
 use vestibule_web::View;
 use vestibule_web::views::{
-    Fact, FieldProblem, Happened, HouseOrder, Moment, Noted, OrderDone, SavedField, TicketLink, Typed,
+    OrderHistoryEvent, FieldProblem, OrderHistoryEntry, OrganiserOrder, Moment, OrderNoteView, OrderDone, SavedField, TicketLink, FormField,
 };
 
 /// How many entries of the audit log the page of an order shows, and how long it waits for them.
-const DEEDS_MAX: u32 = 50;
-const DEEDS_PATIENCE: std::time::Duration = std::time::Duration::from_secs(1);
+const AUDIT_ENTRIES_MAX: u32 = 50;
+const AUDIT_ENTRIES_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(1);
 
 pub(super) fn path_of(id: OrderId) -> String {
     format!("/organiser/orders/{id}")
@@ -42,19 +42,19 @@ pub(super) struct Extras<'a> {
     /// Address and name as they were typed, if they were not saved.
     typed: Option<(String, String)>,
     /// What somebody else has changed since the page was opened.
-    theirs: Option<Vec<SavedField>>,
+    conflicts: Option<Vec<SavedField>>,
     /// Whether something was refunded since the page was opened.
     is_outdated: bool,
     refused: Option<Problem>,
     /// A form that books money, if it was refused.
-    unbooked: Option<Refused<'a>>,
+    rejected_booking: Option<RejectedForm<'a>>,
     /// What has become of such a form: the end of the id of a text that begins with `book-done-`.
     booked: Option<&'a str>,
 }
 
 impl<'a> Extras<'a> {
-    pub(super) fn of_booking(unbooked: Refused<'a>, booked: Option<&'a str>, refused: Option<Problem>) -> Self {
-        Self { unbooked: Some(unbooked), booked, refused, ..Self::default() }
+    pub(super) fn of_booking(unbooked: RejectedForm<'a>, booked: Option<&'a str>, refused: Option<Problem>) -> Self {
+        Self { rejected_booking: Some(unbooked), booked, refused, ..Self::default() }
     }
 }
 
@@ -67,39 +67,39 @@ pub(crate) async fn show_one(
 ) -> Result<Response, Problem> {
     visit.details.ticket.renewed = query.text("renewed").is_some();
     visit.details.office.is_resent = query.text("resent").is_some();
-    let done = query.text("did").and_then(|did| OrderDone::ALL.into_iter().find(|done| done.as_str() == did));
+    let written = query.text("did").and_then(|did| OrderDone::ALL.into_iter().find(|written| written.as_str() == did));
     let booked = query.text("booked").filter(|what| ["transfer", "own", "cancel"].contains(what));
-    draw(id, caller, visit, Extras { done, booked, ..Extras::default() }).await
+    render_order(id, caller, visit, Extras { done: written, booked, ..Extras::default() }).await
 }
 
 /// `POST /organiser/orders/{order}/refund`: refunds the selected seats and places, or everything. The first request
 /// only shows what would be refunded, and asks for confirmation.
 pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     let keeps_places = !form.text("keep").is_empty();
     let (mut index, mut refused) = (0, None);
-    let parts = parts(&form);
+    let parts = parse_refund_parts(&form);
     if parts.is_empty() {
         refused = Some(Problem::new(Code::NothingChosen, "no seat was ticked"));
     }
     if refused.is_none() && form.text("sure").is_empty() {
         // Places of an area have no names, so only the amount tells that a colleague was faster.
-        let (here, _) = patiently(|| desk.see_bought(caller, id)).await?;
+        let (here, _) = with_retry(|| app.get_organisation_order(caller, id)).await?;
         if form.parsed::<i64>("left").is_some_and(|seen| left_of(&here.order).amount < seen) {
-            return draw(id, caller, visit, Extras { is_outdated: true, ..Extras::default() }).await;
+            return render_order(id, caller, visit, Extras { is_outdated: true, ..Extras::default() }).await;
         }
-        let plan = || desk.preview_refund(caller, id, &parts, keeps_places, form.text("reason"));
-        return match patiently(plan).await {
-            Ok(plan) => ask(caller, visit, &form, vec![refund_row(&desk, plan).await], path_of(id)).await,
-            Err(problem) => draw(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
+        let plan = || app.preview_refund(caller, id, &parts, keeps_places, form.text("reason"));
+        return match with_retry(plan).await {
+            Ok(plan) => render_refund_confirmation(caller, visit, &form, vec![refund_row(&app, plan).await], path_of(id)).await,
+            Err(problem) => render_order(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
         };
     }
     // Each part is a refund of its own. If one is refused, the earlier ones stay, and the page shows it.
     for (number, part) in parts.into_iter().enumerate() {
         let key = form.key.step(&number.to_string());
-        let refund = || desk.refund_order(caller, id, part.clone(), keeps_places, form.text("reason").to_owned(), &key);
-        match patiently(refund).await {
-            Ok(done) => index = done.index,
+        let refund = || app.refund_order(caller, id, part.clone(), keeps_places, form.text("reason").to_owned(), &key);
+        match with_retry(refund).await {
+            Ok(written) => index = written.index,
             Err(problem) => {
                 refused = Some(problem);
                 break;
@@ -107,15 +107,15 @@ pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
         }
     }
     match refused {
-        None => go_on(visit, id, OrderDone::Refund, index),
-        refused => draw(id, caller, visit, Extras { refused, ..Extras::default() }).await,
+        None => redirect_to_order(visit, id, OrderDone::Refund, index),
+        refused => render_order(id, caller, visit, Extras { refused, ..Extras::default() }).await,
     }
 }
 
 /// The parts to refund.
-fn parts(form: &Form) -> Vec<Part> {
+fn parse_refund_parts(form: &Form) -> Vec<RefundSelection> {
     if form.text("part") == "whole" {
-        return vec![Part::Whole];
+        return vec![RefundSelection::Whole];
     }
     let seats = Some(form.all("seat")).filter(|seats| !seats.is_empty());
     let (areas, places) = (form.all("area"), form.all("places"));
@@ -124,35 +124,35 @@ fn parts(form: &Form) -> Vec<Part> {
         return Vec::new();
     }
     let places = areas.into_iter().zip(places);
-    let places = places.map(|(area, quantity)| Part::Area { area, quantity: quantity.trim().parse().unwrap_or(0) });
-    let places = places.filter(|part| !matches!(part, Part::Area { quantity: 0, .. }));
-    seats.map(Part::Seats).into_iter().chain(places).collect()
+    let places = places.map(|(area, quantity)| RefundSelection::Area { area, quantity: quantity.trim().parse().unwrap_or(0) });
+    let places = places.filter(|part| !matches!(part, RefundSelection::Area { quantity: 0, .. }));
+    seats.map(RefundSelection::Seats).into_iter().chain(places).collect()
 }
 
 /// `POST /organiser/orders/{order}/address`
-pub(crate) async fn readdress(
+pub(crate) async fn change_buyer(
     Id(id): Id<OrderId>,
     caller: Caller,
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (OrderHere { order, name, .. }, _) = patiently(|| desk.see_bought(caller, id)).await?;
+    let app = visit.app.clone();
+    let (OrderWithShowtime { order, name, .. }, _) = with_retry(|| app.get_organisation_order(caller, id)).await?;
     let mut both = form.clone();
-    let theirs = take_in(fields(&order.email, name.as_deref()), &mut both);
+    let conflicts = merge_concurrent_changes(fields(&order.email, name.as_deref()), &mut both);
     let typed = |name: &str| both.text(name).to_owned();
-    if !theirs.is_empty() && (typed("email"), typed("name")) != (order.email.clone(), name.unwrap_or_default()) {
+    if !conflicts.is_empty() && (typed("email"), typed("name")) != (order.email.clone(), name.unwrap_or_default()) {
         let typed = Some((typed("email"), typed("name")));
-        return draw(id, caller, visit, Extras { typed, theirs: Some(theirs), ..Extras::default() }).await;
+        return render_order(id, caller, visit, Extras { typed, conflicts: Some(conflicts), ..Extras::default() }).await;
     }
     let form = both;
     // An empty name means no change, since an order may have none.
     let (email, name) = (form.text("email"), Some(form.text("name")).filter(|name| !name.is_empty()));
-    match patiently(|| desk.change_buyer(caller, id, (Some(email), name), &form.key)).await {
-        Ok(done) => go_on(visit, id, OrderDone::Address, done.index),
+    match with_retry(|| app.update_order_buyer(caller, id, (Some(email), name), &form.key)).await {
+        Ok(written) => redirect_to_order(visit, id, OrderDone::Address, written.index),
         Err(problem) => {
             let typed = Some((email.to_owned(), name.unwrap_or_default().to_owned()));
-            draw(id, caller, visit, Extras { typed, refused: Some(problem), ..Extras::default() }).await
+            render_order(id, caller, visit, Extras { typed, refused: Some(problem), ..Extras::default() }).await
         }
     }
 }
@@ -160,22 +160,22 @@ pub(crate) async fn readdress(
 /// `POST /organiser/orders/{order}/link`: with `renew`, replaces the link to the tickets. Without, shows a link with which
 /// the buyer goes on with an unpaid order on another device.
 pub(crate) async fn link(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     if !form.text("renew").is_empty() {
-        let done = patiently(|| desk.renew_link(caller, id, &form.key)).await?;
-        return visit.go_on(&format!("{}?renewed=1", path_of(id)), Some((id.group(), done.index)), None);
+        let written = with_retry(|| app.renew_ticket_link(caller, id, &form.key)).await?;
+        return visit.redirect(&format!("{}?renewed=1", path_of(id)), Some((id.group(), written.index)), None);
     }
-    let grant = patiently(|| desk.share_order(caller, id)).await?;
-    let (url, ends_at) = patiently(|| place_link(&desk, grant, Some(id))).await?;
+    let grant = with_retry(|| app.share_order(caller, id)).await?;
+    let (url, ends_at) = with_retry(|| place_link(&app, grant, Some(id))).await?;
     let link = Some(TicketLink { url, ends_at: moment(ends_at, None) });
-    draw(id, caller, visit, Extras { link, ..Extras::default() }).await
+    render_order(id, caller, visit, Extras { link, ..Extras::default() }).await
 }
 
 /// `POST /organiser/orders/{order}/resend`
 pub(crate) async fn resend(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    match patiently(|| visit.desk.resend_tickets(caller, id, &form.key)).await {
-        Ok(done) => visit.go_on(&format!("{}?resent=1", path_of(id)), Some((id.group(), done.index)), None),
-        Err(problem) => draw(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
+    match with_retry(|| visit.app.resend_tickets(caller, id, &form.key)).await {
+        Ok(written) => visit.redirect(&format!("{}?resent=1", path_of(id)), Some((id.group(), written.index)), None),
+        Err(problem) => render_order(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
     }
 }
 
@@ -200,37 +200,37 @@ fn fields(email: &str, name: Option<&str>) -> Vec<Field> {
     vec![Field::new("email", email), Field::new("name", name.unwrap_or_default())]
 }
 
-fn go_on(visit: Visit, id: OrderId, done: OrderDone, index: u64) -> Result<Response, Problem> {
-    visit.go_on(&format!("{}?did={}", path_of(id), done.as_str()), Some((id.group(), index)), None)
+fn redirect_to_order(visit: Visit, id: OrderId, written: OrderDone, index: u64) -> Result<Response, Problem> {
+    visit.redirect(&format!("{}?did={}", path_of(id), written.as_str()), Some((id.group(), index)), None)
 }
 
-pub(super) async fn draw(
+pub(super) async fn render_order(
     id: OrderId,
     caller: Caller,
     mut visit: Visit,
     extras: Extras<'_>,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     visit.path = path_of(id);
-    let (here, refunded) = patiently(|| desk.see_bought(caller, id)).await?;
-    let found = patiently(|| desk.see_money(&here, false)).await?;
-    let OrderHere { order, name, showtime } = here;
-    let bill = bill_of(&desk, &showtime).await;
-    let show = show(&showtime, bill.as_deref());
+    let (here, refunded) = with_retry(|| app.get_organisation_order(caller, id)).await?;
+    let found = with_retry(|| app.get_order_payment_status(&here, false)).await?;
+    let OrderWithShowtime { order, name, showtime } = here;
+    let cached_event = load_event(&app, &showtime).await;
+    let show = show(&showtime, cached_event.as_deref());
     let zone = show.starts_at.zone.clone();
     let at = |at: Timestamp| moment(at, zone.as_deref());
-    let returned = write_places(&refunded, &showtime.layout);
-    let mut history = happened(&order, returned, &at);
+    let returned = format_places(&refunded, &showtime.layout);
+    let mut history = order_history(&order, returned, &at);
     // A part payment counts as owed until the rest has come.
-    history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, Fact::Due { .. }));
-    let is_unbooked = extras.unbooked.is_some();
-    visit.details.office.books = Some(books(&found, zone.as_deref(), extras.unbooked, extras.booked));
-    if let Some(place) = desk.place_before(&order).await {
-        history.insert(0, Happened { what: Fact::CameIn { place }, at: None });
+    history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));
+    let is_unbooked = extras.rejected_booking.is_some();
+    visit.details.office.books = Some(transactions_view(&found, zone.as_deref(), extras.rejected_booking, extras.booked));
+    if let Some(place) = app.buyer_queue_position(&order).await {
+        history.insert(0, OrderHistoryEntry { what: OrderHistoryEvent::CameIn { place }, at: None });
     }
     let link =
         extras.link.map(|link| TicketLink { ends_at: at(Timestamp(link.ends_at.millis.unsigned_abs())), ..link });
-    let fault = |field: &str, typed: &str| match typed {
+    let error = |field: &str, typed: &str| match typed {
         "" => FieldProblem::Missing,
         typed if field == "email" && !typed.contains('@') => FieldProblem::NoAt,
         typed if field == "name" && typed.len() > BUYER_LEN_MAX => FieldProblem::TooLong,
@@ -238,7 +238,7 @@ pub(super) async fn draw(
     };
     let wrong = extras.refused.as_ref().and_then(|problem| problem.member("field")?.as_str()).unwrap_or_default();
     let (email, called) = extras.typed.unwrap_or_else(|| (order.email.clone(), name.clone().unwrap_or_default()));
-    let field = |field: &str, value: String| Typed { problem: (wrong == field).then(|| fault(field, &value)), value };
+    let field = |field: &str, value: String| FormField { problem: (wrong == field).then(|| error(field, &value)), value };
     let (email, called) = (field("email", email), field("name", called));
     let is_beside = email.problem.is_some() || called.problem.is_some();
     let is_gone = |problem: &Problem| {
@@ -246,34 +246,34 @@ pub(super) async fn draw(
         has_refund && matches!(problem.code(), Code::NotInOrder | Code::WrongOrderState | Code::MoreThanDue)
     };
     visit.details.office.is_refunded_before = extras.is_outdated || extras.refused.as_ref().is_some_and(is_gone);
-    let notes = patiently(|| desk.notes_of(&order)).await?;
+    let notes = with_retry(|| app.list_order_notes(&order)).await?;
     (visit.details.office.bounce, visit.details.relayed) =
-        (last_bounce(&notes, &order.email), desk.relayed(id.group()).await);
-    visit.details.office.notes = notes.into_iter().filter_map(|note| noted(note, &history, &at)).collect();
+        (last_bounce(&notes, &order.email), app.cached_relay_capabilities(id.group()).await);
+    visit.details.office.notes = notes.into_iter().filter_map(|note| note_view(note, &history, &at)).collect();
     let is_beside = is_beside || visit.details.office.is_refunded_before;
-    let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(notice_of);
-    visit.details.seen = marks(&fields(&order.email, name.as_deref()));
-    visit.details.theirs = extras.theirs;
+    let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(error_notice);
+    visit.details.seen = field_fingerprints(&fields(&order.email, name.as_deref()));
+    visit.details.theirs = extras.conflicts;
     // An order can be seen while the directory, which keeps the log, does not answer.
-    let deeds = desk.see_deeds(showtime.info.organisation, None, Some(id.to_string()), DEEDS_MAX);
-    if let Ok(Ok(deeds)) = tokio::time::timeout(DEEDS_PATIENCE, deeds).await {
-        visit.details.deeds = deeds.into_iter().rev().map(|(_, deed)| audit_log::row(deed, zone.as_deref())).collect();
+    let audit_entries = app.list_audit_entries(showtime.info.organisation, None, Some(id.to_string()), AUDIT_ENTRIES_MAX);
+    if let Ok(Ok(audit_entries)) = tokio::time::timeout(AUDIT_ENTRIES_TIMEOUT, audit_entries).await {
+        visit.details.deeds = audit_entries.into_iter().rev().map(|(_, audit_entry)| audit_log::row(audit_entry, zone.as_deref())).collect();
     }
     visit.details.ticket.number = order_number(id);
     if order.state == OrderState::Completed {
-        let code = patiently(|| desk.link_code(caller, id)).await?;
-        visit.details.ticket.link = Some((desk.site().url(&short_link(&code)), code));
+        let code = with_retry(|| app.get_ticket_link_code(caller, id)).await?;
+        visit.details.ticket.link = Some((app.site().url(&short_link(&code)), code));
     }
-    let view = HouseOrder {
+    let view = OrganiserOrder {
         order: id.to_string(),
         email,
         address: order.email.clone(),
         name,
         called,
-        standing: standing(&order),
+        standing: order_status_view(&order),
         total: money(order.total),
         items: items(&order.places, Some(order.hold), &showtime),
-        left: left(&order).map(money),
+        left: refundable_amount(&order).map(money),
         history,
         link,
         done: extras.done,
@@ -287,21 +287,21 @@ pub(super) async fn draw(
         None => StatusCode::OK,
     };
     let settings = FrameSettings {
-        heading: desk.house_name(showtime.info.organisation).await,
+        heading: app.organisation_name(showtime.info.organisation).await,
         notice,
         ..FrameSettings::default()
     };
-    visit.page(status, &View::HouseOrder(view), settings).await
+    visit.render(status, &View::HouseOrder(view), settings).await
 }
 
 /// What can still be refunded; `None` if the order is not paid, or has nothing left.
-fn left(order: &OrderView) -> Option<Money> {
+fn refundable_amount(order: &OrderView) -> Option<Money> {
     let has_places = order.places != Places::default();
     (order.state == OrderState::Completed && has_places).then(|| left_of(order))
 }
 
 /// A note, and its place in the history: before the money that it has sent back, and after the purchase.
-fn noted(note: OrderNote, history: &[Happened], at: &dyn Fn(Timestamp) -> Moment) -> Option<Noted> {
+fn note_view(note: OrderNote, history: &[OrderHistoryEntry], at: &dyn Fn(Timestamp) -> Moment) -> Option<OrderNoteView> {
     let (what, amount, text) = match note.change {
         OrderChanged::Refunded { amount, reason } => ("refunded", Some(money(amount)), reason),
         OrderChanged::Readdressed { from } => ("readdressed", None, from),
@@ -312,42 +312,42 @@ fn noted(note: OrderNote, history: &[Happened], at: &dyn Fn(Timestamp) -> Moment
         _ => return None,
     };
     let at = at(note.at);
-    let is_earlier = |happened: &&Happened| match (&happened.what, &happened.at) {
-        (Fact::CameIn { .. } | Fact::Ordered { .. }, _) => true,
-        (Fact::Paid { .. } | Fact::Declined { .. }, Some(then)) => then.millis <= at.millis,
+    let is_earlier = |happened: &&OrderHistoryEntry| match (&happened.what, &happened.at) {
+        (OrderHistoryEvent::CameIn { .. } | OrderHistoryEvent::Ordered { .. }, _) => true,
+        (OrderHistoryEvent::Paid { .. } | OrderHistoryEvent::Declined { .. }, Some(then)) => then.millis <= at.millis,
         (_, then) => then.as_ref().is_some_and(|then| then.millis < at.millis),
     };
     let after = history.iter().take_while(is_earlier).count() as u64;
-    Some(Noted { what: what.to_owned(), amount, text, at, after })
+    Some(OrderNoteView { what: what.to_owned(), amount, text, at, after })
 }
 
 /// The history of an order, the oldest entry first. Entries without a known time are at the end.
-fn happened(order: &OrderView, returned: Vec<String>, at: &dyn Fn(Timestamp) -> Moment) -> Vec<Happened> {
+fn order_history(order: &OrderView, returned: Vec<String>, at: &dyn Fn(Timestamp) -> Moment) -> Vec<OrderHistoryEntry> {
     let mut history =
-        vec![Happened { what: Fact::Ordered { channel: order.channel.clone() }, at: Some(at(order.placed_at)) }];
+        vec![OrderHistoryEntry { what: OrderHistoryEvent::Ordered { channel: order.channel.clone() }, at: Some(at(order.placed_at)) }];
     let mut payments: Vec<_> = order.payments.iter().collect();
     payments.sort_by_key(|payment| payment.at);
     history.extend(payments.into_iter().map(|payment| {
         let amount = money(payment.amount);
         let what = match (payment.refund, payment.outcome) {
-            (false, PaymentOutcome::Succeeded) => Fact::Paid { amount },
-            (false, PaymentOutcome::Failed) => Fact::Declined { amount },
-            (true, PaymentOutcome::Succeeded) => Fact::WentBack { amount },
-            (true, PaymentOutcome::Failed) => Fact::CameBack { amount },
+            (false, PaymentOutcome::Succeeded) => OrderHistoryEvent::Paid { amount },
+            (false, PaymentOutcome::Failed) => OrderHistoryEvent::Declined { amount },
+            (true, PaymentOutcome::Succeeded) => OrderHistoryEvent::WentBack { amount },
+            (true, PaymentOutcome::Failed) => OrderHistoryEvent::CameBack { amount },
         };
-        Happened { what, at: Some(at(payment.at)) }
+        OrderHistoryEntry { what, at: Some(at(payment.at)) }
     }));
-    let never = |what| Happened { what, at: None };
+    let never = |what| OrderHistoryEntry { what, at: None };
     match order.state {
-        OrderState::Expired => history.push(Happened { what: Fact::Expired, at: Some(at(order.pay_by)) }),
-        OrderState::Canceled => history.push(never(Fact::Canceled)),
+        OrderState::Expired => history.push(OrderHistoryEntry { what: OrderHistoryEvent::Expired, at: Some(at(order.pay_by)) }),
+        OrderState::Canceled => history.push(never(OrderHistoryEvent::Canceled)),
         _ => {}
     }
     if !returned.is_empty() {
-        history.push(never(Fact::Returned { places: returned }));
+        history.push(never(OrderHistoryEvent::Returned { places: returned }));
     }
     if order.refund_due.amount > 0 {
-        history.push(never(Fact::Due { amount: money(order.refund_due) }));
+        history.push(never(OrderHistoryEvent::Due { amount: money(order.refund_due) }));
     }
     history
 }

@@ -1,55 +1,55 @@
 //! The money of one order, as its house sees it.
 
-use super::edited_fields::{Refused, forms};
-use super::planner::prices::write_amount;
-use crate::services::{OrderMoney, Repayment};
+use super::edited_fields::{RejectedForm, form_state};
+use super::planner::prices::format_amount;
+use crate::services::{OrderPaymentStatus, NextRefundStatus};
 use crate::pages::view_models::{moment, money, order_number};
 use std::collections::BTreeMap;
 use vestibule_engine::{BY_TRANSFER, Money, OrderId, OrderState, Transaction, TransactionKind, TransactionState};
 use vestibule_payments::bank::reference;
 use vestibule_web::minor_digits;
-use vestibule_web::views::{MoneyRow, OrderBooks};
+use vestibule_web::views::{MoneyRow, OrderFinances};
 
 /// The id and the number of an order.
-pub(super) fn named(order: OrderId) -> (String, String) {
+pub(super) fn order_id_and_number(order: OrderId) -> (String, String) {
     (order.to_string(), order_number(order))
 }
 
 /// How much was booked. Forms send it back, so that two colleagues do not book the same money.
-pub(super) fn booked(found: &OrderMoney) -> String {
+pub(super) fn booking_fingerprint(found: &OrderPaymentStatus) -> String {
     let order = &found.view.order;
     format!("{}-{}-{}", order.captured.amount, order.refunded.amount, order.foreign.len())
 }
 
 /// What the house can book as paid back.
-pub(super) fn owed(found: &OrderMoney) -> Option<Money> {
+pub(super) fn outstanding_refund(found: &OrderPaymentStatus) -> Option<Money> {
     match found.repayment? {
-        Repayment::ByHand(amount) => Some(amount),
+        NextRefundStatus::Manual(amount) => Some(amount),
         _ => found.view.refund.map(|due| due.amount),
     }
 }
 
-pub(super) fn books(
-    found: &OrderMoney,
+pub(super) fn transactions_view(
+    found: &OrderPaymentStatus,
     zone: Option<&str>,
-    refused: Option<Refused<'_>>,
+    refused: Option<RejectedForm<'_>>,
     done: Option<&str>,
-) -> OrderBooks {
-    let (order, dealings) = (&found.view.order, &found.view.dealings);
+) -> OrderFinances {
+    let (order, payment_history) = (&found.view.order, &found.view.dealings);
     let missing = found.transfer.as_ref().map_or(order.total, |transfer| transfer.amount);
     let may_arrive = matches!(order.state, OrderState::PendingPayment | OrderState::Expired | OrderState::Canceled);
-    let transfer = (dealings.awaits_transfer && may_arrive)
+    let transfer = (payment_history.awaits_transfer && may_arrive)
         .then(|| (reference::in_blocks(&reference::of(order.order)), money(missing), moment(order.pay_by, zone)));
-    let is_part = found.transfer.is_some() && matches!(found.repayment, Some(Repayment::ByHand(_)));
+    let is_part = found.transfer.is_some() && matches!(found.repayment, Some(NextRefundStatus::Manual(_)));
     let state = found.repayment.map(|repayment| if is_part { "part" } else { repayment.as_str() });
-    let written = |sum: Money| write_amount(sum.amount, minor_digits(&sum.currency.to_string()));
-    let mut forms = forms(BTreeMap::new(), refused, done);
-    for (name, sum) in [("arrived", Some(missing)), ("returned", owed(found))] {
+    let written = |sum: Money| format_amount(sum.amount, minor_digits(&sum.currency.to_string()));
+    let mut forms = form_state(BTreeMap::new(), refused, done);
+    for (name, sum) in [("arrived", Some(missing)), ("returned", outstanding_refund(found))] {
         forms.values.entry(name.to_owned()).or_insert_with(|| sum.map(written).unwrap_or_default());
     }
-    forms.values.insert("booked".to_owned(), booked(found));
-    let rows = dealings.transactions.iter().map(|it| row(order.order, it, zone)).collect();
-    OrderBooks { rows, transfer, owes: owed(found).map(money).zip(state), forms }
+    forms.values.insert("booked".to_owned(), booking_fingerprint(found));
+    let rows = payment_history.transactions.iter().map(|it| row(order.order, it, zone)).collect();
+    OrderFinances { rows, transfer, owes: outstanding_refund(found).map(money).zip(state), forms }
 }
 
 fn row(order: OrderId, it: &Transaction, zone: Option<&str>) -> MoneyRow {
@@ -74,7 +74,7 @@ fn row(order: OrderId, it: &Transaction, zone: Option<&str>) -> MoneyRow {
         },
         way: it.way.clone(),
         amount: money(Money { amount, ..it.amount }),
-        order: named(order),
+        order: order_id_and_number(order),
         reference: reference.clone(),
     }
 }

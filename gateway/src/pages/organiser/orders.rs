@@ -1,14 +1,14 @@
 //! The orders of a house: searched by what buyers say on the phone, and refunded several at once.
 
-use super::refund_confirmation::{ask, empty_row, refund_row};
-use crate::services::{Desk, OrderHere, OrderSearch, Part, write_places};
+use super::refund_confirmation::{render_refund_confirmation, empty_row, refund_row};
+use crate::services::{AppState, OrderWithShowtime, OrderSearch, RefundSelection, format_places};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::cache::OnTheBill;
+use crate::cache::CachedEvent;
 use crate::pages::form::Form;
-use crate::pages::showtime_context::bill_of;
+use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, money, show};
-use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
+use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::tokens::Caller;
 use axum::response::Response;
 use futures::stream::{self, StreamExt, TryStreamExt};
@@ -19,14 +19,14 @@ use vestibule_api::Code;
 use vestibule_api::words::order_state;
 use vestibule_engine::{OrderId, OrderState, OrderView};
 use vestibule_web::View;
-use vestibule_web::views::{FoundOrder, FoundOrders, Outcome, Search, Standing, Ticks};
+use vestibule_web::views::{FoundOrder, FoundOrders, Outcome, Search, OrderStatusView, OrderSelection};
 
 /// The number of orders on a page.
 const PAGE_LEN: u32 = 50;
 /// The most orders that are refunded at once.
 const TICKED_MAX: usize = 500;
 /// How many refunds run at the same time.
-const AT_ONCE: usize = 4;
+const CONCURRENCY: usize = 4;
 
 /// What a page shows besides the orders that are found.
 #[derive(Default)]
@@ -45,13 +45,13 @@ pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<R
     let typed = |name: &str| query.text(name).unwrap_or_default().to_owned();
     let search = Search { q: typed("q"), showtime: typed("showtime"), state: typed("state") };
     let cursor = query.text("cursor").map(str::to_owned);
-    draw(caller, visit, search, Extras { cursor, ..Extras::default() }).await
+    render_page(caller, visit, search, Extras { cursor, ..Extras::default() }).await
 }
 
 /// `POST /organiser/orders/refunds`: asks for confirmation first. Then each order is refunded by itself, and has its
 /// own result. The buttons that tick all, untick all and show more send the same form, so that no tick is lost.
 pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     let typed = |name: &str| form.text(name).to_owned();
     let search = Search { q: typed("q"), showtime: typed("showtime"), state: typed("state") };
     let reason = typed("reason");
@@ -66,35 +66,35 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
         let (ticked, ticks_all) =
             (if form.text("tick") == "none" { Vec::new() } else { orders }, form.text("tick") == "all");
         visit.path = list_path(&search, cursor.as_deref());
-        return draw(caller, visit, search, Extras { cursor, ticked, ticks_all, ..Extras::default() }).await;
+        return render_page(caller, visit, search, Extras { cursor, ticked, ticks_all, ..Extras::default() }).await;
     }
-    let (desk, form, reason) = (&desk, &form, &reason);
+    let (app, form, reason) = (&app, &form, &reason);
     if orders.is_empty() {
         visit.path = "/organiser/orders".to_owned();
         let refused = Problem::new(Code::NothingChosen, "no order was ticked");
-        return draw(caller, visit, search, Extras { refused: Some(refused), ..Extras::default() }).await;
+        return render_page(caller, visit, search, Extras { refused: Some(refused), ..Extras::default() }).await;
     }
     if form.text("sure").is_empty() {
         let rows = stream::iter(orders).map(async |id| {
-            let plan = || desk.preview_refund(caller, id, &[Part::Whole], false, reason);
-            match patiently(plan).await {
-                Ok(plan) => Ok(refund_row(desk, plan).await),
-                Err(problem) if problem.code().is_accident() => Err(problem),
-                Err(_) => Ok(empty_row(desk, &patiently(|| desk.see_bought(caller, id)).await?.0).await),
+            let plan = || app.preview_refund(caller, id, &[RefundSelection::Whole], false, reason);
+            match with_retry(plan).await {
+                Ok(plan) => Ok(refund_row(app, plan).await),
+                Err(problem) if problem.code().is_server_error() => Err(problem),
+                Err(_) => Ok(empty_row(app, &with_retry(|| app.get_organisation_order(caller, id)).await?.0).await),
             }
         });
-        let rows = rows.buffered(AT_ONCE).try_collect().await?;
-        return ask(caller, visit, form, rows, list_path(&search, None)).await;
+        let rows = rows.buffered(CONCURRENCY).try_collect().await?;
+        return render_refund_confirmation(caller, visit, form, rows, list_path(&search, None)).await;
     }
     let outcomes = stream::iter(orders).map(async |id| {
         let key = form.key.step(&id.to_string());
-        let refund = || desk.refund_order(caller, id, Part::Whole, false, reason.clone(), &key);
-        let problem = patiently(refund).await.err();
+        let refund = || app.refund_order(caller, id, RefundSelection::Whole, false, reason.clone(), &key);
+        let problem = with_retry(refund).await.err();
         Outcome { order: id.to_string(), problem: problem.map(|problem| problem.code().to_string()) }
     });
-    let outcomes = outcomes.buffered(AT_ONCE).collect().await;
+    let outcomes = outcomes.buffered(CONCURRENCY).collect().await;
     visit.path = "/organiser/orders".to_owned();
-    draw(caller, visit, search, Extras { outcomes, ..Extras::default() }).await
+    render_page(caller, visit, search, Extras { outcomes, ..Extras::default() }).await
 }
 
 /// The address of this list.
@@ -105,14 +105,14 @@ fn list_path(search: &Search, cursor: Option<&str>) -> String {
     if query.is_empty() { "/organiser/orders".to_owned() } else { format!("/organiser/orders?{query}") }
 }
 
-async fn draw(
+async fn render_page(
     caller: Caller,
     mut visit: Visit,
     search: Search,
     Extras { cursor, ticked, ticks_all, outcomes, refused }: Extras,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let house = caller.organiser()?.organisation()?;
+    let app = visit.app.clone();
+    let organisation = caller.organiser()?.organisation()?;
     let wanted = OrderSearch {
         showtime: search.showtime.parse().ok(),
         text: search.q.clone(),
@@ -120,30 +120,30 @@ async fn draw(
         limit: PAGE_LEN,
         cursor: cursor.clone(),
     };
-    let coming = patiently(|| desk.showtimes_to_come(house)).await?;
-    let found = patiently(|| desk.find_orders(caller, &wanted)).await?;
+    let coming = with_retry(|| app.list_upcoming_showtimes(organisation)).await?;
+    let found = with_retry(|| app.search_orders(caller, &wanted)).await?;
     let mut shows = Vec::with_capacity(coming.len());
-    for (id, bill) in &coming {
-        shows.extend(desk.mirror.showtime(*id).await.map(|showtime| show(&showtime, Some(bill))).ok());
+    for (id, cached_event) in &coming {
+        shows.extend(app.cache.showtime(*id).await.map(|showtime| show(&showtime, Some(cached_event))).ok());
     }
     // A past showtime can be chosen as well.
     if let Some(id) = wanted.showtime.filter(|id| coming.iter().all(|(other, _)| other != id))
-        && let Ok(showtime) = desk.mirror.showtime(id).await
+        && let Ok(showtime) = app.cache.showtime(id).await
     {
-        shows.push(show(&showtime, bill_of(&desk, &showtime).await.as_deref()));
+        shows.push(show(&showtime, load_event(&app, &showtime).await.as_deref()));
     }
     let mut rows = Vec::with_capacity(found.orders.len());
     for here in &found.orders {
-        rows.push(row(&desk, here).await);
+        rows.push(row(&app, here).await);
     }
     let mut ticked: Vec<String> = ticked.iter().map(ToString::to_string).collect();
     let mut elsewhere = ticked.clone();
     elsewhere.retain(|id| rows.iter().all(|row| row.order != *id));
     if ticks_all {
-        let paid = rows.iter().filter(|row| matches!(row.standing, Standing::Paid | Standing::PartBack));
+        let paid = rows.iter().filter(|row| matches!(row.standing, OrderStatusView::Paid | OrderStatusView::PartBack));
         ticked = elsewhere.iter().chain(paid.map(|row| &row.order)).cloned().collect();
     }
-    visit.details.office.ticks = Ticks {
+    visit.details.office.ticks = OrderSelection {
         is_full: elsewhere.len() + rows.len() + PAGE_LEN as usize > TICKED_MAX,
         ticked,
         elsewhere,
@@ -153,26 +153,26 @@ async fn draw(
     let next = found.next.map(|cursor| list_path(&search, Some(&cursor)));
     let view = View::FoundOrders(FoundOrders { search, shows, rows, next, outcomes });
     let status = refused.as_ref().map_or(StatusCode::OK, Problem::status);
-    let notice = refused.as_ref().and_then(notice_of);
+    let notice = refused.as_ref().and_then(error_notice);
     visit
-        .page(
+        .render(
             status,
             &view,
-            FrameSettings { heading: desk.house_name(house).await, notice, ..FrameSettings::default() },
+            FrameSettings { heading: app.organisation_name(organisation).await, notice, ..FrameSettings::default() },
         )
         .await
 }
 
-async fn row(desk: &Desk, here: &OrderHere) -> FoundOrder {
-    let OrderHere { order, name, showtime } = here;
-    let bill: Option<Arc<OnTheBill>> = bill_of(desk, showtime).await;
-    let show = show(showtime, bill.as_deref());
+async fn row(app: &AppState, here: &OrderWithShowtime) -> FoundOrder {
+    let OrderWithShowtime { order, name, showtime } = here;
+    let cached_event: Option<Arc<CachedEvent>> = load_event(app, showtime).await;
+    let show = show(showtime, cached_event.as_deref());
     FoundOrder {
         order: order.order.to_string(),
         email: order.email.clone(),
         name: name.clone(),
-        places: write_places(&order.places, &showtime.layout),
-        standing: standing(order),
+        places: format_places(&order.places, &showtime.layout),
+        standing: order_status_view(order),
         placed_at: moment(order.placed_at, show.starts_at.zone.as_deref()),
         total: money(order.total),
         show,
@@ -180,15 +180,15 @@ async fn row(desk: &Desk, here: &OrderHere) -> FoundOrder {
 }
 
 /// The state of an order, as the box office shows it.
-pub(super) fn standing(order: &OrderView) -> Standing {
+pub(super) fn order_status_view(order: &OrderView) -> OrderStatusView {
     match order.state {
-        OrderState::PendingPayment => Standing::ToPay,
+        OrderState::PendingPayment => OrderStatusView::ToPay,
         // What was paid too much and goes back is no refund of the order.
-        OrderState::Completed if crate::services::left_of(order).amount < order.total.amount => Standing::PartBack,
-        OrderState::Completed => Standing::Paid,
-        OrderState::Canceled => Standing::Canceled,
-        OrderState::Expired => Standing::Expired,
-        OrderState::RefundDue => Standing::Refunding,
-        OrderState::Refunded => Standing::Refunded,
+        OrderState::Completed if crate::services::left_of(order).amount < order.total.amount => OrderStatusView::PartBack,
+        OrderState::Completed => OrderStatusView::Paid,
+        OrderState::Canceled => OrderStatusView::Canceled,
+        OrderState::Expired => OrderStatusView::Expired,
+        OrderState::RefundDue => OrderStatusView::Refunding,
+        OrderState::Refunded => OrderStatusView::Refunded,
     }
 }

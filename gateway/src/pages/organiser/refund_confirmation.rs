@@ -1,9 +1,9 @@
 //! Asks for confirmation before a refund, since money that was sent cannot be fetched back.
 
-use crate::services::{Desk, OrderHere, RefundPreview, write_places};
+use crate::services::{AppState, OrderWithShowtime, RefundPreview, format_places};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::showtime_context::bill_of;
+use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{money, show};
 use crate::pages::visit::{FrameSettings, Visit};
 use crate::tokens::Caller;
@@ -14,14 +14,14 @@ use vestibule_web::View;
 use vestibule_web::views::{Money, RefundQuestion, RefundRow};
 
 /// Shows what would be refunded, and asks. The confirmation is the same form again, with the field `sure`.
-pub(super) async fn ask(
+pub(super) async fn render_refund_confirmation(
     caller: Caller,
     mut visit: Visit,
     form: &Form,
     rows: Vec<RefundRow>,
     back: String,
 ) -> Result<Response, Problem> {
-    let heading = visit.desk.house_name(caller.organiser()?.organisation()?).await;
+    let heading = visit.app.organisation_name(caller.organiser()?.organisation()?).await;
     let action = std::mem::replace(&mut visit.path, back.clone());
     let view = RefundQuestion {
         action,
@@ -31,7 +31,7 @@ pub(super) async fn ask(
         rows,
         keeps_seats: !form.text("keep").is_empty(),
     };
-    visit.page(StatusCode::OK, &View::RefundQuestion(view), FrameSettings { heading, ..FrameSettings::default() }).await
+    visit.render(StatusCode::OK, &View::RefundQuestion(view), FrameSettings { heading, ..FrameSettings::default() }).await
 }
 
 /// The sum of all amounts; `None` if there is none, or they have several currencies.
@@ -44,22 +44,22 @@ fn total(rows: &[RefundRow]) -> Option<Money> {
 }
 
 /// The refund of one order.
-pub(super) async fn refund_row(desk: &Desk, plan: RefundPreview) -> RefundRow {
-    row(desk, &plan.here, &plan.places, Some(money(plan.amount))).await
+pub(super) async fn refund_row(app: &AppState, plan: RefundPreview) -> RefundRow {
+    row(app, &plan.loaded, &plan.places, Some(money(plan.amount))).await
 }
 
 /// An order of which nothing can be refunded.
-pub(super) async fn empty_row(desk: &Desk, here: &OrderHere) -> RefundRow {
-    row(desk, here, &here.order.places, None).await
+pub(super) async fn empty_row(app: &AppState, here: &OrderWithShowtime) -> RefundRow {
+    row(app, here, &here.order.places, None).await
 }
 
-async fn row(desk: &Desk, here: &OrderHere, places: &Places, amount: Option<Money>) -> RefundRow {
-    let OrderHere { order, name, showtime } = here;
+async fn row(app: &AppState, here: &OrderWithShowtime, places: &Places, amount: Option<Money>) -> RefundRow {
+    let OrderWithShowtime { order, name, showtime } = here;
     RefundRow {
-        show: show(showtime, bill_of(desk, showtime).await.as_deref()),
+        show: show(showtime, load_event(app, showtime).await.as_deref()),
         email: order.email.clone(),
         name: name.clone(),
-        places: write_places(places, &showtime.layout),
+        places: format_places(places, &showtime.layout),
         amount,
     }
 }

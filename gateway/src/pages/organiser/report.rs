@@ -2,32 +2,32 @@
 
 use super::seat_plan;
 use super::seats::area_places;
-use crate::services::{Guests, Movements, Sums, last_name, quantity, wheelchair_spaces, write_places, write_seats};
+use crate::services::{ShowtimeGuestList, RevenueReport, RevenueTotals, last_name, quantity, wheelchair_spaces, format_places, write_seats};
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::view_models::{moment, money, show};
-use crate::pages::visit::{FrameSettings, Visit, patiently};
+use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
 use vestibule_cluster::succession::SOLD_BEFORE;
-use vestibule_engine::{BlockView, KEPT_BY_PLAN, ShowtimeId, Timestamp};
+use vestibule_engine::{BlockView, PLAN_BLOCK_REASON, ShowtimeId, Timestamp};
 use vestibule_web::View;
-use vestibule_web::views::{BookLine, Books, Guest, GuestList, GuestMarks, HeldSeats, Moment, SalesReport, SoldBy};
+use vestibule_web::views::{RevenueRow, RevenueTables, Guest, GuestList, GuestMarks, HeldSeats, Moment, SalesReport, SoldBy};
 
 /// The most orders on a printed guest list. The file for spreadsheets has more.
 const PRINTED_MAX: usize = 10_000;
 
 /// `GET /organiser/showtimes/{id}/report`
 pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     let (movements, report) =
-        futures::try_join!(patiently(|| desk.see_movements(caller, id)), patiently(|| desk.see_report(caller, id)))?;
+        futures::try_join!(with_retry(|| app.get_revenue_report(caller, id)), with_retry(|| app.get_showtime_report(caller, id)))?;
     let showtime = movements.showtime.clone();
-    let bill = desk.on_the_bill(showtime.info.event).await.ok();
-    let show = show(&showtime, bill.as_deref());
-    visit.tell_change(&showtime, bill.as_deref());
-    visit.details.books = Some(desk.file_work.run(move || books(&movements)).await?);
+    let cached_event = app.cached_event(showtime.info.event).await.ok();
+    let show = show(&showtime, cached_event.as_deref());
+    visit.add_schedule_change(&showtime, cached_event.as_deref());
+    visit.details.books = Some(app.file_pool.run(move || sales_breakdown(&movements)).await?);
     let view = SalesReport {
         // The books take their place.
         categories: Vec::new(),
@@ -40,14 +40,14 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
         show,
     };
     let settings =
-        FrameSettings { heading: desk.house_name(showtime.info.organisation).await, ..FrameSettings::default() };
-    visit.page(StatusCode::OK, &View::SalesReport(view), settings).await
+        FrameSettings { heading: app.organisation_name(showtime.info.organisation).await, ..FrameSettings::default() };
+    visit.render(StatusCode::OK, &View::SalesReport(view), settings).await
 }
 
-fn books(movements: &Movements) -> Books {
-    let line = |by, sums: Sums| {
+fn sales_breakdown(movements: &RevenueReport) -> RevenueTables {
+    let line = |by, sums: RevenueTotals| {
         let [revenue, returned, net] = movements.money(sums).map(money);
-        BookLine { by, quantity: sums.seats, revenue, returned, net }
+        RevenueRow { by, quantity: sums.seats, revenue, returned, net }
     };
     let noon = |day: jiff::civil::Date| {
         let noon = day.at(12, 0, 0, 0).to_zoned_datetime(jiff::tz::TimeZone::UTC);
@@ -55,8 +55,8 @@ fn books(movements: &Movements) -> Books {
         Moment { millis: noon.map_or(0, |noon| noon.timestamp().as_millisecond()), zone: Some("UTC".to_owned()) }
     };
     let categories = movements.by_category.clone();
-    let (days, channels) = (movements.by(|it| it.day), movements.by(|it| it.channel.clone()));
-    Books {
+    let (days, channels) = (movements.totals_by(|it| it.day), movements.totals_by(|it| it.channel.clone()));
+    RevenueTables {
         categories: categories
             .into_iter()
             .map(|(at, sums)| line(SoldBy::Category { name: movements.category(at) }, sums))
@@ -69,41 +69,41 @@ fn books(movements: &Movements) -> Books {
 
 /// `GET /organiser/showtimes/{id}/guests`: the plan of the venue and the guest list.
 pub(crate) async fn show_guests(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: Visit) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     let (guests, states) =
-        futures::try_join!(patiently(|| desk.see_guests(caller, id)), patiently(|| desk.see_states(caller, id)))?;
-    if let Some(path) = super::cancelled::instead(&guests.showtime).await {
-        return visit.go_on(&path, None, None);
+        futures::try_join!(with_retry(|| app.get_guest_list(caller, id)), with_retry(|| app.get_seat_states(caller, id)))?;
+    if let Some(path) = super::cancelled::redirect_path(&guests.showtime).await {
+        return visit.redirect(&path, None, None);
     }
-    let (now, heading) = (desk.clock.now(), desk.house_name(guests.showtime.info.organisation).await);
+    let (now, heading) = (app.clock.now(), app.organisation_name(guests.showtime.info.organisation).await);
     // Drawing the plan and sorting the list take long, and would hold up other requests.
-    let (_, blocks) = patiently(|| desk.see_blocks(caller, id)).await?;
-    let work = move || (guest_list(&guests, &states, now), marks(&guests), held(blocks, &guests));
+    let (_, blocks) = with_retry(|| app.list_seat_blocks(caller, id)).await?;
+    let work = move || (guest_list(&guests, &states, now), guest_highlights(&guests), reserved_seats(blocks, &guests));
     let view;
-    (view, visit.details.office.guests, visit.details.office.held) = desk.file_work.run(work).await?;
-    visit.details.areas = patiently(|| desk.see_areas(caller, id)).await?.into_iter().map(area_places).collect();
-    visit.details.earlier = desk.see_succession(id).await?.0.iter().map(ToString::to_string).collect();
-    visit.page(StatusCode::OK, &View::GuestList(view), FrameSettings { heading, ..FrameSettings::default() }).await
+    (view, visit.details.office.guests, visit.details.office.held) = app.file_pool.run(work).await?;
+    visit.details.areas = with_retry(|| app.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
+    visit.details.earlier = app.get_showtime_replacements(id).await?.0.iter().map(ToString::to_string).collect();
+    visit.render(StatusCode::OK, &View::GuestList(view), FrameSettings { heading, ..FrameSettings::default() }).await
 }
 
-fn guest_list(Guests { showtime, bill, list, is_whole }: &Guests, states: &[u8], now: Timestamp) -> GuestList {
+fn guest_list(ShowtimeGuestList { showtime, cached_event, list, is_complete: is_whole }: &ShowtimeGuestList, states: &[u8], now: Timestamp) -> GuestList {
     let rows = list.iter().take(PRINTED_MAX).map(|guest| Guest {
         name: guest.name.clone(),
         email: guest.email.clone(),
-        places: write_places(&guest.places, &showtime.layout),
+        places: format_places(&guest.places, &showtime.layout),
         quantity: quantity(&guest.places),
     });
     GuestList {
-        show: show(showtime, bill.as_deref()),
+        show: show(showtime, cached_event.as_deref()),
         plan: seat_plan::draw(&showtime.layout, states),
         rows: rows.collect(),
         is_cut: !is_whole || list.len() > PRINTED_MAX,
-        made_at: moment(now, bill.as_deref().and_then(|bill| bill.zone(showtime.info.venue))),
+        made_at: moment(now, cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue))),
     }
 }
 
 /// What the door looks for in each line of the list.
-fn marks(guests: &Guests) -> Vec<GuestMarks> {
+fn guest_highlights(guests: &ShowtimeGuestList) -> Vec<GuestMarks> {
     let wheelchairs = wheelchair_spaces(&guests.showtime.layout);
     let marks = guests.list.iter().take(PRINTED_MAX).map(|guest| {
         let name = guest.name.as_deref().unwrap_or_default();
@@ -116,8 +116,8 @@ fn marks(guests: &Guests) -> Vec<GuestMarks> {
 }
 
 /// The seats that organisers hold for somebody, by name. They come without an order.
-fn held(mut blocks: Vec<BlockView>, guests: &Guests) -> Vec<HeldSeats> {
-    blocks.retain(|block| ![KEPT_BY_PLAN, SOLD_BEFORE].contains(&block.reason.as_str()));
+fn reserved_seats(mut blocks: Vec<BlockView>, guests: &ShowtimeGuestList) -> Vec<HeldSeats> {
+    blocks.retain(|block| ![PLAN_BLOCK_REASON, SOLD_BEFORE].contains(&block.reason.as_str()));
     blocks.sort_by_cached_key(|block| vestibule_engine::plain(&block.reason));
     let held = blocks.into_iter().map(|block| HeldSeats {
         places: write_seats(&block.seats, &guests.showtime.layout),

@@ -1,34 +1,34 @@
 //! The curves of a sale: how much was sold and how many were admitted over time, and when everything will be sold.
 
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::http::problem::Problem;
 use crate::cache::{Showtime, Status};
 use crate::pages::view_models::moment;
 use std::sync::Arc;
 use vestibule_engine::{Calls, QueueState, Timestamp};
-use vestibule_web::views::{Course, Figures, SaleState};
+use vestibule_web::views::{SalesChart, SaleStatsView, SaleState};
 
 /// The number of points of a curve.
 const POINTS: u64 = 48;
 /// The shortest time that a curve shows: a quarter of an hour, in milliseconds.
 const SPAN_MIN: u64 = 15 * 60 * 1_000;
 /// If a sale was opened by hand, its first order is searched for in this many milliseconds: four weeks.
-const SPAN_BY_HAND: u64 = 28 * DAY;
+const MANUAL_OPENING_LOOKBACK: u64 = 28 * DAY;
 /// Milliseconds of a day.
 const DAY: u64 = 24 * 60 * 60 * 1_000;
 /// The speed of the sale is measured over the last quarter of the curve.
-const POINTS_OF_PACE: usize = 12;
+const RATE_WINDOW_POINTS: usize = 12;
 
 /// The curves of a sale; `None` before it opens.
-pub(super) async fn course(
-    desk: &Desk,
+pub(super) async fn build_sales_chart(
+    app: &AppState,
     showtime: &Arc<Showtime>,
     status: &Status,
-    figures: &Figures,
+    figures: &SaleStatsView,
     calls: Option<&Calls>,
     zone: Option<&str>,
-) -> Result<Option<Course>, Problem> {
-    let (sale, now) = (&status.view.sale, desk.clock.now());
+) -> Result<Option<SalesChart>, Problem> {
+    let (sale, now) = (&status.view.sale, app.clock.now());
     if matches!(status.view.state, QueueState::Scheduled | QueueState::Prequeue) {
         return Ok(None);
     }
@@ -36,8 +36,8 @@ pub(super) async fn course(
     let latest = until.0.saturating_sub(SPAN_MIN);
     // The record of calls begins when the line opens, or later if the group was on an older level then.
     let opened_at = calls.map(|calls| calls.since).into_iter().chain(sale.opens_at).min();
-    let mut from = opened_at.map_or(until.0.saturating_sub(SPAN_BY_HAND), |opened_at| opened_at.0).min(latest);
-    let (mut sold, mut step) = sold_between(desk, showtime, from, until.0).await?;
+    let mut from = opened_at.map_or(until.0.saturating_sub(MANUAL_OPENING_LOOKBACK), |opened_at| opened_at.0).min(latest);
+    let (mut sold, mut step) = sold_between(app, showtime, from, until.0).await?;
     // Narrows the range down to the first order: each pass is 48 times finer than the one before.
     for _ in 0..2 {
         let first = (0..).zip(&sold).find_map(|(point, &count)| (count > 0).then_some(point));
@@ -46,7 +46,7 @@ pub(super) async fn course(
             break;
         }
         from = begin;
-        (sold, step) = sold_between(desk, showtime, from, until.0).await?;
+        (sold, step) = sold_between(app, showtime, from, until.0).await?;
     }
     let mut sum = 0;
     for count in &mut sold {
@@ -59,12 +59,12 @@ pub(super) async fn course(
         *last = sum;
     }
     let step = u32::try_from(step).unwrap_or(u32::MAX);
-    let full_at = full_at(&sold, step, figures).map(|after| Timestamp(until.0.saturating_add(after)));
+    let full_at = millis_until_sold_out(&sold, step, figures).map(|after| Timestamp(until.0.saturating_add(after)));
     // Beyond a day, a forecast would mean nothing.
     let end = sale.closes_at.unwrap_or(showtime.starts_at()).0.min(now.0 + DAY);
     let is_in_time = |at: &Timestamp| at.0 < end;
     let full_at = full_at.filter(is_in_time).map(|at| moment(at, zone));
-    let mut course = Course::draw(&moment(Timestamp(from), zone), step, &sold, figures.seats, full_at);
+    let mut course = SalesChart::draw(&moment(Timestamp(from), zone), step, &sold, figures.seats, full_at);
     if let (Some(course), Some(calls), Some(line)) = (&mut course, calls, &figures.line) {
         let millis = |millis| i64::try_from(millis).unwrap_or(i64::MAX);
         course.draw_let_in(millis(calls.since.0), millis(calls.step.0), &calls.counts, line.rate_max);
@@ -74,11 +74,11 @@ pub(super) async fn course(
 
 /// How much was ordered between each point and the next, and the time between points. Earlier orders count for the
 /// first point.
-async fn sold_between(desk: &Desk, showtime: &Showtime, from: u64, until: u64) -> Result<(Vec<u64>, u64), Problem> {
+async fn sold_between(app: &AppState, showtime: &Showtime, from: u64, until: u64) -> Result<(Vec<u64>, u64), Problem> {
     let step = (until - from).div_ceil(POINTS).max(1);
     let begins = (0..=POINTS).map(|point| Timestamp(from + point * step)).collect();
     let mut sold = vec![0; POINTS as usize + 1];
-    for part in desk.sold_since(showtime, begins).await?.sold {
+    for part in app.sales_by_period(showtime, begins).await?.sold {
         if let Some(count) = sold.get_mut(part.day as usize) {
             *count += part.quantity;
         }
@@ -87,13 +87,13 @@ async fn sold_between(desk: &Desk, showtime: &Showtime, from: u64, until: u64) -
 }
 
 /// In how many milliseconds everything will be sold, at the recent speed.
-fn full_at(sold: &[u64], step: u32, figures: &Figures) -> Option<u64> {
-    let (last, before) = (*sold.last()?, *sold.get(sold.len().checked_sub(POINTS_OF_PACE + 1)?)?);
+fn millis_until_sold_out(sold: &[u64], step: u32, figures: &SaleStatsView) -> Option<u64> {
+    let (last, before) = (*sold.last()?, *sold.get(sold.len().checked_sub(RATE_WINDOW_POINTS + 1)?)?);
     let left = figures.seats.saturating_sub(figures.sold + figures.blocked);
     if figures.state != SaleState::Selling || left == 0 || last <= before {
         return None;
     }
-    let span = u128::from(step) * POINTS_OF_PACE as u128;
+    let span = u128::from(step) * RATE_WINDOW_POINTS as u128;
     u64::try_from(u128::from(left) * span / u128::from(last - before)).ok()
 }
 
@@ -104,7 +104,7 @@ mod tests {
 
     #[test]
     fn the_pace_of_late_tells_when_all_is_sold() {
-        let figures = |state, sold| Figures {
+        let figures = |state, sold| SaleStatsView {
             state,
             opens_at: None,
             sold,
@@ -117,9 +117,9 @@ mod tests {
         };
         let sold: Vec<u64> = (0..=48).map(|point| point * 10).collect();
         // 480 of 960 in 48 minutes, ten a minute.
-        assert_eq!(full_at(&sold, 60_000, &figures(SaleState::Selling, 480)), Some(48 * 60_000));
-        assert_eq!(full_at(&sold, 60_000, &figures(SaleState::Paused, 480)), None);
-        assert_eq!(full_at(&sold, 60_000, &figures(SaleState::Selling, 960)), None);
-        assert_eq!(full_at(&[7; 49], 60_000, &figures(SaleState::Selling, 7)), None);
+        assert_eq!(millis_until_sold_out(&sold, 60_000, &figures(SaleState::Selling, 480)), Some(48 * 60_000));
+        assert_eq!(millis_until_sold_out(&sold, 60_000, &figures(SaleState::Paused, 480)), None);
+        assert_eq!(millis_until_sold_out(&sold, 60_000, &figures(SaleState::Selling, 960)), None);
+        assert_eq!(millis_until_sold_out(&[7; 49], 60_000, &figures(SaleState::Selling, 7)), None);
     }
 }

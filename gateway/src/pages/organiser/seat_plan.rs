@@ -4,7 +4,7 @@
 use crate::cache::Layout;
 use std::fmt::Write;
 use vestibule_engine::SeatRow;
-use vestibule_web::views::{HousePlan, PlanText};
+use vestibule_web::views::{VenuePlanView, PlanText};
 
 /// The distance between two seats, in units of the drawing.
 const PITCH: f64 = 10.0;
@@ -13,15 +13,15 @@ const SOLD: u8 = 2;
 const FREE: u8 = 0;
 
 /// Draws a venue with its seats in these states; `None` if it has no seats.
-pub(super) fn draw(layout: &Layout, states: &[u8]) -> Option<HousePlan> {
-    let seats = || layout.shown.seats();
+pub(super) fn draw(layout: &Layout, states: &[u8]) -> Option<VenuePlanView> {
+    let seats = || layout.display_map.seats();
     let (left, top) = (seats().map(|seat| seat.x).min()?, seats().map(|seat| seat.y).min()?);
     let (right, bottom) = (seats().map(|seat| seat.x).max()?, seats().map(|seat| seat.y).max()?);
     let scale = PITCH / pitch(layout);
     // Room for the names above sections and to the left of rows.
     let across = |x: i32| ((f64::from(x) - f64::from(left)) * scale + 3.0 * PITCH).round() as i64;
     let down = |y: i32| ((f64::from(y) - f64::from(top)) * scale + 3.0 * PITCH).round() as i64;
-    let mut plan = HousePlan {
+    let mut plan = VenuePlanView {
         width: across(right) + PITCH as i64,
         height: down(bottom) + PITCH as i64,
         sold: String::new(),
@@ -38,7 +38,7 @@ pub(super) fn draw(layout: &Layout, states: &[u8]) -> Option<HousePlan> {
         // A line of length 0 is drawn as a dot. Writing to a string cannot fail.
         let _ = write!(path, "M{} {}h0", across(seat.x), down(seat.y));
     }
-    for section in &layout.shown.sections {
+    for section in &layout.display_map.sections {
         let all = || section.rows.iter().flat_map(|row| &row.seats);
         if let (Some(x), Some(y)) = (all().map(|seat| seat.x).min(), all().map(|seat| seat.y).min()) {
             plan.texts.push(PlanText {
@@ -68,7 +68,7 @@ fn pitch(layout: &Layout) -> f64 {
         let pairs = row.seats.windows(2);
         pairs.map(|pair| f64::from(pair[0].x - pair[1].x).hypot(f64::from(pair[0].y - pair[1].y))).collect()
     };
-    let mut all: Vec<f64> = layout.shown.sections.iter().flat_map(|section| &section.rows).flat_map(apart).collect();
+    let mut all: Vec<f64> = layout.display_map.sections.iter().flat_map(|section| &section.rows).flat_map(apart).collect();
     all.retain(|distance| *distance > 0.0);
     all.sort_by(f64::total_cmp);
     all.get(all.len() / 4).copied().unwrap_or(1_000.0)

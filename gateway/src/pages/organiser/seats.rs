@@ -1,14 +1,14 @@
 //! Seats that are blocked or reserved for a channel. Organisers choose them on the map, or write them as text.
 
-use super::edit_conflicts::short;
-use crate::services::{AreaNow, BlocksChanged, Desk, Done, MadeCode, read_seats, write_seats};
+use super::edit_conflicts::short_hash;
+use crate::services::{StandingAreaStatus, BlocksChanged, AppState, WriteResult, IssuedChannelCode, read_seats, write_seats};
 use crate::common::error::out_of_bounds;
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::showtime_context::bill_of;
+use crate::pages::showtime_context::load_event;
 use crate::pages::view_models::{moment, show};
-use crate::pages::visit::{FrameSettings, Visit, notice_of, patiently};
+use crate::pages::visit::{FrameSettings, Visit, error_notice, with_retry};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -19,7 +19,7 @@ use vestibule_engine::{BlockView, SeatId, ShowtimeId};
 use vestibule_seatlist::whole_number;
 use vestibule_web::View;
 use vestibule_web::views::{
-    AreaPlaces, ChannelCode, KeptBack, KeptSeats, SavedField, SeatsDone, SeatsTyped, SeatsUndo,
+    AreaPlaces, ChannelCode, BlockRow, BlockedSeatsPage, SavedField, SeatsDone, SeatsTyped, SeatsUndo,
 };
 
 /// How many rows of seats are named for each block.
@@ -35,7 +35,7 @@ fn path_of(id: ShowtimeId) -> String {
 #[derive(Default)]
 struct Extras {
     done: Option<SeatsDone>,
-    code: Option<MadeCode>,
+    code: Option<IssuedChannelCode>,
     /// The channel of that code.
     code_for: String,
     /// Whether a code was asked for without a name that it can have.
@@ -44,21 +44,21 @@ struct Extras {
     refused: Option<Problem>,
     changed: BlocksChanged,
     /// Blocks that somebody else has changed since the page was opened.
-    theirs: Option<Vec<SavedField>>,
+    conflicts: Option<Vec<SavedField>>,
     /// Blocks that have some of the seats that are to be kept back.
     overlaps: Vec<BlockView>,
 }
 
 /// A short hash of a block. The page has those of all blocks that it shows.
-fn mark(block: &BlockView) -> String {
+fn block_fingerprint(block: &BlockView) -> String {
     let seats: Vec<String> = block.seats.iter().map(|seat| seat.0.to_string()).collect();
-    short(&format!("{}\n{}\n{}", block.reason, block.channel.as_deref().unwrap_or_default(), seats.join(" ")))
+    short_hash(&format!("{}\n{}\n{}", block.reason, block.channel.as_deref().unwrap_or_default(), seats.join(" ")))
 }
 
 /// The blocks of these seats that the page of a form did not show, because somebody else has made or changed them since.
 /// One that is as `wanted` (reason and channel) does not count: then the form was sent twice.
-async fn unseen(
-    desk: &Desk,
+async fn find_conflicting_blocks(
+    app: &AppState,
     caller: Caller,
     id: ShowtimeId,
     (form, seats): (&Form, &[SeatId]),
@@ -69,10 +69,10 @@ async fn unseen(
         // The page is of an older version.
         return Ok(None);
     }
-    let (showtime, blocks) = desk.see_blocks(caller, id).await?;
+    let (showtime, blocks) = app.list_seat_blocks(caller, id).await?;
     let is_unseen = |block: &&BlockView| {
         let is_wanted = wanted == Some((&block.reason, block.channel.as_deref()));
-        !is_wanted && block.seats.iter().any(|seat| seats.contains(seat)) && !seen.contains(&mark(block).as_str())
+        !is_wanted && block.seats.iter().any(|seat| seats.contains(seat)) && !seen.contains(&block_fingerprint(block).as_str())
     };
     let theirs = blocks.iter().filter(is_unseen).map(|block| {
         let mut places = write_seats(&block.seats, &showtime.layout);
@@ -83,15 +83,15 @@ async fn unseen(
 }
 
 /// `GET /organiser/showtimes/{id}/seats`
-pub(crate) async fn show_kept(
+pub(crate) async fn show_blocks(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     mut visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
     visit.details.is_sized = query.text("did") == Some("sized");
-    let done = query.text("did").and_then(|did| SeatsDone::ALL.into_iter().find(|done| done.as_str() == did));
-    draw(id, caller, visit, Extras { done, ..Extras::default() }).await
+    let written = query.text("did").and_then(|did| SeatsDone::ALL.into_iter().find(|written| written.as_str() == did));
+    render_page(id, caller, visit, Extras { done: written, ..Extras::default() }).await
 }
 
 /// `POST /organiser/showtimes/{id}/seats`: blocks the seats that are named, or puts them on sale again.
@@ -101,31 +101,31 @@ pub(crate) async fn change(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     let text = |name: &str| form.text(name).to_owned();
-    let done = if form.text("do") == "release" { SeatsDone::Released } else { SeatsDone::Kept };
+    let written = if form.text("do") == "release" { SeatsDone::Released } else { SeatsDone::Kept };
     // Seats with a code get a channel that is called like those for whom they are.
-    let wants_code = done == SeatsDone::Kept && !form.text("code").is_empty();
+    let wants_code = written == SeatsDone::Kept && !form.text("code").is_empty();
     let named = if wants_code { channel_for(form.text("reason")) } else { text("channel") };
     let channel = Some(named.clone()).filter(|channel| !channel.is_empty());
     let typed = |wrong| SeatsTyped { words: text("words"), reason: text("reason"), channel: named.clone(), wrong };
     if wants_code && channel.is_none() {
-        return draw(id, caller, visit, Extras { typed: typed(None), lacks_name: true, ..Extras::default() }).await;
+        return render_page(id, caller, visit, Extras { typed: typed(None), lacks_name: true, ..Extras::default() }).await;
     }
     let change = async || {
-        let (_, showtime) = desk.own_showtime(caller, id).await?;
+        let (_, showtime) = app.get_own_showtime(caller, id).await?;
         let words = form.text("words").to_owned();
-        let mut seats = desk.file_work.run(move || read_seats(&words, &showtime.layout)).await??;
+        let mut seats = app.file_pool.run(move || read_seats(&words, &showtime.layout)).await??;
         if seats.is_empty() {
             return Err(Problem::new(Code::NothingChosen, "no seats are written").with("field", "words"));
         }
         let reason = text("reason");
-        let wanted = (done == SeatsDone::Kept).then_some((&*reason, channel.as_deref()));
-        if let Some(theirs) = unseen(&desk, caller, id, (&form, &seats), wanted).await? {
-            return Ok(Err(Extras { theirs: Some(theirs), ..Extras::default() }));
+        let wanted = (written == SeatsDone::Kept).then_some((&*reason, channel.as_deref()));
+        if let Some(theirs) = find_conflicting_blocks(&app, caller, id, (&form, &seats), wanted).await? {
+            return Ok(Err(Extras { conflicts: Some(theirs), ..Extras::default() }));
         }
         if let Some(wanted) = wanted {
-            let overlaps = desk.kept_otherwise(caller, id, &seats, wanted).await?;
+            let overlaps = app.find_conflicting_blocks(caller, id, &seats, wanted).await?;
             match form.text("overlap") {
                 "leave" => {
                     let theirs: BTreeSet<&SeatId> = overlaps.iter().flat_map(|block| &block.seats).collect();
@@ -138,25 +138,25 @@ pub(crate) async fn change(
                 return Ok(Err(Extras::default()));
             }
         }
-        Ok(Ok(match done {
-            SeatsDone::Released => desk.release_seats(caller, id, seats, &form.key).await?,
-            SeatsDone::Kept => desk.block_free_seats(caller, id, seats, (reason, channel.clone()), &form.key).await?,
+        Ok(Ok(match written {
+            SeatsDone::Released => app.unblock_seats(caller, id, seats, &form.key).await?,
+            SeatsDone::Kept => app.block_free_seats(caller, id, seats, (reason, channel.clone()), &form.key).await?,
         }))
     };
-    match patiently(change).await {
-        Ok(Ok(changed)) if done == SeatsDone::Kept && channel.is_some() => {
-            let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
+    match with_retry(change).await {
+        Ok(Ok(changed)) if written == SeatsDone::Kept && channel.is_some() => {
+            let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
             // Without a code the seats are held all the same, and their block has a button that asks again.
-            let code = patiently(|| desk.make_code(&showtime, &named, None)).await.ok();
+            let code = with_retry(|| app.create_channel_code(&showtime, &named, None)).await.ok();
             let extras =
-                Extras { done: Some(done), changed: changed.value, code, code_for: named.clone(), ..Extras::default() };
-            draw(id, caller, visit, extras).await
+                Extras { done: Some(written), changed: changed.value, code, code_for: named.clone(), ..Extras::default() };
+            render_page(id, caller, visit, extras).await
         }
-        Ok(Ok(changed)) => tell(id, caller, visit, (done, changed)).await,
-        Ok(Err(extras)) => draw(id, caller, visit, Extras { typed: typed(None), ..extras }).await,
+        Ok(Ok(changed)) => render_result(id, caller, visit, (written, changed)).await,
+        Ok(Err(extras)) => render_page(id, caller, visit, Extras { typed: typed(None), ..extras }).await,
         Err(problem) => {
             let wrong = problem.member("line").and_then(|line| line.as_str()).map(str::to_owned);
-            draw(id, caller, visit, Extras { typed: typed(wrong), refused: Some(problem), ..Extras::default() }).await
+            render_page(id, caller, visit, Extras { typed: typed(wrong), refused: Some(problem), ..Extras::default() }).await
         }
     }
 }
@@ -174,56 +174,56 @@ pub(crate) async fn release(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     let release = async || {
-        let (showtime, blocks) = desk.see_blocks(caller, id).await?;
+        let (showtime, blocks) = app.list_seat_blocks(caller, id).await?;
         let seat = showtime.layout.index.seat_id(form.text("seat"));
         let seats: Option<Vec<SeatId>> =
             seat.and_then(|seat| blocks.into_iter().map(|block| block.seats).find(|seats| seats.contains(&seat)));
         match seats {
-            Some(seats) => match unseen(&desk, caller, id, (&form, &seats), None).await? {
+            Some(seats) => match find_conflicting_blocks(&app, caller, id, (&form, &seats), None).await? {
                 Some(theirs) => Ok(Err(theirs)),
-                None => Ok::<_, Problem>(Ok(Some(desk.release_seats(caller, id, seats, &form.key).await?))),
+                None => Ok::<_, Problem>(Ok(Some(app.unblock_seats(caller, id, seats, &form.key).await?))),
             },
             // Somebody else has released them already.
             None => Ok(Ok(None)),
         }
     };
-    match patiently(release).await {
-        Ok(Ok(Some(changed))) => tell(id, caller, visit, (SeatsDone::Released, changed)).await,
-        Ok(Ok(None)) => go_on(visit, id, SeatsDone::Released, 0),
-        Ok(Err(theirs)) => draw(id, caller, visit, Extras { theirs: Some(theirs), ..Extras::default() }).await,
-        Err(problem) => draw(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
+    match with_retry(release).await {
+        Ok(Ok(Some(changed))) => render_result(id, caller, visit, (SeatsDone::Released, changed)).await,
+        Ok(Ok(None)) => redirect_to_blocks(visit, id, SeatsDone::Released, 0),
+        Ok(Err(theirs)) => render_page(id, caller, visit, Extras { conflicts: Some(theirs), ..Extras::default() }).await,
+        Err(problem) => render_page(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
     }
 }
 
 /// `POST /organiser/showtimes/{id}/seats/code`: the page with a code that opens a channel.
-pub(crate) async fn make_code(
+pub(crate) async fn create_code(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (_, showtime) = patiently(|| desk.own_showtime(caller, id)).await?;
-    match patiently(|| desk.make_code(&showtime, form.text("channel"), None)).await {
+    let app = visit.app.clone();
+    let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
+    match with_retry(|| app.create_channel_code(&showtime, form.text("channel"), None)).await {
         Ok(code) => {
             let code_for = form.text("channel").to_owned();
-            draw(id, caller, visit, Extras { code: Some(code), code_for, ..Extras::default() }).await
+            render_page(id, caller, visit, Extras { code: Some(code), code_for, ..Extras::default() }).await
         }
-        Err(problem) => draw(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
+        Err(problem) => render_page(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
     }
 }
 
 /// `POST /organiser/showtimes/{id}/seats/area`: changes the places of an area. A field that is as the page showed it stays
 /// as a colleague may have made it.
-pub(crate) async fn size_area(
+pub(crate) async fn resize_area(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     mut visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     let read = |name: &str| match form.text(name) {
         text if text == form.text(&format!("{name}-was")) => Ok(None),
         "" if name == "kept" => Ok(Some(0)),
@@ -231,7 +231,7 @@ pub(crate) async fn size_area(
     };
     let size = async || {
         let wanted = [read("capacity")?, read("kept")?];
-        let now = desk.see_areas(caller, id).await?.into_iter().find(|area| area.name == form.text("area"));
+        let now = app.list_areas(caller, id).await?.into_iter().find(|area| area.name == form.text("area"));
         let now =
             now.into_iter().flat_map(|area| [("capacity-was", area.size.capacity), ("kept-was", area.size.kept_back)]);
         let is_theirs = |((was, now), wanted): ((&str, u32), Option<u32>)| {
@@ -240,10 +240,10 @@ pub(crate) async fn size_area(
         if now.zip(wanted).any(is_theirs) {
             return Err(Problem::new(Code::VersionMismatch, "somebody else has changed the area"));
         }
-        Ok(desk.size_area(caller, id, form.text("area"), wanted, &form.key).await?)
+        Ok(app.size_area(caller, id, form.text("area"), wanted, &form.key).await?)
     };
-    match patiently(size).await {
-        Ok(done) => visit.go_on(&format!("{}?did=sized", path_of(id)), Some((id.group(), done.index)), None),
+    match with_retry(size).await {
+        Ok(written) => visit.redirect(&format!("{}?did=sized", path_of(id)), Some((id.group(), written.index)), None),
         Err(problem) => {
             // Fields that were not touched show what counts now.
             let typed = |name| if matches!(read(name), Ok(None)) { String::new() } else { form.text(name).to_owned() };
@@ -251,57 +251,57 @@ pub(crate) async fn size_area(
             visit.details.is_area_theirs = problem.code() == Code::VersionMismatch;
             visit.details.wrong_area =
                 Some(typed).filter(|_| matches!(problem.code(), Code::OutOfBounds | Code::VersionMismatch));
-            draw(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await
+            render_page(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await
         }
     }
 }
 
 /// Says what was done, how to undo it, and which seats could not be kept back.
-async fn tell(
+async fn render_result(
     id: ShowtimeId,
     caller: Caller,
     visit: Visit,
-    (did, changed): (SeatsDone, Done<BlocksChanged>),
+    (did, changed): (SeatsDone, WriteResult<BlocksChanged>),
 ) -> Result<Response, Problem> {
     if changed.value == BlocksChanged::default() {
-        return go_on(visit, id, did, changed.index);
+        return redirect_to_blocks(visit, id, did, changed.index);
     }
-    draw(id, caller, visit, Extras { done: Some(did), changed: changed.value, ..Extras::default() }).await
+    render_page(id, caller, visit, Extras { done: Some(did), changed: changed.value, ..Extras::default() }).await
 }
 
-pub(super) fn area_places(AreaNow { name, size, counts }: AreaNow) -> AreaPlaces {
+pub(super) fn area_places(StandingAreaStatus { name, size, counts }: StandingAreaStatus) -> AreaPlaces {
     let (taken, free) = (counts.held + counts.sold, counts.available());
     AreaPlaces { name, capacity: size.capacity, kept_back: size.kept_back, taken, free }
 }
 
-fn go_on(visit: Visit, id: ShowtimeId, done: SeatsDone, index: u64) -> Result<Response, Problem> {
-    visit.go_on(&format!("{}?did={}", path_of(id), done.as_str()), Some((id.group(), index)), None)
+fn redirect_to_blocks(visit: Visit, id: ShowtimeId, written: SeatsDone, index: u64) -> Result<Response, Problem> {
+    visit.redirect(&format!("{}?did={}", path_of(id), written.as_str()), Some((id.group(), index)), None)
 }
 
-async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) -> Result<Response, Problem> {
+    let app = visit.app.clone();
     visit.path = path_of(id);
-    let (showtime, blocks) = patiently(|| desk.see_blocks(caller, id)).await?;
-    if let Some(path) = super::cancelled::instead(&showtime).await {
-        return visit.go_on(&path, None, None);
+    let (showtime, blocks) = with_retry(|| app.list_seat_blocks(caller, id)).await?;
+    if let Some(path) = super::cancelled::redirect_path(&showtime).await {
+        return visit.redirect(&path, None, None);
     }
-    let bill = bill_of(&desk, &showtime).await;
-    let show = show(&showtime, bill.as_deref());
+    let cached_event = load_event(&app, &showtime).await;
+    let show = show(&showtime, cached_event.as_deref());
     let zone = show.starts_at.zone.clone();
     let layout = &showtime.layout;
     // If this fails, the seats are shown with the reason alone.
-    let replaced = desk.see_succession(id).await.map(|(replaced, _)| replaced).unwrap_or_default();
+    let replaced = app.get_showtime_replacements(id).await.map(|(replaced, _)| replaced).unwrap_or_default();
     let sold_in = blocks.iter().filter(|block| block.reason == SOLD_BEFORE).filter_map(|block| {
         Some((layout.index.label(*block.seats.first()?)?.to_owned(), replaced.first()?.to_string()))
     });
     visit.details.sold_in = sold_in.collect();
     // It begins with a word, so that a page without blocks has one as well.
-    let seen = blocks.iter().map(mark).fold("blocks".to_owned(), |seen, mark| format!("{seen} {mark}"));
+    let seen = blocks.iter().map(block_fingerprint).fold("blocks".to_owned(), |seen, mark| format!("{seen} {mark}"));
     let blocks = blocks.into_iter().filter_map(|block| {
         let mut places = write_seats(&block.seats, layout);
         let more = places.len().saturating_sub(ROWS_NAMED);
         places.truncate(ROWS_NAMED);
-        Some(KeptBack {
+        Some(BlockRow {
             seat: layout.index.label(*block.seats.first()?)?.to_owned(),
             reason: block.reason,
             channel: block.channel,
@@ -325,12 +325,12 @@ async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) 
         reason: block.reason,
         channel: block.channel,
     };
-    let undo = extras.changed.lifted.into_iter().map(in_words);
+    let undo = extras.changed.unblocked.into_iter().map(in_words);
     visit.details.overlaps = extras.overlaps.into_iter().map(in_words).collect();
-    visit.details.areas = patiently(|| desk.see_areas(caller, id)).await?.into_iter().map(area_places).collect();
+    visit.details.areas = with_retry(|| app.list_areas(caller, id)).await?.into_iter().map(area_places).collect();
     visit.details.office.code_for = extras.code_for;
     visit.details.office.lacks_name = extras.lacks_name;
-    let view = KeptSeats {
+    let view = BlockedSeatsPage {
         taken: write_seats(&taken, layout),
         venue: showtime.info.venue.to_string(),
         has_seats: layout.index.seat_count() > 0,
@@ -344,7 +344,7 @@ async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) 
         show,
         typed: extras.typed,
     };
-    (visit.details.undo, visit.details.seen, visit.details.theirs) = (undo.collect(), seen, extras.theirs);
+    (visit.details.undo, visit.details.seen, visit.details.theirs) = (undo.collect(), seen, extras.conflicts);
     let status = match &extras.refused {
         Some(problem) => problem.status(),
         None if visit.details.theirs.is_some() => StatusCode::PRECONDITION_FAILED,
@@ -356,11 +356,11 @@ async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, extras: Extras) 
         .refused
         .as_ref()
         .filter(|_| view.typed.wrong.is_none() && view.taken.is_empty() && visit.details.wrong_area.is_none())
-        .and_then(notice_of);
+        .and_then(error_notice);
     let settings = FrameSettings {
-        heading: desk.house_name(showtime.info.organisation).await,
+        heading: app.organisation_name(showtime.info.organisation).await,
         notice,
         ..FrameSettings::default()
     };
-    visit.page(status, &View::KeptSeats(view), settings).await
+    visit.render(status, &View::KeptSeats(view), settings).await
 }

@@ -1,23 +1,23 @@
 //! The figures of a sale, as its console and the list of showtimes show them.
 
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::http::problem::Problem;
-use crate::cache::{OnTheBill, Showtime, Status};
+use crate::cache::{CachedEvent, Showtime, Status};
 use crate::pages::view_models::{moment, money};
 use crate::tokens::Caller;
 use std::sync::Arc;
 use vestibule_engine::{Method, OrderState, QueueState};
-use vestibule_web::views::{Figures, LineFigures, SaleState};
+use vestibule_web::views::{SaleStatsView, QueueStatsView, SaleState};
 
 /// The figures of a sale, from its status.
-pub(super) async fn figures(
-    desk: &Desk,
+pub(super) async fn sale_stats(
+    app: &AppState,
     caller: Caller,
     showtime: &Arc<Showtime>,
-    bill: Option<&OnTheBill>,
+    cached_event: Option<&CachedEvent>,
     status: &Status,
-) -> Result<Figures, Problem> {
-    let report = desk.see_report(caller, showtime.id()).await?;
+) -> Result<SaleStatsView, Problem> {
+    let report = app.get_showtime_report(caller, showtime.id()).await?;
     let view = &status.view;
     let sum = |of: fn(&vestibule_engine::CategoryCounts) -> u32| -> u64 {
         report.categories.iter().map(|category| u64::from(of(category))).sum()
@@ -32,7 +32,7 @@ pub(super) async fn figures(
         QueueState::Open => SaleState::Selling,
     };
     let (queue, admission) = (&report.queue, &view.sale.admission);
-    let line = matches!(view.sale.method, Method::Draw | Method::Fifo).then(|| LineFigures {
+    let line = matches!(view.sale.method, Method::Draw | Method::Fifo).then(|| QueueStatsView {
         // Tickets that were given up before their turn may still be counted as waiting.
         waiting: view.joined.saturating_sub(view.cursor.max(queue.left)),
         left: queue.left,
@@ -42,9 +42,9 @@ pub(super) async fn figures(
     });
     let mut paid = report.captured;
     paid.amount -= report.refunded.amount;
-    Ok(Figures {
+    Ok(SaleStatsView {
         state,
-        opens_at: view.sale.opens_at.map(|at| moment(at, bill.and_then(|bill| bill.zone(showtime.info.venue)))),
+        opens_at: view.sale.opens_at.map(|at| moment(at, cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue)))),
         sold,
         held,
         blocked,

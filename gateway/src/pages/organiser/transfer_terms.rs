@@ -1,7 +1,7 @@
 //! The form in which organisers say how long the orders of a sale wait for a transfer.
 
-use super::edited_fields::{Refused, Wrongs, forms};
-use super::planner::local_time::Clock;
+use super::edited_fields::{RejectedForm, FieldErrors, form_state};
+use super::planner::local_time::VenueTimeZone;
 use crate::cache::Showtime;
 use crate::pages::form::Form;
 use std::collections::BTreeMap;
@@ -10,12 +10,12 @@ use vestibule_web::views::Forms;
 
 const DAY: u64 = 24 * 60 * 60 * 1_000;
 /// What a new form suggests: a week to pay, and two days in which the seats of those who did not can still be sold.
-const USUAL_DAYS: u32 = 7;
-const USUAL_BEFORE_START: u64 = 2 * DAY;
+const DEFAULT_DAYS: u32 = 7;
+const DEFAULT_BEFORE_START: u64 = 2 * DAY;
 
-pub(super) fn read(form: &Form, showtime: &Showtime, clock: &Clock, now: Timestamp) -> Result<TransferTerms, Wrongs> {
+pub(super) fn parse_form(form: &Form, showtime: &Showtime, clock: &VenueTimeZone, now: Timestamp) -> Result<TransferTerms, FieldErrors> {
     let days = form.parsed("days").filter(|days| (1..=TRANSFER_DAYS_MAX).contains(days));
-    let until = clock.read(form.text("until"), "first", &[]).ok();
+    let until = clock.parse(form.text("until"), "first", &[]).ok();
     let until = until.filter(|until| (now + Millis(DAY)..=showtime.starts_at()).contains(until));
     let wrong = [days.is_none().then_some(("days", "number")), until.is_none().then_some(("until", "until"))];
     let wrong = || wrong.into_iter().flatten().map(|(name, why)| (name.to_owned(), why)).collect();
@@ -24,15 +24,15 @@ pub(super) fn read(form: &Form, showtime: &Showtime, clock: &Clock, now: Timesta
 
 pub(super) fn fields(
     terms: Option<TransferTerms>,
-    (showtime, clock): (&Showtime, &Clock),
-    refused: Option<Refused<'_>>,
+    (showtime, clock): (&Showtime, &VenueTimeZone),
+    refused: Option<RejectedForm<'_>>,
     is_done: bool,
 ) -> Forms {
     let usual =
-        TransferTerms { days: USUAL_DAYS, until: Timestamp(showtime.starts_at().0.saturating_sub(USUAL_BEFORE_START)) };
+        TransferTerms { days: DEFAULT_DAYS, until: Timestamp(showtime.starts_at().0.saturating_sub(DEFAULT_BEFORE_START)) };
     let (TransferTerms { days, until }, offered) = (terms.unwrap_or(usual), if terms.is_some() { "yes" } else { "" });
-    let mut forms = forms(BTreeMap::new(), refused, is_done.then_some("transfers"));
-    for (name, text) in [("days", days.to_string()), ("until", clock.write(until)), ("offered", offered.to_owned())] {
+    let mut forms = form_state(BTreeMap::new(), refused, is_done.then_some("transfers"));
+    for (name, text) in [("days", days.to_string()), ("until", clock.format(until)), ("offered", offered.to_owned())] {
         forms.values.entry(name.to_owned()).or_insert(text);
     }
     forms

@@ -1,51 +1,51 @@
 //! What the page of the seats shows besides its view: special seats, limits, and an offer.
 
-use super::preferences::{self, Asked};
-use crate::services::{Desk, Reason, Wishes, quantity};
+use super::preferences::{self, OfferRequest};
+use crate::services::{AppState, SeatOfferReason, SeatPreferences, quantity};
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
-use crate::pages::showtime_context::Scene;
-use crate::pages::view_models::{items, kinds, total};
+use crate::pages::showtime_context::ShowtimeContext;
+use crate::pages::view_models::{items, seat_kinds, total};
 use vestibule_engine::{Places, SeatId};
 use vestibule_web::View;
 use vestibule_web::views::{OfferReason, SeatDetails, SeatOffer, Seats};
 
 /// The details of a showtime's page. The checkout has only the kinds of its seats.
 pub(in crate::pages) async fn details(
-    desk: &Desk,
-    scene: &Scene,
+    app: &AppState,
+    context: &ShowtimeContext,
     view: &View,
     query: &Query,
 ) -> Result<SeatDetails, Problem> {
-    let (layout, sale) = (&scene.showtime.layout, &scene.status.view.sale);
+    let (layout, sale) = (&context.showtime.layout, &context.status.view.sale);
     let mut details = SeatDetails::default();
-    let held = scene.held();
-    details.kinds = kinds(layout, held.iter().flat_map(|hold| hold.places.seats.iter().copied()));
+    let held = context.current_hold();
+    details.kinds = seat_kinds(layout, held.iter().flat_map(|hold| hold.places.seats.iter().copied()));
     let View::Seats(view) = view else { return Ok(details) };
 
     let is_listed = |seat: &SeatId| {
         let section = layout.index.row_of(*seat).and_then(|row| layout.map.sections.get(row.section as usize));
         section.zip(view.open.as_ref()).is_some_and(|(section, open)| section.name == open.name)
     };
-    details.kinds.extend(kinds(layout, layout.accessible.iter().copied().filter(is_listed)));
-    for seat in scene.opened.iter().copied().filter(is_listed) {
+    details.kinds.extend(seat_kinds(layout, layout.accessible.iter().copied().filter(is_listed)));
+    for seat in context.channel_seats.iter().copied().filter(is_listed) {
         details.by_code.extend(layout.index.label(seat).map(|label| (label.to_owned(), true)));
     }
     details.has_spaces = !layout.accessible.is_empty();
     details.hold_seconds = sale.hold_ttl.0 / 1_000;
     details.person_max = sale.seats_per_buyer_max;
-    details.bought = scene.standing.taken.saturating_sub(held.map_or(0, |hold| quantity(&hold.places)));
+    details.bought = context.standing.taken.saturating_sub(held.map_or(0, |hold| quantity(&hold.places)));
     let best = &view.best;
     let named = |name: &String| Some(name.clone()).filter(|name| !name.is_empty());
-    details.wishes = preferences::encoded(&Wishes {
+    details.wishes = preferences::to_query_string(&SeatPreferences {
         quantity: best.quantity,
         section: named(&best.section),
         category: named(&best.category),
         wheelchair: best.accessible,
     });
-    if let Some(asked) = Asked::of(query) {
-        let (offer, seats) = offer(desk, scene, view, asked, query).await?;
-        details.kinds.extend(kinds(layout, seats.into_iter()));
+    if let Some(asked) = OfferRequest::of(query) {
+        let (offer, seats) = offer(app, context, view, asked, query).await?;
+        details.kinds.extend(seat_kinds(layout, seats.into_iter()));
         details.offer = Some(offer);
     }
     Ok(details)
@@ -53,36 +53,36 @@ pub(in crate::pages) async fn details(
 
 /// The offer, and its seats.
 async fn offer(
-    desk: &Desk,
-    scene: &Scene,
+    app: &AppState,
+    context: &ShowtimeContext,
     view: &Seats,
-    asked: Asked,
+    asked: OfferRequest,
     query: &Query,
 ) -> Result<(SeatOffer, Vec<SeatId>), Problem> {
-    let (showtime, held) = (&scene.showtime, scene.held());
+    let (showtime, held) = (&context.showtime, context.current_hold());
     let mine = held.map(|hold| &*hold.places.seats).unwrap_or_default();
     let count = |seats: &[SeatId]| u32::try_from(seats.len()).unwrap_or(u32::MAX);
     let in_basket = held.map_or(0, |hold| quantity(&hold.places));
-    let wishes = (asked == Asked::Wishes || mine.is_empty()).then(|| {
-        let wishes = preferences::of_query(query);
-        Wishes { quantity: wishes.quantity.max(1), ..wishes }
+    let wishes = (asked == OfferRequest::Preferences || mine.is_empty()).then(|| {
+        let wishes = preferences::from_query(query);
+        SeatPreferences { quantity: wishes.quantity.max(1), ..wishes }
     });
     let wanted = wishes.as_ref().map_or(count(mine) + 1, |wishes| wishes.quantity);
     if wanted.saturating_add(in_basket - count(mine)) > view.max_seats {
         return Ok((SeatOffer::new(OfferReason::Limit, wanted), Vec::new()));
     }
-    let found = desk.offer_seats(showtime.id(), scene.channel.as_ref(), held, wishes).await?;
+    let found = app.offer_seats(showtime.id(), context.channel.as_ref(), held, wishes).await?;
     let reason = match found.reason {
-        Reason::AsWished => OfferReason::AsWished,
-        Reason::NextBest => OfferReason::NextBest,
-        Reason::Split => OfferReason::Split,
-        Reason::Elsewhere => OfferReason::Elsewhere,
-        Reason::BeyondCode => OfferReason::BeyondCode,
-        Reason::MoveTogether => OfferReason::MoveTogether,
-        Reason::Nearest => OfferReason::Nearest,
-        Reason::TooFew => OfferReason::TooFew,
-        Reason::NoSpace => OfferReason::NoSpace,
-        Reason::NoOthers => OfferReason::NoOthers,
+        SeatOfferReason::ExactMatch => OfferReason::AsWished,
+        SeatOfferReason::NextBest => OfferReason::NextBest,
+        SeatOfferReason::Split => OfferReason::Split,
+        SeatOfferReason::Elsewhere => OfferReason::Elsewhere,
+        SeatOfferReason::OutsideChannel => OfferReason::BeyondCode,
+        SeatOfferReason::MoveTogether => OfferReason::MoveTogether,
+        SeatOfferReason::Nearest => OfferReason::Nearest,
+        SeatOfferReason::TooFew => OfferReason::TooFew,
+        SeatOfferReason::NoWheelchairSpace => OfferReason::NoSpace,
+        SeatOfferReason::NoOthers => OfferReason::NoOthers,
     };
     let mut offer = SeatOffer::new(reason, wanted);
     let seats = found.seats;

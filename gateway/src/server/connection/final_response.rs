@@ -8,7 +8,7 @@
 
 use crate::server::edge::Edge;
 use crate::server::header_limits::head_too_large;
-use crate::server::security_headers::protect;
+use crate::server::security_headers::add_security_headers;
 use crate::http::problem::Problem;
 use bytes::Bytes;
 use http::{HeaderMap, StatusCode};
@@ -23,7 +23,7 @@ use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::{Sleep, sleep, timeout};
 
 /// The most bytes that are read and discarded.
-const REST_LEN_MAX: usize = 64 << 20;
+const DRAIN_LEN_MAX: usize = 64 << 20;
 
 /// A connection that does what the module describes.
 pub(crate) struct FinalResponse<Io> {
@@ -32,18 +32,18 @@ pub(crate) struct FinalResponse<Io> {
     /// The problem that replaces a bare refusal, and how much of it is written. After it the connection ends.
     problem: (Vec<u8>, usize),
     /// Set once our side has ended: until when the rest of the request is discarded.
-    ended: Option<Pin<Box<Sleep>>>,
+    drain_deadline: Option<Pin<Box<Sleep>>>,
     discarded: usize,
 }
 
 impl<Io: AsyncRead + AsyncWrite + Unpin> FinalResponse<Io> {
     pub(super) fn new(io: Io, edge: Arc<Edge>) -> Self {
-        Self { io, edge, problem: (Vec::new(), 0), ended: None, discarded: 0 }
+        Self { io, edge, problem: (Vec::new(), 0), drain_deadline: None, discarded: 0 }
     }
 
     /// If hyper writes a bare refusal, takes it and prepares a problem in its place.
-    fn replaces(&mut self, bytes: &[u8]) -> bool {
-        let Some(status) = bare_refusal(bytes) else { return false };
+    fn intercept(&mut self, bytes: &[u8]) -> bool {
+        let Some(status) = hyper_error_status(bytes) else { return false };
         self.problem = (full_response(&self.edge, status), 0);
         true
     }
@@ -62,7 +62,7 @@ impl<Io: AsyncRead + AsyncWrite + Unpin> FinalResponse<Io> {
 }
 
 /// The status, if hyper itself wrote this response: all of ours have a request id.
-fn bare_refusal(bytes: &[u8]) -> Option<StatusCode> {
+fn hyper_error_status(bytes: &[u8]) -> Option<StatusCode> {
     let code = bytes.strip_prefix(b"HTTP/1.1 ").filter(|rest| rest.starts_with(b"4"))?.get(..3)?;
     let text = std::str::from_utf8(bytes).ok()?;
     let is_bare = text.ends_with("\r\n\r\n") && text.contains("content-length: 0") && !text.contains("x-request-id");
@@ -79,11 +79,11 @@ fn problem(status: StatusCode) -> Problem {
 
 /// The whole response, as it is sent.
 fn full_response(edge: &Edge, status: StatusCode) -> Vec<u8> {
-    let id = edge.ids.fresh();
+    let id = edge.ids.generate();
     let id = id.to_str().unwrap_or_default();
     let body = problem(status).body(id);
     let mut headers = HeaderMap::new();
-    protect(&edge.desk, true, &mut headers);
+    add_security_headers(&edge.app, true, &mut headers);
     let line = |(name, value): (_, &http::HeaderValue)| format!("{name}: {}\r\n", value.to_str().unwrap_or_default());
     let protection: String = headers.iter().map(line).collect();
     let mut answer = Vec::with_capacity(body.len() + 256);
@@ -106,7 +106,7 @@ impl<Io: AsyncRead + Unpin> AsyncRead for FinalResponse<Io> {
 impl<Io: AsyncRead + AsyncWrite + Unpin> AsyncWrite for FinalResponse<Io> {
     fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
         ready!(self.poll_problem(cx))?;
-        if self.replaces(bytes) {
+        if self.intercept(bytes) {
             return Poll::Ready(Ok(bytes.len()));
         }
         Pin::new(&mut self.io).poll_write(cx, bytes)
@@ -120,7 +120,7 @@ impl<Io: AsyncRead + AsyncWrite + Unpin> AsyncWrite for FinalResponse<Io> {
         ready!(self.poll_problem(cx))?;
         let mut filled = parts.iter().filter(|part| !part.is_empty());
         if let (Some(only), None) = (filled.next(), filled.next())
-            && self.replaces(only)
+            && self.intercept(only)
         {
             return Poll::Ready(Ok(only.len()));
         }
@@ -138,17 +138,17 @@ impl<Io: AsyncRead + AsyncWrite + Unpin> AsyncWrite for FinalResponse<Io> {
 
     fn poll_shutdown(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
         let this = &mut *self;
-        if this.ended.is_none() {
+        if this.drain_deadline.is_none() {
             ready!(this.poll_problem(cx))?;
             ready!(Pin::new(&mut this.io).poll_shutdown(cx))?;
             if this.problem.0.is_empty() {
                 return Poll::Ready(Ok(()));
             }
         }
-        let patience = this.edge.desk.config.body_timeout;
-        let end = this.ended.get_or_insert_with(|| Box::pin(sleep(patience)));
+        let drain_timeout = this.edge.app.config.body_timeout;
+        let end = this.drain_deadline.get_or_insert_with(|| Box::pin(sleep(drain_timeout)));
         let mut rest = [0; 16 << 10];
-        while this.discarded < REST_LEN_MAX {
+        while this.discarded < DRAIN_LEN_MAX {
             let mut rest = ReadBuf::new(&mut rest);
             match Pin::new(&mut this.io).poll_read(cx, &mut rest) {
                 Poll::Ready(Ok(())) if !rest.filled().is_empty() => this.discarded += rest.filled().len(),
@@ -166,12 +166,12 @@ pub(crate) struct DrainedBody {
     /// `None` once it is dropped.
     body: Option<Incoming>,
     is_read: bool,
-    patience: Duration,
+    drain_timeout: Duration,
 }
 
 impl DrainedBody {
-    pub(crate) fn new(body: Incoming, patience: Duration) -> Self {
-        Self { body: Some(body), is_read: false, patience }
+    pub(crate) fn new(body: Incoming, drain_timeout: Duration) -> Self {
+        Self { body: Some(body), is_read: false, drain_timeout }
     }
 }
 
@@ -199,7 +199,7 @@ impl Drop for DrainedBody {
     fn drop(&mut self) {
         let rest = self.body.take().filter(|body| !self.is_read && !body.is_end_stream());
         if let (Some(rest), Ok(runtime)) = (rest, tokio::runtime::Handle::try_current()) {
-            runtime.spawn(timeout(self.patience, discard(rest)));
+            runtime.spawn(timeout(self.drain_timeout, discard(rest)));
         }
     }
 }
@@ -207,7 +207,7 @@ impl Drop for DrainedBody {
 async fn discard(mut body: Incoming) {
     let mut len = 0;
     while let Some(Ok(frame)) = body.frame().await
-        && len < REST_LEN_MAX
+        && len < DRAIN_LEN_MAX
     {
         len += frame.data_ref().map_or(0, Bytes::len);
     }
@@ -220,7 +220,7 @@ mod tests {
     #[test]
     fn only_what_hyper_says_by_itself_is_a_bare_refusal() {
         let bare = "HTTP/1.1 431 Request Header Fields Too Large\r\nconnection: close\r\ncontent-length: 0\r\n\r\n";
-        assert_eq!(bare_refusal(bare.as_bytes()), Some(StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE));
+        assert_eq!(hyper_error_status(bare.as_bytes()), Some(StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE));
         for other in [
             "HTTP/1.1 404 Not Found\r\nx-request-id: 7\r\ncontent-length: 0\r\n\r\n",
             "HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n",
@@ -228,7 +228,7 @@ mod tests {
             "HTTP/1.1 4",
             "",
         ] {
-            assert_eq!(bare_refusal(other.as_bytes()), None, "{other}");
+            assert_eq!(hyper_error_status(other.as_bytes()), None, "{other}");
         }
     }
 }

@@ -18,20 +18,20 @@ pub(crate) struct FirstBytes<Io> {
     io: Io,
     /// How many bytes of the preface have come.
     matched: usize,
-    has_come: Arc<AtomicBool>,
+    protocol_known: Arc<AtomicBool>,
 }
 
 impl<Io> FirstBytes<Io> {
     pub(crate) fn new(io: Io) -> Self {
-        Self { io, matched: 0, has_come: Arc::default() }
+        Self { io, matched: 0, protocol_known: Arc::default() }
     }
 
     /// Becomes true once the first bytes show which protocol is used.
     pub(crate) fn flag(&self) -> Arc<AtomicBool> {
-        Arc::clone(&self.has_come)
+        Arc::clone(&self.protocol_known)
     }
 
-    fn note(&mut self, bytes: &[u8]) {
+    fn record(&mut self, bytes: &[u8]) {
         if self.matched == PREFACE.len() {
             return;
         }
@@ -39,7 +39,7 @@ impl<Io> FirstBytes<Io> {
         self.matched += same;
         if same < bytes.len() || self.matched == PREFACE.len() {
             self.matched = PREFACE.len();
-            self.has_come.store(true, Ordering::Relaxed);
+            self.protocol_known.store(true, Ordering::Relaxed);
         }
     }
 }
@@ -48,7 +48,7 @@ impl<Io: AsyncRead + Unpin> AsyncRead for FirstBytes<Io> {
     fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         let before = buf.filled().len();
         let polled = Pin::new(&mut self.io).poll_read(cx, buf);
-        self.note(&buf.filled()[before..]);
+        self.record(&buf.filled()[before..]);
         polled
     }
 }
@@ -87,7 +87,7 @@ mod tests {
     fn a_connection_has_begun_once_its_protocol_is_known() {
         let begun = |parts: &[&[u8]]| {
             let mut connection = FirstBytes::new(());
-            parts.iter().for_each(|part| connection.note(part));
+            parts.iter().for_each(|part| connection.record(part));
             connection.flag().load(Ordering::Relaxed)
         };
         assert!(!begun(&[]));

@@ -8,7 +8,7 @@ mod write_timeout;
 
 use super::gateway::Gateway;
 use super::header_limits::{HEAD_LEN_MAX, HEADERS_MAX, HTTP2_HEAD_LEN_MAX};
-use crate::services::watch_clock;
+use crate::services::monitor_clock_skew;
 use crate::http::connection::Connection;
 use axum::extract::ConnectInfo;
 use axum::serve::Listener;
@@ -54,19 +54,19 @@ fn boxed(listener: Box<dyn AnyListener>, gateway: Gateway, shutdown: oneshot::Re
 }
 
 async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut shutdown: oneshot::Receiver<()>) {
-    let config = Arc::clone(&gateway.desk.config);
+    let config = Arc::clone(&gateway.app.config);
     let router = gateway.router();
     gateway.load_keys();
-    gateway.bring_rounds();
+    gateway.spawn_drand_fetcher();
     // It may stop at any point: another gateway goes on from there.
-    let mut beside = JoinSet::new();
-    let till = gateway.clone();
-    beside.spawn(async move { till.reconcile_payments().await });
-    let ear = gateway.clone();
-    beside.spawn(async move { ear.report_presence().await });
-    let desk = Arc::clone(&gateway.desk);
-    beside.spawn(async move { desk.keep_forgetting().await });
-    beside.spawn(watch_clock(Arc::downgrade(&gateway.desk)));
+    let mut background = JoinSet::new();
+    let reconciler = gateway.clone();
+    background.spawn(async move { reconciler.reconcile_payments().await });
+    let reporter = gateway.clone();
+    background.spawn(async move { reporter.report_presence().await });
+    let app = Arc::clone(&gateway.app);
+    background.spawn(async move { app.run_data_retention().await });
+    background.spawn(monitor_clock_skew(Arc::downgrade(&gateway.app)));
     let permits = Arc::new(Semaphore::new(config.connections_max.min(Semaphore::MAX_PERMITS)));
     let mut builder = Builder::new(TokioExecutor::new());
     builder
@@ -97,13 +97,13 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
             accepted = listener.next() => accepted,
             _ = &mut shutdown => break,
         };
-        let connection = Connection { _taken: Arc::new((gateway.desk.metrics.connected(), permit)) };
+        let connection = Connection { _taken: Arc::new((gateway.app.metrics.connected(), permit)) };
         let io = FirstBytes::new(with_write_timeout(io, config.write_timeout));
-        let has_come = io.flag();
+        let protocol_known = io.flag();
         let io = FinalResponse::new(io, Arc::clone(&gateway.edge));
         let (edge, router, carried) = (Arc::clone(&gateway.edge), router.clone(), connection.clone());
         let service = service_fn(move |mut request: Request<Incoming>| {
-            if let Some(response) = edge.at_once(&request, peer) {
+            if let Some(response) = edge.try_fast_path(&request, peer) {
                 return Either::Left(ready(Ok(response)));
             }
             request.extensions_mut().insert(carried.clone());
@@ -112,13 +112,13 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
             }
             // A router is always ready.
             Either::Right(
-                router.clone().call(request.map(|body| DrainedBody::new(body, edge.desk.config.body_timeout))),
+                router.clone().call(request.map(|body| DrainedBody::new(body, edge.app.config.body_timeout))),
             )
         });
         let head_timeout = config.head_timeout;
         let silent = async move {
             tokio::time::sleep(head_timeout).await;
-            if has_come.load(Ordering::Relaxed) {
+            if protocol_known.load(Ordering::Relaxed) {
                 // From here on hyper's own timeouts apply.
                 std::future::pending::<()>().await;
             }
@@ -140,8 +140,8 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
         });
     }
     drop(listener);
-    drop(beside);
-    let streams = &gateway.desk.streams;
+    drop(background);
+    let streams = &gateway.app.streams;
     streams.stop();
     let ended = async { tokio::join!(graceful.shutdown(), streams.ended()) };
     if tokio::time::timeout(config.drain_timeout, ended).await.is_err() {

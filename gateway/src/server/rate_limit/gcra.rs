@@ -16,45 +16,45 @@ const SETS: usize = 1 << SET_BITS;
 const SET_BITS: u32 = 14;
 const SET_LEN: usize = 8;
 
-pub(super) struct Spent {
+pub(super) struct RateLimiter {
     sets: Box<[Mutex<[Entry; SET_LEN]>]>,
     /// Keeps others from knowing which addresses share a set.
     salt: u64,
     /// The time in which an address regains one request.
-    each: Duration,
+    refill_interval: Duration,
     /// The time in which it regains its whole quota.
     window: Duration,
-    began: Instant,
+    created_at: Instant,
 }
 
 #[derive(Clone, Copy, Default)]
 struct Entry {
     key: u64,
     /// When the quota will be whole again, since the beginning.
-    whole_at: Duration,
+    full_at: Duration,
 }
 
 /// The quota is not enough for a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) struct Refused {
+pub(super) struct QuotaExceeded {
     pub(super) left: u64,
     /// After this time it will be enough.
     pub(super) wait: Duration,
 }
 
-impl Spent {
+impl RateLimiter {
     pub(super) fn new(per_minute: u32, salt: u64) -> Self {
-        Self::within(Duration::from_secs(60), per_minute, salt)
+        Self::with_window(Duration::from_secs(60), per_minute, salt)
     }
 
-    pub(super) fn within(window: Duration, quota: u32, salt: u64) -> Self {
+    pub(super) fn with_window(window: Duration, quota: u32, salt: u64) -> Self {
         let sets = (0..SETS).map(|_| Mutex::default()).collect();
-        Self { sets, salt, each: window / quota, window, began: Instant::now() }
+        Self { sets, salt, refill_interval: window / quota, window, created_at: Instant::now() }
     }
 
     /// Refuses an address that has no request left.
-    pub(super) fn has_left(&self, key: u64) -> Result<(), Refused> {
-        let last = self.window - self.each;
+    pub(super) fn check(&self, key: u64) -> Result<(), QuotaExceeded> {
+        let last = self.window - self.refill_interval;
         self.spend(key, 0, last).map(drop)
     }
 
@@ -64,31 +64,31 @@ impl Spent {
     }
 
     /// Takes so many requests from the quota of an address. Returns how many are left.
-    pub(super) fn take(&self, key: u64, count: u32) -> Result<u64, Refused> {
+    pub(super) fn take(&self, key: u64, count: u32) -> Result<u64, QuotaExceeded> {
         self.spend(key, count, self.window)
     }
 
-    fn spend(&self, key: u64, count: u32, spent_max: Duration) -> Result<u64, Refused> {
-        let now = self.began.elapsed();
+    fn spend(&self, key: u64, count: u32, spent_max: Duration) -> Result<u64, QuotaExceeded> {
+        let now = self.created_at.elapsed();
         // Multiplying by this odd number (2^64 through the golden ratio) spreads neighbours.
         let set = (key ^ self.salt).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> (u64::BITS - SET_BITS);
         let mut set = self.sets[set as usize].lock();
         let known = set.iter().position(|entry| entry.key == key);
-        let at = known.or_else(|| (0..SET_LEN).min_by_key(|&at| set[at].whole_at)).unwrap_or_default();
-        let spent = known.map_or(Duration::ZERO, |at| set[at].whole_at.saturating_sub(now));
-        let left = |spent: Duration| (self.window.saturating_sub(spent).as_nanos() / self.each.as_nanos()) as u64;
-        let more = spent + self.each * count;
+        let at = known.or_else(|| (0..SET_LEN).min_by_key(|&at| set[at].full_at)).unwrap_or_default();
+        let spent = known.map_or(Duration::ZERO, |at| set[at].full_at.saturating_sub(now));
+        let left = |spent: Duration| (self.window.saturating_sub(spent).as_nanos() / self.refill_interval.as_nanos()) as u64;
+        let more = spent + self.refill_interval * count;
         if more > spent_max {
-            return Err(Refused { left: left(spent), wait: more - spent_max });
+            return Err(QuotaExceeded { left: left(spent), wait: more - spent_max });
         }
-        set[at] = Entry { key, whole_at: now + more };
+        set[at] = Entry { key, full_at: now + more };
         Ok(left(more))
     }
 }
 
 /// An IPv4 address, or the network of 64 bits to which an IPv6 address belongs: a household gets at least that much. No
 /// IPv6 network has the keys of IPv4 addresses, since none begins with 31 zeros and a one.
-pub(super) fn key_of(address: IpAddr) -> u64 {
+pub(super) fn address_key(address: IpAddr) -> u64 {
     match address {
         IpAddr::V4(address) => 1 << 32 | u64::from(address.to_bits()),
         IpAddr::V6(address) => (address.to_bits() >> 64) as u64,
@@ -102,18 +102,18 @@ mod tests {
     use tokio::time::advance;
 
     fn at(text: &str) -> u64 {
-        key_of(text.parse().unwrap())
+        address_key(text.parse().unwrap())
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_quota_comes_back_bit_by_bit() {
-        let spent = Spent::new(60, 7);
+        let spent = RateLimiter::new(60, 7);
         assert_eq!(spent.take(at("203.0.113.9"), 50), Ok(10));
         assert_eq!(spent.take(at("203.0.113.9"), 10), Ok(0));
-        assert_eq!(spent.take(at("203.0.113.9"), 10), Err(Refused { left: 0, wait: Duration::from_secs(10) }));
+        assert_eq!(spent.take(at("203.0.113.9"), 10), Err(QuotaExceeded { left: 0, wait: Duration::from_secs(10) }));
         assert_eq!(spent.take(at("203.0.113.8"), 1), Ok(59), "this is somebody else");
         advance(Duration::from_secs(9)).await;
-        assert_eq!(spent.take(at("203.0.113.9"), 10), Err(Refused { left: 9, wait: Duration::from_secs(1) }));
+        assert_eq!(spent.take(at("203.0.113.9"), 10), Err(QuotaExceeded { left: 9, wait: Duration::from_secs(1) }));
         assert_eq!(spent.take(at("203.0.113.9"), 1), Ok(8));
         advance(Duration::from_secs(600)).await;
         assert_eq!(spent.take(at("203.0.113.9"), 1), Ok(59), "nobody saves up more than a minute");
@@ -121,11 +121,11 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn what_came_at_once_beyond_the_quota_is_paid_for_afterwards() {
-        let spent = Spent::new(60, 7);
+        let spent = RateLimiter::new(60, 7);
         (0..100).for_each(|_| spent.charge(1));
-        assert_eq!(spent.has_left(1), Err(Refused { left: 0, wait: Duration::from_secs(41) }));
+        assert_eq!(spent.check(1), Err(QuotaExceeded { left: 0, wait: Duration::from_secs(41) }));
         advance(Duration::from_secs(41)).await;
-        assert_eq!(spent.has_left(1), Ok(()));
+        assert_eq!(spent.check(1), Ok(()));
     }
 
     #[test]
@@ -138,7 +138,7 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_million_who_come_once_do_not_make_it_forget_who_came_often() {
-        let spent = Spent::new(30_000, 7);
+        let spent = RateLimiter::new(30_000, 7);
         let often = at("203.0.113.9");
         assert_eq!(spent.take(often, 30_000), Ok(0));
         // All within two seconds.
@@ -146,7 +146,7 @@ mod tests {
             if number % 500 == 0 {
                 advance(Duration::from_millis(1)).await;
             }
-            assert!(spent.take(key_of(Ipv4Addr::from_bits(0x0a00_0000 + number).into()), 10).is_ok());
+            assert!(spent.take(address_key(Ipv4Addr::from_bits(0x0a00_0000 + number).into()), 10).is_ok());
         }
         let refused = spent.take(often, 1_500).expect_err("it has regained 1,000 requests");
         assert!((990..=1_010).contains(&refused.left), "{refused:?}");

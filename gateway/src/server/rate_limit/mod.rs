@@ -11,66 +11,66 @@ mod proxies;
 mod gcra;
 mod subjects;
 
-use crate::services::Desk;
+use crate::services::AppState;
 use crate::http::links::SHORT_LINKS;
 use crate::http::problem::Problem;
 use axum::extract::{ConnectInfo, Request};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode};
-pub(crate) use proxies::Proxies;
+pub(crate) use proxies::TrustedProxies;
 use proxies::is_forwarded;
-use gcra::{Refused, Spent, key_of};
+use gcra::{QuotaExceeded, RateLimiter, address_key};
 use std::net::{IpAddr, SocketAddr};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
-pub(crate) use subjects::Subjects;
+pub(crate) use subjects::SubjectLimits;
 use vestibule_api::Code;
 
 /// As how many requests one counts that changes something or makes a guest.
-const CHANGE: u32 = 10;
+const WRITE_COST: u32 = 10;
 /// How many wrong links to tickets an address may try in a minute. People mistype, and many may share an address.
-const GUESSES: u32 = 20;
+const LINK_GUESSES_PER_MINUTE: u32 = 20;
 /// How many sign-ins of an address may fail in an hour.
-const FAILED_SIGN_INS: u32 = 30;
-const SIGN_INS: [&str; 3] = ["/api/v1/auth/login", "/api/v1/auth/link", "/account/sign-in"];
+const FAILED_SIGN_INS_PER_HOUR: u32 = 30;
+const SIGN_IN_PATHS: [&str; 3] = ["/api/v1/auth/login", "/api/v1/auth/link", "/account/sign-in"];
 /// Many people may share an address, and are refused together: they are spread over so many seconds.
-const SPREAD_SECS: u128 = 10;
+const JITTER_SECS: u128 = 10;
 /// Paths that count as nothing. A page without its styles and scripts is worse than none, and whoever looks after the
 /// gateway must always be answered. A payment provider sends the notices of all buyers from a few addresses.
-const FREE: [&str; 4] = ["/assets/", "/health/", "/metrics", crate::services::NOTICES];
+const EXEMPT_PATHS: [&str; 4] = ["/assets/", "/health/", "/metrics", crate::services::PROVIDER_WEBHOOK_PATH];
 
 const RATE_LIMIT: HeaderName = HeaderName::from_static("ratelimit");
 const RATE_LIMIT_POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");
 
 /// The limit for each address.
-pub(crate) struct Limits {
-    proxies: Proxies,
+pub(crate) struct AddressLimits {
+    proxies: TrustedProxies,
     quota: Quota,
-    guessed: Spent,
-    failed: Spent,
+    link_guesses: RateLimiter,
+    failed_sign_ins: RateLimiter,
     has_warned: AtomicBool,
 }
 
 /// So many requests a minute for each of one kind.
 struct Quota {
     name: &'static str,
-    spent: Spent,
+    limiter: RateLimiter,
     policy: HeaderValue,
 }
 
 impl Quota {
     fn new(name: &'static str, per_minute: u32, salt: u64) -> Self {
-        let per_minute = per_minute.max(CHANGE);
+        let per_minute = per_minute.max(WRITE_COST);
         Self {
             name,
-            spent: Spent::new(per_minute, salt),
+            limiter: RateLimiter::new(per_minute, salt),
             policy: quota_header(format!("\"{name}\";q={per_minute};w=60")),
         }
     }
 
     /// Tells a client its quota (draft-ietf-httpapi-ratelimit-headers-12), before any other that the answer tells of.
-    fn tell(&self, left: u64, headers: &mut HeaderMap) {
+    fn add_headers(&self, left: u64, headers: &mut HeaderMap) {
         let left = quota_header(format!("\"{}\";a={left}", self.name));
         for (name, value) in [(RATE_LIMIT_POLICY, self.policy.clone()), (RATE_LIMIT, left)] {
             let both = headers.get(&name).map(|other| [value.as_bytes(), b", ", other.as_bytes()].concat());
@@ -79,19 +79,19 @@ impl Quota {
     }
 }
 
-impl Limits {
+impl AddressLimits {
     /// `salt` must be unknown to others.
-    pub(crate) fn new(per_minute: u32, proxies: Proxies, salt: u64) -> Self {
-        let (quota, guessed) = (Quota::new("address", per_minute, salt), Spent::new(GUESSES, salt));
-        let failed = Spent::within(Duration::from_secs(60 * 60), FAILED_SIGN_INS, salt);
-        Self { proxies, quota, guessed, failed, has_warned: AtomicBool::new(false) }
+    pub(crate) fn new(per_minute: u32, proxies: TrustedProxies, salt: u64) -> Self {
+        let (quota, guessed) = (Quota::new("address", per_minute, salt), RateLimiter::new(LINK_GUESSES_PER_MINUTE, salt));
+        let failed = RateLimiter::with_window(Duration::from_secs(60 * 60), FAILED_SIGN_INS_PER_HOUR, salt);
+        Self { proxies, quota, link_guesses: guessed, failed_sign_ins: failed, has_warned: AtomicBool::new(false) }
     }
 
     /// The address from which a request was sent. `None` if it is not known, or was named as a proxy.
-    fn sender(&self, peer: SocketAddr, headers: &HeaderMap) -> Option<IpAddr> {
-        let sender = self.proxies.sender(peer.ip(), headers);
+    fn client_ip(&self, peer: SocketAddr, headers: &HeaderMap) -> Option<IpAddr> {
+        let sender = self.proxies.client_ip(peer.ip(), headers);
         if sender.is_none() && !is_forwarded(headers) {
-            self.warn(|| {
+            self.warn_once(|| {
                 let proxy = peer.ip();
                 tracing::warn!(%proxy, "a trusted proxy does not say for whom it asks: its requests are not limited");
             });
@@ -101,24 +101,24 @@ impl Limits {
 
     /// Counts a request that changes nothing, and tells the quota in its answer. Counts nothing if there is none left.
     pub(super) fn allows_read(&self, peer: Option<SocketAddr>, headers: &HeaderMap, answer: &mut HeaderMap) -> bool {
-        let Some(address) = peer.and_then(|peer| self.sender(peer, headers)) else { return true };
-        self.quota.spent.take(key_of(address), 1).map(|left| self.quota.tell(left, answer)).is_ok()
+        let Some(address) = peer.and_then(|peer| self.client_ip(peer, headers)) else { return true };
+        self.quota.limiter.take(address_key(address), 1).map(|left| self.quota.add_headers(left, answer)).is_ok()
     }
 
     /// Warns once only: whoever sends the requests could fill the log.
-    fn warn(&self, warning: impl FnOnce()) {
+    fn warn_once(&self, warning: impl FnOnce()) {
         if !self.has_warned.swap(true, Ordering::Relaxed) {
             warning();
         }
     }
 
     /// The quota for the failures of a request that tries a secret, and the statuses that are failures.
-    fn failures_of(&self, method: &Method, path: &str) -> Option<(&Spent, &'static [StatusCode])> {
+    fn failure_limiter(&self, method: &Method, path: &str) -> Option<(&RateLimiter, &'static [StatusCode])> {
         if path.starts_with(SHORT_LINKS) {
-            return Some((&self.guessed, &[StatusCode::NOT_FOUND]));
+            return Some((&self.link_guesses, &[StatusCode::NOT_FOUND]));
         }
-        (method == Method::POST && SIGN_INS.contains(&path))
-            .then_some((&self.failed, &[StatusCode::UNAUTHORIZED, StatusCode::UNPROCESSABLE_ENTITY]))
+        (method == Method::POST && SIGN_IN_PATHS.contains(&path))
+            .then_some((&self.failed_sign_ins, &[StatusCode::UNAUTHORIZED, StatusCode::UNPROCESSABLE_ENTITY]))
     }
 }
 
@@ -132,53 +132,53 @@ fn quota_header(text: String) -> HeaderValue {
 }
 
 /// As how many requests it counts.
-fn count_of(method: &Method, path: &str) -> u32 {
+fn request_cost(method: &Method, path: &str) -> u32 {
     match method {
-        _ if FREE.iter().any(|free| path.starts_with(free)) => 0,
+        _ if EXEMPT_PATHS.iter().any(|free| path.starts_with(free)) => 0,
         method if method.is_safe() => 1,
-        _ => CHANGE,
+        _ => WRITE_COST,
     }
 }
 
 /// 429, until a little after the quota is enough again.
-fn too_many(desk: &Desk, wait: Duration, detail: String) -> Response {
-    desk.metrics.limited();
-    let secs = wait.as_secs() as u32 + 1 + (desk.ids.draw() % SPREAD_SECS) as u32;
-    Problem::new(Code::TooManyRequests, detail).come_again(|| secs).into_response()
+fn too_many_requests(app: &AppState, wait: Duration, detail: String) -> Response {
+    app.metrics.record_rate_limited();
+    let secs = wait.as_secs() as u32 + 1 + (app.ids.draw() % JITTER_SECS) as u32;
+    Problem::new(Code::TooManyRequests, detail).with_retry_after(|| secs).into_response()
 }
 
 /// Refuses a request if its address, or its subject, has sent too many.
-pub(crate) async fn limit(
-    desk: &Desk,
-    limits: Option<&Limits>,
-    subjects: &Subjects,
+pub(crate) async fn apply_rate_limits(
+    app: &AppState,
+    limits: Option<&AddressLimits>,
+    subjects: &SubjectLimits,
     request: Request,
     next: Next,
 ) -> Response {
-    let Some(limits) = limits else { return subjects.limit(desk, request, next).await };
-    let count = count_of(request.method(), request.uri().path());
+    let Some(limits) = limits else { return subjects.limit(app, request, next).await };
+    let count = request_cost(request.method(), request.uri().path());
     let sender =
-        if count == 0 { None } else { peer_of(&request).and_then(|peer| limits.sender(peer, request.headers())) };
-    let Some(address) = sender else { return subjects.limit(desk, request, next).await };
-    let (key, failures) = (key_of(address), limits.failures_of(request.method(), request.uri().path()));
-    if let Some(Err(Refused { wait, .. })) = failures.map(|(spent, _)| spent.has_left(key)) {
-        return too_many(desk, wait, "too many tries from this address have failed".to_owned());
+        if count == 0 { None } else { peer_of(&request).and_then(|peer| limits.client_ip(peer, request.headers())) };
+    let Some(address) = sender else { return subjects.limit(app, request, next).await };
+    let (key, failures) = (address_key(address), limits.failure_limiter(request.method(), request.uri().path()));
+    if let Some(Err(QuotaExceeded { wait, .. })) = failures.map(|(limiter, _)| limiter.check(key)) {
+        return too_many_requests(app, wait, "too many tries from this address have failed".to_owned());
     }
-    let (left, mut response) = match limits.quota.spent.take(key, count) {
-        Ok(left) => (left, subjects.limit(desk, request, next).await),
-        Err(Refused { left, wait }) => {
+    let (left, mut response) = match limits.quota.limiter.take(key, count) {
+        Ok(left) => (left, subjects.limit(app, request, next).await),
+        Err(QuotaExceeded { left, wait }) => {
             if is_forwarded(request.headers()) {
-                limits.warn(|| {
+                limits.warn_once(|| {
                     tracing::warn!(%address, "too many requests come from an address that forwards them: if it is a proxy of \
                          yours, name it in --trusted-proxies");
                 });
             }
-            (left, too_many(desk, wait, "too many requests have come from this address".to_owned()))
+            (left, too_many_requests(app, wait, "too many requests have come from this address".to_owned()))
         }
     };
-    if let Some((spent, _)) = failures.filter(|(_, statuses)| statuses.contains(&response.status())) {
-        spent.charge(key);
+    if let Some((limiter, _)) = failures.filter(|(_, statuses)| statuses.contains(&response.status())) {
+        limiter.charge(key);
     }
-    limits.quota.tell(left, response.headers_mut());
+    limits.quota.add_headers(left, response.headers_mut());
     response
 }

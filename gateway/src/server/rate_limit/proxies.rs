@@ -11,28 +11,28 @@ const X_FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 
 /// The proxies that the operator has named.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Proxies(Vec<IpNet>);
+pub(crate) struct TrustedProxies(Vec<IpNet>);
 
 /// What was named is not an address.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("a proxy is an address or a network, such as 10.0.0.7 or 10.0.0.0/8: {0:?}")]
-pub(crate) struct NotAProxy(String);
+pub(crate) struct InvalidProxy(String);
 
-impl Proxies {
-    pub(crate) fn new<S: AsRef<str>>(named: &[S]) -> Result<Self, NotAProxy> {
+impl TrustedProxies {
+    pub(crate) fn new<S: AsRef<str>>(named: &[S]) -> Result<Self, InvalidProxy> {
         let network = |text: &str| text.parse().ok().or_else(|| text.parse::<IpAddr>().ok().map(IpNet::from));
         let named = named.iter().map(|text| text.as_ref().trim());
-        named.map(|text| network(text).ok_or_else(|| NotAProxy(text.to_owned()))).collect::<Result<_, _>>().map(Self)
+        named.map(|text| network(text).ok_or_else(|| InvalidProxy(text.to_owned()))).collect::<Result<_, _>>().map(Self)
     }
 
-    fn has(&self, address: IpAddr) -> bool {
+    fn contains(&self, address: IpAddr) -> bool {
         self.0.iter().any(|network| network.contains(&address))
     }
 
     /// The last address that is none of these proxies. `None` if there is none, or a proxy did not know it.
-    pub(super) fn sender(&self, peer: IpAddr, headers: &HeaderMap) -> Option<IpAddr> {
+    pub(super) fn client_ip(&self, peer: IpAddr, headers: &HeaderMap) -> Option<IpAddr> {
         let peer = peer.to_canonical();
-        if !self.has(peer) {
+        if !self.contains(peer) {
             return Some(peer);
         }
         // `Forwarded` counts only without the older header, which nearly all proxies write: whoever writes one of them
@@ -43,8 +43,8 @@ impl Proxies {
         let entries = lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b','));
         for entry in entries {
             let address =
-                std::str::from_utf8(entry).ok().and_then(|entry| address_in(entry, name == header::FORWARDED))?;
-            if !self.has(address) {
+                std::str::from_utf8(entry).ok().and_then(|entry| parse_entry(entry, name == header::FORWARDED))?;
+            if !self.contains(address) {
                 return Some(address);
             }
         }
@@ -58,7 +58,7 @@ pub(super) fn is_forwarded(headers: &HeaderMap) -> bool {
 }
 
 /// The address in an entry: `203.0.113.9`, with a port, or as a parameter `for` (RFC 7239).
-fn address_in(entry: &str, has_parameters: bool) -> Option<IpAddr> {
+fn parse_entry(entry: &str, has_parameters: bool) -> Option<IpAddr> {
     let mut text = entry.trim();
     if has_parameters {
         let parameters = entry.split(';').filter_map(|parameter| parameter.trim().split_once('='));
@@ -79,8 +79,8 @@ mod tests {
         for (name, line) in lines {
             headers.append(*name, http::HeaderValue::from_bytes(line.as_bytes()).unwrap());
         }
-        let proxies = Proxies::new(named).unwrap();
-        proxies.sender(peer.parse().unwrap(), &headers).map(|address| address.to_string())
+        let proxies = TrustedProxies::new(named).unwrap();
+        proxies.client_ip(peer.parse().unwrap(), &headers).map(|address| address.to_string())
     }
 
     #[test]
@@ -109,9 +109,9 @@ mod tests {
     #[test]
     fn a_proxy_is_named_by_its_address_or_network() {
         for bad in ["", "proxy", "10.0.0.0/33", "10.0.0", "10.0.0.1:80", "10.0.0.0/8 10.0.0.1"] {
-            let error = Proxies::new(&[bad]).unwrap_err().to_string();
+            let error = TrustedProxies::new(&[bad]).unwrap_err().to_string();
             assert!(error.contains("10.0.0.0/8") && error.ends_with(&format!("{bad:?}")), "{error}");
         }
-        assert!(Proxies::new(&["fd00::/8", " 10.0.0.1", "::1"]).is_ok());
+        assert!(TrustedProxies::new(&["fd00::/8", " 10.0.0.1", "::1"]).is_ok());
     }
 }

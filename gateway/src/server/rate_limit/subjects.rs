@@ -2,10 +2,10 @@
 //!
 //! A token that is not valid counts for nobody, so nobody can use up the quota of another.
 
-use super::gcra::Refused;
-use super::{Quota, count_of, too_many};
-use crate::services::Desk;
-use crate::server::credential::{Shown, shown};
+use super::gcra::QuotaExceeded;
+use super::{Quota, request_cost, too_many_requests};
+use crate::services::AppState;
+use crate::server::credential::{Credential, extract_credential};
 use axum::extract::Request;
 use axum::middleware::Next;
 use axum::response::Response;
@@ -15,57 +15,57 @@ use std::sync::OnceLock;
 use vestibule_engine::fingerprint;
 
 #[derive(Default)]
-pub(crate) struct Subjects {
+pub(crate) struct SubjectLimits {
     buyers: OnceLock<Quota>,
     /// And API keys.
-    houses: OnceLock<Quota>,
+    organisations: OnceLock<Quota>,
 }
 
-impl Subjects {
+impl SubjectLimits {
     pub(crate) fn limit_buyers(&self, per_minute: u32, salt: u64) {
         self.buyers.get_or_init(|| Quota::new("subject", per_minute, salt));
     }
 
-    pub(crate) fn limit_houses(&self, per_minute: u32, salt: u64) {
-        self.houses.get_or_init(|| Quota::new("house", per_minute, salt));
+    pub(crate) fn limit_organisations(&self, per_minute: u32, salt: u64) {
+        self.organisations.get_or_init(|| Quota::new("house", per_minute, salt));
     }
 
     /// Refuses a request if its sender has sent too many. Without limits it costs no allocation.
     pub(super) fn limit<'a>(
         &'a self,
-        desk: &'a Desk,
+        app: &'a AppState,
         request: Request,
         next: Next,
     ) -> impl Future<Output = Response> + Send + 'a {
-        let (path, is_on) = (request.uri().path(), self.buyers.get().is_some() || self.houses.get().is_some());
-        let count = if is_on { count_of(request.method(), path) } else { 0 };
+        let (path, is_on) = (request.uri().path(), self.buyers.get().is_some() || self.organisations.get().is_some());
+        let count = if is_on { request_cost(request.method(), path) } else { 0 };
         let cookie = || if path.starts_with("/organiser") { "organiser" } else { "session" };
-        match (count > 0).then(|| shown(desk, request.headers(), cookie())).flatten() {
-            Some(shown) => Either::Left(self.count(desk, shown, count, request, next).boxed()),
+        match (count > 0).then(|| extract_credential(app, request.headers(), cookie())).flatten() {
+            Some(credential) => Either::Left(self.count(app, credential, count, request, next).boxed()),
             None => Either::Right(next.run(request)),
         }
     }
 
-    async fn count(&self, desk: &Desk, shown: Shown, count: u32, request: Request, next: Next) -> Response {
-        let Some((quota, key, who)) = self.quota_of(desk, shown).await else { return next.run(request).await };
-        let (left, mut response) = match quota.spent.take(key, count) {
+    async fn count(&self, app: &AppState, credential: Credential, count: u32, request: Request, next: Next) -> Response {
+        let Some((quota, key, who)) = self.quota_of(app, credential).await else { return next.run(request).await };
+        let (left, mut response) = match quota.limiter.take(key, count) {
             Ok(left) => (left, next.run(request).await),
-            Err(Refused { left, wait }) => {
-                (left, too_many(desk, wait, format!("too many requests have come from {who}")))
+            Err(QuotaExceeded { left, wait }) => {
+                (left, too_many_requests(app, wait, format!("too many requests have come from {who}")))
             }
         };
-        quota.tell(left, response.headers_mut());
+        quota.add_headers(left, response.headers_mut());
         response
     }
 
     /// The quota that counts, the key in it, and whose that is in words. Operators have none.
-    async fn quota_of(&self, desk: &Desk, shown: Shown) -> Option<(&Quota, u64, &'static str)> {
-        let caller = match shown {
-            Shown::ApiKey(key) => return Some((self.houses.get()?, fingerprint(&[key.as_bytes()]) as u64, "this key")),
-            Shown::Token(token) => desk.tokens.verify(&token).await.ok()?.caller,
+    async fn quota_of(&self, app: &AppState, credential: Credential) -> Option<(&Quota, u64, &'static str)> {
+        let caller = match credential {
+            Credential::ApiKey(key) => return Some((self.organisations.get()?, fingerprint(&[key.as_bytes()]) as u64, "this key")),
+            Credential::Token(token) => app.tokens.verify(&token).await.ok()?.caller,
         };
         match caller.organiser() {
-            Ok(organiser) => Some((self.houses.get()?, organiser.organisation().ok()?.0, "this organisation")),
+            Ok(organiser) => Some((self.organisations.get()?, organiser.organisation().ok()?.0, "this organisation")),
             Err(_) => Some((self.buyers.get()?, (caller.user.0 >> 64) as u64 ^ caller.user.0 as u64, "this user")),
         }
     }

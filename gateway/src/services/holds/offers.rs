@@ -1,14 +1,14 @@
 //! What a buyer is offered whose wishes are not simply met: other seats than those in the basket, or the next best
 //! thing. An offer holds nothing, and nothing changes until the buyer accepts it.
 
-use super::search::{Search, Wanted};
+use super::search::{SeatSearch, SeatCriteria};
 use crate::cache::Layout;
 use std::sync::Arc;
 use vestibule_engine::{SeatId, SeatState};
 
 /// What a buyer looks for.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Wishes {
+pub(crate) struct SeatPreferences {
     pub(crate) quantity: u32,
     pub(crate) section: Option<String>,
     pub(crate) category: Option<String>,
@@ -19,15 +19,15 @@ pub(crate) struct Wishes {
 /// Seats for a buyer to think about. There may be none.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Offer {
-    pub(crate) reason: Reason,
+    pub(crate) reason: SeatOfferReason,
     pub(crate) seats: Vec<SeatId>,
 }
 
 /// Why these seats are offered, or none.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Reason {
+pub(crate) enum SeatOfferReason {
     /// They are as wished.
-    AsWished,
+    ExactMatch,
     /// They are as wished, but those in the basket are better.
     NextBest,
     /// No row has them all.
@@ -35,7 +35,7 @@ pub(crate) enum Reason {
     /// They are in another section, or have another price.
     Elsewhere,
     /// The buyer's code has no such seats.
-    BeyondCode,
+    OutsideChannel,
     /// No seat beside those in the basket is free. The whole group can sit together here.
     MoveTogether,
     /// The same, and this is the nearest seat.
@@ -43,141 +43,141 @@ pub(crate) enum Reason {
     /// Fewer are left than wished.
     TooFew,
     /// No wheelchair space is left.
-    NoSpace,
+    NoWheelchairSpace,
     /// There is nothing but the seats in the basket.
     NoOthers,
 }
 
 /// The seats of a showtime as one buyer sees them.
-pub(super) struct Sight {
+pub(super) struct BuyerSeatView {
     pub(super) layout: Arc<Layout>,
     pub(super) states: Vec<u8>,
     /// The free seats that the buyer's code opens, in order.
-    pub(super) opened: Vec<SeatId>,
+    pub(super) channel_seats: Vec<SeatId>,
     /// The seats in the basket, in order.
-    pub(super) mine: Vec<SeatId>,
+    pub(super) basket_seats: Vec<SeatId>,
     /// Whether the sale refuses picks that leave a single seat free.
-    pub(super) is_strict: bool,
+    pub(super) prevents_orphans: bool,
 }
 
-impl Sight {
+impl BuyerSeatView {
     /// The best seats that are exactly as wished. With a code that opens any, they are its seats.
-    pub(super) fn as_wished(&self, wishes: &Wishes) -> Option<Vec<SeatId>> {
-        let among = (!self.opened.is_empty()).then_some(&*self.opened);
-        self.search(false).together(Wanted { among, ..self.wanted(wishes) })
+    pub(super) fn find_exact_match(&self, preferences: &SeatPreferences) -> Option<Vec<SeatId>> {
+        let among = (!self.channel_seats.is_empty()).then_some(&*self.channel_seats);
+        self.search(false).find_together(SeatCriteria { among, ..self.criteria(preferences) })
     }
 
     /// One more seat directly beside those in the basket.
-    pub(super) fn one_beside(&self) -> Option<Vec<SeatId>> {
-        self.search(true).beside(&self.mine, 1)
+    pub(super) fn find_adjacent_seat(&self) -> Option<Vec<SeatId>> {
+        self.search(true).find_adjacent(&self.basket_seats, 1)
     }
 
     /// What comes nearest to the wishes, in place of the seats in the basket.
-    pub(super) fn offer(&self, wishes: &Wishes) -> Offer {
-        let (all, wanted) = (self.search(true), self.wanted(wishes));
-        let is_of_code = |seat: &SeatId| self.opened.binary_search(seat).is_ok();
+    pub(super) fn offer(&self, preferences: &SeatPreferences) -> Offer {
+        let (all, wanted) = (self.search(true), self.criteria(preferences));
+        let is_of_code = |seat: &SeatId| self.channel_seats.binary_search(seat).is_ok();
         let grown =
-            self.grown(&all, wanted).filter(|offer| self.opened.is_empty() || offer.seats.iter().any(is_of_code));
-        let offer = grown.unwrap_or_else(|| self.nearest_to(&all, wanted));
-        if self.mine.is_empty() || offer.seats != self.mine {
+            self.extend_basket(&all, wanted).filter(|offer| self.channel_seats.is_empty() || offer.seats.iter().any(is_of_code));
+        let offer = grown.unwrap_or_else(|| self.closest_match(&all, wanted));
+        if self.basket_seats.is_empty() || offer.seats != self.basket_seats {
             return offer;
         }
-        match self.nearest_to(&self.search(false), wanted) {
-            Offer { reason: Reason::AsWished | Reason::BeyondCode, seats } => Offer { reason: Reason::NextBest, seats },
-            _ => Offer { reason: Reason::NoOthers, seats: Vec::new() },
+        match self.closest_match(&self.search(false), wanted) {
+            Offer { reason: SeatOfferReason::ExactMatch | SeatOfferReason::OutsideChannel, seats } => Offer { reason: SeatOfferReason::NextBest, seats },
+            _ => Offer { reason: SeatOfferReason::NoOthers, seats: Vec::new() },
         }
     }
 
     /// What comes nearest to one more seat beside those in the basket.
     pub(super) fn offer_one_more(&self) -> Offer {
         let all = self.search(true);
-        let wheelchair = self.mine_in_plan().any(|(_, seat)| seat.flags & vestibule_engine::SEAT_WHEELCHAIR != 0);
-        let group = Wanted { quantity: self.mine.len() + 1, wheelchair, ..Wanted::default() };
-        if let Some(offer) = self.grown(&all, group) {
+        let wheelchair = self.basket_seats_with_section().any(|(_, seat)| seat.flags & vestibule_engine::SEAT_WHEELCHAIR != 0);
+        let group = SeatCriteria { quantity: self.basket_seats.len() + 1, wheelchair, ..SeatCriteria::default() };
+        if let Some(offer) = self.extend_basket(&all, group) {
             return offer;
         }
-        let first = self.mine_in_plan().next();
+        let first = self.basket_seats_with_section().next();
         let (section, category) = (first.map(|(section, _)| section), first.map(|(_, seat)| seat.category));
-        let mut like_mine = [Wanted { section, category, ..group }, Wanted { section, ..group }].into_iter();
-        if let Some(seats) = like_mine.find_map(|wanted| all.together(wanted).filter(|it| !all.may_be_refused(it))) {
-            return Offer { reason: Reason::MoveTogether, seats };
+        let mut like_mine = [SeatCriteria { section, category, ..group }, SeatCriteria { section, ..group }].into_iter();
+        if let Some(seats) = like_mine.find_map(|wanted| all.find_together(wanted).filter(|it| !all.may_be_refused(it))) {
+            return Offer { reason: SeatOfferReason::MoveTogether, seats };
         }
-        let middle = self.mine.get(self.mine.len() / 2);
-        match middle.and_then(|&seat| self.search(false).nearest(&self.layout.shown, seat)) {
-            Some(seat) => Offer { reason: Reason::Nearest, seats: vec![seat] },
-            None => Offer { reason: Reason::NoOthers, seats: Vec::new() },
+        let middle = self.basket_seats.get(self.basket_seats.len() / 2);
+        match middle.and_then(|&seat| self.search(false).find_nearest(&self.layout.display_map, seat)) {
+            Some(seat) => Offer { reason: SeatOfferReason::Nearest, seats: vec![seat] },
+            None => Offer { reason: SeatOfferReason::NoOthers, seats: Vec::new() },
         }
     }
 
     /// The seats in the basket and more beside them, if more of their kind are wanted.
-    fn grown(&self, all: &Search, wanted: Wanted<'_>) -> Option<Offer> {
-        let more = wanted.quantity.checked_sub(self.mine.len()).filter(|&more| more > 0)?;
-        let mut seats = [all.beside(&self.mine, more)?, self.mine.clone()].concat();
+    fn extend_basket(&self, all: &SeatSearch, wanted: SeatCriteria<'_>) -> Option<Offer> {
+        let more = wanted.quantity.checked_sub(self.basket_seats.len()).filter(|&more| more > 0)?;
+        let mut seats = [all.find_adjacent(&self.basket_seats, more)?, self.basket_seats.clone()].concat();
         seats.sort_unstable();
-        let seats = all.together(Wanted { among: Some(&seats), ..wanted }).filter(|it| !all.may_be_refused(it))?;
-        Some(Offer { reason: Reason::AsWished, seats })
+        let seats = all.find_together(SeatCriteria { among: Some(&seats), ..wanted }).filter(|it| !all.may_be_refused(it))?;
+        Some(Offer { reason: SeatOfferReason::ExactMatch, seats })
     }
 
-    fn nearest_to(&self, search: &Search, wanted: Wanted<'_>) -> Offer {
+    fn closest_match(&self, search: &SeatSearch, wanted: SeatCriteria<'_>) -> Offer {
         let none = |reason| Offer { reason, seats: Vec::new() };
-        if wanted.wheelchair && !search.has_space() {
-            return none(Reason::NoSpace);
+        if wanted.wheelchair && !search.has_wheelchair_space() {
+            return none(SeatOfferReason::NoWheelchairSpace);
         }
-        let anywhere = Wanted { section: None, category: None, ..wanted };
+        let anywhere = SeatCriteria { section: None, category: None, ..wanted };
         let mut tries = Vec::new();
-        if self.opened.is_empty() {
-            tries.push((wanted, Reason::AsWished, Reason::Split));
+        if self.channel_seats.is_empty() {
+            tries.push((wanted, SeatOfferReason::ExactMatch, SeatOfferReason::Split));
         } else {
-            tries.push((Wanted { among: Some(&self.opened), ..wanted }, Reason::AsWished, Reason::Split));
-            tries.push((wanted, Reason::BeyondCode, Reason::BeyondCode));
+            tries.push((SeatCriteria { among: Some(&self.channel_seats), ..wanted }, SeatOfferReason::ExactMatch, SeatOfferReason::Split));
+            tries.push((wanted, SeatOfferReason::OutsideChannel, SeatOfferReason::OutsideChannel));
         }
         if anywhere != wanted {
-            tries.push((anywhere, Reason::Elsewhere, Reason::Elsewhere));
+            tries.push((anywhere, SeatOfferReason::Elsewhere, SeatOfferReason::Elsewhere));
         }
         // A wheelchair user has the space, and perhaps a companion seat.
         let reserved = if wanted.wheelchair { 1..=2 } else { 0..=0 };
-        for fewer in reserved.rev().map(|more| search.ordinary() + more).filter(|&fewer| fewer < wanted.quantity) {
-            tries.push((Wanted { quantity: fewer, ..anywhere }, Reason::TooFew, Reason::TooFew));
+        for fewer in reserved.rev().map(|more| search.standard_seat_count() + more).filter(|&fewer| fewer < wanted.quantity) {
+            tries.push((SeatCriteria { quantity: fewer, ..anywhere }, SeatOfferReason::TooFew, SeatOfferReason::TooFew));
         }
         let found = tries.into_iter().find_map(|(wanted, if_together, if_split)| {
-            let together = search.together(wanted).map(|seats| Offer { reason: if_together, seats });
-            let split = || search.split(wanted).map(|seats| Offer { reason: if_split, seats });
+            let together = search.find_together(wanted).map(|seats| Offer { reason: if_together, seats });
+            let split = || search.find_split(wanted).map(|seats| Offer { reason: if_split, seats });
             match together {
                 Some(offer) if search.may_be_refused(&offer.seats) => split().or(Some(offer)),
                 together => together.or_else(split),
             }
         });
-        found.unwrap_or_else(|| none(Reason::TooFew))
+        found.unwrap_or_else(|| none(SeatOfferReason::TooFew))
     }
 
-    fn search(&self, with_mine: bool) -> Search {
+    fn search(&self, with_mine: bool) -> SeatSearch {
         let is_free = |seat: SeatId| {
-            if self.mine.binary_search(&seat).is_ok() {
+            if self.basket_seats.binary_search(&seat).is_ok() {
                 return with_mine;
             }
             self.states.get(seat.0 as usize) == Some(&(SeatState::Available as u8))
-                || self.opened.binary_search(&seat).is_ok()
+                || self.channel_seats.binary_search(&seat).is_ok()
         };
-        Search::new(&self.layout.shown, is_free, self.is_strict)
+        SeatSearch::new(&self.layout.display_map, is_free, self.prevents_orphans)
     }
 
     /// A name that the plan does not have is no wish.
-    fn wanted(&self, wishes: &Wishes) -> Wanted<'static> {
-        let map = &self.layout.shown;
-        Wanted {
-            quantity: wishes.quantity as usize,
-            section: map.sections.iter().position(|section| Some(&section.name) == wishes.section.as_ref()),
-            category: wishes.category.as_deref().and_then(|name| map.category_id(name)),
-            wheelchair: wishes.wheelchair,
+    fn criteria(&self, preferences: &SeatPreferences) -> SeatCriteria<'static> {
+        let map = &self.layout.display_map;
+        SeatCriteria {
+            quantity: preferences.quantity as usize,
+            section: map.sections.iter().position(|section| Some(&section.name) == preferences.section.as_ref()),
+            category: preferences.category.as_deref().and_then(|name| map.category_id(name)),
+            wheelchair: preferences.wheelchair,
             among: None,
         }
     }
 
     /// The seats in the basket, each with the position of its section.
-    fn mine_in_plan(&self) -> impl Iterator<Item = (usize, &vestibule_engine::Seat)> {
-        self.mine.iter().filter_map(|&seat| {
+    fn basket_seats_with_section(&self) -> impl Iterator<Item = (usize, &vestibule_engine::Seat)> {
+        self.basket_seats.iter().filter_map(|&seat| {
             let span = self.layout.index.row_of(seat)?;
-            let row = self.layout.shown.sections.get(span.section as usize)?.rows.get(span.row as usize)?;
+            let row = self.layout.display_map.sections.get(span.section as usize)?.rows.get(span.row as usize)?;
             Some((span.section as usize, row.seats.get((seat.0 - span.first.0) as usize)?))
         })
     }

@@ -21,7 +21,7 @@ const COST_OF_REFUSAL: u64 = 100_000;
 
 /// What the seats of a group have to be like.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct Wanted<'a> {
+pub(super) struct SeatCriteria<'a> {
     pub(super) quantity: usize,
     /// By position in the map.
     pub(super) section: Option<usize>,
@@ -33,7 +33,7 @@ pub(super) struct Wanted<'a> {
 }
 
 /// The seats that one buyer can have.
-pub(super) struct Search {
+pub(super) struct SeatSearch {
     /// In the order of their ids.
     seats: Vec<FreeSeat>,
     /// Parts of `seats` that are side by side.
@@ -41,9 +41,9 @@ pub(super) struct Search {
     /// The middle of the front.
     focus: Point,
     /// The usual distance between neighbours.
-    step: u64,
+    seat_pitch: u64,
     /// Whether the sale refuses picks that leave a single seat free.
-    is_strict: bool,
+    prevents_orphans: bool,
 }
 
 struct FreeSeat {
@@ -65,8 +65,8 @@ struct Part {
     run: usize,
 }
 
-impl Search {
-    pub(super) fn new(map: &SeatMap, is_free: impl Fn(SeatId) -> bool, is_strict: bool) -> Self {
+impl SeatSearch {
+    pub(super) fn new(map: &SeatMap, is_free: impl Fn(SeatId) -> bool, prevents_orphans: bool) -> Self {
         let (mut seats, mut runs, mut steps) = (Vec::new(), Vec::<Range<usize>>::new(), Vec::new());
         let (mut left, mut right, mut front) = (i32::MAX, i32::MIN, i32::MAX);
         let rows = map.sections.iter().enumerate().flat_map(|(at, it)| it.rows.iter().map(move |row| (at, row)));
@@ -93,64 +93,64 @@ impl Search {
         steps.sort_unstable();
         let step = steps.get(steps.len() / 2).copied().unwrap_or_default().max(1);
         let focus = Point(i64::midpoint(left.into(), right.into()), front.into());
-        Self { seats, runs, focus, step, is_strict }
+        Self { seats, runs, focus, seat_pitch: step, prevents_orphans }
     }
 
     /// How many seats there are for people without a wheelchair.
-    pub(super) fn ordinary(&self) -> usize {
+    pub(super) fn standard_seat_count(&self) -> usize {
         self.seats.iter().filter(|seat| seat.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0).count()
     }
 
     /// Whether a wheelchair space is among the seats.
-    pub(super) fn has_space(&self) -> bool {
-        self.seats.iter().any(FreeSeat::is_space)
+    pub(super) fn has_wheelchair_space(&self) -> bool {
+        self.seats.iter().any(FreeSeat::is_wheelchair_space)
     }
 
     /// The best seats side by side.
-    pub(super) fn together(&self, wanted: Wanted<'_>) -> Option<Vec<SeatId>> {
-        let parts = (0..self.runs.len()).filter_map(|run| self.best_in(run, wanted, self.focus));
+    pub(super) fn find_together(&self, wanted: SeatCriteria<'_>) -> Option<Vec<SeatId>> {
+        let parts = (0..self.runs.len()).filter_map(|run| self.best_in_run(run, wanted, self.focus));
         parts.min_by_key(|part| self.rank(part, self.focus)).map(|part| self.ids(&[part]))
     }
 
     /// Whether the engine may refuse these seats, which are side by side, since they leave a single seat free.
     pub(super) fn may_be_refused(&self, seats: &[SeatId]) -> bool {
         let Some(first) = seats.first().and_then(|&seat| self.position(seat)) else { return false };
-        self.is_strict && self.leaves_single(&Part { seats: first..first + seats.len(), run: self.run_of(first) })
+        self.prevents_orphans && self.leaves_orphan(&Part { seats: first..first + seats.len(), run: self.run_of(first) })
     }
 
     /// Seats in several parts, as near to each other as can be.
-    pub(super) fn split(&self, wanted: Wanted<'_>) -> Option<Vec<SeatId>> {
-        let others = Wanted { wheelchair: false, ..wanted };
-        let rooms: Vec<usize> = self.runs.iter().map(|run| self.room_in(run, others)).collect();
+    pub(super) fn find_split(&self, wanted: SeatCriteria<'_>) -> Option<Vec<SeatId>> {
+        let others = SeatCriteria { wheelchair: false, ..wanted };
+        let capacities: Vec<usize> = self.runs.iter().map(|run| self.run_capacity(run, others)).collect();
         // The first part has the wheelchair space, if one is wanted.
-        let can_start = |&run: &usize| self.best_in(run, Wanted { quantity: 1, ..wanted }, self.focus).is_some();
+        let can_start = |&run: &usize| self.best_in_run(run, SeatCriteria { quantity: 1, ..wanted }, self.focus).is_some();
         let mut starts: Vec<usize> = (0..self.runs.len()).filter(can_start).collect();
         starts.sort_by_cached_key(|&run| {
-            (Reverse(rooms[run].min(wanted.quantity)), self.middle(&self.runs[run]).distance(self.focus))
+            (Reverse(capacities[run].min(wanted.quantity)), self.middle(&self.runs[run]).distance(self.focus))
         });
         let mut splits = Vec::new();
         for start in starts.into_iter().take(STARTS_MAX) {
-            let near = self.runs_near(start, &rooms, wanted.quantity.saturating_mul(RUNS_PER_SEAT));
+            let near = self.runs_near(start, &capacities, wanted.quantity.saturating_mul(RUNS_PER_SEAT));
             let firsts = (1..wanted.quantity.min(self.runs[start].len() + 1)).rev();
-            let firsts = firsts.filter_map(|quantity| self.best_in(start, Wanted { quantity, ..wanted }, self.focus));
+            let firsts = firsts.filter_map(|quantity| self.best_in_run(start, SeatCriteria { quantity, ..wanted }, self.focus));
             // The largest first parts, and the one that halves the group.
             let firsts =
                 firsts.enumerate().filter(|(at, part)| *at < 3 || part.seats.len() == wanted.quantity.div_ceil(2));
-            splits.extend(firsts.filter_map(|(_, first)| self.complete(first, &near, &rooms, others)));
+            splits.extend(firsts.filter_map(|(_, first)| self.complete_split(first, &near, &capacities, others)));
         }
         let best = splits.into_iter().min_by_key(|(cost, parts)| {
             let first = &parts[0];
-            (cost / self.step, self.lacks_companion(first), self.middle(&first.seats).distance(self.focus))
+            (cost / self.seat_pitch, self.lacks_companion(first), self.middle(&first.seats).distance(self.focus))
         });
         best.map(|(_, parts)| self.ids(&parts))
     }
 
     /// So many more seats directly beside `mine`, which are in order and count as free in this search.
-    pub(super) fn beside(&self, mine: &[SeatId], quantity: usize) -> Option<Vec<SeatId>> {
+    pub(super) fn find_adjacent(&self, mine: &[SeatId], quantity: usize) -> Option<Vec<SeatId>> {
         let is_other = |at: &usize| mine.binary_search(&self.seats[*at].id).is_err();
         let held = || mine.iter().filter_map(|&seat| self.position(seat));
-        let has_space = held().any(|at| self.seats[at].is_space());
-        let suits = |at: &usize| !self.seats[*at].is_space() && (has_space || !self.seats[*at].is_companion());
+        let has_space = held().any(|at| self.seats[at].is_wheelchair_space());
+        let suits = |at: &usize| !self.seats[*at].is_wheelchair_space() && (has_space || !self.seats[*at].is_companion());
         let picks = held().flat_map(|at| (0..=quantity).map(move |before| (at, before))).filter_map(|(at, before)| {
             let run = &self.runs[self.run_of(at)];
             let mut pick: Vec<usize> = (run.start..at).rev().filter(is_other).take(before).collect();
@@ -166,7 +166,7 @@ impl Search {
             });
             let has_other_price = pick.iter().any(|&other| self.seats[other].category != self.seats[at].category);
             let away: u64 = pick.iter().map(|&at| self.seats[at].at.distance(self.focus)).sum();
-            Some(((leaves_single && self.is_strict, has_other_price, leaves_single, away), pick))
+            Some(((leaves_single && self.prevents_orphans, has_other_price, leaves_single, away), pick))
         });
         let mut seats: Vec<SeatId> = picks.min()?.1.into_iter().map(|at| self.seats[at].id).collect();
         seats.sort_unstable();
@@ -174,25 +174,25 @@ impl Search {
     }
 
     /// The ordinary seat that is nearest to this one, which need not be free.
-    pub(super) fn nearest(&self, map: &SeatMap, to: SeatId) -> Option<SeatId> {
+    pub(super) fn find_nearest(&self, map: &SeatMap, to: SeatId) -> Option<SeatId> {
         let (row, position) = map.row_of(to)?;
         let seat = row.row.seats.get(position)?;
         let section = map.sections.iter().position(|section| section.name == row.section.name)?;
-        let (to, wanted) = (Point(seat.x.into(), seat.y.into()), Wanted { quantity: 1, ..Wanted::default() });
-        let parts = (0..self.runs.len()).filter_map(|run| self.best_in(run, wanted, to));
+        let (to, wanted) = (Point(seat.x.into(), seat.y.into()), SeatCriteria { quantity: 1, ..SeatCriteria::default() });
+        let parts = (0..self.runs.len()).filter_map(|run| self.best_in_run(run, wanted, to));
         parts.min_by_key(|part| self.cost(part, to, section)).map(|part| self.seats[part.seats.start].id)
     }
 
     /// Adds parts from the runs `near` to the first one until the group is seated. Gives their cost with them.
-    fn complete(&self, first: Part, near: &[usize], rooms: &[usize], wanted: Wanted<'_>) -> Option<(u64, Vec<Part>)> {
+    fn complete_split(&self, first: Part, near: &[usize], capacities: &[usize], wanted: SeatCriteria<'_>) -> Option<(u64, Vec<Part>)> {
         let (to, section) = (self.middle(&first.seats), self.seats[first.seats.start].section);
         let mut missing = wanted.quantity - first.seats.len();
         let (mut cost, mut parts) = (self.cost(&first, to, section), vec![first]);
         while missing > 0 {
             let unused = near.iter().filter(|&&run| parts.iter().all(|part| part.run != run));
             // One seat fewer may spare a single one.
-            let sized = unused.flat_map(|&run| [0, 1].map(|fewer| (run, rooms[run].min(missing) - fewer)));
-            let found = sized.filter_map(|(run, quantity)| self.best_in(run, Wanted { quantity, ..wanted }, to));
+            let sized = unused.flat_map(|&run| [0, 1].map(|fewer| (run, capacities[run].min(missing) - fewer)));
+            let found = sized.filter_map(|(run, quantity)| self.best_in_run(run, SeatCriteria { quantity, ..wanted }, to));
             let next = found.min_by_key(|part| self.cost(part, to, section) / part.seats.len() as u64)?;
             (cost, missing) = (cost + self.cost(&next, to, section), missing - next.seats.len());
             parts.push(next);
@@ -206,16 +206,16 @@ impl Search {
             (true, COST_OF_PART),
             (part.seats.len() == 1, COST_OF_SITTING_ALONE),
             (self.seats[part.seats.start].section != section, COST_OF_OTHER_SECTION),
-            (self.is_strict && self.leaves_single(part), COST_OF_REFUSAL),
+            (self.prevents_orphans && self.leaves_orphan(part), COST_OF_REFUSAL),
         ];
         let widths: u64 = costs.iter().filter(|(applies, _)| *applies).map(|(_, cost)| cost).sum();
-        self.middle(&part.seats).distance(to) + widths * self.step
+        self.middle(&part.seats).distance(to) + widths * self.seat_pitch
     }
 
     /// The nearest runs that have room.
-    fn runs_near(&self, start: usize, rooms: &[usize], count: usize) -> Vec<usize> {
+    fn runs_near(&self, start: usize, capacities: &[usize], count: usize) -> Vec<usize> {
         let (to, section) = (self.middle(&self.runs[start]), self.seats[self.runs[start].start].section);
-        let with_room = self.runs.iter().enumerate().filter(|&(at, _)| rooms[at] > 0);
+        let with_room = self.runs.iter().enumerate().filter(|&(at, _)| capacities[at] > 0);
         let mut near: Vec<_> = with_room
             .map(|(at, run)| (self.seats[run.start].section != section, self.middle(run).distance(to), at))
             .collect();
@@ -227,20 +227,20 @@ impl Search {
     }
 
     /// The most seats of a run that suit and are side by side.
-    fn room_in(&self, run: &Range<usize>, wanted: Wanted<'_>) -> usize {
-        self.seats[run.clone()].split(|seat| !seat.suits(wanted)).map(<[FreeSeat]>::len).max().unwrap_or(0)
+    fn run_capacity(&self, run: &Range<usize>, wanted: SeatCriteria<'_>) -> usize {
+        self.seats[run.clone()].split(|seat| !seat.matches(wanted)).map(<[FreeSeat]>::len).max().unwrap_or(0)
     }
 
     /// The wanted seats in one run, as near to a point as can be.
-    fn best_in(&self, run: usize, wanted: Wanted<'_>, to: Point) -> Option<Part> {
+    fn best_in_run(&self, run: usize, wanted: SeatCriteria<'_>, to: Point) -> Option<Part> {
         let Range { start, end } = self.runs[run];
         let last = end.checked_sub(wanted.quantity).filter(|_| wanted.quantity > 0)?;
         let parts = (start..=last).map(|first| Part { seats: first..first + wanted.quantity, run });
         let suits = |part: &Part| {
             let seats = &self.seats[part.seats.clone()];
             // A second space is no seat for somebody who walks, and another wheelchair user would miss it.
-            seats.iter().all(|seat| seat.suits(wanted))
-                && seats.iter().filter(|seat| seat.is_space()).count() == usize::from(wanted.wheelchair)
+            seats.iter().all(|seat| seat.matches(wanted))
+                && seats.iter().filter(|seat| seat.is_wheelchair_space()).count() == usize::from(wanted.wheelchair)
         };
         parts.filter(suits).min_by_key(|part| self.rank(part, to))
     }
@@ -248,19 +248,19 @@ impl Search {
     /// The lowest is the best.
     fn rank(&self, part: &Part, to: Point) -> (bool, bool, usize, bool, u64) {
         let seats = &self.seats[part.seats.clone()];
-        let leaves_single = self.leaves_single(part);
+        let leaves_single = self.leaves_orphan(part);
         let companions = seats.iter().filter(|seat| seat.is_companion()).count();
         let away = seats.iter().map(|seat| seat.at.distance(to)).sum();
-        (leaves_single && self.is_strict, self.lacks_companion(part), companions, leaves_single, away)
+        (leaves_single && self.prevents_orphans, self.lacks_companion(part), companions, leaves_single, away)
     }
 
     /// Whether the part has no wheelchair space with a companion seat beside it.
     fn lacks_companion(&self, part: &Part) -> bool {
-        let is_pair = |space: &FreeSeat, other: &FreeSeat| space.is_space() && other.is_companion();
+        let is_pair = |space: &FreeSeat, other: &FreeSeat| space.is_wheelchair_space() && other.is_companion();
         !self.seats[part.seats.clone()].windows(2).any(|two| is_pair(&two[0], &two[1]) || is_pair(&two[1], &two[0]))
     }
 
-    fn leaves_single(&self, part: &Part) -> bool {
+    fn leaves_orphan(&self, part: &Part) -> bool {
         let run = &self.runs[part.run];
         part.seats.start == run.start + 1 || part.seats.end + 1 == run.end
     }
@@ -287,16 +287,16 @@ impl Search {
 }
 
 impl FreeSeat {
-    fn is_space(&self) -> bool {
+    fn is_wheelchair_space(&self) -> bool {
         self.flags & SEAT_WHEELCHAIR != 0
     }
 
     fn is_companion(&self) -> bool {
-        self.flags & SEAT_COMPANION != 0 && !self.is_space()
+        self.flags & SEAT_COMPANION != 0 && !self.is_wheelchair_space()
     }
 
-    fn suits(&self, wanted: Wanted<'_>) -> bool {
-        (wanted.wheelchair || !self.is_space() && !self.is_companion())
+    fn matches(&self, wanted: SeatCriteria<'_>) -> bool {
+        (wanted.wheelchair || !self.is_wheelchair_space() && !self.is_companion())
             && wanted.section.is_none_or(|section| section == self.section)
             // Companions often have a price of their own.
             && (self.is_companion() || wanted.category.is_none_or(|category| category == self.category))

@@ -1,12 +1,12 @@
 //! The keys of programs, and the buyers for whom the shop of a house vouches.
 
-use super::authentication::KEY_PREFIX;
-use super::account_store::{is_refusal, read_token, write_token};
-use crate::services::state::Desk;
-use crate::common::error::{Fault, TokenFault, out_of_bounds};
+use super::authentication::API_KEY_PREFIX;
+use super::account_store::{is_refusal, decode_token, encode_token};
+use crate::services::state::AppState;
+use crate::common::error::{ServiceError, TokenError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
-use crate::tokens::{Caller, Grant, Verified, Via};
+use crate::tokens::{Caller, Grant, Verified, AuthSource};
 use sha2::{Digest, Sha256};
 use std::fmt;
 use vestibule_api::rights::{Scope, Scopes};
@@ -17,21 +17,21 @@ use vestibule_engine::{
 use vestibule_outbound::Address;
 
 /// The last use of a key is noted this often at most.
-const USE_PAUSE: Millis = Millis::from_secs(10 * 60);
+const LAST_USED_INTERVAL: Millis = Millis::from_secs(10 * 60);
 /// How long the link works by which a shop hands a browser over.
-const HANDOVER_LIFE: Millis = Millis::from_secs(10 * 60);
+const HANDOVER_TTL: Millis = Millis::from_secs(10 * 60);
 
 /// The public name of a key, which is also its `client_id`: its house, and its id there.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct KeyId(pub(crate) OrganisationId, pub(crate) u64);
 
 impl KeyId {
-    pub(crate) fn named(name: &str) -> Option<Self> {
+    pub(crate) fn parse(name: &str) -> Option<Self> {
         let digits = name.strip_prefix("key_").filter(|digits| digits.len() == 32)?;
-        u128::from_str_radix(digits, 16).ok().map(Self::of)
+        u128::from_str_radix(digits, 16).ok().map(Self::from_bits)
     }
 
-    fn of(bits: u128) -> Self {
+    fn from_bits(bits: u128) -> Self {
         Self(OrganisationId((bits >> 64) as u64), bits as u64)
     }
 
@@ -48,7 +48,7 @@ impl fmt::Display for KeyId {
 
 /// A key that is to be made.
 #[derive(Debug, Clone)]
-pub(crate) struct NewKey {
+pub(crate) struct ApiKeyParams {
     pub(crate) name: String,
     pub(crate) scopes: Vec<String>,
     pub(crate) showtimes: Vec<ShowtimeId>,
@@ -56,16 +56,16 @@ pub(crate) struct NewKey {
     pub(crate) ends_at: Timestamp,
 }
 
-impl Desk {
+impl AppState {
     /// Makes a key for the caller's house. Gives its text, of which only a hash is stored.
-    pub(crate) async fn add_key(
+    pub(crate) async fn create_api_key(
         &self,
         caller: Caller,
-        new: NewKey,
+        new: ApiKeyParams,
         key: &IdempotencyKey,
-    ) -> Result<(KeyId, String), Fault> {
-        let (house, NewKey { name, scopes, showtimes, redirect_uris, ends_at }) =
-            (caller.may(Scope::Team)?.organisation()?, new);
+    ) -> Result<(KeyId, String), ServiceError> {
+        let (organisation, ApiKeyParams { name, scopes, showtimes, redirect_uris, ends_at }) =
+            (caller.require_scope(Scope::Team)?.organisation()?, new);
         validation::check_name("name", &name)?;
         let scopes: Option<Scopes> =
             scopes.iter().map(|name| Scope::named(name).filter(|scope| *scope != Scope::Team)).collect();
@@ -76,15 +76,15 @@ impl Desk {
             return Err(out_of_bounds("redirectUris", "each is an https address without a fragment"));
         }
         for &showtime in showtimes.iter().take(101) {
-            let owned = self.own_showtime(caller, showtime).await;
-            owned.map_err(|fault| {
-                if fault.is_accident() { fault } else { out_of_bounds("showtimeIds", "one is not of this house") }
+            let owned = self.get_own_showtime(caller, showtime).await;
+            owned.map_err(|error| {
+                if error.is_server_error() { error } else { out_of_bounds("showtimeIds", "one is not of this house") }
             })?;
         }
-        let parts: &[&[u8]] = &[b"key", &house.0.to_be_bytes(), &caller.user.0.to_be_bytes(), name.as_bytes()];
-        let ([high, low], [id, _]) = (self.secrets(key, parts).await?, self.secrets(&key.step("id"), parts).await?);
-        let id = KeyId(house, id as u64);
-        let text = format!("{KEY_PREFIX}{}", write_token(&[id.bits(), high, low]));
+        let parts: &[&[u8]] = &[b"key", &organisation.0.to_be_bytes(), &caller.user.0.to_be_bytes(), name.as_bytes()];
+        let ([high, low], [id, _]) = (self.derive_secrets(key, parts).await?, self.derive_secrets(&key.step("id"), parts).await?);
+        let id = KeyId(organisation, id as u64);
+        let text = format!("{API_KEY_PREFIX}{}", encode_token(&[id.bits(), high, low]));
         let stored = ApiKey {
             name,
             hash: Sha256::digest(&text).into(),
@@ -98,87 +98,87 @@ impl Desk {
     }
 
     /// A key of the caller's house.
-    pub(crate) async fn see_key(&self, caller: Caller, name: &str) -> Result<(KeyId, ApiKey), Fault> {
-        let id = KeyId::named(name)
+    pub(crate) async fn get_api_key(&self, caller: Caller, name: &str) -> Result<(KeyId, ApiKey), ServiceError> {
+        let id = KeyId::parse(name)
             .filter(|id| caller.organiser().and_then(|it| it.organisation()) == Ok(id.0))
-            .ok_or(Fault::NoSuchKey)?;
-        Ok((id, self.see_team(caller).await?.keys.remove(&id.1).ok_or(Fault::NoSuchKey)?))
+            .ok_or(ServiceError::NoSuchKey)?;
+        Ok((id, self.get_team(caller).await?.keys.remove(&id.1).ok_or(ServiceError::NoSuchKey)?))
     }
 
     /// Removes one.
-    pub(crate) async fn remove_key(&self, caller: Caller, name: &str) -> Result<(), Fault> {
-        let removed = self.change_team(caller, TeamChange::RemoveKey(self.see_key(caller, name).await?.0.1)).await;
-        removed.map_err(|fault| if is_refusal(&fault, Refusal::NoSuchUser) { Fault::NoSuchKey } else { fault })
+    pub(crate) async fn revoke_api_key(&self, caller: Caller, name: &str) -> Result<(), ServiceError> {
+        let removed = self.change_team(caller, TeamChange::RemoveKey(self.get_api_key(caller, name).await?.0.1)).await;
+        removed.map_err(|error| if is_refusal(&error, Refusal::NoSuchUser) { ServiceError::NoSuchKey } else { error })
     }
 
     /// A key that has not ended.
-    pub(super) async fn live_key(&self, KeyId(house, id): KeyId, is_exact: bool) -> Result<ApiKey, Fault> {
-        let team = self.excerpt((house, None, Some(id)), is_exact).await?;
-        team.keys.get(&id).filter(|key| self.clock.now() < key.ends_at).cloned().ok_or(TokenFault::Withdrawn.into())
+    pub(super) async fn get_active_api_key(&self, KeyId(organisation, id): KeyId, bypass_cache: bool) -> Result<ApiKey, ServiceError> {
+        let team = self.get_team_subset((organisation, None, Some(id)), bypass_cache).await?;
+        team.keys.get(&id).filter(|key| self.clock.now() < key.ends_at).cloned().ok_or(TokenError::Revoked.into())
     }
 
     /// What the text of a key proves.
-    pub(super) async fn verify_key(&self, text: &str, is_exact: bool) -> Result<Verified, Fault> {
-        let [id, ..] = text.strip_prefix(KEY_PREFIX).and_then(read_token::<3>).ok_or(TokenFault::Malformed)?;
-        let id = KeyId::of(id);
-        let key = self.live_key(id, is_exact).await?;
+    pub(super) async fn verify_api_key(&self, text: &str, bypass_cache: bool) -> Result<Verified, ServiceError> {
+        let [id, ..] = text.strip_prefix(API_KEY_PREFIX).and_then(decode_token::<3>).ok_or(TokenError::Malformed)?;
+        let id = KeyId::from_bits(id);
+        let key = self.get_active_api_key(id, bypass_cache).await?;
         if key.hash != Sha256::digest(text)[..] {
-            return Err(TokenFault::Withdrawn.into());
+            return Err(TokenError::Revoked.into());
         }
         let (user, grant) = (
             UserId(fingerprint(&[id.to_string().as_bytes()])),
             Grant::Access { role: Role::Staff, organisation: Some(id.0) },
         );
-        let caller = Caller { via: Via::Key(id.1), scopes: Scopes(key.scopes), ..Caller::plain(user, grant, false) };
+        let caller = Caller { via: AuthSource::Key(id.1), scopes: Scopes(key.scopes), ..Caller::plain(user, grant, false) };
         Ok(Verified {
             caller,
             issued_at: 0,
             begins_at: 0,
             expires_at: key.ends_at.0 / 1_000,
             signed_in_at: None,
-            has_former_key: false,
+            has_rotated_key: false,
         })
     }
 
     /// The scopes of a key that is being used.
-    pub(super) async fn key_scopes(&self, house: OrganisationId, id: u64, is_exact: bool) -> Result<Scopes, Fault> {
-        let key = self.live_key(KeyId(house, id), is_exact).await?;
-        if key.used_at.is_none_or(|at| at + USE_PAUSE < self.clock.now()) {
-            let _ = self.send_staff(StaffCommand::Team(house, Actor::Operator, TeamChange::UseKey(id))).await;
-            self.people.teams.forget(&(house, None, Some(id)));
+    pub(super) async fn use_api_key(&self, organisation: OrganisationId, id: u64, bypass_cache: bool) -> Result<Scopes, ServiceError> {
+        let key = self.get_active_api_key(KeyId(organisation, id), bypass_cache).await?;
+        if key.used_at.is_none_or(|at| at + LAST_USED_INTERVAL < self.clock.now()) {
+            let _ = self.send_staff_command(StaffCommand::Team(organisation, Actor::Operator, TeamChange::UseKey(id))).await;
+            self.identity_state.teams.evict(&(organisation, None, Some(id)));
         }
         Ok(Scopes(key.scopes))
     }
 
     /// The buyer whom the shop of the caller's house knows by this name, and the address of a page that makes a browser theirs.
-    pub(crate) async fn vouch(
+    pub(crate) async fn create_shop_handover(
         &self,
         caller: Caller,
         subject: &str,
         showtime: Option<ShowtimeId>,
-    ) -> Result<(Caller, String), Fault> {
-        let house = caller.may(Scope::Buyers)?.organisation()?;
+    ) -> Result<(Caller, String), ServiceError> {
+        let organisation = caller.require_scope(Scope::Buyers)?.organisation()?;
         if !(1..=255).contains(&subject.len()) {
             return Err(out_of_bounds("subject", "it has 1 to 255 bytes"));
         }
         if let Some(id) = showtime {
-            self.own_showtime(caller, id).await?;
+            self.get_own_showtime(caller, id).await?;
         }
-        let user = UserId(fingerprint(&[b"shop", &house.0.to_be_bytes(), subject.as_bytes()]));
-        let token = self.tokens.seal("handover", (house, user, showtime), HANDOVER_LIFE).await?;
-        Ok((shop_buyer(house, user), self.site().url(&format!("/vouched/{token}"))))
+        let user = UserId(fingerprint(&[b"shop", &organisation.0.to_be_bytes(), subject.as_bytes()]));
+        let token = self.tokens.sign_payload("handover", (organisation, user, showtime), HANDOVER_TTL).await?;
+        Ok((shop_buyer(organisation, user), self.site().url(&format!("/vouched/{token}"))))
     }
 
     /// The buyer of such a page, and the showtime to which they want to go.
-    pub(crate) async fn handed_over(&self, token: &str) -> Result<(Caller, Option<ShowtimeId>), Fault> {
-        let (house, user, showtime) = self.tokens.open("handover", token).await?;
-        Ok((shop_buyer(house, user), showtime))
+    pub(crate) async fn open_shop_handover(&self, token: &str) -> Result<(Caller, Option<ShowtimeId>), ServiceError> {
+        let (organisation, user, showtime) = self.tokens.verify_payload("handover", token).await?;
+        Ok((shop_buyer(organisation, user), showtime))
     }
 }
 
-fn shop_buyer(house: OrganisationId, user: UserId) -> Caller {
+fn shop_buyer(organisation: OrganisationId, user: UserId) -> Caller {
     Caller {
-        via: Via::Shop(house),
+        via: AuthSource::Shop(organisation),
         ..Caller::plain(user, Grant::Access { role: Role::Customer, organisation: None }, false)
     }
 }

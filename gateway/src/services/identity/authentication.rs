@@ -3,137 +3,137 @@
 //! What the cluster has said is believed for two seconds, and for a change to a house not at all. If it does not answer, a
 //! buyer is believed, so that a dead group stops only its own shows. A member or program is not.
 
-use crate::services::identity_state::{Excerpt, Live};
-use crate::services::state::Desk;
-use crate::common::error::{Fault, TokenFault};
-use crate::tokens::{Caller, Grant, Staff, Verified, Via};
+use crate::services::identity_state::{TeamSubsetKey, CachedSession};
+use crate::services::state::AppState;
+use crate::common::error::{ServiceError, TokenError};
+use crate::tokens::{Caller, Grant, Staff, Verified, AuthSource};
 use std::sync::Arc;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
     AddressKey, Credentials, Denial, GroupId, Millis, OrganisationId, PeopleAnswer, PeopleQuery, Role, ShowtimeId,
-    StaffAnswer, StaffQuery, Strength, Team, Thing, UserId,
+    StaffAnswer, StaffQuery, AuthLevel, Team, ResourceId, UserId,
 };
 
 /// With this the text of an API key begins, so that scanners find one that has leaked.
-pub(super) const KEY_PREFIX: &str = "vst_";
+pub(super) const API_KEY_PREFIX: &str = "vst_";
 /// For so long after a sign-in, a replica may not know yet who its owner was before.
-const YOUNG: Millis = Millis::from_secs(15);
+const REPLICA_LAG_WINDOW: Millis = Millis::from_secs(15);
 
-impl Desk {
+impl AppState {
     /// Checks a token or an API key.
-    pub(crate) async fn identify(&self, token: &str, is_change: bool) -> Result<Verified, Fault> {
-        let mut verified = match token.starts_with(KEY_PREFIX) {
-            true => self.verify_key(token, is_change).await?,
+    pub(crate) async fn authenticate(&self, token: &str, is_write: bool) -> Result<Verified, ServiceError> {
+        let mut verified = match token.starts_with(API_KEY_PREFIX) {
+            true => self.verify_api_key(token, is_write).await?,
             false => self.tokens.verify(token).await?,
         };
         if !verified.caller.is_guest {
-            verified.caller = Box::pin(self.look_up(verified.caller, is_change)).await?;
+            verified.caller = Box::pin(self.resolve_permissions(verified.caller, is_write)).await?;
         }
         Ok(verified)
     }
 
     /// The caller with the rights that they have now.
-    pub(super) async fn look_up(&self, caller: Caller, is_change: bool) -> Result<Caller, Fault> {
+    pub(super) async fn resolve_permissions(&self, caller: Caller, is_write: bool) -> Result<Caller, ServiceError> {
         let Grant::Access { organisation, .. } = caller.grant else { return Ok(caller) };
-        let (house, scopes) = match (caller.via, organisation) {
-            (Via::Session(user, id), None) => {
-                return match self.live(user, id, false).await {
-                    Ok(live) if live.strength == Strength::Half => Err(Fault::SecondFactor),
-                    Err(fault) if !fault.is_accident() => Err(fault),
+        let (org, scopes) = match (caller.via, organisation) {
+            (AuthSource::Session(user, id), None) => {
+                return match self.get_active_session(user, id, false).await {
+                    Ok(live) if live.auth_level == AuthLevel::Half => Err(ServiceError::SecondFactor),
+                    Err(error) if !error.is_server_error() => Err(error),
                     _ => Ok(caller),
                 };
             }
-            (Via::Session(user, id), Some(house)) => {
+            (AuthSource::Session(user, id), Some(org)) => {
                 let (live, team) =
-                    (self.live(user, id, is_change).await?, self.excerpt((house, Some(user), None), is_change).await?);
-                let member = team.members.get(&user).ok_or(TokenFault::Withdrawn)?;
-                if live.strength != Strength::Double || live.proved_at <= member.signed_out_at {
+                    (self.get_active_session(user, id, is_write).await?, self.get_team_subset((org, Some(user), None), is_write).await?);
+                let member = team.members.get(&user).ok_or(TokenError::Revoked)?;
+                if live.auth_level != AuthLevel::Double || live.authenticated_at <= member.signed_out_at {
                     return Err(Denial::SessionOver.into());
                 }
-                (house, Scopes::of(member.rank))
+                (org, Scopes::of(member.rank))
             }
-            (Via::Key(id), Some(house)) => {
-                (house, Scopes(self.key_scopes(house, id, is_change).await?.0 & caller.scopes.0))
+            (AuthSource::Key(id), Some(org)) => {
+                (org, Scopes(self.use_api_key(org, id, is_write).await?.0 & caller.scopes.0))
             }
-            (Via::Link(secret), _) => return self.check_operator(secret).await.map(|()| caller),
-            (Via::Token, Some(house)) if self.is_closed(house).await => return Err(Denial::Closed.into()),
+            (AuthSource::Link(secret), _) => return self.require_operator_session(secret).await.map(|()| caller),
+            (AuthSource::Token, Some(org)) if self.is_organisation_closed(org).await => return Err(Denial::Closed.into()),
             _ => return Ok(caller),
         };
-        let grant = Grant::Access { role: Role::Organizer, organisation: Some(house) };
-        Ok(Caller { grant, staff: scopes.has(Scope::Orders).then_some(Staff::Of(house)), scopes, ..caller })
+        let grant = Grant::Access { role: Role::Organizer, organisation: Some(org) };
+        Ok(Caller { grant, staff: scopes.has(Scope::Orders).then_some(Staff::Of(org)), scopes, ..caller })
     }
 
     /// A session that has not ended; with `is_exact` as of now.
-    pub(super) async fn live(&self, user: UserId, id: u64, is_exact: bool) -> Result<Live, Fault> {
+    pub(super) async fn get_active_session(&self, user: UserId, id: u64, bypass_cache: bool) -> Result<CachedSession, ServiceError> {
         let read = async |consistency| {
             let account = self.cluster.account(user, consistency).await?;
-            Ok::<_, Fault>(account.and_then(|account| {
+            Ok::<_, ServiceError>(account.and_then(|account| {
                 let (session, address) =
                     (account.session(id, self.clock.now())?, account.confirmed().map(AddressKey::of_mail));
-                Some(Live {
-                    strength: session.strength,
+                Some(CachedSession {
+                    auth_level: session.strength,
                     began_at: session.began_at,
-                    proved_at: session.proved_at,
+                    authenticated_at: session.proved_at,
                     is_provisional: account.ends_at().is_some(),
                     credentials: Credentials { address, logins: account.logins.clone(), ..Credentials::default() },
                 })
             }))
         };
-        let is_open = |live: &Option<Live>| live.as_ref().is_some_and(|live| live.strength != Strength::Half);
+        let is_open = |live: &Option<CachedSession>| live.as_ref().is_some_and(|live| live.auth_level != AuthLevel::Half);
         let read = async {
             // A replica may lag behind a sign-in.
-            let seen = if is_exact { None } else { read(Consistency::AppliedMin(0)).await? };
+            let seen = if bypass_cache { None } else { read(Consistency::AppliedMin(0)).await? };
             if is_open(&seen) { Ok(seen) } else { read(Consistency::Linearizable).await }
         };
-        self.people
+        self.identity_state
             .sessions
-            .get((user, id), |live| !is_exact && is_open(live), read)
+            .get((user, id), |live| !bypass_cache && is_open(live), read)
             .await?
             .ok_or(Denial::SessionOver.into())
     }
 
     /// A team with only this member or key; with `is_exact` as of now.
-    pub(super) async fn excerpt(&self, of @ (house, user, key): Excerpt, is_exact: bool) -> Result<Arc<Team>, Fault> {
+    pub(super) async fn get_team_subset(&self, of @ (organisation, user, key): TeamSubsetKey, bypass_cache: bool) -> Result<Arc<Team>, ServiceError> {
         let consistency =
             if user.is_some() || key.is_some() { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         let read = async {
-            match self.cluster.ask_staff(StaffQuery::Excerpt(house, user, key), consistency).await? {
+            match self.cluster.ask_staff(StaffQuery::Excerpt(organisation, user, key), consistency).await? {
                 StaffAnswer::Team(team) => Ok(Arc::from(team)),
-                _ => Err(Fault::internal("asking for a team gave something else")),
+                _ => Err(ServiceError::internal("asking for a team gave something else")),
             }
         };
         let has_them = |team: &Arc<Team>| team.members.len() + team.keys.len() > 0 || (user, key) == (None, None);
-        self.people.teams.get(of, |team| !is_exact && has_them(team), read).await
+        self.identity_state.teams.get(of, |team| !bypass_cache && has_them(team), read).await
     }
 
     /// For tokens from `vestibule ctl`, which go on working while the directory does not answer.
-    async fn is_closed(&self, house: OrganisationId) -> bool {
+    async fn is_organisation_closed(&self, organisation: OrganisationId) -> bool {
         if self.cluster.is_silent(GroupId::DIRECTORY) {
             return false;
         }
-        let team = tokio::time::timeout(self.config.read_patience / 8, self.excerpt((house, None, None), false)).await;
+        let team = tokio::time::timeout(self.config.read_patience / 8, self.get_team_subset((organisation, None, None), false)).await;
         matches!(team, Ok(Ok(team)) if team.is_closed)
     }
 
     /// The caller under the id by which they have this thing: that of their account, or of a guest who they were.
-    pub(crate) async fn acting(&self, caller: Caller, thing: Thing) -> Result<Caller, Fault> {
-        let (Via::Session(user, id), Err(_)) = (caller.via, caller.organiser()) else { return Ok(caller) };
+    pub(crate) async fn resolve_acting_user(&self, caller: Caller, thing: ResourceId) -> Result<Caller, ServiceError> {
+        let (AuthSource::Session(user, id), Err(_)) = (caller.via, caller.organiser()) else { return Ok(caller) };
         let group = match thing {
-            Thing::Showtime(id) => id.group(),
-            Thing::Ticket(id) => id.showtime.group(),
-            Thing::Hold(id) => id.group(),
-            Thing::Order(id) => id.group(),
+            ResourceId::Showtime(id) => id.group(),
+            ResourceId::Ticket(id) => id.showtime.group(),
+            ResourceId::Hold(id) => id.group(),
+            ResourceId::Order(id) => id.group(),
         };
-        if self.mirror.check_group(group, || Fault::HoldGone).await.is_err() {
+        if self.cache.check_group(group, || ServiceError::HoldGone).await.is_err() {
             return Ok(caller);
         }
-        let live = self.people.sessions.last(&(user, id)).flatten();
+        let live = self.identity_state.sessions.get_stale(&(user, id)).flatten();
         if !self.config.guests && live.as_ref().is_some_and(|live| live.is_provisional) {
-            return Err(TokenFault::Guest.into());
+            return Err(TokenError::Guest.into());
         }
-        let is_young = live.is_none_or(|live| self.clock.now() < live.began_at.max(live.proved_at) + YOUNG);
-        let consistency = if is_young { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
+        let is_recent = live.is_none_or(|live| self.clock.now() < live.began_at.max(live.authenticated_at) + REPLICA_LAG_WINDOW);
+        let consistency = if is_recent { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         match self.cluster.ask_people(group, PeopleQuery::Acting(user, thing), consistency).await? {
             PeopleAnswer::Acting(user) => Ok(Caller { user, ..caller }),
             _ => Ok(caller),
@@ -141,17 +141,17 @@ impl Desk {
     }
 
     /// Refuses a key that is only for other showtimes than this one.
-    pub(crate) async fn check_reach(
+    pub(crate) async fn check_api_key_showtime(
         &self,
         caller: Caller,
-        showtime: impl Future<Output = Result<Option<ShowtimeId>, Fault>>,
-    ) -> Result<(), Fault> {
-        let Via::Key(id) = caller.via else { return Ok(()) };
-        let team = self.excerpt((caller.organiser()?.organisation()?, None, Some(id)), false).await?;
-        let only = &team.keys.get(&id).ok_or(TokenFault::Withdrawn)?.showtimes;
+        showtime: impl Future<Output = Result<Option<ShowtimeId>, ServiceError>>,
+    ) -> Result<(), ServiceError> {
+        let AuthSource::Key(id) = caller.via else { return Ok(()) };
+        let team = self.get_team_subset((caller.organiser()?.organisation()?, None, Some(id)), false).await?;
+        let only = &team.keys.get(&id).ok_or(TokenError::Revoked)?.showtimes;
         match only.is_empty() || showtime.await?.is_some_and(|showtime| only.contains(&showtime)) {
             true => Ok(()),
-            false => Err(Fault::WrongRole("this key is only for the showtimes that it names")),
+            false => Err(ServiceError::WrongRole("this key is only for the showtimes that it names")),
         }
     }
 }

@@ -1,121 +1,121 @@
 //! Signing in at other services. An account is found by issuer and subject, never by the address that a service names.
 
-use super::sessions::{Arrival, Entered};
-use crate::services::state::Desk;
-use crate::common::error::Fault;
+use super::sessions::{SignInContext, IssuedSession};
+use crate::services::state::AppState;
+use crate::common::error::ServiceError;
 use crate::common::validation;
 use crate::tokens::Caller;
 use vestibule_engine::{AccountChange, AddressKey, Denial, Login, Millis, Origin, Proof, UserId};
 use vestibule_auth::provider::{Attempt, Failure, Identity, Provider};
 
 /// How long somebody may take at the other service.
-const ATTEMPT_LIFE: Millis = Millis::from_secs(15 * 60);
+const ATTEMPT_TTL: Millis = Millis::from_secs(15 * 60);
 
 /// The secret of an attempt, where it leads afterwards, and the session that joins the login to its account.
-type Kept = (String, String, Option<(UserId, u64)>);
+type LoginCookieState = (String, String, Option<(UserId, u64)>);
 
-fn failed(provider: &Provider, failure: &Failure) -> Fault {
+fn login_error(provider: &Provider, failure: &Failure) -> ServiceError {
     tracing::warn!(provider = provider.name, %failure, "a sign-in at another service has failed");
     Denial::Credentials.into()
 }
 
-impl Desk {
-    fn login_provider(&self, name: &str) -> Result<(&Provider, String), Fault> {
+impl AppState {
+    fn login_provider(&self, name: &str) -> Result<(&Provider, String), ServiceError> {
         let provider =
-            self.people.providers().iter().find(|provider| provider.name == name).ok_or(Fault::NoSuchAccount)?;
+            self.identity_state.providers().iter().find(|provider| provider.name == name).ok_or(ServiceError::NoSuchAccount)?;
         Ok((provider, self.site().url(&format!("/account/with/{name}/back"))))
     }
 
     /// Where to send a browser, and what it has to keep in a cookie meanwhile. With `joining`, the login is added to that
     /// caller's account.
-    pub(crate) async fn begin_login(
+    pub(crate) async fn begin_external_login(
         &self,
         name: &str,
         next: &str,
-        joining: Option<Caller>,
-    ) -> Result<(String, String), Fault> {
-        let ((provider, back), secret) =
+        link_to: Option<Caller>,
+    ) -> Result<(String, String), ServiceError> {
+        let ((provider, callback_url), secret) =
             (self.login_provider(name)?, format!("{:032x}{:032x}", self.ids.draw(), self.ids.draw()));
-        let session = match joining {
-            Some(caller) => Some(self.fresh_account(caller).await.map(|(user, id, _)| (user, id))?),
+        let session = match link_to {
+            Some(caller) => Some(self.require_recent_auth(caller).await.map(|(user, id, _)| (user, id))?),
             None => None,
         };
         let url = provider
-            .begin(Attempt { secret: &secret, redirect_uri: &back })
+            .begin(Attempt { secret: &secret, redirect_uri: &callback_url })
             .await
-            .map_err(|failure| failed(provider, &failure))?;
-        Ok((url, self.tokens.seal(&back, (secret, next, session), ATTEMPT_LIFE).await?))
+            .map_err(|failure| login_error(provider, &failure))?;
+        Ok((url, self.tokens.sign_payload(&callback_url, (secret, next, session), ATTEMPT_TTL).await?))
     }
 
     /// Takes a browser back that has this cookie, and these `state`, `code` and `iss`. Gives its new session, unless the login was
     /// joined to an account, and where it wanted to go.
-    pub(crate) async fn finish_login(
+    pub(crate) async fn finish_external_login(
         &self,
         name: &str,
-        kept: &str,
+        cookie: &str,
         answer: [Option<&str>; 3],
-        arrival: &Arrival,
-    ) -> Result<(Option<Entered>, String), Fault> {
-        let (provider, back) = self.login_provider(name)?;
-        let (secret, next, joining): Kept = self.tokens.open(&back, kept).await?;
+        sign_in: &SignInContext,
+    ) -> Result<(Option<IssuedSession>, String), ServiceError> {
+        let (provider, callback_url) = self.login_provider(name)?;
+        let (secret, next, link_to): LoginCookieState = self.tokens.verify_payload(&callback_url, cookie).await?;
         // Somebody has said no at the other service.
         answer[1].ok_or(Denial::Credentials)?;
         let identity =
-            provider.finish(Attempt { secret: &secret, redirect_uri: &back }, answer, self.tokens.now_secs()).await;
-        let Identity { key, email, name } = identity.map_err(|failure| failed(provider, &failure))?;
+            provider.finish(Attempt { secret: &secret, redirect_uri: &callback_url }, answer, self.tokens.now_secs()).await;
+        let Identity { key, email, name } = identity.map_err(|failure| login_error(provider, &failure))?;
         let login = Login { key, provider: provider.name.clone() };
-        if let Some(session @ (user, _)) = joining {
-            let caller = arrival.before.filter(|caller| caller.session() == Ok(session)).ok_or(Denial::SessionOver)?;
-            let (.., account) = self.own_account(caller).await?;
-            self.check_member(provider, user).await?;
+        if let Some(session @ (user, _)) = link_to {
+            let caller = sign_in.previous_caller.filter(|caller| caller.session() == Ok(session)).ok_or(Denial::SessionOver)?;
+            let (.., account) = self.get_own_account(caller).await?;
+            self.require_provider_membership(provider, user).await?;
             self.change_account(user, AccountChange::AddLogin(login, self.claim_address(key, user).await?)).await?;
-            self.forget_sessions(user, &account);
+            self.evict_cached_sessions(user, &account);
             return Ok((None, next));
         }
-        let email = email.and_then(|email| validation::address(&email).ok());
-        let entered = match self.owner_of(key).await? {
+        let email = email.and_then(|email| validation::parse_email(&email).ok());
+        let issued = match self.find_address_owner(key).await? {
             Some((user, _)) => {
-                self.check_member(provider, user).await?;
-                self.open_session(user, (Proof::Login(key, provider.has_two_factors), None), &secret, arrival).await?
+                self.require_provider_membership(provider, user).await?;
+                self.open_session(user, (Proof::Login(key, provider.has_two_factors), None), &secret, sign_in).await?
             }
-            None if provider.organisation.is_some() => return Err(Fault::WrongOrganisation),
+            None if provider.organisation.is_some() => return Err(ServiceError::WrongOrganisation),
             // Its owner has to sign in to that account, and join the login there.
-            None if self.is_taken(email.as_deref()).await? => return Err(Denial::Taken.into()),
+            None if self.is_email_taken(email.as_deref()).await? => return Err(Denial::Taken.into()),
             None => {
-                self.make_account(Origin::Login(login), validation::buyer(&name).unwrap_or_default(), &secret, arrival)
+                self.create_account(Origin::Login(login), validation::parse_buyer_name(&name).unwrap_or_default(), &secret, sign_in)
                     .await?
             }
         };
         // The provider of one house does not say whose an address is.
-        if let Some(email) = email.filter(|_| entered.account.email.is_none() && provider.organisation.is_none())
-            && let Ok(claimed_at) = self.claim_address(AddressKey::of_mail(&email), entered.user).await
+        if let Some(email) = email.filter(|_| issued.account.email.is_none() && provider.organisation.is_none())
+            && let Ok(claimed_at) = self.claim_address(AddressKey::of_mail(&email), issued.user).await
         {
-            self.change_account(entered.user, AccountChange::TakeAddress(email, claimed_at, None)).await?;
+            self.change_account(issued.user, AccountChange::TakeAddress(email, claimed_at, None)).await?;
         }
-        Ok((Some(entered), next))
+        Ok((Some(issued), next))
     }
 
-    async fn is_taken(&self, email: Option<&str>) -> Result<bool, Fault> {
+    async fn is_email_taken(&self, email: Option<&str>) -> Result<bool, ServiceError> {
         let Some(email) = email else { return Ok(false) };
-        Ok(self.owner_of(AddressKey::of_mail(email)).await?.is_some())
+        Ok(self.find_address_owner(AddressKey::of_mail(email)).await?.is_some())
     }
 
     /// The provider of a house signs in only its members.
-    async fn check_member(&self, provider: &Provider, user: UserId) -> Result<(), Fault> {
-        let Some(house) = provider.organisation else { return Ok(()) };
-        self.excerpt((house, Some(user), None), true)
+    async fn require_provider_membership(&self, provider: &Provider, user: UserId) -> Result<(), ServiceError> {
+        let Some(organisation) = provider.organisation else { return Ok(()) };
+        self.get_team_subset((organisation, Some(user), None), true)
             .await?
             .members
             .get(&user)
             .map(drop)
-            .ok_or(Fault::WrongOrganisation)
+            .ok_or(ServiceError::WrongOrganisation)
     }
 
     /// Removes a login of the caller.
-    pub(crate) async fn remove_login(&self, caller: Caller, key: AddressKey) -> Result<(), Fault> {
-        let (user, _, account) = self.fresh_account(caller).await?;
+    pub(crate) async fn unlink_external_login(&self, caller: Caller, key: AddressKey) -> Result<(), ServiceError> {
+        let (user, _, account) = self.require_recent_auth(caller).await?;
         self.change_account(user, AccountChange::RemoveLogin(key)).await?;
-        self.forget_sessions(user, &account);
+        self.evict_cached_sessions(user, &account);
         self.release_address(key, user).await;
         Ok(())
     }

@@ -23,10 +23,10 @@ mod sessions;
 mod account_store;
 mod team;
 
-pub(crate) use api_keys::{KeyId, NewKey};
-pub(crate) use entry_gate::Shown;
-pub(crate) use second_factors::{Assertion, Attestation, FactorName};
-pub(crate) use organisations::HouseRow;
-pub(crate) use privacy::{erasure_line, erasures_in};
-pub(crate) use sessions::{Arrival, Entered};
-pub(crate) use team::Invited;
+pub(crate) use api_keys::{KeyId, ApiKeyParams};
+pub(crate) use entry_gate::GateProofs;
+pub(crate) use second_factors::{Assertion, Attestation, SecondFactorId};
+pub(crate) use organisations::OrganisationRow;
+pub(crate) use privacy::{format_tombstone, parse_tombstones};
+pub(crate) use sessions::{SignInContext, IssuedSession};
+pub(crate) use team::VerifiedInvitation;

@@ -3,10 +3,10 @@
 //! A program that signs somebody in learns their name and address. It gets no token that buys or reads orders.
 
 use super::api_keys::KeyId;
-use super::account_store::stored;
-use crate::services::state::Desk;
-use crate::common::error::{Fault, TokenFault};
-use crate::tokens::{Caller, Via};
+use super::account_store::hash_secret;
+use crate::services::state::AppState;
+use crate::common::error::{ServiceError, TokenError};
+use crate::tokens::{Caller, AuthSource};
 use serde_json::{Value, json};
 use vestibule_api::Code;
 use vestibule_api::rights::{Scope, Scopes};
@@ -14,16 +14,16 @@ use vestibule_engine::{AccountChange, AddressKey, Millis, Purpose, UserId};
 use vestibule_auth::provider::{challenge_of, with_query};
 
 /// How long the tokens of programs live, in seconds.
-const LIFE_SECS: u64 = 15 * 60;
-const NO_CLIENT: Fault = Fault::OAuth(Code::InvalidClient, "this program is not registered here");
-const NO_GRANT: Fault = Fault::OAuth(Code::InvalidGrant, "the code is wrong, used or over");
+const TOKEN_TTL_SECS: u64 = 15 * 60;
+const INVALID_CLIENT: ServiceError = ServiceError::OAuth(Code::InvalidClient, "this program is not registered here");
+const INVALID_GRANT: ServiceError = ServiceError::OAuth(Code::InvalidGrant, "the code is wrong, used or over");
 
 /// A program asks who somebody is.
-pub(crate) struct Authorization {
+pub(crate) struct OAuthAuthorizationRequest {
     /// The name of its key.
-    pub(crate) program: String,
+    pub(crate) client_name: String,
     /// The name of its house.
-    pub(crate) house: String,
+    pub(crate) organisation: String,
     /// The error of OAuth with which the browser is sent back at once, if the request is not as it must be.
     pub(crate) error: Option<&'static str>,
     client: KeyId,
@@ -35,47 +35,47 @@ pub(crate) struct Authorization {
 }
 
 /// In a code: whose it is, its secret, a fingerprint of client, address and challenge, the nonce, and the scope.
-type Granted = (UserId, u128, u128, Option<String>, String);
+type AuthorizationCodePayload = (UserId, u128, u128, Option<String>, String);
 
 fn binding(client: KeyId, redirect_uri: &str, challenge: &str) -> u128 {
     vestibule_engine::fingerprint(&[client.to_string().as_bytes(), redirect_uri.as_bytes(), challenge.as_bytes()])
 }
 
-fn unless_accident(other: Fault) -> impl Fn(Fault) -> Fault {
-    move |fault| if fault.is_accident() { fault } else { other.clone() }
+fn replace_unless_transient(other: ServiceError) -> impl Fn(ServiceError) -> ServiceError {
+    move |error| if error.is_server_error() { error } else { other.clone() }
 }
 
-impl Desk {
+impl AppState {
     /// Reads the parameters of a request for a code. With a wrong client or address, nobody is sent anywhere.
-    pub(crate) async fn read_authorization<'a>(
+    pub(crate) async fn parse_authorization_request<'a>(
         &self,
-        text: impl Fn(&str) -> Option<&'a str>,
-    ) -> Result<Authorization, Fault> {
+        param: impl Fn(&str) -> Option<&'a str>,
+    ) -> Result<OAuthAuthorizationRequest, ServiceError> {
         let unknown =
-            Fault::OAuth(Code::UnauthorizedClient, "this client is not registered here with this redirect_uri");
-        let client = text("client_id").and_then(KeyId::named).ok_or(unknown.clone())?;
-        let key = self.live_key(client, false).await.map_err(unless_accident(unknown.clone()))?;
+            ServiceError::OAuth(Code::UnauthorizedClient, "this client is not registered here with this redirect_uri");
+        let client = param("client_id").and_then(KeyId::parse).ok_or(unknown.clone())?;
+        let key = self.get_active_api_key(client, false).await.map_err(replace_unless_transient(unknown.clone()))?;
         let redirect_uri = key
             .redirect_uris
             .into_iter()
-            .find(|uri| text("redirect_uri") == Some(uri) && Scopes(key.scopes).has(Scope::SignIn));
-        let wanted: Vec<&str> = text("scope").unwrap_or_default().split(' ').collect();
+            .find(|uri| param("redirect_uri") == Some(uri) && Scopes(key.scopes).has(Scope::SignIn));
+        let wanted: Vec<&str> = param("scope").unwrap_or_default().split(' ').collect();
         let challenge =
-            text("code_challenge").filter(|it| it.len() == 43 && text("code_challenge_method") == Some("S256"));
+            param("code_challenge").filter(|it| it.len() == 43 && param("code_challenge_method") == Some("S256"));
         let errors = [
-            (text("response_type") != Some("code"), "unsupported_response_type"),
+            (param("response_type") != Some("code"), "unsupported_response_type"),
             (!wanted.contains(&"openid"), "invalid_scope"),
-            (challenge.is_none() || text("nonce").is_some_and(|nonce| nonce.len() > 500), "invalid_request"),
-            (text("prompt") == Some("none"), "consent_required"),
+            (challenge.is_none() || param("nonce").is_some_and(|nonce| nonce.len() > 500), "invalid_request"),
+            (param("prompt") == Some("none"), "consent_required"),
         ];
-        Ok(Authorization {
+        Ok(OAuthAuthorizationRequest {
             redirect_uri: redirect_uri.ok_or(unknown)?,
-            program: key.name,
-            house: self.house_name(client.0).await.unwrap_or_default(),
+            client_name: key.name,
+            organisation: self.organisation_name(client.0).await.unwrap_or_default(),
             error: errors.into_iter().find_map(|(is_it, error)| is_it.then_some(error)),
             client,
-            state: text("state").map(str::to_owned),
-            nonce: text("nonce").map(str::to_owned),
+            state: param("state").map(str::to_owned),
+            nonce: param("nonce").map(str::to_owned),
             challenge: challenge.unwrap_or_default().to_owned(),
             scope: ["openid", "email", "profile"]
                 .into_iter()
@@ -86,19 +86,19 @@ impl Desk {
     }
 
     /// Where the browser goes back to: with a code if this caller has allowed it, and else with an error.
-    pub(crate) async fn answer_authorization(
+    pub(crate) async fn authorization_redirect_url(
         &self,
-        asked: &Authorization,
+        request: &OAuthAuthorizationRequest,
         allowed_by: Option<Caller>,
-    ) -> Result<String, Fault> {
-        let (name, value) = match (asked.error, allowed_by) {
+    ) -> Result<String, ServiceError> {
+        let (name, value) = match (request.error, allowed_by) {
             (None, Some(caller)) => {
-                let ((user, ..), secret) = (self.own_account(caller).await?, self.ids.draw());
-                self.change_account(user, AccountChange::PutLink(Purpose::Grant, stored(secret), AddressKey(0)))
+                let ((user, ..), secret) = (self.get_own_account(caller).await?, self.ids.draw());
+                self.change_account(user, AccountChange::PutLink(Purpose::Grant, hash_secret(secret), AddressKey(0)))
                     .await?;
-                let bound = binding(asked.client, &asked.redirect_uri, &asked.challenge);
-                let granted: Granted = (user, secret, bound, asked.nonce.clone(), asked.scope.clone());
-                ("code", self.tokens.seal("grant", granted, Millis::from_secs(60)).await?)
+                let bound = binding(request.client, &request.redirect_uri, &request.challenge);
+                let granted: AuthorizationCodePayload = (user, secret, bound, request.nonce.clone(), request.scope.clone());
+                ("code", self.tokens.sign_payload("grant", granted, Millis::from_secs(60)).await?)
             }
             (error, _) => ("error", error.unwrap_or("access_denied").to_owned()),
         };
@@ -106,73 +106,73 @@ impl Desk {
         let issuer = self.tokens.issuer();
         let pairs: Vec<_> = [(name, &*value), ("iss", &issuer)]
             .into_iter()
-            .chain(asked.state.as_deref().map(|state| ("state", state)))
+            .chain(request.state.as_deref().map(|state| ("state", state)))
             .collect();
-        Ok(with_query(&asked.redirect_uri, &pairs))
+        Ok(with_query(&request.redirect_uri, &pairs))
     }
 
     /// The answer of the token endpoint to a client with this id and secret.
-    pub(crate) async fn grant_token<'a>(
+    pub(crate) async fn issue_oauth_token<'a>(
         &self,
         (id, secret): (&str, &str),
-        text: impl Fn(&str) -> Option<&'a str>,
-    ) -> Result<Value, Fault> {
-        let client = KeyId::named(id).ok_or(NO_CLIENT)?;
-        let caller = self.verify_key(secret, true).await.map_err(unless_accident(NO_CLIENT))?.caller;
+        param: impl Fn(&str) -> Option<&'a str>,
+    ) -> Result<Value, ServiceError> {
+        let client = KeyId::parse(id).ok_or(INVALID_CLIENT)?;
+        let caller = self.verify_api_key(secret, true).await.map_err(replace_unless_transient(INVALID_CLIENT))?.caller;
         let caller =
-            self.look_up(Some(caller).filter(|it| it.via == Via::Key(client.1)).ok_or(NO_CLIENT)?, false).await?;
-        match text("grant_type") {
+            self.resolve_permissions(Some(caller).filter(|it| it.via == AuthSource::Key(client.1)).ok_or(INVALID_CLIENT)?, false).await?;
+        match param("grant_type") {
             Some("client_credentials") => {
-                let wanted = text("scope").map(|names| {
+                let wanted = param("scope").map(|names| {
                     names.split(' ').map(|name| Scope::named(name).filter(|it| caller.scopes.has(*it))).collect()
                 });
                 let scopes: Scopes = wanted
                     .unwrap_or(Some(caller.scopes))
-                    .ok_or(Fault::OAuth(Code::InvalidScope, "the key lacks a scope"))?;
-                let token = self.tokens.of_caller(Caller { scopes, ..caller }, LIFE_SECS, None).await?;
+                    .ok_or(ServiceError::OAuth(Code::InvalidScope, "the key lacks a scope"))?;
+                let token = self.tokens.issue_for_caller(Caller { scopes, ..caller }, TOKEN_TTL_SECS, None).await?;
                 Ok(
-                    json!({"access_token": token, "token_type": "Bearer", "expires_in": LIFE_SECS, "scope": scopes.names().join(" ")}),
+                    json!({"access_token": token, "token_type": "Bearer", "expires_in": TOKEN_TTL_SECS, "scope": scopes.names().join(" ")}),
                 )
             }
             Some("authorization_code") => {
                 let [code, redirect_uri, verifier] =
-                    ["code", "redirect_uri", "code_verifier"].map(|name| text(name).unwrap_or_default());
-                self.exchange_code(client, code, binding(client, redirect_uri, &challenge_of(verifier)))
+                    ["code", "redirect_uri", "code_verifier"].map(|name| param(name).unwrap_or_default());
+                self.exchange_authorization_code(client, code, binding(client, redirect_uri, &challenge_of(verifier)))
                     .await
-                    .map_err(unless_accident(NO_GRANT))
+                    .map_err(replace_unless_transient(INVALID_GRANT))
             }
-            _ => Err(Fault::OAuth(Code::UnsupportedGrantType, "there are client_credentials and authorization_code")),
+            _ => Err(ServiceError::OAuth(Code::UnsupportedGrantType, "there are client_credentials and authorization_code")),
         }
     }
 
-    async fn exchange_code(&self, client: KeyId, code: &str, shown: u128) -> Result<Value, Fault> {
-        let (user, secret, bound, nonce, scope): Granted = self.tokens.open("grant", code).await?;
+    async fn exchange_authorization_code(&self, client: KeyId, code: &str, shown: u128) -> Result<Value, ServiceError> {
+        let (user, secret, bound, nonce, scope): AuthorizationCodePayload = self.tokens.verify_payload("grant", code).await?;
         if bound != shown {
-            return Err(NO_GRANT);
+            return Err(INVALID_GRANT);
         }
-        self.change_account(user, AccountChange::UseGrant(stored(secret))).await?;
-        let (mut claims, now) = (self.claims_of(user, &scope).await?, self.tokens.now_secs());
+        self.change_account(user, AccountChange::UseGrant(hash_secret(secret))).await?;
+        let (mut claims, now) = (self.oidc_claims(user, &scope).await?, self.tokens.now_secs());
         (claims["iss"], claims["aud"]) = (self.tokens.issuer().into(), client.to_string().into());
-        (claims["iat"], claims["exp"]) = (now.into(), (now + LIFE_SECS).into());
+        (claims["iat"], claims["exp"]) = (now.into(), (now + TOKEN_TTL_SECS).into());
         nonce.into_iter().for_each(|nonce| claims["nonce"] = nonce.into());
-        let access = self.tokens.seal("userinfo", (user, &scope), Millis::from_secs(LIFE_SECS)).await?;
+        let access = self.tokens.sign_payload("userinfo", (user, &scope), Millis::from_secs(TOKEN_TTL_SECS)).await?;
         let id_token = self.tokens.id_token(claims).await?;
         Ok(
-            json!({"access_token": access, "token_type": "Bearer", "expires_in": LIFE_SECS, "scope": scope, "id_token": id_token}),
+            json!({"access_token": access, "token_type": "Bearer", "expires_in": TOKEN_TTL_SECS, "scope": scope, "id_token": id_token}),
         )
     }
 
     /// Whom the access token of a code is about.
-    pub(crate) async fn user_info(&self, token: &str) -> Result<Value, Fault> {
+    pub(crate) async fn get_oidc_user_info(&self, token: &str) -> Result<Value, ServiceError> {
         let read = async {
-            let (user, scope): (UserId, String) = self.tokens.open("userinfo", token).await?;
-            self.claims_of(user, &scope).await
+            let (user, scope): (UserId, String) = self.tokens.verify_payload("userinfo", token).await?;
+            self.oidc_claims(user, &scope).await
         };
-        read.await.map_err(unless_accident(TokenFault::Malformed.into()))
+        read.await.map_err(replace_unless_transient(TokenError::Malformed.into()))
     }
 
-    async fn claims_of(&self, user: UserId, scope: &str) -> Result<Value, Fault> {
-        let (account, mut claims) = (self.read_account(user).await?.ok_or(NO_GRANT)?, json!({"sub": user.to_string()}));
+    async fn oidc_claims(&self, user: UserId, scope: &str) -> Result<Value, ServiceError> {
+        let (account, mut claims) = (self.read_account(user).await?.ok_or(INVALID_GRANT)?, json!({"sub": user.to_string()}));
         if let Some(email) = account.email.as_deref().filter(|_| scope.contains("email")) {
             (claims["email"], claims["email_verified"]) = (email.into(), account.is_confirmed.into());
         }

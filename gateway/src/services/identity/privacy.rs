@@ -1,8 +1,8 @@
 //! Personal data ends: when somebody asks for it, and some months after a show.
 
 use super::account_store::is_refusal;
-use crate::services::state::Desk;
-use crate::common::error::{Fault, unexpected};
+use crate::services::state::AppState;
+use crate::common::error::{ServiceError, unexpected};
 use crate::common::validation;
 use crate::tokens::Caller;
 use std::collections::BTreeMap;
@@ -10,31 +10,31 @@ use std::time::Duration;
 use vestibule_api::rights::Scope;
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{
-    AccountChange, Denial, Erasure, ExactAddress, Forgotten, GroupId, Millis, OrganisationId, Outcome, PeopleAnswer,
-    PeopleCommand, PeopleQuery, Rank, ShowtimeId, StaffAnswer, StaffCommand, StaffQuery, Timestamp, UserId,
+    AccountChange, Denial, Erasure, ExactAddress, ErasureLevel, GroupId, Millis, OrganisationId, Outcome, PeopleAnswer,
+    PeopleCommand, PeopleQuery, MemberRole, ShowtimeId, StaffAnswer, StaffCommand, StaffQuery, Timestamp, UserId,
 };
 
 /// So long after a show, its gate is forgotten, and if its house keeps names only for a time, those of who never paid.
-const UNPAID_FOR: Millis = Millis::from_secs(28 * 24 * 60 * 60);
+const UNPAID_RETENTION: Millis = Millis::from_secs(28 * 24 * 60 * 60);
 /// How often each gateway looks for what is due. The first look comes after a quarter of that.
 const INTERVAL: Duration = Duration::from_secs(60 * 60);
 const PREFIX: &str = "erasure:";
 
 /// An erasure as one word.
-pub(crate) fn erasure_line(at: Timestamp, erasure: Erasure) -> String {
+pub(crate) fn format_tombstone(at: Timestamp, erasure: Erasure) -> String {
     match erasure {
-        Erasure::Orders(house, address) => format!("{PREFIX}{}:{house}:{:032x}", at.0, address.0),
+        Erasure::Orders(organisation, address) => format!("{PREFIX}{}:{organisation}:{:032x}", at.0, address.0),
         Erasure::Account(user) => format!("{PREFIX}{}:{user}", at.0),
     }
 }
 
 /// All such words in any text, such as a log.
-pub(crate) fn erasures_in(text: &str) -> std::collections::BTreeSet<(Timestamp, Erasure)> {
+pub(crate) fn parse_tombstones(text: &str) -> std::collections::BTreeSet<(Timestamp, Erasure)> {
     let read = |rest: &str| {
         let word = rest.split(|letter: char| !letter.is_ascii_alphanumeric() && !matches!(letter, ':' | '_')).next()?;
         let (at, erasure) = match word.split(':').collect::<Vec<_>>()[..] {
-            [at, house, address] => {
-                (at, Erasure::Orders(house.parse().ok()?, ExactAddress(u128::from_str_radix(address, 16).ok()?)))
+            [at, organisation, address] => {
+                (at, Erasure::Orders(organisation.parse().ok()?, ExactAddress(u128::from_str_radix(address, 16).ok()?)))
             }
             [at, user] => (at, Erasure::Account(user.parse().ok()?)),
             _ => return None,
@@ -45,7 +45,7 @@ pub(crate) fn erasures_in(text: &str) -> std::collections::BTreeSet<(Timestamp, 
 }
 
 /// How much of a show that began at this time is to be forgotten by now.
-fn due(starts_at: Timestamp, months: Option<u16>, now: Timestamp) -> Option<Forgotten> {
+fn due_erasure(starts_at: Timestamp, months: Option<u16>, now: Timestamp) -> Option<ErasureLevel> {
     let end = |months: u16| {
         let utc = jiff::tz::Offset::UTC;
         let start = utc.to_datetime(jiff::Timestamp::from_millisecond(starts_at.0.try_into().ok()?).ok()?);
@@ -57,28 +57,28 @@ fn due(starts_at: Timestamp, months: Option<u16>, now: Timestamp) -> Option<Forg
         .ok()
     };
     match months {
-        Some(months) if end(months).is_some_and(|end| end <= now.0) => Some(Forgotten::All),
-        _ if now < starts_at + UNPAID_FOR => None,
-        Some(_) => Some(Forgotten::Unpaid),
-        None => Some(Forgotten::Entries),
+        Some(months) if end(months).is_some_and(|end| end <= now.0) => Some(ErasureLevel::All),
+        _ if now < starts_at + UNPAID_RETENTION => None,
+        Some(_) => Some(ErasureLevel::Unpaid),
+        None => Some(ErasureLevel::Entries),
     }
 }
 
-impl Desk {
+impl AppState {
     /// Takes name and address out of all orders that the caller's house has from an address. Gives how many, and whether that was
     /// all. The rest follows by itself.
-    pub(crate) async fn erase_person(&self, caller: Caller, email: &str) -> Result<(u64, bool), Fault> {
+    pub(crate) async fn erase_person(&self, caller: Caller, email: &str) -> Result<(u64, bool), ServiceError> {
         let erasure =
-            Erasure::Orders(caller.may(Scope::Privacy)?.organisation()?, ExactAddress::of(&validation::address(email)?));
+            Erasure::Orders(caller.require_scope(Scope::Privacy)?.organisation()?, ExactAddress::of(&validation::parse_email(email)?));
         self.begin_erasure(self.clock.now(), erasure).await
     }
 
     /// Removes the caller's account. Orders stay with the houses that have sold them.
-    pub(crate) async fn close_account(&self, caller: Caller) -> Result<(), Fault> {
-        let (user, ..) = self.fresh_account(caller).await?;
-        let houses = self.memberships(user).await?;
-        for (house, ..) in houses.iter().filter(|(.., rank)| *rank == Rank::Admin) {
-            if self.cluster.team(*house).await?.members.values().filter(|member| member.rank == Rank::Admin).count()
+    pub(crate) async fn close_account(&self, caller: Caller) -> Result<(), ServiceError> {
+        let (user, ..) = self.require_recent_auth(caller).await?;
+        let organisations = self.list_memberships(user).await?;
+        for (organisation, ..) in organisations.iter().filter(|(.., rank)| *rank == MemberRole::Admin) {
+            if self.cluster.team(*organisation).await?.members.values().filter(|member| member.rank == MemberRole::Admin).count()
                 == 1
             {
                 return Err(Denial::LastAdmin.into());
@@ -88,54 +88,54 @@ impl Desk {
     }
 
     /// Notes an erasure, so that it is finished whatever happens, and carries it out.
-    pub(crate) async fn begin_erasure(&self, at: Timestamp, erasure: Erasure) -> Result<(u64, bool), Fault> {
-        self.send_staff(StaffCommand::NoteErasure(erasure, at, false)).await?;
-        tracing::info!(what = erasure_line(at, erasure), "somebody is erased");
-        self.carry_out(at, erasure).await
+    pub(crate) async fn begin_erasure(&self, at: Timestamp, erasure: Erasure) -> Result<(u64, bool), ServiceError> {
+        self.send_staff_command(StaffCommand::NoteErasure(erasure, at, false)).await?;
+        tracing::info!(what = format_tombstone(at, erasure), "somebody is erased");
+        self.execute_erasure(at, erasure).await
     }
 
-    async fn carry_out(&self, at: Timestamp, erasure: Erasure) -> Result<(u64, bool), Fault> {
+    async fn execute_erasure(&self, at: Timestamp, erasure: Erasure) -> Result<(u64, bool), ServiceError> {
         let (count, is_complete) = match erasure {
             Erasure::Account(user) => (self.erase_account(user).await?, true),
-            Erasure::Orders(house, address) => self.erase_orders(house, address, at).await?,
+            Erasure::Orders(organisation, address) => self.erase_orders(organisation, address, at).await?,
         };
         if is_complete {
-            self.send_staff(StaffCommand::NoteErasure(erasure, at, true)).await?;
+            self.send_staff_command(StaffCommand::NoteErasure(erasure, at, true)).await?;
         }
         Ok((count, is_complete))
     }
 
-    async fn erase_account(&self, user: UserId) -> Result<u64, Fault> {
+    async fn erase_account(&self, user: UserId) -> Result<u64, ServiceError> {
         let account = self.read_account(user).await?;
         if let Some(account) = &account {
             self.change_account(user, AccountChange::Close).await?;
-            self.forget_sessions(user, account);
+            self.evict_cached_sessions(user, account);
         }
         for key in account.iter().flat_map(|account| account.keys()).collect::<Vec<_>>() {
             self.release_address(key, user).await;
         }
-        for (house, ..) in self.memberships(user).await? {
+        for (organisation, ..) in self.list_memberships(user).await? {
             // In a restored cluster they may be the last admin again. Nobody can sign in as them, and an operator invites another.
-            self.end_membership(user, house)
+            self.end_membership(user, organisation)
                 .await
-                .or_else(|fault| if is_refusal(&fault, Denial::LastAdmin) { Ok(()) } else { Err(fault) })?;
+                .or_else(|error| if is_refusal(&error, Denial::LastAdmin) { Ok(()) } else { Err(error) })?;
         }
         Ok(account.iter().count() as u64)
     }
 
     async fn erase_orders(
         &self,
-        house: OrganisationId,
+        organisation: OrganisationId,
         address: ExactAddress,
         at: Timestamp,
-    ) -> Result<(u64, bool), Fault> {
-        let (answers, mut is_complete) = self.ask_all(&PeopleQuery::Orders(address), Consistency::Linearizable).await?;
+    ) -> Result<(u64, bool), ServiceError> {
+        let (answers, mut is_complete) = self.query_identity_shards(&PeopleQuery::Orders(address), Consistency::Linearizable).await?;
         let mut all = 0;
         for (group, _) in answers.into_iter().filter(|(_, answer)| *answer != PeopleAnswer::Orders(Vec::new())) {
             loop {
                 // The clock of this gateway may be a little behind log time.
                 let (count, has_more) =
-                    self.mend_people(group, PeopleCommand::Erase(house, address, at + Millis::from_secs(2))).await?;
+                    self.send_erasure_batch(group, PeopleCommand::Erase(organisation, address, at + Millis::from_secs(2))).await?;
                 all += count;
                 if count == 0 || !has_more {
                     is_complete &= !has_more;
@@ -146,20 +146,20 @@ impl Desk {
         Ok((all, is_complete))
     }
 
-    async fn mend_people(&self, group: GroupId, command: PeopleCommand) -> Result<(u64, bool), Fault> {
-        match self.send_people(group, command).await? {
+    async fn send_erasure_batch(&self, group: GroupId, command: PeopleCommand) -> Result<(u64, bool), ServiceError> {
+        match self.send_identity_command(group, command).await? {
             Outcome::Mended { count, has_more } => Ok((count, has_more)),
             other => Err(unexpected(&other)),
         }
     }
 
     /// The erasures that the cluster remembers, the oldest first: all, or those that are not carried out.
-    pub(crate) async fn erasures(&self, only_undone: bool) -> Result<Vec<(Timestamp, Erasure)>, Fault> {
+    pub(crate) async fn list_erasures(&self, only_pending: bool) -> Result<Vec<(Timestamp, Erasure)>, ServiceError> {
         let mut all = Vec::new();
         loop {
             match self
                 .cluster
-                .ask_staff(StaffQuery::Erasures(all.last().copied(), only_undone), Consistency::Linearizable)
+                .ask_staff(StaffQuery::Erasures(all.last().copied(), only_pending), Consistency::Linearizable)
                 .await?
             {
                 StaffAnswer::Erasures(page) if !page.is_empty() => all.extend(page),
@@ -169,7 +169,7 @@ impl Desk {
     }
 
     /// When each show begins, of those from this time on.
-    pub(super) async fn all_starts(&self, from: Timestamp) -> Result<BTreeMap<ShowtimeId, Timestamp>, Fault> {
+    pub(super) async fn list_showtime_starts(&self, from: Timestamp) -> Result<BTreeMap<ShowtimeId, Timestamp>, ServiceError> {
         let (mut all, mut after) = (BTreeMap::new(), None);
         loop {
             let page = self.cluster.starts(from, after).await?;
@@ -180,29 +180,29 @@ impl Desk {
     }
 
     /// Finishes erasures, and forgets what is due of past shows. Several gateways may do it at once.
-    pub(crate) async fn forget_due(&self) -> Result<(), Fault> {
+    pub(crate) async fn erase_expired_data(&self) -> Result<(), ServiceError> {
         let mut result = Ok(());
-        for (at, erasure) in self.erasures(true).await? {
-            result = result.and(self.carry_out(at, erasure).await.map(drop));
+        for (at, erasure) in self.list_erasures(true).await? {
+            result = result.and(self.execute_erasure(at, erasure).await.map(drop));
         }
         let months: BTreeMap<_, _> =
-            self.teams().await?.into_iter().filter_map(|(house, it)| Some((house, it.retention_months?))).collect();
+            self.list_team_summaries().await?.into_iter().filter_map(|(organisation, it)| Some((organisation, it.retention_months?))).collect();
         let (answers, _) = self
-            .ask_all(&PeopleQuery::Unforgotten(months.keys().copied().collect()), Consistency::AppliedMin(0))
+            .query_identity_shards(&PeopleQuery::Unforgotten(months.keys().copied().collect()), Consistency::AppliedMin(0))
             .await?;
         let shows: Vec<_> = answers
             .into_iter()
             .flat_map(|(_, it)| if let PeopleAnswer::Unforgotten(shows) = it { shows } else { Vec::new() })
             .collect();
-        let starts = if shows.is_empty() { BTreeMap::new() } else { self.all_starts(Timestamp(0)).await? };
-        for (id, house, done) in shows {
+        let starts = if shows.is_empty() { BTreeMap::new() } else { self.list_showtime_starts(Timestamp(0)).await? };
+        for (id, organisation, written) in shows {
             let due = starts
                 .get(&id)
-                .and_then(|at| due(*at, house.and_then(|house| months.get(&house).copied()), self.clock.now()));
-            let Some(due) = due.filter(|due| Some(*due) > done) else { continue };
+                .and_then(|at| due_erasure(*at, organisation.and_then(|organisation| months.get(&organisation).copied()), self.clock.now()));
+            let Some(due) = due.filter(|due| Some(*due) > written) else { continue };
             let mut step = Ok((0, true));
             while let Ok((from, true)) = step {
-                step = self.mend_people(id.group(), PeopleCommand::Forget(id, due, from)).await;
+                step = self.send_erasure_batch(id.group(), PeopleCommand::Forget(id, due, from)).await;
             }
             result = result.and(step.map(drop));
         }
@@ -210,13 +210,13 @@ impl Desk {
     }
 
     /// Does that again and again, and never ends.
-    pub(crate) async fn keep_forgetting(&self) {
+    pub(crate) async fn run_data_retention(&self) {
         tokio::time::sleep(INTERVAL / 4).await;
         loop {
-            match self.forget_due().await {
-                Ok(()) | Err(Fault::Cluster(CallError::Upgrading)) => {}
-                Err(fault) => {
-                    tracing::warn!(code = %fault.code(), "personal data that is due could not be erased: it is tried again in an hour")
+            match self.erase_expired_data().await {
+                Ok(()) | Err(ServiceError::Cluster(CallError::Upgrading)) => {}
+                Err(error) => {
+                    tracing::warn!(code = %error.code(), "personal data that is due could not be erased: it is tried again in an hour")
                 }
             }
             tokio::time::sleep(INTERVAL).await;

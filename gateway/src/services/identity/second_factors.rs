@@ -1,9 +1,9 @@
 //! Second factors: authenticator apps, recovery codes and passkeys.
 
-use super::sessions::{Arrival, Entered};
-use super::account_store::{read_token, write_token};
-use crate::services::state::Desk;
-use crate::common::error::{Fault, out_of_bounds};
+use super::sessions::{SignInContext, IssuedSession};
+use super::account_store::{decode_token, encode_token};
+use crate::services::state::AppState;
+use crate::common::error::{ServiceError, out_of_bounds};
 use crate::common::idempotency::IdempotencyKey;
 use crate::tokens::Caller;
 use vestibule_engine::{
@@ -13,7 +13,7 @@ use vestibule_notifications::links::{LETTERS, digit};
 use vestibule_auth::{totp, passkey};
 
 /// How long a page may wait for its passkey.
-const CHALLENGE_LIFE: Millis = Millis::from_secs(10 * 60);
+const CHALLENGE_TTL: Millis = Millis::from_secs(10 * 60);
 const RECOVERY_CODES: usize = 10;
 /// 80 bits.
 const RECOVERY_LEN: usize = 16;
@@ -37,13 +37,13 @@ pub(crate) struct Assertion<'a> {
 
 /// A factor of an account.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum FactorName {
+pub(crate) enum SecondFactorId {
     Authenticator,
     Passkey(u128),
 }
 
 /// Letters to be typed, in groups of four.
-pub(super) fn letters_of(bits: u128, len: usize) -> String {
+pub(super) fn format_code(bits: u128, len: usize) -> String {
     let letter = |at: usize| {
         (at > 0 && at.is_multiple_of(4))
             .then_some('-')
@@ -54,7 +54,7 @@ pub(super) fn letters_of(bits: u128, len: usize) -> String {
 }
 
 /// How a typed code is stored: the same whatever its case, dashes and spaces, and with O for 0.
-pub(super) fn typed_code(salt: &[u8], typed: &str) -> u128 {
+pub(super) fn hash_code(salt: &[u8], typed: &str) -> u128 {
     let plain = |letter: char| {
         digit(letter).map_or(letter.to_ascii_uppercase(), |digit| char::from(LETTERS[usize::from(digit)]))
     };
@@ -62,50 +62,50 @@ pub(super) fn typed_code(salt: &[u8], typed: &str) -> u128 {
     fingerprint(&[salt, letters.as_bytes()])
 }
 
-impl Desk {
+impl AppState {
     /// The factor that a typed code would be. It counts as a try.
-    pub(super) async fn read_code(&self, user: UserId, account: &Account, typed: &str) -> Result<Factor, Fault> {
+    pub(super) async fn parse_second_factor_code(&self, user: UserId, account: &Account, typed: &str) -> Result<Factor, ServiceError> {
         self.change_account(user, AccountChange::TryCode).await?;
         let step =
             account.authenticator.as_ref().and_then(|it| totp::step_of(&it.secret, typed, self.tokens.now_secs()));
-        Ok(step.map_or_else(|| Factor::Recovery(typed_code(&user.0.to_be_bytes(), typed)), Factor::Code))
+        Ok(step.map_or_else(|| Factor::Recovery(hash_code(&user.0.to_be_bytes(), typed)), Factor::Code))
     }
 
     /// Renews the proof of the caller's session, or completes it: by a code if the account has a second factor, and else by its
     /// password.
-    pub(crate) async fn prove(&self, caller: Caller, typed: &str) -> Result<(), Fault> {
-        let (user, account) = self.proving_account(caller).await?;
+    pub(crate) async fn reauthenticate(&self, caller: Caller, typed: &str) -> Result<(), ServiceError> {
+        let (user, account) = self.get_authenticating_account(caller).await?;
         let factor = match account.has_factor() {
-            true => Some(self.read_code(user, &account, typed).await?),
-            false => self.check_own_password(&account, typed).await.map(|()| None)?,
+            true => Some(self.parse_second_factor_code(user, &account, typed).await?),
+            false => self.verify_account_password(&account, typed).await.map(|()| None)?,
         };
-        self.note_proof(caller, &account, factor).await
+        self.record_reauthentication(caller, &account, factor).await
     }
 
     /// The same by a passkey.
-    pub(crate) async fn prove_by_passkey(&self, caller: Caller, answer: &Assertion<'_>) -> Result<(), Fault> {
-        let (_, account) = self.proving_account(caller).await?;
-        let factor = self.read_passkey(&account, Some(caller), answer).await?;
-        self.note_proof(caller, &account, Some(factor)).await
+    pub(crate) async fn reauthenticate_by_passkey(&self, caller: Caller, answer: &Assertion<'_>) -> Result<(), ServiceError> {
+        let (_, account) = self.get_authenticating_account(caller).await?;
+        let factor = self.verify_passkey(&account, Some(caller), answer).await?;
+        self.record_reauthentication(caller, &account, Some(factor)).await
     }
 
     /// The account of a session that may still wait for its code.
-    pub(crate) async fn proving_account(&self, caller: Caller) -> Result<(UserId, Box<Account>), Fault> {
+    pub(crate) async fn get_authenticating_account(&self, caller: Caller) -> Result<(UserId, Box<Account>), ServiceError> {
         let (user, id) = caller.session()?;
         let account = self.read_account(user).await?.filter(|account| account.session(id, self.clock.now()).is_some());
         Ok((user, account.ok_or(Denial::SessionOver)?))
     }
 
-    async fn note_proof(&self, caller: Caller, account: &Account, factor: Option<Factor>) -> Result<(), Fault> {
+    async fn record_reauthentication(&self, caller: Caller, account: &Account, factor: Option<Factor>) -> Result<(), ServiceError> {
         let (user, id) = caller.session()?;
         self.change_account(user, AccountChange::Prove(id, factor)).await?;
-        self.people.sessions.forget(&(user, id));
-        self.gather(user, account).await;
+        self.identity_state.sessions.evict(&(user, id));
+        self.merge_guests(user, account).await;
         Ok(())
     }
 
     /// A secret for an authenticator app, as apps take it. Nothing is stored yet.
-    pub(crate) fn authenticator_secret(&self) -> String {
+    pub(crate) fn generate_totp_secret(&self) -> String {
         let bytes = [self.ids.draw().to_be_bytes(), self.ids.draw().to_be_bytes()];
         totp::write_secret(&std::array::from_fn(|at| bytes[at / 16][at % 16]))
     }
@@ -117,31 +117,31 @@ impl Desk {
         secret: &str,
         typed: &str,
         key: &IdempotencyKey,
-    ) -> Result<Vec<String>, Fault> {
-        let (user, session, account) = self.fresh_account(caller).await?;
+    ) -> Result<Vec<String>, ServiceError> {
+        let (user, session, account) = self.require_recent_auth(caller).await?;
         let secret =
             totp::read_secret(secret).ok_or_else(|| out_of_bounds("secret", "it is not 20 bytes in base 32"))?;
         let step = totp::step_of(&secret, typed, self.tokens.now_secs());
         let step = step.ok_or_else(|| out_of_bounds("code", "it is not what the app shows now"))?;
         self.change_account(user, AccountChange::SetAuthenticator(Some(Authenticator { secret, step }), session))
             .await?;
-        self.first_recovery(caller, &account, key).await
+        self.issue_initial_recovery_codes(caller, &account, key).await
     }
 
     /// A challenge for a passkey, in base64url: for this session, or for signing in.
-    pub(crate) async fn passkey_challenge(&self, caller: Option<Caller>) -> Result<String, Fault> {
+    pub(crate) async fn create_passkey_challenge(&self, caller: Option<Caller>) -> Result<String, ServiceError> {
         let session = caller.and_then(|caller| caller.session().ok());
-        self.tokens.seal("passkey", (session, self.ids.draw()), CHALLENGE_LIFE).await
+        self.tokens.sign_payload("passkey", (session, self.ids.draw()), CHALLENGE_TTL).await
     }
 
     /// What a passkey knows its account by, in base64url.
-    pub(crate) fn passkey_user(user: UserId) -> String {
-        write_token(&[user.0])
+    pub(crate) fn passkey_user_handle(user: UserId) -> String {
+        encode_token(&[user.0])
     }
 
-    async fn check_challenge(&self, caller: Option<Caller>, challenge: &str) -> Result<(), Fault> {
-        let (session, _): (Option<(UserId, u64)>, u128) = self.tokens.open("passkey", challenge).await?;
-        if session == caller.and_then(|caller| caller.session().ok()) { Ok(()) } else { Err(Fault::SignInOver) }
+    async fn check_passkey_challenge(&self, caller: Option<Caller>, challenge: &str) -> Result<(), ServiceError> {
+        let (session, _): (Option<(UserId, u64)>, u128) = self.tokens.verify_payload("passkey", challenge).await?;
+        if session == caller.and_then(|caller| caller.session().ok()) { Ok(()) } else { Err(ServiceError::SignInLinkExpired) }
     }
 
     /// Adds a passkey to the caller's account. Gives recovery codes if it is their first factor.
@@ -151,87 +151,87 @@ impl Desk {
         answer: &Attestation<'_>,
         device: String,
         key: &IdempotencyKey,
-    ) -> Result<Vec<String>, Fault> {
-        let (user, session, account) = self.fresh_account(caller).await?;
-        self.check_challenge(Some(caller), answer.challenge).await?;
-        let made = passkey::Asked { origin: &self.site().origin, challenge: answer.challenge }
-            .made(answer.client_data, answer.attestation);
-        let passkey::Made { id, key: public, count } = made.ok_or(Denial::Credentials)?;
+    ) -> Result<Vec<String>, ServiceError> {
+        let (user, session, account) = self.require_recent_auth(caller).await?;
+        self.check_passkey_challenge(Some(caller), answer.challenge).await?;
+        let made = passkey::Ceremony { origin: &self.site().origin, challenge: answer.challenge }
+            .verify_registration(answer.client_data, answer.attestation);
+        let passkey::RegisteredCredential { id, key: public, count } = made.ok_or(Denial::Credentials)?;
         let passkey = Passkey { id: fingerprint(&[&id]), key: public, count, device, added_at: self.clock.now() };
         self.change_account(user, AccountChange::AddPasskey(passkey, session)).await?;
-        self.first_recovery(caller, &account, key).await
+        self.issue_initial_recovery_codes(caller, &account, key).await
     }
 
-    async fn read_passkey(
+    async fn verify_passkey(
         &self,
         account: &Account,
         caller: Option<Caller>,
         answer: &Assertion<'_>,
-    ) -> Result<Factor, Fault> {
-        self.check_challenge(caller, answer.challenge).await?;
+    ) -> Result<Factor, ServiceError> {
+        self.check_passkey_challenge(caller, answer.challenge).await?;
         let id = fingerprint(&[&passkey::decode(answer.id).unwrap_or_default()]);
         let stored = account.passkeys.iter().find(|passkey| passkey.id == id).ok_or(Denial::Credentials)?;
-        let asked = passkey::Asked { origin: &self.site().origin, challenge: answer.challenge };
-        let count = asked.signed(&stored.key, answer.client_data, answer.authenticator_data, answer.signature);
+        let asked = passkey::Ceremony { origin: &self.site().origin, challenge: answer.challenge };
+        let count = asked.verify_assertion(&stored.key, answer.client_data, answer.authenticator_data, answer.signature);
         Ok(Factor::Passkey(id, count.ok_or(Denial::Credentials)?))
     }
 
     /// Signs in with a passkey. One challenge makes one session, however often its answer is sent.
-    pub(crate) async fn log_in_by_passkey(&self, answer: &Assertion<'_>, arrival: Arrival) -> Result<Entered, Fault> {
-        let [user] = read_token(answer.user).ok_or(Denial::Credentials)?.map(UserId);
+    pub(crate) async fn log_in_by_passkey(&self, answer: &Assertion<'_>, sign_in: SignInContext) -> Result<IssuedSession, ServiceError> {
+        let [user] = decode_token(answer.user).ok_or(Denial::Credentials)?.map(UserId);
         let account = self.read_account(user).await?.ok_or(Denial::Credentials)?;
-        let factor = self.read_passkey(&account, None, answer).await?;
-        let arrival = Arrival { key: IdempotencyKey::new(Some("passkey".to_owned())), ..arrival };
-        let entered = self.open_session(user, (Proof::Passkey, Some(factor)), answer.challenge, &arrival).await?;
-        self.forget_tries(&account).await;
-        Ok(entered)
+        let factor = self.verify_passkey(&account, None, answer).await?;
+        let sign_in = SignInContext { key: IdempotencyKey::new(Some("passkey".to_owned())), ..sign_in };
+        let issued = self.open_session(user, (Proof::Passkey, Some(factor)), answer.challenge, &sign_in).await?;
+        self.reset_login_throttle(&account).await;
+        Ok(issued)
     }
 
     /// Removes a factor of the caller.
-    pub(crate) async fn remove_factor(&self, caller: Caller, factor: FactorName) -> Result<(), Fault> {
-        let (user, session, account) = self.fresh_account(caller).await?;
+    pub(crate) async fn remove_factor(&self, caller: Caller, factor: SecondFactorId) -> Result<(), ServiceError> {
+        let (user, session, account) = self.require_recent_auth(caller).await?;
         let change = match factor {
-            FactorName::Authenticator => AccountChange::SetAuthenticator(None, session),
-            FactorName::Passkey(id) => AccountChange::RemovePasskey(id),
+            SecondFactorId::Authenticator => AccountChange::SetAuthenticator(None, session),
+            SecondFactorId::Passkey(id) => AccountChange::RemovePasskey(id),
         };
         self.change_account(user, change).await?;
-        self.forget_sessions(user, &account);
+        self.evict_cached_sessions(user, &account);
         Ok(())
     }
 
-    async fn first_recovery(
+    async fn issue_initial_recovery_codes(
         &self,
         caller: Caller,
         before: &Account,
         key: &IdempotencyKey,
-    ) -> Result<Vec<String>, Fault> {
+    ) -> Result<Vec<String>, ServiceError> {
         let (user, _) = caller.session()?;
-        self.forget_sessions(user, before);
-        let codes = self.recovery_codes(user, key).await?;
+        self.evict_cached_sessions(user, before);
+        let codes = self.derive_recovery_codes(user, key).await?;
         // A retry shows the same codes again.
         let is_retry =
-            codes.first().is_some_and(|code| before.recovery.contains(&typed_code(&user.0.to_be_bytes(), code)));
-        if before.recovery.is_empty() || is_retry { self.store_recovery(user, codes).await } else { Ok(Vec::new()) }
+            codes.first().is_some_and(|code| before.recovery.contains(&hash_code(&user.0.to_be_bytes(), code)));
+        if before.recovery.is_empty() || is_retry { self.store_recovery_codes(user, codes).await } else { Ok(Vec::new()) }
     }
 
     /// Replaces the caller's recovery codes. Each works once in place of a second factor.
-    pub(crate) async fn renew_recovery(&self, caller: Caller, key: &IdempotencyKey) -> Result<Vec<String>, Fault> {
-        let (user, _, account) = self.fresh_account(caller).await?;
+    pub(crate) async fn regenerate_recovery_codes(&self, caller: Caller, key: &IdempotencyKey) -> Result<Vec<String>, ServiceError> {
+        let (user, _, account) = self.require_recent_auth(caller).await?;
         if !account.has_factor() {
-            return Err(Fault::SecondFactor);
+            return Err(ServiceError::SecondFactor);
         }
-        self.store_recovery(user, self.recovery_codes(user, key).await?).await
+        self.store_recovery_codes(user, self.derive_recovery_codes(user, key).await?).await
     }
 
-    async fn recovery_codes(&self, user: UserId, key: &IdempotencyKey) -> Result<Vec<String>, Fault> {
-        let [seed, _] = self.secrets(key, &[b"recovery", &user.0.to_be_bytes()]).await?;
+    async fn derive_recovery_codes(&self, user: UserId, key: &IdempotencyKey) -> Result<Vec<String>, ServiceError> {
+        let [seed, _] = self.derive_secrets(key, &[b"recovery", &user.0.to_be_bytes()]).await?;
         Ok((0..RECOVERY_CODES)
-            .map(|at| letters_of(fingerprint(&[&seed.to_be_bytes(), &[at as u8]]), RECOVERY_LEN))
+            .map(|at| format_code(fingerprint(&[&seed.to_be_bytes(), &[at as u8]]), RECOVERY_LEN))
             .collect())
     }
 
-    async fn store_recovery(&self, user: UserId, codes: Vec<String>) -> Result<Vec<String>, Fault> {
-        let stored = codes.iter().map(|code| typed_code(&user.0.to_be_bytes(), code)).collect();
+    async fn store_recovery_codes(&self, user: UserId, codes: Vec<String>) -> Result<Vec<String>, ServiceError> {
+        let stored = codes.iter().map(|code| hash_code(&user.0.to_be_bytes(), code)).collect();
         self.change_account(user, AccountChange::SetRecovery(stored)).await.map(|_| codes)
     }
 }

@@ -1,28 +1,28 @@
 //! The members of a house, and how they come, work and go.
 
-use super::sessions::{Arrival, Entered, language_code};
-use super::account_store::{read_token, stored};
-use crate::services::state::Desk;
-use crate::common::error::Fault;
+use super::sessions::{SignInContext, IssuedSession, language_code};
+use super::account_store::{decode_token, hash_secret};
+use crate::services::state::AppState;
+use crate::common::error::ServiceError;
 use crate::common::idempotency::IdempotencyKey;
 use crate::common::validation;
-use crate::tokens::{Caller, Grant, Via};
+use crate::tokens::{Caller, Grant, AuthSource};
 use vestibule_api::rights::Scope;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{
-    Actor, AddressKey, AskErrand, Denial, Errand, Invitation, Millis, OrganisationId, Origin, Rank, Role, ShardCommand,
-    StaffAnswer, StaffCommand, StaffQuery, Strength, Team, TeamChange, UserId,
+    Actor, AddressKey, AskErrand, Denial, RelayJob, Invitation, Millis, OrganisationId, Origin, MemberRole, Role, ShardCommand,
+    StaffAnswer, StaffCommand, StaffQuery, AuthLevel, Team, TeamChange, UserId,
 };
 use vestibule_web::Language;
 
 /// Staff show their factors again after a day, and after an hour without a request.
-const WORK_MAX: Millis = Millis::from_secs(24 * 60 * 60);
-const IDLE_MAX: Millis = Millis::from_secs(60 * 60);
+const STAFF_SESSION_TTL: Millis = Millis::from_secs(24 * 60 * 60);
+const STAFF_IDLE_TIMEOUT: Millis = Millis::from_secs(60 * 60);
 
 /// What the link of an invitation offers.
-pub(crate) struct Invited {
-    pub(crate) house: OrganisationId,
-    pub(crate) house_name: String,
+pub(crate) struct VerifiedInvitation {
+    pub(crate) organisation: OrganisationId,
+    pub(crate) organisation_name: String,
     pub(crate) invitation: Invitation,
     /// Whether an account has its address.
     pub(crate) has_account: bool,
@@ -30,28 +30,28 @@ pub(crate) struct Invited {
     secret: u128,
 }
 
-impl Desk {
+impl AppState {
     /// The caller as the log of their house names them.
-    pub(crate) async fn actor(&self, caller: Caller) -> Result<(Actor, Option<Rank>), Fault> {
-        let Grant::Access { organisation: Some(house), .. } = caller.grant else { return Ok((Actor::Operator, None)) };
+    pub(crate) async fn audit_actor(&self, caller: Caller) -> Result<(Actor, Option<MemberRole>), ServiceError> {
+        let Grant::Access { organisation: Some(organisation), .. } = caller.grant else { return Ok((Actor::Operator, None)) };
         let found = match caller.via {
-            Via::Session(user, _) => {
-                let team = self.excerpt((house, Some(user), None), false).await?;
+            AuthSource::Session(user, _) => {
+                let team = self.get_team_subset((organisation, Some(user), None), false).await?;
                 team.members.get(&user).map(|member| (Actor::Person(user, member.name.clone()), Some(member.rank)))
             }
-            Via::Key(id) => self
-                .excerpt((house, None, Some(id)), false)
+            AuthSource::Key(id) => self
+                .get_team_subset((organisation, None, Some(id)), false)
                 .await?
                 .keys
                 .get(&id)
                 .map(|key| (Actor::Key(id, key.name.clone()), None)),
             _ => Some((Actor::Operator, None)),
         };
-        found.ok_or(crate::common::error::TokenFault::Withdrawn.into())
+        found.ok_or(crate::common::error::TokenError::Revoked.into())
     }
 
     /// The team of the caller's house, without what has ended.
-    pub(crate) async fn see_team(&self, caller: Caller) -> Result<Box<Team>, Fault> {
+    pub(crate) async fn get_team(&self, caller: Caller) -> Result<Box<Team>, ServiceError> {
         let (mut team, now) = (self.cluster.team(caller.organiser()?.organisation()?).await?, self.clock.now());
         team.invitations.retain(|_, invitation| now < invitation.ends_at);
         team.keys.retain(|_, key| now < key.ends_at);
@@ -59,54 +59,54 @@ impl Desk {
     }
 
     /// Changes the team of the caller's house: the role of a member, or who and what belongs to it.
-    pub(crate) async fn change_team(&self, caller: Caller, change: TeamChange) -> Result<(), Fault> {
+    pub(crate) async fn change_team(&self, caller: Caller, change: TeamChange) -> Result<(), ServiceError> {
         let scope = if matches!(change, TeamChange::SetRetention(_)) { Scope::Privacy } else { Scope::Team };
-        self.tell_team(caller.may(scope)?.organisation()?, self.actor(caller).await?.0, change).await
+        self.send_team_change(caller.require_scope(scope)?.organisation()?, self.audit_actor(caller).await?.0, change).await
     }
 
-    pub(super) async fn tell_team(&self, house: OrganisationId, by: Actor, change: TeamChange) -> Result<(), Fault> {
-        let told = self.send_staff(StaffCommand::Team(house, by, change)).await;
-        self.people.teams.clear();
-        told.map(drop)
+    pub(super) async fn send_team_change(&self, organisation: OrganisationId, by: Actor, change: TeamChange) -> Result<(), ServiceError> {
+        let result = self.send_staff_command(StaffCommand::Team(organisation, by, change)).await;
+        self.identity_state.teams.clear();
+        result.map(drop)
     }
 
     /// Invites somebody by mail: to the caller's house, or if they are an operator to this one. Gives the id.
-    pub(crate) async fn invite(
+    pub(crate) async fn invite_member(
         &self,
         caller: Caller,
-        house: OrganisationId,
-        (email, rank): (&str, Rank),
+        organisation: OrganisationId,
+        (email, rank): (&str, MemberRole),
         language: Language,
         key: &IdempotencyKey,
-    ) -> Result<u64, Fault> {
-        caller.may(Scope::Team)?.must_own(house)?;
-        let (email, group) = (validation::address(email)?, self.group_of_house(house).await?);
-        self.must_mail(group).await?;
-        let request = key.step(&format!("{house} {email} {}", rank.as_str())).request(&*self.ids, caller.user);
-        let id = stored(request.0) as u64;
-        self.tell_team(
-            house,
-            self.actor(caller).await?.0,
+    ) -> Result<u64, ServiceError> {
+        caller.require_scope(Scope::Team)?.require_owner(organisation)?;
+        let (email, group) = (validation::parse_email(email)?, self.organisation_home_group(organisation).await?);
+        self.require_email_relay(group).await?;
+        let request = key.step(&format!("{organisation} {email} {}", rank.as_str())).request_id(&*self.ids, caller.user);
+        let id = hash_secret(request.0) as u64;
+        self.send_team_change(
+            organisation,
+            self.audit_actor(caller).await?.0,
             TeamChange::Invite(id, email, rank, language_code(language)),
         )
         .await?;
-        let errand = ShardCommand::AskErrand(AskErrand { organisation: house, errand: Errand::Invitation(id) });
-        self.cluster.shard(group, request, errand).await?.outcome()?;
+        let job = ShardCommand::AskErrand(AskErrand { organisation: organisation, errand: RelayJob::Invitation(id) });
+        self.cluster.shard(group, request, job).await?.outcome()?;
         Ok(id)
     }
 
     /// What the link of an invitation offers, while it works.
-    pub(crate) async fn see_invitation(&self, token: &str) -> Result<Invited, Fault> {
-        let [ids, secret] = read_token(token).ok_or(Fault::SignInOver)?;
-        let (house, id, secret) = (OrganisationId((ids >> 64) as u64), ids as u64, stored(secret));
-        let invitation = self.cluster.team(house).await?.invitations.remove(&id);
+    pub(crate) async fn get_invitation(&self, token: &str) -> Result<VerifiedInvitation, ServiceError> {
+        let [ids, secret] = decode_token(token).ok_or(ServiceError::SignInLinkExpired)?;
+        let (organisation, id, secret) = (OrganisationId((ids >> 64) as u64), ids as u64, hash_secret(secret));
+        let invitation = self.cluster.team(organisation).await?.invitations.remove(&id);
         let invitation = invitation
             .filter(|it| it.secrets.contains(&secret) && self.clock.now() < it.ends_at)
-            .ok_or(Fault::SignInOver)?;
-        let has_account = self.owner_of(AddressKey::of_mail(&invitation.email)).await?.is_some();
-        Ok(Invited {
-            house,
-            house_name: self.house_name(house).await.unwrap_or_default(),
+            .ok_or(ServiceError::SignInLinkExpired)?;
+        let has_account = self.find_address_owner(AddressKey::of_mail(&invitation.email)).await?.is_some();
+        Ok(VerifiedInvitation {
+            organisation,
+            organisation_name: self.organisation_name(organisation).await.unwrap_or_default(),
             invitation,
             has_account,
             id,
@@ -115,66 +115,66 @@ impl Desk {
     }
 
     /// Makes the caller a member. Their account must have confirmed the address that was invited.
-    pub(crate) async fn accept_invitation(&self, caller: Caller, token: &str) -> Result<Invited, Fault> {
-        let (invited, (user, _, account)) = (self.see_invitation(token).await?, self.own_account(caller).await?);
+    pub(crate) async fn accept_invitation(&self, caller: Caller, token: &str) -> Result<VerifiedInvitation, ServiceError> {
+        let (invited, (user, _, account)) = (self.get_invitation(token).await?, self.get_own_account(caller).await?);
         let email = account.confirmed().ok_or(Denial::OtherAddress)?.to_owned();
         let name = Some(account.wishes.name).filter(|name| !name.is_empty()).unwrap_or_else(|| email.clone());
-        self.tell_team(invited.house, Actor::Person(user, name), TeamChange::Accept(invited.id, invited.secret, email))
+        self.send_team_change(invited.organisation, Actor::Person(user, name), TeamChange::Accept(invited.id, invited.secret, email))
             .await?;
         Ok(invited)
     }
 
     /// The same for somebody who has no account: the link shows that the address is theirs.
-    pub(crate) async fn accept_as_newcomer(
+    pub(crate) async fn accept_invitation_with_new_account(
         &self,
         token: &str,
         name: &str,
         password: &str,
-        arrival: &Arrival,
-    ) -> Result<Entered, Fault> {
-        let (invited, name) = (self.see_invitation(token).await?, validation::buyer(name)?);
+        sign_in: &SignInContext,
+    ) -> Result<IssuedSession, ServiceError> {
+        let (invited, name) = (self.get_invitation(token).await?, validation::parse_buyer_name(name)?);
         let email = invited.invitation.email;
-        self.check_password(password, &[&email, &name, &invited.house_name])?;
-        let entered = self
-            .make_account(Origin::Invited(email, self.hash_password(password).await?), name, password, arrival)
+        self.check_password_policy(password, &[&email, &name, &invited.organisation_name])?;
+        let issued = self
+            .create_account(Origin::Invited(email, self.hash_password(password).await?), name, password, sign_in)
             .await?;
-        self.accept_invitation(entered.caller(), token).await.map(|_| entered)
+        self.accept_invitation(issued.caller(), token).await.map(|_| issued)
     }
 
     /// The houses for which an account works, with their names.
-    pub(crate) async fn memberships(&self, user: UserId) -> Result<Vec<(OrganisationId, String, Rank)>, Fault> {
+    pub(crate) async fn list_memberships(&self, user: UserId) -> Result<Vec<(OrganisationId, String, MemberRole)>, ServiceError> {
         match self.cluster.ask_staff(StaffQuery::Memberships(user), Consistency::Linearizable).await? {
-            StaffAnswer::Memberships(houses) => Ok(houses),
+            StaffAnswer::Memberships(organisations) => Ok(organisations),
             _ => Ok(Vec::new()),
         }
     }
 
     /// The caller as a member of a house, and when they have shown their two factors, in seconds since 1970.
-    pub(crate) async fn begin_work(&self, caller: Caller, house: OrganisationId) -> Result<(Caller, u64), Fault> {
-        let ((user, id, account), now) = (self.own_account(caller).await?, self.clock.now());
-        let team = self.excerpt((house, Some(user), None), true).await?;
-        let member = team.members.get(&user).ok_or(Fault::WrongOrganisation)?;
+    pub(crate) async fn begin_staff_session(&self, caller: Caller, organisation: OrganisationId) -> Result<(Caller, u64), ServiceError> {
+        let ((user, id, account), now) = (self.get_own_account(caller).await?, self.clock.now());
+        let team = self.get_team_subset((organisation, Some(user), None), true).await?;
+        let member = team.members.get(&user).ok_or(ServiceError::WrongOrganisation)?;
         let session =
-            account.session(id, now).filter(|it| it.strength == Strength::Double).ok_or(Fault::SecondFactor)?;
-        if now >= session.proved_at + WORK_MAX
-            || now >= session.used_at + IDLE_MAX
+            account.session(id, now).filter(|it| it.strength == AuthLevel::Double).ok_or(ServiceError::SecondFactor)?;
+        if now >= session.proved_at + STAFF_SESSION_TTL
+            || now >= session.used_at + STAFF_IDLE_TIMEOUT
             || session.proved_at <= member.signed_out_at
         {
-            return Err(Fault::SignInAgain);
+            return Err(ServiceError::SignInAgain);
         }
-        let grant = Grant::Access { role: Role::Staff, organisation: Some(house) };
-        Ok((self.look_up(Caller { user, grant, ..caller }, true).await?, session.proved_at.0 / 1_000))
+        let grant = Grant::Access { role: Role::Staff, organisation: Some(organisation) };
+        Ok((self.resolve_permissions(Caller { user, grant, ..caller }, true).await?, session.proved_at.0 / 1_000))
     }
 
     /// Ends the caller's own membership.
-    pub(crate) async fn leave_house(&self, caller: Caller, house: OrganisationId) -> Result<(), Fault> {
-        let (user, ..) = self.fresh_account(caller).await?;
-        self.end_membership(user, house).await
+    pub(crate) async fn leave_organisation(&self, caller: Caller, organisation: OrganisationId) -> Result<(), ServiceError> {
+        let (user, ..) = self.require_recent_auth(caller).await?;
+        self.end_membership(user, organisation).await
     }
 
-    pub(super) async fn end_membership(&self, user: UserId, house: OrganisationId) -> Result<(), Fault> {
-        let team = self.excerpt((house, Some(user), None), true).await?;
+    pub(super) async fn end_membership(&self, user: UserId, organisation: OrganisationId) -> Result<(), ServiceError> {
+        let team = self.get_team_subset((organisation, Some(user), None), true).await?;
         let name = team.members.get(&user).ok_or(vestibule_engine::Refusal::NoSuchOrganisation)?.name.clone();
-        self.tell_team(house, Actor::Person(user, name), TeamChange::Remove(user)).await
+        self.send_team_change(organisation, Actor::Person(user, name), TeamChange::Remove(user)).await
     }
 }

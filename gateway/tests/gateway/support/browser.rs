@@ -56,7 +56,7 @@ impl<'a> Browser<'a> {
     pub async fn send(&mut self, method: &str, path: &str, body: String) -> &Page {
         let (mut method, mut path, mut body) = (method.to_owned(), path.to_owned(), body);
         for _ in 0..5 {
-            let answer = self.ask(&method, &path, body).await;
+            let answer = self.send_once(&method, &path, body).await;
             if answer.status != StatusCode::SEE_OTHER.as_u16() {
                 (self.path, self.page) = (path, answer);
                 return &self.page;
@@ -68,7 +68,7 @@ impl<'a> Browser<'a> {
     }
 
     /// Sends one request, as browsers do.
-    pub async fn ask(&mut self, method: &str, path: &str, body: String) -> Page {
+    pub async fn send_once(&mut self, method: &str, path: &str, body: String) -> Page {
         let cookies: Vec<String> = self.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
         let mut call = self.world.plain(method, path).header("accept", "text/html,application/xhtml+xml,*/*;q=0.8");
         if !cookies.is_empty() {
@@ -100,13 +100,13 @@ impl<'a> Browser<'a> {
 
 impl Page {
     #[track_caller]
-    pub fn expect(&self, status: u16, stand: &str) -> &Self {
-        assert_eq!((self.status, self.stand()), (status, stand), "{}", self.html);
+    pub fn expect(&self, status: u16, page_kind: &str) -> &Self {
+        assert_eq!((self.status, self.kind()), (status, page_kind), "{}", self.html);
         self
     }
 
     /// Which page it is: the state of a line as scripts read it, or a feature that only one page has.
-    pub fn stand(&self) -> &str {
+    pub fn kind(&self) -> &str {
         let marks = [
             ("<body class=\"desk\">", "seats"),
             ("/order\" novalidate>", "checkout"),
@@ -132,7 +132,7 @@ impl Page {
         self.link("/holds/hold_").split('/').nth(2).unwrap().to_owned()
     }
 
-    pub fn says(&self, text: &str) -> bool {
+    pub fn contains(&self, text: &str) -> bool {
         self.html.contains(text)
     }
 
@@ -171,8 +171,8 @@ fn unescaped(text: &str) -> String {
 }
 
 /// A browser that has opened a link for signing in, and pressed its button.
-pub async fn signed_in<'a>(world: &'a World, house: &str) -> Browser<'a> {
-    let link = world.gateway.sign_in_link(house, Duration::from_secs(60)).await.unwrap();
+pub async fn signed_in<'a>(world: &'a World, organisation: &str) -> Browser<'a> {
+    let link = world.gateway.sign_in_link(organisation, Duration::from_secs(60)).await.unwrap();
     let path = link.strip_prefix(ORIGIN).unwrap().to_owned();
     let mut browser = Browser::new(world);
     browser.open(&path).await.expect(200, "sign_in");

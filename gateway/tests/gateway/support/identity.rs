@@ -1,8 +1,8 @@
 //! People with accounts, and the staff of the house.
 
-use super::notifications::Post;
+use super::notifications::RelayFixture;
 use super::shop::{SECOND, text};
-use super::{Answer, World};
+use super::{TestResponse, World};
 use http::StatusCode;
 use serde_json::{Value, json};
 use vestibule_cluster::seams::Clock;
@@ -10,10 +10,10 @@ use vestibule_engine::{DirectoryCommand, Envelope, GroupId, StaffCommand, TeamCh
 use vestibule_auth::totp;
 
 pub const PASSWORD: &str = "plums ripen in october";
-const APP: &[u8; 20] = b"12345678901234567890";
+const TOTP_SECRET: &[u8; 20] = b"12345678901234567890";
 
 /// Whether a command only writes the audit log.
-pub fn is_of_log(group: GroupId, envelope: &[u8]) -> bool {
+pub fn is_audit_log_command(group: GroupId, envelope: &[u8]) -> bool {
     let command = || codec::decode::<Envelope<DirectoryCommand>>(envelope).unwrap().command;
     let is_it =
         |ask: &StaffCommand| matches!(ask, StaffCommand::Team(_, _, TeamChange::Begin(..) | TeamChange::Conclude(..)));
@@ -40,7 +40,7 @@ impl Person {
 
 impl World {
     /// A call such as `POST /auth/login`. The token may be empty, and the body null.
-    pub async fn api(&self, token: &str, call: &str, body: Value) -> Answer {
+    pub async fn api(&self, token: &str, call: &str, body: Value) -> TestResponse {
         let (method, path) = call.split_once(' ').unwrap();
         let mut call = self.plain(method, &format!("/api/v1{path}"));
         if !token.is_empty() {
@@ -70,7 +70,7 @@ impl World {
         self.showtime(json!({"method": method, "opensAt": "2026-11-20T09:00:00Z"})).await
     }
 
-    pub async fn log_in(&self, email: &str, password: &str) -> Answer {
+    pub async fn log_in(&self, email: &str, password: &str) -> TestResponse {
         self.api("", "POST /auth/login", json!({"email": email, "password": password})).await
     }
 
@@ -87,21 +87,21 @@ impl World {
 
     /// What the authenticator of all tests shows in its next step.
     pub async fn next_code(&self) -> String {
-        self.pass(30 * SECOND).await;
-        totp::at(APP, self.clock.now().0 / 30_000)
+        self.advance(30 * SECOND).await;
+        totp::at(TOTP_SECRET, self.clock.now().0 / 30_000)
     }
 
     /// Sets that authenticator, and gives the recovery codes.
     pub async fn add_authenticator(&self, person: &Person) -> Value {
-        let body = json!({"secret": totp::write_secret(APP), "code": self.next_code().await});
+        let body = json!({"secret": totp::write_secret(TOTP_SECRET), "code": self.next_code().await});
         self.ok(&person.token, "POST /account/authenticator", body).await["recoveryCodes"].take()
     }
 }
 
-impl Post {
+impl RelayFixture {
     /// The token of the link in the one mail that is new.
     pub async fn link(&self, to: &str, path: &str) -> String {
-        let [mail] = self.mails().await;
+        let [mail] = self.expect_emails().await;
         assert_eq!(mail.to, to);
         let rest = mail
             .text
@@ -120,8 +120,8 @@ impl Post {
         person
     }
 
-    pub async fn house(&self) -> String {
-        self.world.gateway.organizer_token(super::shop::HOUSE).await.unwrap().organisation.to_string()
+    pub async fn organisation_id(&self) -> String {
+        self.world.gateway.organizer_token(super::shop::ORGANISATION).await.unwrap().organisation.to_string()
     }
 
     /// A member with a second factor, and a token for the house.
@@ -132,13 +132,13 @@ impl Post {
             .ok(&person.token, "POST /account/memberships", json!({"token": self.link(email, "/invitations").await}))
             .await;
         world.add_authenticator(&person).await;
-        self.mails::<1>().await;
+        self.expect_emails::<1>().await;
         Person::of(
             &world
                 .ok(
                     "",
                     "POST /auth/refresh",
-                    json!({"refreshToken": person.refresh, "organisationId": self.house().await}),
+                    json!({"refreshToken": person.refresh, "organisationId": self.organisation_id().await}),
                 )
                 .await,
         )

@@ -63,9 +63,9 @@ impl IdSource for TestIds {
 
 /// The failure of a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Fault {
+pub enum InjectedFault {
     /// It is applied, and the reply is lost.
-    LostAnswer,
+    LostReply,
     /// It is not applied, and the caller cannot know that.
     LostCommand,
     /// There is no leader.
@@ -86,7 +86,7 @@ pub struct LocalCluster {
     machines: Mutex<Machines>,
     changed: watch::Sender<u64>,
     /// The next failure, and how many commands succeed before it.
-    pub fault: Mutex<Option<(u32, Fault)>>,
+    pub injected_fault: Mutex<Option<(u32, InjectedFault)>>,
     pub down: AtomicBool,
     /// The number of queries.
     pub queries: AtomicU64,
@@ -99,18 +99,18 @@ pub struct LocalCluster {
     /// Whether all invariants are checked after every command.
     pub audits: AtomicBool,
     /// Watches up to this number, counted from 1, deliver nothing.
-    pub silent: AtomicU64,
+    pub stalled_watches: AtomicU64,
     pub watches: AtomicU64,
     /// Commands wait while this is set.
     pub stalled: watch::Sender<bool>,
     /// Whether replicas other than the leader are still empty.
     pub behind: AtomicBool,
     /// Nodes that do not answer.
-    pub silent_nodes: Mutex<BTreeSet<u64>>,
+    pub unreachable_nodes: Mutex<BTreeSet<u64>>,
     /// Groups that do not answer: each request waits as long as it may.
-    pub silent_groups: Mutex<BTreeSet<GroupId>>,
+    pub unreachable_groups: Mutex<BTreeSet<GroupId>>,
     /// The number of requests to them.
-    pub asked_in_vain: AtomicU64,
+    pub unanswered_requests: AtomicU64,
     /// The nodes as the gateway reaches them.
     pub reach: Mutex<Vec<NodeReach>>,
 }
@@ -159,7 +159,7 @@ impl LocalCluster {
             clock,
             machines: Mutex::new(Machines { directory, shards, index: 1 }),
             changed: watch::Sender::new(0),
-            fault: Mutex::new(None),
+            injected_fault: Mutex::new(None),
             down: AtomicBool::new(false),
             queries: AtomicU64::new(0),
             commands: AtomicU64::new(0),
@@ -167,22 +167,22 @@ impl LocalCluster {
             behind: AtomicBool::new(false),
             too_old: AtomicBool::new(false),
             audits: AtomicBool::new(true),
-            silent: AtomicU64::new(0),
+            stalled_watches: AtomicU64::new(0),
             watches: AtomicU64::new(0),
             stalled: watch::Sender::new(false),
-            silent_nodes: Mutex::default(),
-            silent_groups: Mutex::default(),
-            asked_in_vain: AtomicU64::new(0),
+            unreachable_nodes: Mutex::default(),
+            unreachable_groups: Mutex::default(),
+            unanswered_requests: AtomicU64::new(0),
             reach: Mutex::default(),
         })
     }
 
     /// Waits in vain if the group does not answer.
-    async fn is_silent_group(&self, group: GroupId, patience: Duration) -> bool {
-        let is_silent = self.silent_groups.lock().contains(&group);
+    async fn wait_if_unreachable(&self, group: GroupId, timeout: Duration) -> bool {
+        let is_silent = self.unreachable_groups.lock().contains(&group);
         if is_silent {
-            self.asked_in_vain.fetch_add(1, Ordering::SeqCst);
-            tokio::time::sleep(patience).await;
+            self.unanswered_requests.fetch_add(1, Ordering::SeqCst);
+            tokio::time::sleep(timeout).await;
         }
         is_silent
     }
@@ -229,8 +229,8 @@ impl LocalCluster {
     }
 
     /// Watches up to this number deliver nothing; with 0 all of them deliver everything.
-    pub fn silence(&self, watches: u64) {
-        self.silent.store(watches, Ordering::SeqCst);
+    pub fn stall_watches(&self, watches: u64) {
+        self.stalled_watches.store(watches, Ordering::SeqCst);
         self.changed.send_modify(|version| *version += 1);
     }
 
@@ -252,10 +252,10 @@ impl LocalCluster {
         }
     }
 
-    fn fault(&self) -> Option<Fault> {
-        let mut fault = self.fault.lock();
-        match &mut *fault {
-            Some((0, _)) => fault.take().map(|(_, fault)| fault),
+    fn injected_fault(&self) -> Option<InjectedFault> {
+        let mut injected = self.injected_fault.lock();
+        match &mut *injected {
+            Some((0, _)) => injected.take().map(|(_, injected)| injected),
             Some((good, _)) => {
                 *good -= 1;
                 None
@@ -270,10 +270,10 @@ impl Cluster for LocalCluster {
         &self,
         group: GroupId,
         envelope: Vec<u8>,
-        patience: Duration,
+        timeout: Duration,
     ) -> BoxFuture<'_, Result<(Reply, Position), ProposeError>> {
         Box::pin(async move {
-            if self.is_silent_group(group, patience).await {
+            if self.wait_if_unreachable(group, timeout).await {
                 return Err(ProposeError::NoLeader(group));
             }
             if self.down.load(Ordering::SeqCst) {
@@ -281,20 +281,20 @@ impl Cluster for LocalCluster {
             }
             self.stalled.subscribe().wait_for(|stalled| !stalled).await.unwrap();
             // Tests count the commands of a request, and let one of them fail. Those of the audit log are none of these.
-            let counts = !identity::is_of_log(group, &envelope);
-            let fault = if self.is_too_new(group, &envelope) {
-                Some(Fault::LowLevel)
+            let counts = !identity::is_audit_log_command(group, &envelope);
+            let injected = if self.is_too_new(group, &envelope) {
+                Some(InjectedFault::LowLevel)
             } else {
-                counts.then(|| self.fault()).flatten()
+                counts.then(|| self.injected_fault()).flatten()
             };
-            match fault {
-                Some(Fault::NoLeader) => return Err(ProposeError::NoLeader(group)),
-                Some(Fault::LowLevel) => return Err(ProposeError::Malformed("the command needs level 2".into())),
-                Some(Fault::Overloaded) => return Err(ProposeError::Overloaded(group)),
-                Some(Fault::TooLarge) => return Err(ProposeError::TooLarge("the log takes 7 bytes at most".into())),
-                Some(Fault::ShortOfMemory) => return Err(ProposeError::ShortOfMemory("node 3 has too little".into())),
-                Some(Fault::LostCommand) => return Err(ProposeError::UnknownOutcome(group)),
-                Some(Fault::LostAnswer) | None => {}
+            match injected {
+                Some(InjectedFault::NoLeader) => return Err(ProposeError::NoLeader(group)),
+                Some(InjectedFault::LowLevel) => return Err(ProposeError::Malformed("the command needs level 2".into())),
+                Some(InjectedFault::Overloaded) => return Err(ProposeError::Overloaded(group)),
+                Some(InjectedFault::TooLarge) => return Err(ProposeError::TooLarge("the log takes 7 bytes at most".into())),
+                Some(InjectedFault::ShortOfMemory) => return Err(ProposeError::ShortOfMemory("node 3 has too little".into())),
+                Some(InjectedFault::LostCommand) => return Err(ProposeError::UnknownOutcome(group)),
+                Some(InjectedFault::LostReply) | None => {}
             }
             self.commands.fetch_add(counts.into(), Ordering::SeqCst);
             if let Some(log) = &mut *self.log.lock() {
@@ -317,7 +317,7 @@ impl Cluster for LocalCluster {
                 (reply, position)
             };
             self.changed.send_modify(|version| *version += 1);
-            match fault {
+            match injected {
                 Some(_) => Err(ProposeError::UnknownOutcome(group)),
                 None => Ok((reply, position)),
             }
@@ -329,10 +329,10 @@ impl Cluster for LocalCluster {
         group: GroupId,
         query: Vec<u8>,
         consistency: Consistency,
-        patience: Duration,
+        timeout: Duration,
     ) -> BoxFuture<'_, Result<(Vec<u8>, Position), QueryError>> {
         Box::pin(async move {
-            if self.is_silent_group(group, patience).await {
+            if self.wait_if_unreachable(group, timeout).await {
                 return Err(QueryError::Unavailable(group));
             }
             if self.down.load(Ordering::SeqCst) {
@@ -380,7 +380,7 @@ impl Cluster for LocalCluster {
                         return Some((Ok(record), (cluster, changed, next, rest)));
                     }
                     changed.mark_unchanged();
-                    let is_silent = cluster.silent.load(Ordering::SeqCst) >= number;
+                    let is_silent = cluster.stalled_watches.load(Ordering::SeqCst) >= number;
                     let events = if is_silent { Ok(Vec::new()) } else { cluster.machines.lock().events(group, next) };
                     match events {
                         Ok(events) if !events.is_empty() => rest = events,
@@ -484,11 +484,11 @@ impl World {
 
     /// Another gateway to the same cluster, without a payment provider.
     pub fn another_gateway_without_payments(&self) -> Self {
-        self.another_gateway_through(Arc::new(vestibule_gateway::NoPayments))
+        self.another_gateway_with_provider(Arc::new(vestibule_gateway::NoPayments))
     }
 
     /// Another gateway to the same cluster, with a payment provider of its own.
-    pub fn another_gateway_through(&self, payments: Arc<dyn PaymentProvider>) -> Self {
+    pub fn another_gateway_with_provider(&self, payments: Arc<dyn PaymentProvider>) -> Self {
         let (cluster, clock, ids) = (self.cluster.clone(), self.clock.clone(), self.ids.clone());
         let gateway = Gateway::with_payments(config(), cluster.clone(), clock.clone(), ids.clone(), payments);
         Self { router: gateway.router(), cluster, clock, ids, gateway }
@@ -501,7 +501,7 @@ impl World {
     }
 
     /// Moves the cluster's clock and all timers.
-    pub async fn pass(&self, span: Duration) {
+    pub async fn advance(&self, span: Duration) {
         self.jump(span);
         tokio::time::advance(span).await;
         // Lets the feeds apply what has happened.
@@ -533,8 +533,8 @@ impl World {
     }
 
     /// The same for any house.
-    pub async fn showtime_of(&self, house: &str, venue: Value, sale: Value, prices: Value) -> String {
-        let token = self.gateway.organizer_token(house).await.unwrap().token;
+    pub async fn showtime_of(&self, organisation: &str, venue: Value, sale: Value, prices: Value) -> String {
+        let token = self.gateway.organizer_token(organisation).await.unwrap().token;
         let venue = self.post("/venues").token(&token).json(venue).send().await.expect(StatusCode::CREATED);
         let event = self.post("/events").token(&token).json(json!({"title": "Hamlet"})).send().await;
         let event = event.expect(StatusCode::CREATED);
@@ -563,7 +563,7 @@ impl World {
                 return (access, ticket, admission);
             }
             assert_eq!(answer.code(), "not_called_yet");
-            self.pass(Duration::from_secs(1)).await;
+            self.advance(Duration::from_secs(1)).await;
         }
         panic!("never called");
     }
@@ -572,19 +572,19 @@ impl World {
     pub async fn pay_late(&self, order: &str, payment: u64) {
         let order: OrderId = order.parse().unwrap();
         let cluster: &dyn Cluster = &*self.cluster;
-        let patience = Duration::from_secs(1);
+        let timeout = Duration::from_secs(1);
         let query = ShardQuery::Order(order);
         let answer =
-            cluster.query::<Shard>(order.group(), &query, Consistency::Linearizable, patience).await.unwrap().0;
+            cluster.query::<Shard>(order.group(), &query, Consistency::Linearizable, timeout).await.unwrap().0;
         let ShardAnswer::Order(Some(view)) = answer else { panic!("no order {order}") };
         let (payment, outcome) = (PaymentId(payment), PaymentOutcome::Succeeded);
         let command = ShardCommand::RecordPayment(RecordPayment { order, payment, outcome, amount: view.total });
         let envelope = Envelope { request: Some(RequestId(self.ids.draw())), command };
-        cluster.propose::<Shard>(order.group(), &envelope, patience).await.unwrap().0.result.unwrap();
+        cluster.propose::<Shard>(order.group(), &envelope, timeout).await.unwrap().0.result.unwrap();
     }
 
     /// The seats according to the group itself, in the form of the API.
-    pub fn seats_in_truth(&self, showtime: &str) -> Value {
+    pub fn actual_seats(&self, showtime: &str) -> Value {
         let showtime: ShowtimeId = showtime.parse().unwrap();
         let machines = self.cluster.machines.lock();
         let shard = &machines.shards[&showtime.group()];
@@ -615,7 +615,7 @@ impl World {
     }
 
     /// The same gateway with `url` as its public address.
-    pub fn found_at(self, url: &str) -> Self {
+    pub fn with_public_url(self, url: &str) -> Self {
         let gateway = self.gateway.with_public_url(url).unwrap();
         Self { router: gateway.router(), gateway, ..self }
     }
@@ -626,7 +626,7 @@ impl World {
     }
 
     /// The same gateway with a limit for each address.
-    pub fn limited(self, per_minute: u32, proxies: &[&str]) -> Self {
+    pub fn with_rate_limit(self, per_minute: u32, proxies: &[&str]) -> Self {
         let gateway = self.gateway.with_address_limit(per_minute, proxies).unwrap();
         Self { router: gateway.router(), gateway, ..self }
     }
@@ -726,24 +726,24 @@ impl Call<'_> {
         Self { body: body.into(), ..self }
     }
 
-    pub async fn send(self) -> Answer {
+    pub async fn send(self) -> TestResponse {
         let request = self.request.body(Body::from(self.body.clone())).unwrap();
         let (method, path) = (request.method().clone(), request.uri().path().to_owned());
         let response = self.world.router.clone().oneshot(request).await.unwrap();
         let (parts, body) = response.into_parts();
         let body = body.collect().await.unwrap().to_bytes();
         openapi_validation::check(&method, &path, &self.body, (parts.status, &parts.headers, &body));
-        Answer { status: parts.status, headers: parts.headers, body }
+        TestResponse { status: parts.status, headers: parts.headers, body }
     }
 }
 
-pub struct Answer {
+pub struct TestResponse {
     pub status: StatusCode,
     pub headers: HeaderMap,
     pub body: Bytes,
 }
 
-impl Answer {
+impl TestResponse {
     pub fn json(&self) -> Value {
         serde_json::from_slice(&self.body).unwrap_or_else(|_| panic!("{:?} is not JSON", self.body))
     }

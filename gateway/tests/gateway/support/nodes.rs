@@ -43,17 +43,17 @@ impl World {
 }
 
 impl LocalCluster {
-    fn is_silent(&self, node: u64) -> bool {
-        self.silent_nodes.lock().contains(&node)
+    fn is_unreachable(&self, node: u64) -> bool {
+        self.unreachable_nodes.lock().contains(&node)
     }
 
     /// The group's state on a node. A silenced leader does not know that another one was elected.
     fn group_status(&self, group: u32, node: u64) -> GroupStatus {
         let turn = (0..3).map(|step| VOTERS[(group as usize + step) % 3]);
-        let leader = turn.into_iter().find(|voter| !self.is_silent(*voter)).unwrap_or_default();
+        let leader = turn.into_iter().find(|voter| !self.is_unreachable(*voter)).unwrap_or_default();
         let followers = VOTERS.into_iter().filter(|voter| leader == node && *voter != node);
         let follower =
-            |node| Follower { node, matched_index: 60, silent_ms: if self.is_silent(node) { 60_000 } else { 100 } };
+            |node| Follower { node, matched_index: 60, silent_ms: if self.is_unreachable(node) { 60_000 } else { 100 } };
         GroupStatus {
             group,
             leader,
@@ -72,12 +72,12 @@ impl Nodes for LocalCluster {
         VOTERS.map(address).to_vec()
     }
 
-    fn ask<'a>(&'a self, asked: &'a str, patience: Duration) -> BoxFuture<'a, Result<StatusResponse, String>> {
+    fn ask<'a>(&'a self, asked: &'a str, timeout: Duration) -> BoxFuture<'a, Result<StatusResponse, String>> {
         async move {
-            let node = (1..10).find(|node| address(*node) == asked).filter(|node| !self.is_silent(*node));
+            let node = (1..10).find(|node| address(*node) == asked).filter(|node| !self.is_unreachable(*node));
             let Some(node) = node else {
                 // Like a node whose packets are lost.
-                tokio::time::sleep(patience).await;
+                tokio::time::sleep(timeout).await;
                 return Err("the node gave no answer in time".to_owned());
             };
             let groups = (0..GROUPS).filter(|_| VOTERS.contains(&node));

@@ -1,7 +1,7 @@
 //! A shop with a relay. Its mail lands in a mailbox, and what it sends by HTTP at a server on this machine.
 
 use super::World;
-use super::shop::{HOUSE, Order, SITE, Shop, text};
+use super::shop::{ORGANISATION, Order, SITE, Shop, text};
 use axum::Router;
 use axum::extract::State;
 use bytes::Bytes;
@@ -18,8 +18,8 @@ use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 use vestibule_cluster::{CallError, ClusterCalls, Consistency};
 use vestibule_engine::{EventRecord, GroupId, Lane};
-use vestibule_notifications::{Letter, Mailbox, OwnHosts, Reader, Writer};
-use vestibule_relay::{Courier, Delivery, Manner, Relay, Sent, Settings};
+use vestibule_notifications::{Email, Mailbox, PrivateHostAllowlist, CachedReader, Composer};
+use vestibule_relay::{Deliverer, Delivery, DeliveryOptions, Relay, Sent, Settings};
 
 /// How long a lane may fail before it is parked.
 const PARK_AFTER: Duration = Duration::from_secs(2);
@@ -27,7 +27,7 @@ const PARK_AFTER: Duration = Duration::from_secs(2);
 const STEP: Duration = Duration::from_millis(200);
 
 /// A shop whose gateway shows the mailbox, and takes endpoints on this machine.
-pub struct Post {
+pub struct RelayFixture {
     shop: Shop,
     pub mailbox: Arc<Mailbox>,
     /// How many mails the test has looked at.
@@ -35,7 +35,7 @@ pub struct Post {
     relay: Option<JoinHandle<()>>,
 }
 
-impl Deref for Post {
+impl Deref for RelayFixture {
     type Target = Shop;
 
     fn deref(&self) -> &Shop {
@@ -43,8 +43,8 @@ impl Deref for Post {
     }
 }
 
-fn this_machine() -> OwnHosts {
-    OwnHosts(vec!["127.0.0.1".to_owned()])
+fn localhost_allowlist() -> PrivateHostAllowlist {
+    PrivateHostAllowlist(vec!["127.0.0.1".to_owned()])
 }
 
 impl World {
@@ -54,33 +54,33 @@ impl World {
     }
 }
 
-impl Post {
+impl RelayFixture {
     /// With a relay for mail and webhooks.
     pub async fn open() -> Self {
-        let mut post = Self::without_relay().await;
-        post.start_relay("").await;
-        post
+        let mut fixture = Self::without_relay().await;
+        fixture.start_relay("").await;
+        fixture
     }
 
     pub async fn without_relay() -> Self {
         let mailbox = Arc::<Mailbox>::default();
         let world = World::new()
-            .another_gateway_that(|gateway| gateway.with_mailbox(mailbox.clone()).with_webhook_hosts(this_machine()));
-        Self { shop: Shop::open(world, HOUSE).await, mailbox, read: Cell::new(0), relay: None }
+            .another_gateway_configured(|gateway| gateway.with_mailbox(mailbox.clone()).with_webhook_hosts(localhost_allowlist()));
+        Self { shop: Shop::open(world, ORGANISATION).await, mailbox, read: Cell::new(0), relay: None }
     }
 
     /// Starts a relay with this file of settings, and waits until it has its sinks.
     pub async fn start_relay(&mut self, settings: &str) {
-        self.start_relay_for(settings, this_machine()).await;
+        self.start_relay_for(settings, localhost_allowlist()).await;
     }
 
     /// The same with the private hosts that it may call.
-    pub async fn start_relay_for(&mut self, settings: &str, hosts: OwnHosts) {
+    pub async fn start_relay_for(&mut self, settings: &str, hosts: PrivateHostAllowlist) {
         let (cluster, clock, ids) = (self.world.calls(), self.world.clock.clone(), self.world.ids.clone());
-        let writer = Arc::new(Writer::new(Arc::new(Reader::new(cluster.clone(), clock.clone(), ids.clone())), SITE));
+        let writer = Arc::new(Composer::new(Arc::new(CachedReader::new(cluster.clone(), clock.clone(), ids.clone())), SITE));
         let outlets = Settings::read(settings).unwrap().outlets(&writer, hosts, Some(self.mailbox.clone())).unwrap();
-        let couriers = outlets.couriers.into_iter().map(|courier| Arc::new(Unhurried(courier)) as _).collect();
-        let relay = Arc::new(Relay::new(cluster, clock, ids, couriers, PARK_AFTER));
+        let deliverers = outlets.couriers.into_iter().map(|deliverer| Arc::new(ClockBlockingDeliverer(deliverer)) as _).collect();
+        let relay = Arc::new(Relay::new(cluster, clock, ids, deliverers, PARK_AFTER));
         let running = Arc::clone(&relay);
         self.relay = Some(tokio::spawn(async move { running.run(std::future::pending()).await }));
         self.until("the relay is ready", async || relay.is_ready().await).await;
@@ -94,12 +94,12 @@ impl Post {
     }
 
     /// Lets time pass until something is so.
-    pub async fn until(&self, what: &str, is_so: impl AsyncFn() -> bool) {
+    pub async fn until(&self, what: &str, condition: impl AsyncFn() -> bool) {
         for _ in 0..300 {
-            if is_so().await {
+            if condition().await {
                 return;
             }
-            self.world.pass(STEP).await;
+            self.world.advance(STEP).await;
         }
         panic!("it does not happen that {what}");
     }
@@ -114,7 +114,7 @@ impl Post {
     }
 
     /// Waits for so many new mails, and checks that no more come. They are sorted by address, and then by time.
-    pub async fn mails<const N: usize>(&self) -> [Arc<Letter>; N] {
+    pub async fn expect_emails<const N: usize>(&self) -> [Arc<Email>; N] {
         let wanted = self.read.get() + N;
         self.until(&format!("mail {wanted} arrives"), async || self.mailbox.all().len() >= wanted).await;
         self.settle().await;
@@ -137,7 +137,7 @@ impl Post {
     pub async fn endpoint(&self, url: &str, events: &[&str]) -> Endpoint {
         let made = self.staff("POST", "/webhook-endpoints", json!({"url": url, "events": events})).await;
         let made = made.expect(StatusCode::CREATED);
-        self.world.pass(Duration::from_secs(1)).await;
+        self.world.advance(Duration::from_secs(1)).await;
         let id = text(&made["endpointId"]);
         Endpoint { path: format!("/webhook-endpoints/{id}"), id, secret: text(&made["secret"]) }
     }
@@ -152,14 +152,14 @@ pub struct Endpoint {
 }
 
 /// A courier during whose calls the paused clock stands still. It would jump to their timeout while they wait for a socket.
-struct Unhurried(Arc<dyn Courier>);
+struct ClockBlockingDeliverer(Arc<dyn Deliverer>);
 
-impl Courier for Unhurried {
+impl Deliverer for ClockBlockingDeliverer {
     fn sink(&self) -> &str {
         self.0.sink()
     }
 
-    fn manner(&self) -> Manner {
+    fn manner(&self) -> DeliveryOptions {
         self.0.manner()
     }
 
@@ -223,7 +223,7 @@ impl Receiver {
     }
 
     /// From now on it answers at this path with this status.
-    pub fn answer(&self, path: &str, status: u16) {
+    pub fn set_status(&self, path: &str, status: u16) {
         self.paths.lock().entry(path.to_owned()).or_default().status = StatusCode::from_u16(status).unwrap();
     }
 
@@ -233,10 +233,10 @@ impl Receiver {
     }
 
     /// Waits for so many requests to a path, and checks that no more come.
-    pub async fn gets<const N: usize>(&self, post: &Post, path: &str) -> [Received; N] {
+    pub async fn expect_requests<const N: usize>(&self, fixture: &RelayFixture, path: &str) -> [Received; N] {
         let count = || self.paths.lock().get(path).map_or(0, |inbox| inbox.requests.len());
-        post.until(&format!("{path} gets {N} requests"), async || count() >= N).await;
-        post.settle().await;
+        fixture.until(&format!("{path} gets {N} requests"), async || count() >= N).await;
+        fixture.settle().await;
         self.take(path).try_into().unwrap_or_else(|all| panic!("not {N} requests to {path}: {all:#?}"))
     }
 }
@@ -259,7 +259,7 @@ pub fn link_in(text: &str) -> &str {
 
 /// Checks that a text has all of these parts.
 #[track_caller]
-pub fn has(text: &str, parts: &[&str]) {
+pub fn assert_contains_all(text: &str, parts: &[&str]) {
     for part in parts {
         assert!(text.contains(part), "no {part:?} in: {text}");
     }

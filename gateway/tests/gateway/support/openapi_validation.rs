@@ -12,11 +12,11 @@ pub static DOCUMENT: LazyLock<Value> =
 /// Panics where a call does something that its description does not say.
 #[track_caller]
 pub fn check(method: &Method, path: &str, sent: &[u8], answer: (StatusCode, &HeaderMap, &[u8])) {
-    let Some((name, call)) = call(method, path) else { return };
+    let Some((name, call)) = find_operation(method, path) else { return };
     let found = if answer.0.is_client_error() || answer.0.is_server_error() {
         check_problem(call, answer.0, answer.2)
     } else {
-        check_answer(call, sent, answer)
+        check_response(call, sent, answer)
     };
     found.unwrap_or_else(|fault| panic!("{method} {name} answered {}: {fault}", answer.0));
 }
@@ -30,10 +30,10 @@ fn check_problem(call: &Value, status: StatusCode, body: &[u8]) -> Result<(), St
     if !has_code(status.as_str()) && !has_code("default") {
         return Err(format!("the code {} is not described", problem["code"]));
     }
-    fits(&DOCUMENT["components"]["schemas"]["Problem"], &problem, true)
+    validate(&DOCUMENT["components"]["schemas"]["Problem"], &problem, true)
 }
 
-fn check_answer(
+fn check_response(
     call: &Value,
     sent: &[u8],
     (status, headers, body): (StatusCode, &HeaderMap, &[u8]),
@@ -50,20 +50,20 @@ fn check_answer(
                     Some(_) => serde_json::from_reader(flate2::read::GzDecoder::new(body)),
                     None => serde_json::from_slice(body),
                 };
-                fits(&content["schema"], &body.unwrap(), true)?;
+                validate(&content["schema"], &body.unwrap(), true)?;
             }
         }
     }
     match (call["requestBody"]["content"].get("application/json"), serde_json::from_slice(sent)) {
         (Some(content), Ok(sent)) => {
-            fits(&content["schema"], &sent, false).map_err(|fault| format!("it took {sent}: {fault}"))
+            validate(&content["schema"], &sent, false).map_err(|fault| format!("it took {sent}: {fault}"))
         }
         _ => Ok(()),
     }
 }
 
 /// The entry of a call, by the path that it was sent to.
-fn call(method: &Method, path: &str) -> Option<(&'static str, &'static Value)> {
+fn find_operation(method: &Method, path: &str) -> Option<(&'static str, &'static Value)> {
     let asked: Vec<&str> = path.split('?').next()?.split('/').collect();
     let fits = |name: &str| {
         let parts: Vec<&str> = name.split('/').collect();
@@ -80,8 +80,8 @@ fn call(method: &Method, path: &str) -> Option<(&'static str, &'static Value)> {
 }
 
 /// Whether a value fits a schema. Strictly, it has no member that is not described.
-pub fn fits(schema: &Value, value: &Value, is_strict: bool) -> Result<(), String> {
-    let described = look(schema, value, is_strict)?;
+pub fn validate(schema: &Value, value: &Value, is_strict: bool) -> Result<(), String> {
+    let described = validate_fields(schema, value, is_strict)?;
     let members = value.as_object().into_iter().flatten();
     match members.map(|(name, _)| name).find(|name| is_strict && !described.contains(*name)) {
         Some(name) => Err(format!("{name:?} is not described")),
@@ -90,7 +90,7 @@ pub fn fits(schema: &Value, value: &Value, is_strict: bool) -> Result<(), String
 }
 
 /// Looks at a value, and gives the names of the members that the schema describes.
-fn look(schema: &Value, value: &Value, is_strict: bool) -> Result<BTreeSet<String>, String> {
+fn validate_fields(schema: &Value, value: &Value, is_strict: bool) -> Result<BTreeSet<String>, String> {
     let mut described = BTreeSet::new();
     let object = value.as_object();
     let fault = |what: &str| Err(format!("{value} is not as its schema wants it: {what}"));
@@ -98,7 +98,7 @@ fn look(schema: &Value, value: &Value, is_strict: bool) -> Result<BTreeSet<Strin
         let is_right = match keyword.as_str() {
             "$ref" => {
                 let name = rule.as_str().unwrap().rsplit('/').next().unwrap();
-                described.extend(look(&DOCUMENT["components"]["schemas"][name], value, is_strict)?);
+                described.extend(validate_fields(&DOCUMENT["components"]["schemas"][name], value, is_strict)?);
                 true
             }
             "type" => {
@@ -107,12 +107,12 @@ fn look(schema: &Value, value: &Value, is_strict: bool) -> Result<BTreeSet<Strin
                 if schema.get("properties").is_none() {
                     described.extend(object.into_iter().flatten().map(|(name, _)| name.clone()));
                 }
-                types.iter().any(|name| is_a(value, name.as_str().unwrap()))
+                types.iter().any(|name| has_type(value, name.as_str().unwrap()))
             }
             "properties" => {
                 for (name, member) in rule.as_object().unwrap() {
                     if let Some(value) = object.and_then(|object| object.get(name)) {
-                        fits(member, value, is_strict).map_err(|fault| format!("{name}: {fault}"))?;
+                        validate(member, value, is_strict).map_err(|fault| format!("{name}: {fault}"))?;
                     }
                     described.insert(name.clone());
                 }
@@ -132,14 +132,14 @@ fn look(schema: &Value, value: &Value, is_strict: bool) -> Result<BTreeSet<Strin
                     match rule {
                         Value::Bool(is_allowed) if !is_allowed => return fault(&format!("there is no {name}")),
                         Value::Bool(_) => {}
-                        rule => fits(rule, value, is_strict).map_err(|fault| format!("{name}: {fault}"))?,
+                        rule => validate(rule, value, is_strict).map_err(|fault| format!("{name}: {fault}"))?,
                     }
                     described.insert(name.clone());
                 }
                 true
             }
             "items" => {
-                value.as_array().into_iter().flatten().try_for_each(|item| fits(rule, item, is_strict))?;
+                value.as_array().into_iter().flatten().try_for_each(|item| validate(rule, item, is_strict))?;
                 true
             }
             "oneOf" | "anyOf" => {
@@ -147,7 +147,7 @@ fn look(schema: &Value, value: &Value, is_strict: bool) -> Result<BTreeSet<Strin
                     .as_array()
                     .unwrap()
                     .iter()
-                    .map(|item| fits(item, value, is_strict).and_then(|()| look(item, value, is_strict)))
+                    .map(|item| validate(item, value, is_strict).and_then(|()| validate_fields(item, value, is_strict)))
                     .collect();
                 let count = found.iter().filter(|found| found.is_ok()).count();
                 if count == 0 {
@@ -161,7 +161,7 @@ fn look(schema: &Value, value: &Value, is_strict: bool) -> Result<BTreeSet<Strin
             }
             "allOf" => {
                 for item in rule.as_array().unwrap() {
-                    described.extend(look(item, value, is_strict)?);
+                    described.extend(validate_fields(item, value, is_strict)?);
                 }
                 true
             }
@@ -189,7 +189,7 @@ fn look(schema: &Value, value: &Value, is_strict: bool) -> Result<BTreeSet<Strin
     Ok(described)
 }
 
-fn is_a(value: &Value, name: &str) -> bool {
+fn has_type(value: &Value, name: &str) -> bool {
     match name {
         "null" => value.is_null(),
         "boolean" => value.is_boolean(),

@@ -1,6 +1,6 @@
 //! A house that sells through a gateway with accounts at payment providers, and its buyers.
 
-use super::{Answer, World, config, eur, venue};
+use super::{TestResponse, World, config, eur, venue};
 use http::StatusCode;
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -12,7 +12,7 @@ use vestibule_gateway::{Gateway, GatewayConfig};
 use vestibule_payments::{Accounts, Transport, settings};
 
 pub const SERVICES: [Service; 2] = [Service::Stripe, Service::Mollie];
-pub const HOUSE: &str = "Theatre Royal";
+pub const ORGANISATION: &str = "Theatre Royal";
 pub const SITE: &str = "https://tickets.example";
 pub const SECOND: Duration = Duration::from_secs(1);
 pub const MINUTE: Duration = Duration::from_secs(60);
@@ -25,7 +25,7 @@ pub const TIME_TO_PAY: Duration = Duration::from_secs(120);
 pub struct Shop {
     pub world: World,
     pub showtime: String,
-    house: &'static str,
+    organisation: &'static str,
     reconciler: JoinHandle<()>,
 }
 
@@ -43,20 +43,20 @@ impl World {
     }
 
     /// Another gateway to the same cluster, whose buyers stay signed in for weeks.
-    pub fn another_gateway_that(&self, takes_money: impl FnOnce(Gateway) -> Gateway) -> Self {
+    pub fn another_gateway_configured(&self, takes_money: impl FnOnce(Gateway) -> Gateway) -> Self {
         let other = self.another_gateway_with(GatewayConfig { access_ttl: 60 * DAY, ..config() });
-        Self { gateway: takes_money(other.gateway), ..other }.found_at(SITE)
+        Self { gateway: takes_money(other.gateway), ..other }.with_public_url(SITE)
     }
 
     /// Another gateway with this account, under the name `main`.
-    pub fn another_gateway_at(&self, fake: &Fake) -> Self {
+    pub fn another_gateway_with_account(&self, fake: &Fake) -> Self {
         let transport: Arc<dyn Transport> = Arc::new(fake.clone());
         let accounts = settings::read(&fake.settings("main"), &transport).unwrap();
-        self.another_gateway_that(|gateway| gateway.with_accounts(accounts).unwrap())
+        self.another_gateway_configured(|gateway| gateway.with_accounts(accounts).unwrap())
     }
 
     pub fn another_gateway_with_sandbox(&self) -> Self {
-        self.another_gateway_that(|gateway| gateway.with_sandbox(Accounts::default()).unwrap())
+        self.another_gateway_configured(|gateway| gateway.with_sandbox(Accounts::default()).unwrap())
     }
 }
 
@@ -66,24 +66,24 @@ impl Shop {
         println!("with {service:?}");
         let world = World::new();
         let fake = world.fake(service, "https://pay.example");
-        (Self::open(world.another_gateway_at(&fake), HOUSE).await, fake)
+        (Self::open(world.another_gateway_with_account(&fake), ORGANISATION).await, fake)
     }
 
-    pub async fn open(world: World, house: &'static str) -> Self {
+    pub async fn open(world: World, organisation: &'static str) -> Self {
         let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "paymentSeconds": TIME_TO_PAY.as_secs()});
         let prices = json!({"Stalls": eur(5_000), "Circle": eur(2_500)});
-        let showtime = world.showtime_of(house, venue(), sale, prices).await;
-        Self::new(world, house, showtime)
+        let showtime = world.showtime_of(organisation, venue(), sale, prices).await;
+        Self::new(world, organisation, showtime)
     }
 
     /// The same show through another gateway.
     pub fn through(&self, world: World) -> Self {
-        Self::new(world, self.house, self.showtime.clone())
+        Self::new(world, self.organisation, self.showtime.clone())
     }
 
-    fn new(world: World, house: &'static str, showtime: String) -> Self {
+    fn new(world: World, organisation: &'static str, showtime: String) -> Self {
         let gateway = world.gateway.clone();
-        Self { world, showtime, house, reconciler: tokio::spawn(async move { gateway.look_after_money().await }) }
+        Self { world, showtime, organisation, reconciler: tokio::spawn(async move { gateway.look_after_money().await }) }
     }
 
     /// From now on this gateway only does what a request asks.
@@ -110,18 +110,18 @@ impl Shop {
     }
 
     /// The buyer asks to pay in this way.
-    pub async fn pay_by(&self, order: &Order, key: &str, method: Value) -> Answer {
+    pub async fn pay_by(&self, order: &Order, key: &str, method: Value) -> TestResponse {
         let call = self.world.post(&format!("/orders/{}/payments", order.id)).token(&order.token).key(key);
         call.json(json!({"method": method})).send().await
     }
 
     /// The buyer asks to pay on the provider's page.
-    pub async fn pay(&self, order: &Order, key: &str) -> Answer {
+    pub async fn pay(&self, order: &Order, key: &str) -> TestResponse {
         self.pay_by(order, key, json!({"type": "card"})).await
     }
 
     /// The buyer goes to the provider's page under the key `pay`. Returns the reference of the payment.
-    pub async fn leave(&self, order: &Order) -> String {
+    pub async fn start_hosted_payment(&self, order: &Order) -> String {
         let away = self.pay(order, "pay").await.expect(StatusCode::ACCEPTED);
         assert_eq!(away["status"], "requiresAction");
         text(&away["redirectUrl"]).split('#').next().unwrap().rsplit('/').next().unwrap().to_owned()
@@ -129,10 +129,10 @@ impl Shop {
 
     /// The buyer pays on the provider's page, and the notice arrives. Returns the reference of the payment.
     pub async fn buy(&self, fake: &Fake, order: &Order) -> String {
-        let reference = self.leave(order).await;
+        let reference = self.start_hosted_payment(order).await;
         assert!(fake.pay(&reference));
-        self.hear(fake).await;
-        assert_eq!(self.see(order).await["state"], "completed");
+        self.deliver_webhooks(fake).await;
+        assert_eq!(self.get_order(order).await["state"], "completed");
         reference
     }
 
@@ -141,22 +141,22 @@ impl Shop {
         call.send().await.expect(StatusCode::OK);
     }
 
-    pub async fn deliver(&self, account: &str, notice: &Sent) -> Answer {
+    pub async fn deliver(&self, account: &str, notice: &Sent) -> TestResponse {
         let call = self.world.post(&format!("/webhooks/payments/{account}"));
         let call = notice.headers.iter().fold(call, |call, (name, value)| call.header(name, value));
         call.body(notice.body.clone()).send().await
     }
 
     /// Delivers the notices that the account `main` has not sent yet.
-    pub async fn hear(&self, fake: &Fake) {
+    pub async fn deliver_webhooks(&self, fake: &Fake) {
         for notice in fake.take_notices() {
             self.deliver("main", &notice).await.expect(StatusCode::NO_CONTENT);
         }
     }
 
     /// A call by the staff of the house, under a new key. A text is sent as a file, and `null` as nothing.
-    pub async fn staff(&self, method: &str, path: &str, body: Value) -> Answer {
-        let token = self.world.gateway.organizer_token(self.house).await.unwrap().token;
+    pub async fn staff(&self, method: &str, path: &str, body: Value) -> TestResponse {
+        let token = self.world.gateway.organizer_token(self.organisation).await.unwrap().token;
         let call = self.world.plain(method, &format!("/api/v1{path}")).token(&token).key(&self.fresh_key());
         match body {
             Value::Null => call.send().await,
@@ -171,7 +171,7 @@ impl Shop {
     }
 
     /// The staff send something to a path below an order.
-    pub async fn book(&self, order: &Order, what: &str, body: Value) -> Answer {
+    pub async fn book(&self, order: &Order, what: &str, body: Value) -> TestResponse {
         self.staff("POST", &format!("/orders/{}/{what}", order.id), body).await
     }
 
@@ -198,50 +198,50 @@ impl Shop {
     }
 
     /// The order, as its buyer sees it.
-    pub async fn see(&self, order: &Order) -> Value {
+    pub async fn get_order(&self, order: &Order) -> Value {
         self.world.get(&format!("/orders/{}", order.id)).token(&order.token).send().await.expect(StatusCode::OK)
     }
 
     /// The transactions of an order as its buyer sees them, such as `payment done 5000, refund pending 5000`.
-    pub async fn story(&self, order: &Order) -> String {
+    pub async fn transaction_summary(&self, order: &Order) -> String {
         let call = self.world.get(&format!("/orders/{}/transactions", order.id)).token(&order.token);
         lines(&call.send().await.expect(StatusCode::OK)["items"], &["/kind", "/state", "/amount/amount"]).join(", ")
     }
 
     /// Waits until the transactions of an order are these.
-    pub async fn until_story(&self, order: &Order, wanted: &str) {
+    pub async fn until_transactions(&self, order: &Order, wanted: &str) {
         for _ in 0..200 {
-            if self.story(order).await == wanted {
+            if self.transaction_summary(order).await == wanted {
                 return;
             }
-            self.world.pass(SECOND).await;
+            self.world.advance(SECOND).await;
         }
-        assert_eq!(self.story(order).await, wanted);
+        assert_eq!(self.transaction_summary(order).await, wanted);
     }
 
     /// Waits until a member of an order has this value.
     pub async fn until(&self, order: &Order, member: &str, wanted: impl Into<Value>) -> Value {
         let wanted = wanted.into();
         for _ in 0..200 {
-            let view = self.see(order).await;
+            let view = self.get_order(order).await;
             if view[member] == wanted {
                 return view;
             }
-            self.world.pass(SECOND).await;
+            self.world.advance(SECOND).await;
         }
-        panic!("{member} does not become {wanted}: {}; {}", self.see(order).await, self.story(order).await);
+        panic!("{member} does not become {wanted}: {}; {}", self.get_order(order).await, self.transaction_summary(order).await);
     }
 
     /// Lets time pass in steps.
     pub async fn run(&self, span: Duration, step: Duration) {
         for _ in 0..span.as_secs() / step.as_secs() {
-            self.world.pass(step).await;
+            self.world.advance(step).await;
         }
     }
 
     /// The state of a seat in the stalls.
     pub fn seat(&self, seat: &str) -> String {
-        text(&self.world.seats_in_truth(&self.showtime)["states"][format!("Stalls-{seat}")])
+        text(&self.world.actual_seats(&self.showtime)["states"][format!("Stalls-{seat}")])
     }
 
     /// The sum of the gateway's counters whose names and labels have all these words.

@@ -77,7 +77,7 @@ fn form(pairs: &[(&str, &str)]) -> String {
 }
 
 impl Attempt<'_> {
-    fn part(self, name: &str) -> String {
+    fn derive(self, name: &str) -> String {
         challenge_of(&format!("{name} {}", self.secret))
     }
 }
@@ -96,9 +96,9 @@ impl Provider {
             ("client_id", &self.client_id),
             ("redirect_uri", attempt.redirect_uri),
             ("scope", scope),
-            ("state", &attempt.part("state")),
-            ("nonce", &attempt.part("nonce")),
-            ("code_challenge", &challenge_of(&attempt.part("verifier"))),
+            ("state", &attempt.derive("state")),
+            ("nonce", &attempt.derive("nonce")),
+            ("code_challenge", &challenge_of(&attempt.derive("verifier"))),
             ("code_challenge_method", "S256"),
         ];
         Ok(with_query(&endpoint, &pairs))
@@ -112,9 +112,9 @@ impl Provider {
         now_secs: u64,
     ) -> Result<Identity, Failure> {
         let code = code
-            .filter(|_| state == Some(&attempt.part("state")))
+            .filter(|_| state == Some(&attempt.derive("state")))
             .ok_or_else(|| fail("the answer is not for this browser"))?;
-        let verifier = attempt.part("verifier");
+        let verifier = attempt.derive("verifier");
         let grant = [
             ("grant_type", "authorization_code"),
             ("code", code),
@@ -122,7 +122,7 @@ impl Provider {
             ("code_verifier", &verifier),
         ];
         match &self.discovery {
-            Some(discovery) => discovery.finish(self, &grant, iss, &attempt.part("nonce"), now_secs).await,
+            Some(discovery) => discovery.finish(self, &grant, iss, &attempt.derive("nonce"), now_secs).await,
             None => github::finish(self, &grant).await,
         }
     }

@@ -13,17 +13,17 @@ use tokio::sync::Mutex;
 use tokio::time::Instant;
 use vestibule_engine::AddressKey;
 
-const AGE_MAX: Duration = Duration::from_secs(15 * 60);
+const DISCOVERY_TTL: Duration = Duration::from_secs(15 * 60);
 /// After a failure, or for a key that is not known, the issuer is asked again this often at most.
-const PAUSE: Duration = Duration::from_secs(5);
+const REFETCH_INTERVAL_MIN: Duration = Duration::from_secs(5);
 /// How far the issuer's clock may be off, in seconds.
 const LEEWAY_SECS: u64 = 60;
 
 /// What an issuer has last said of itself, and when.
 #[derive(Default)]
-pub(super) struct Discovery(Mutex<Option<(Said, Instant)>>);
+pub(super) struct Discovery(Mutex<Option<(DiscoveryResult, Instant)>>);
 
-type Said = Result<Arc<Issuer>, Failure>;
+type DiscoveryResult = Result<Arc<Issuer>, Failure>;
 
 #[derive(Deserialize)]
 pub(super) struct Issuer {
@@ -55,10 +55,10 @@ impl Discovery {
     pub(super) async fn get(&self, provider: &Provider, kid: Option<&str>) -> Result<Arc<Issuer>, Failure> {
         let mut known = self.0.lock().await;
         if let Some((last, at)) = &*known {
-            let will_do = last
+            let is_usable = last
                 .as_ref()
                 .is_ok_and(|issuer| kid.is_none() || issuer.keys.iter().any(|key| key["kid"].as_str() == kid));
-            if at.elapsed() < if will_do { AGE_MAX } else { PAUSE } {
+            if at.elapsed() < if is_usable { DISCOVERY_TTL } else { REFETCH_INTERVAL_MIN } {
                 return last.clone();
             }
         }
@@ -101,7 +101,7 @@ impl Discovery {
             provider.call(&issuer.token_endpoint, None, &[grant, &provider.credentials()].concat()).await?
         };
         let kid = jsonwebtoken::decode_header(&tokens.id_token).map_err(fail)?.kid;
-        let mut claims = signed(&tokens.id_token, &self.get(provider, kid.as_deref()).await?.keys)
+        let mut claims = verify_signature(&tokens.id_token, &self.get(provider, kid.as_deref()).await?.keys)
             .ok_or_else(|| fail("the signature of the ID token is not valid"))?;
         let subject = subject(&claims, provider, nonce, now_secs)?.to_owned();
         if let Some(url) = issuer.userinfo_endpoint.as_ref().filter(|_| claims["email"].is_null()) {
@@ -119,7 +119,7 @@ impl Discovery {
 }
 
 /// The claims of a token that one of the keys has signed. The key says by which algorithm, and the token has to agree.
-fn signed(token: &str, keys: &[Value]) -> Option<Value> {
+fn verify_signature(token: &str, keys: &[Value]) -> Option<Value> {
     let (header, (message, signature)) = (jsonwebtoken::decode_header(token).ok()?, token.rsplit_once('.')?);
     let has_signed = |key: &Value| {
         let usual =
@@ -188,11 +188,11 @@ mod tests {
                 [json!({"alg": alg, "kid": kid}), good.clone()].map(|part| text(part.to_string().as_bytes())).join(".");
             format!("{message}.{}", text(pair.sign(message.as_bytes()).as_ref()))
         };
-        assert_eq!(signed(&token("EdDSA", "a"), &keys), Some(good.clone()));
+        assert_eq!(verify_signature(&token("EdDSA", "a"), &keys), Some(good.clone()));
         for wrong in
             [token("none", "a"), token("HS256", "a"), token("EdDSA", "b"), token("EdDSA", "a").replacen(".e", ".f", 1)]
         {
-            assert_eq!(signed(&wrong, &keys), None);
+            assert_eq!(verify_signature(&wrong, &keys), None);
         }
     }
 }

@@ -1,26 +1,26 @@
 use super::*;
-use crate::House;
+use crate::OrganisationSettings;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_engine::{OrganisationId, Profile};
 
-fn facts(language: Language) -> Facts {
+fn facts(language: Language) -> BookingDetails {
     let profile = Profile::from([("email".to_owned(), "box@house.example".to_owned())]);
-    let house = House::new(OrganisationId(1), "Tom & <Jerry>".to_owned(), profile, &BTreeMap::new());
-    Facts::sample(Arc::new(house), language, Timestamp(1_800_000_000_000), "https://tickets.example/t/A".to_owned())
+    let organisation = OrganisationSettings::new(OrganisationId(1), "Tom & <Jerry>".to_owned(), profile, &BTreeMap::new());
+    BookingDetails::sample(Arc::new(organisation), language, Timestamp(1_800_000_000_000), "https://tickets.example/t/A".to_owned())
 }
 
 #[test]
 fn every_kind_has_all_its_words_in_every_language() {
-    for (kind, language) in Kind::ALL.into_iter().flat_map(|kind| Language::OFFERED.map(|language| (kind, language))) {
-        let letter = Letter::sample(kind, facts(language), None, "ann@example.org".to_owned()).unwrap();
+    for (kind, language) in EmailKind::ALL.into_iter().flat_map(|kind| Language::OFFERED.map(|language| (kind, language))) {
+        let letter = Email::sample(kind, facts(language), None, "ann@example.org".to_owned()).unwrap();
         for part in [&letter.subject, &letter.text, &letter.html] {
             assert!(!part.contains("letter-") && !part.contains(['{', '}']), "{kind:?} {language:?}: {part}");
         }
         let has = letter.attachments().unwrap().into_iter().map(|file| file.media_type).collect::<Vec<_>>();
         let wanted: &[&str] = match kind {
-            Kind::Tickets | Kind::Moved => &["application/pdf", "text/calendar"],
-            Kind::Canceled => &["text/calendar"],
+            EmailKind::Tickets | EmailKind::Moved => &["application/pdf", "text/calendar"],
+            EmailKind::Canceled => &["text/calendar"],
             _ => &[],
         };
         assert_eq!(has, wanted, "{kind:?}");
@@ -30,9 +30,9 @@ fn every_kind_has_all_its_words_in_every_language() {
 #[test]
 fn what_people_have_typed_stays_text() {
     let wording =
-        Wording { subject: "{name} & co".to_owned(), text: "<b>Hi</b> {name}\n\nhttps://a.example".to_owned() };
-    let facts = Facts { name: Some("<img src=\"cid:ticket-1.png\">{show}".to_owned()), ..facts(Language::English) };
-    let letter = Letter::sample(Kind::Tickets, facts, Some(&wording), String::new()).unwrap();
+        EmailTemplate { subject: "{name} & co".to_owned(), text: "<b>Hi</b> {name}\n\nhttps://a.example".to_owned() };
+    let facts = BookingDetails { name: Some("<img src=\"cid:ticket-1.png\">{show}".to_owned()), ..facts(Language::English) };
+    let letter = Email::sample(EmailKind::Tickets, facts, Some(&wording), String::new()).unwrap();
     let html = letter.html_alone().unwrap();
     assert_eq!(letter.subject, "<img src=\"cid:ticket-1.png\">{show} & co");
     assert!(letter.text.contains("<b>Hi</b> <img") && letter.text.contains("Tom & <Jerry>"), "{}", letter.text);
@@ -45,7 +45,7 @@ fn a_mail_of_many_tickets_stays_small() {
     let sizes = [10, 11, 51].map(|count| {
         let mut facts = facts(Language::English);
         facts.tickets = vec![facts.tickets[0].clone(); count];
-        let letter = Letter::sample(Kind::Tickets, facts, None, String::new()).unwrap();
+        let letter = Email::sample(EmailKind::Tickets, facts, None, String::new()).unwrap();
         (letter.pictures, letter.has_pdf, letter.text.contains("https://tickets.example/t/A"))
     });
     assert_eq!(sizes, [(10, true, true), (0, true, true), (0, false, true)]);

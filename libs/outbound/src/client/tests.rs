@@ -57,7 +57,7 @@ fn ok(len: usize) -> String {
 impl Server {
     /// Fetches it for an organiser, as if this machine were public.
     async fn get(&self) -> Result<Answer, OutboundError> {
-        Outbound::trusting(self.roots.clone(), |_| true).get(&Address::of_organiser(&self.url).unwrap()).await
+        Outbound::with_roots(self.roots.clone(), |_| true).get(&Address::of_organiser(&self.url).unwrap()).await
     }
 }
 
@@ -66,7 +66,7 @@ async fn a_request_arrives_with_its_headers_and_its_body() {
     let mut server = server(ok(2)).await;
     let headers = HeaderMap::from_iter([(http::header::AUTHORIZATION, "Bearer 1".parse().unwrap())]);
     let (client, address) =
-        (Outbound::trusting(server.roots.clone(), is_public), Address::of_operator(&server.url).unwrap());
+        (Outbound::with_roots(server.roots.clone(), is_public), Address::of_operator(&server.url).unwrap());
     let answer = client.send(Method::POST, &address, headers, Bytes::from("{}")).await.unwrap();
     assert_eq!((answer.status, &answer.body[..]), (200, &b"aa"[..]));
     let request = server.requests.recv().await.unwrap();
@@ -79,7 +79,7 @@ async fn a_request_arrives_with_its_headers_and_its_body() {
 #[tokio::test]
 async fn an_organiser_does_not_reach_this_machine_by_any_name() {
     let mut server = server(ok(0)).await;
-    let client = Outbound::trusting(server.roots.clone(), is_public);
+    let client = Outbound::with_roots(server.roots.clone(), is_public);
     // Its connection stays open.
     client.get(&Address::of_operator(&server.url).unwrap()).await.unwrap();
     server.requests.recv().await.unwrap();
@@ -113,12 +113,12 @@ async fn no_more_is_read_than_the_bound() {
 async fn an_answer_that_does_not_end_is_given_up() {
     let mut server = server("HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\na").await;
     let (client, address) =
-        (Outbound::trusting(server.roots.clone(), is_public), Address::of_operator(&server.url).unwrap());
+        (Outbound::with_roots(server.roots.clone(), is_public), Address::of_operator(&server.url).unwrap());
     let began = tokio::time::Instant::now();
     let skip = async {
         server.requests.recv().await;
         tokio::time::pause();
     };
     let (answer, ()) = tokio::join!(client.get(&address), skip);
-    assert_eq!((answer.err(), began.elapsed().as_secs()), (Some(OutboundError::TimedOut), PATIENCE.as_secs()));
+    assert_eq!((answer.err(), began.elapsed().as_secs()), (Some(OutboundError::TimedOut), REQUEST_TIMEOUT.as_secs()));
 }

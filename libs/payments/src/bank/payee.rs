@@ -17,13 +17,13 @@ pub struct Payee {
     pub bic: String,
 }
 
-fn plain(text: &str) -> String {
+fn normalise(text: &str) -> String {
     text.chars().filter(|letter| !letter.is_whitespace()).collect::<String>().to_ascii_uppercase()
 }
 
 /// An IBAN without spaces, if it has the check and the form of its country.
 pub fn iban(typed: &str) -> Option<String> {
-    Some(plain(typed)).filter(|plain| plain.parse::<iban::Iban>().is_ok())
+    Some(normalise(typed)).filter(|plain| plain.parse::<iban::Iban>().is_ok())
 }
 
 /// A BIC without spaces, if it has the form of one.
@@ -33,7 +33,7 @@ pub fn bic(typed: &str) -> Option<String> {
             && bic.bytes().all(|byte| byte.is_ascii_alphanumeric())
             && bic.bytes().skip(4).take(2).all(|byte| byte.is_ascii_alphabetic())
     };
-    Some(plain(typed)).filter(is_bic)
+    Some(normalise(typed)).filter(is_bic)
 }
 
 impl Payee {

@@ -26,13 +26,13 @@ pub fn in_blocks(text: &str) -> String {
 /// The orders whose references stand in a text, each once. Spaces, line ends, punctuation and letter case do not count.
 pub fn orders_in(text: &str) -> Vec<OrderId> {
     let plain: String = text.chars().filter(char::is_ascii_alphanumeric).map(|it| it.to_ascii_uppercase()).collect();
-    let mut orders: Vec<OrderId> = plain.match_indices("RF").filter_map(|(at, _)| read(&plain[at..])).collect();
+    let mut orders: Vec<OrderId> = plain.match_indices("RF").filter_map(|(at, _)| parse_prefix(&plain[at..])).collect();
     orders.sort_unstable();
     orders.dedup();
     orders
 }
 
-fn read(text: &str) -> Option<OrderId> {
+fn parse_prefix(text: &str) -> Option<OrderId> {
     let blocks: usize = text.get(4..5)?.parse().ok()?;
     let whole = text.get(..8 + 4 * blocks)?;
     let order = OrderId::new(GroupId(whole.get(5..9)?.parse().ok()?), whole.get(9..)?.parse().ok()?);

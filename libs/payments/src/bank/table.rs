@@ -75,8 +75,8 @@ impl Heading {
         let (name, remark) = cell.split_once(['(', '[']).unwrap_or((cell, ""));
         let name = name.trim();
         match name.rsplit_once(' ').and_then(|(name, last)| Some((name, currency(last)?))) {
-            Some((name, currency)) => Self { name: plain(name.trim_end_matches(" in")), currency: Some(currency) },
-            None => Self { name: plain(name), currency: currency(remark.trim_end_matches([')', ']'])) },
+            Some((name, currency)) => Self { name: normalise(name.trim_end_matches(" in")), currency: Some(currency) },
+            None => Self { name: normalise(name), currency: currency(remark.trim_end_matches([')', ']'])) },
         }
     }
 }
@@ -108,7 +108,7 @@ pub(super) fn decode(file: &[u8]) -> Result<String, BadFile> {
 }
 
 /// Only the letters and digits of a text, in lower case.
-pub(super) fn plain(text: &str) -> String {
+pub(super) fn normalise(text: &str) -> String {
     text.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
@@ -123,8 +123,8 @@ pub(super) fn currency(text: &str) -> Option<Currency> {
 
 /// A text for people: on one line, with single spaces, and at most `len_max` characters.
 pub(super) fn one_line(text: &str, len_max: usize) -> String {
-    let turns_direction = |it| matches!(it, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-    let words = text.split(|it: char| it.is_whitespace() || it.is_control() || turns_direction(it));
+    let is_bidi_control = |it| matches!(it, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let words = text.split(|it: char| it.is_whitespace() || it.is_control() || is_bidi_control(it));
     let letters = words.filter(|word| !word.is_empty()).flat_map(|word| " ".chars().chain(word.chars()));
     letters.skip(1).take(len_max).collect::<String>().trim_end().to_owned()
 }

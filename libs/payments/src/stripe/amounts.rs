@@ -4,12 +4,12 @@ use crate::ProviderError;
 use crate::amounts::{decimal, digits};
 use vestibule_engine::{Currency, Money};
 
-const WHOLE: [&str; 15] =
+const ZERO_DECIMAL: [&str; 15] =
     ["BIF", "CLP", "DJF", "GNF", "JPY", "KMF", "KRW", "MGA", "PYG", "RWF", "VND", "VUV", "XAF", "XOF", "XPF"];
 /// These have three decimals, of which the last is 0.
-const THOUSANDTHS: [&str; 5] = ["BHD", "JOD", "KWD", "OMR", "TND"];
+const THREE_DECIMAL: [&str; 5] = ["BHD", "JOD", "KWD", "OMR", "TND"];
 /// The least that is charged, in minor units.
-const LEAST: [(&str, i64); 10] = [
+const MINIMUM_CHARGES: [(&str, i64); 10] = [
     ("EUR", 50),
     ("USD", 50),
     ("CHF", 50),
@@ -22,16 +22,16 @@ const LEAST: [(&str, i64); 10] = [
     ("CZK", 1_500),
 ];
 
-fn digits_there(code: &str) -> u32 {
+fn stripe_decimals(code: &str) -> u32 {
     match code {
-        _ if WHOLE.contains(&code) => 0,
-        _ if THOUSANDTHS.contains(&code) => 3,
+        _ if ZERO_DECIMAL.contains(&code) => 0,
+        _ if THREE_DECIMAL.contains(&code) => 3,
         _ => 2,
     }
 }
 
 /// The same amount with another number of decimals, if that can hold it.
-fn shifted(amount: i64, from: u32, to: u32) -> Option<i64> {
+fn rescale(amount: i64, from: u32, to: u32) -> Option<i64> {
     let factor = 10_i64.pow(from.abs_diff(to));
     if to >= from { amount.checked_mul(factor) } else { (amount % factor == 0).then(|| amount / factor) }
 }
@@ -41,27 +41,27 @@ fn refused(money: Money, why: &str) -> ProviderError {
 }
 
 /// An amount to send.
-pub(super) fn written(money: Money) -> Result<i64, ProviderError> {
+pub(super) fn to_stripe(money: Money) -> Result<i64, ProviderError> {
     let code = money.currency.to_string();
     // Stripe's own pages disagree about the decimals of this currency.
     if code == "UGX" {
         return Err(refused(money, "is in a currency that is not offered"));
     }
-    let amount = shifted(money.amount, digits(money.currency), digits_there(&code));
-    amount.filter(|amount| digits_there(&code) < 3 || amount % 10 == 0).ok_or_else(|| refused(money, "is too fine"))
+    let amount = rescale(money.amount, digits(money.currency), stripe_decimals(&code));
+    amount.filter(|amount| stripe_decimals(&code) < 3 || amount % 10 == 0).ok_or_else(|| refused(money, "is too fine"))
 }
 
 /// An amount to charge.
-pub(super) fn charged(money: Money) -> Result<i64, ProviderError> {
-    let is_small = LEAST.iter().any(|&(code, least)| code.as_bytes() == money.currency.0 && money.amount < least);
-    if is_small { Err(refused(money, "is too little")) } else { written(money) }
+pub(super) fn to_stripe_charge(money: Money) -> Result<i64, ProviderError> {
+    let is_small = MINIMUM_CHARGES.iter().any(|&(code, least)| code.as_bytes() == money.currency.0 && money.amount < least);
+    if is_small { Err(refused(money, "is too little")) } else { to_stripe(money) }
 }
 
 /// An amount that was received.
-pub(super) fn read(amount: i64, code: &str) -> Result<Money, ProviderError> {
+pub(super) fn from_stripe(amount: i64, code: &str) -> Result<Money, ProviderError> {
     let code = code.to_uppercase();
     let money = Currency::new(&code)
-        .and_then(|currency| Some(Money { amount: shifted(amount, digits_there(&code), digits(currency))?, currency }));
+        .and_then(|currency| Some(Money { amount: rescale(amount, stripe_decimals(&code), digits(currency))?, currency }));
     money.ok_or_else(|| ProviderError::NoAnswer(format!("{amount} {code} is no amount")))
 }
 
@@ -75,12 +75,12 @@ mod tests {
         for (ours, code, theirs) in
             [(50, "EUR", 50), (500, "JPY", 500), (500, "ISK", 50_000), (1_230, "KWD", 1_230), (700, "MGA", 7)]
         {
-            assert_eq!(charged(money(ours, code)), Ok(theirs), "{code}");
-            assert_eq!(read(theirs, &code.to_lowercase()), Ok(money(ours, code)));
+            assert_eq!(to_stripe_charge(money(ours, code)), Ok(theirs), "{code}");
+            assert_eq!(from_stripe(theirs, &code.to_lowercase()), Ok(money(ours, code)));
         }
         for (amount, code) in [(49, "EUR"), (1_234, "KWD"), (750, "MGA"), (5_000, "UGX"), (1_499, "CZK")] {
-            assert!(matches!(charged(money(amount, code)), Err(ProviderError::BadAmount(_))), "{code}");
+            assert!(matches!(to_stripe_charge(money(amount, code)), Err(ProviderError::BadAmount(_))), "{code}");
         }
-        assert_eq!(written(money(1, "EUR")), Ok(1), "a refund has no least amount");
+        assert_eq!(to_stripe(money(1, "EUR")), Ok(1), "a refund has no least amount");
     }
 }

@@ -6,10 +6,10 @@
 mod amounts;
 mod webhooks;
 
-use crate::rate_limit::{Limits, Pace};
-use crate::api_client::{self, Call, Transport, Wire};
+use crate::rate_limit::{Limits, RateLimiter};
+use crate::api_client::{self, Call, Transport, ApiClient};
 use crate::{
-    Abilities, Asked, BadNotice, Begin, Begun, Cancel, Cause, Notice, Payment, Provider, ProviderError, Repay, Return,
+    Capabilities, ProviderFuture, InvalidWebhook, BeginRequest, BeginOutcome, Cancel, Cause, WebhookEvent, Payment, Provider, ProviderError, ProviderRefundRequest, Return,
     ReturnState, Status,
 };
 use serde::Deserialize;
@@ -30,7 +30,7 @@ const PAGES_MAX: usize = 20;
 
 /// One account at Stripe.
 pub(crate) struct Stripe {
-    wire: Wire,
+    api: ApiClient,
     secrets: Vec<String>,
     is_test: bool,
 }
@@ -49,7 +49,7 @@ struct Session {
 
 /// A refund or a dispute.
 #[derive(Deserialize)]
-struct Back {
+struct RefundOrDispute {
     id: String,
     amount: i64,
     currency: String,
@@ -60,7 +60,7 @@ struct Back {
 
 #[derive(Deserialize)]
 struct List {
-    data: Vec<Back>,
+    data: Vec<RefundOrDispute>,
     has_more: bool,
 }
 
@@ -69,7 +69,7 @@ fn form(fields: &[(&str, &str)]) -> String {
 }
 
 /// Whether Stripe is sure to take this address. It refuses the whole session for one that it does not like.
-fn is_usual_address(email: &str) -> bool {
+fn is_accepted_email(email: &str) -> bool {
     let is_made_of = |text: &str, signs: &[u8]| {
         let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || signs.contains(&byte);
         let is_part = |part: &str| part.bytes().all(is_plain) && !part.starts_with('-') && !part.ends_with('-');
@@ -95,18 +95,18 @@ impl Stripe {
         limits: Limits,
     ) -> Result<Self, http::Error> {
         let others = [("stripe-version", version), ("content-type", "application/x-www-form-urlencoded")];
-        let (headers, base, pace) = (api_client::headers(key, &others)?, base.to_owned(), Pace::new(limits));
-        let wire = Wire { transport, base, headers, pace, reason: |body| body["error"]["message"].as_str() };
-        Ok(Self { wire, secrets, is_test: is_test_key(key) })
+        let (headers, base, limiter) = (api_client::headers(key, &others)?, base.to_owned(), RateLimiter::new(limits));
+        let wire = ApiClient { transport, base, headers, limiter, reason: |body| body["error"]["message"].as_str() };
+        Ok(Self { api: wire, secrets, is_test: is_test_key(key) })
     }
 
-    async fn list(&self, what: &'static str, charge: &str) -> Result<Vec<Back>, ProviderError> {
-        let mut all: Vec<Back> = Vec::new();
+    async fn list(&self, what: &'static str, charge: &str) -> Result<Vec<RefundOrDispute>, ProviderError> {
+        let mut all: Vec<RefundOrDispute> = Vec::new();
         for _ in 0..PAGES_MAX {
             let after =
                 all.last().map(|last| format!("&{}", form(&[("starting_after", &last.id)]))).unwrap_or_default();
             let path = format!("/v1/{what}?{}&limit={PAGE_LEN}{after}", form(&[("payment_intent", charge)]));
-            let page: List = self.wire.ask(Call::get(what, path)).await?;
+            let page: List = self.api.request(Call::get(what, path)).await?;
             all.extend(page.data);
             if !page.has_more {
                 return Ok(all);
@@ -122,7 +122,7 @@ impl Session {
         Ok(match (&*self.status, &*self.payment_status) {
             (_, "paid") => {
                 let charge = intent.as_str().or(intent["id"].as_str()).unwrap_or_default().to_owned();
-                Status::Paid { amount: amounts::read(self.amount_total, &self.currency)?, charge }
+                Status::Paid { amount: amounts::from_stripe(self.amount_total, &self.currency)?, charge }
             }
             ("open", _) => Status::Open,
             ("expired", _) => Status::Expired,
@@ -133,38 +133,38 @@ impl Session {
     }
 }
 
-impl Back {
-    fn refund(self) -> Result<Return, ProviderError> {
+impl RefundOrDispute {
+    fn into_refund(self) -> Result<Return, ProviderError> {
         let ours = self.metadata["refund"].as_str().and_then(|id| id.parse().ok());
         let state = match &*self.status {
             "succeeded" => ReturnState::Done,
             "failed" | "canceled" => ReturnState::Failed,
             _ => ReturnState::Pending,
         };
-        let amount = amounts::read(self.amount, &self.currency)?;
+        let amount = amounts::from_stripe(self.amount, &self.currency)?;
         Ok(Return { reference: self.id, cause: ours.map_or(Cause::Outside, Cause::Refund), amount, state })
     }
 
     /// `None` for an inquiry, in which no money has moved.
-    fn dispute(self) -> Result<Option<Return>, ProviderError> {
+    fn into_dispute(self) -> Result<Option<Return>, ProviderError> {
         let state = match &*self.status {
             "needs_response" | "under_review" => ReturnState::Pending,
             "lost" => ReturnState::Done,
             "won" => ReturnState::Failed,
             _ => return Ok(None),
         };
-        let amount = amounts::read(self.amount, &self.currency)?;
+        let amount = amounts::from_stripe(self.amount, &self.currency)?;
         Ok(Some(Return { reference: self.id, cause: Cause::Dispute, amount, state }))
     }
 }
 
 impl Provider for Stripe {
-    fn abilities(&self) -> Abilities {
-        let per_minute = Some(self.wire.pace.limits.per_minute());
-        Abilities { has_page: true, refunds: true, is_test: self.is_test, per_minute, ..Abilities::default() }
+    fn abilities(&self) -> Capabilities {
+        let per_minute = Some(self.api.limiter.limits.per_minute());
+        Capabilities { has_page: true, refunds: true, is_test: self.is_test, per_minute, ..Capabilities::default() }
     }
 
-    fn begin<'a>(&'a self, begin: &'a Begin) -> Asked<'a, Begun> {
+    fn begin<'a>(&'a self, begin: &'a BeginRequest) -> ProviderFuture<'a, BeginOutcome> {
         Box::pin(async move {
             if begin.token.is_some() {
                 return Err(ProviderError::UnknownCard);
@@ -176,7 +176,7 @@ impl Provider for Stripe {
                 ("cancel_url", &begin.return_url),
                 ("line_items[0][quantity]", "1"),
                 ("line_items[0][price_data][currency]", &begin.amount.currency.to_string().to_lowercase()),
-                ("line_items[0][price_data][unit_amount]", &amounts::charged(begin.amount)?.to_string()),
+                ("line_items[0][price_data][unit_amount]", &amounts::to_stripe_charge(begin.amount)?.to_string()),
                 ("line_items[0][price_data][product_data][name]", &begin.title),
                 ("client_reference_id", &order),
                 ("expires_at", &(begin.begun_at.0 / 1_000 + SESSION_SECS).to_string()),
@@ -189,32 +189,32 @@ impl Provider for Stripe {
                 ("adaptive_pricing[enabled]", "false"),
             ]);
             // Without it, Stripe's page asks the buyer for an address.
-            if is_usual_address(&begin.email) {
+            if is_accepted_email(&begin.email) {
                 body = format!("{body}&{}", form(&[("customer_email", &begin.email)]));
             }
             let key = Some(format!("{payment}-{}", begin.begun_at.0));
             let session: Session =
-                self.wire.ask(Call::post("begin", "/v1/checkout/sessions".to_owned(), key, body)).await?;
-            api_client::away(session.id, session.url)
+                self.api.request(Call::post("begin", "/v1/checkout/sessions".to_owned(), key, body)).await?;
+            api_client::checkout_redirect(session.id, session.url)
         })
     }
 
-    fn status<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Status> {
+    fn status<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Status> {
         Box::pin(async move {
             if payment.reference.is_empty() {
                 return Ok(Status::Unknown);
             }
             let path =
                 format!("/v1/checkout/sessions/{}?{}", payment.reference, form(&[("expand[]", "payment_intent")]));
-            self.wire.ask::<Session>(Call::get("status", path)).await?.status()
+            self.api.request::<Session>(Call::get("status", path)).await?.status()
         })
     }
 
-    fn cancel<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Cancel> {
+    fn cancel<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Cancel> {
         Box::pin(async move {
             // Without a key: it can happen only once, and an error under a key would be replayed.
             let path = format!("/v1/checkout/sessions/{}/expire", payment.reference);
-            match self.wire.ask::<Session>(Call::post("cancel", path, None, String::new())).await {
+            match self.api.request::<Session>(Call::post("cancel", path, None, String::new())).await {
                 Ok(session) if session.status == "expired" => Ok(Cancel::Canceled),
                 Ok(_) | Err(ProviderError::Refused(_)) => Ok(Cancel::TooLate),
                 Err(error) => Err(error),
@@ -222,7 +222,7 @@ impl Provider for Stripe {
         })
     }
 
-    fn refund<'a>(&'a self, repay: &'a Repay) -> Asked<'a, Return> {
+    fn refund<'a>(&'a self, repay: &'a ProviderRefundRequest) -> ProviderFuture<'a, Return> {
         Box::pin(async move {
             if repay.of.charge.is_empty() {
                 return Err(ProviderError::ByHand);
@@ -230,29 +230,29 @@ impl Provider for Stripe {
             let id = repay.id.to_string();
             let body = form(&[
                 ("payment_intent", &repay.of.charge),
-                ("amount", &amounts::written(repay.amount).map_err(|_| ProviderError::ByHand)?.to_string()),
+                ("amount", &amounts::to_stripe(repay.amount).map_err(|_| ProviderError::ByHand)?.to_string()),
                 ("metadata[order]", &repay.of.order.to_string()),
                 ("metadata[refund]", &id),
             ]);
-            self.wire.ask::<Back>(Call::post("refund", "/v1/refunds".to_owned(), Some(id), body)).await?.refund()
+            self.api.request::<RefundOrDispute>(Call::post("refund", "/v1/refunds".to_owned(), Some(id), body)).await?.into_refund()
         })
     }
 
-    fn returns<'a>(&'a self, payment: &'a Payment) -> Asked<'a, Vec<Return>> {
+    fn returns<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Vec<Return>> {
         Box::pin(async move {
             if payment.charge.is_empty() {
                 return Ok(Vec::new());
             }
             let (refunds, disputes) =
                 futures::try_join!(self.list("refunds", &payment.charge), self.list("disputes", &payment.charge))?;
-            let disputes = disputes.into_iter().filter_map(|dispute| dispute.dispute().transpose());
-            refunds.into_iter().map(Back::refund).chain(disputes).collect()
+            let disputes = disputes.into_iter().filter_map(|dispute| dispute.into_dispute().transpose());
+            refunds.into_iter().map(RefundOrDispute::into_refund).chain(disputes).collect()
         })
     }
 
-    fn notice(&self, headers: &[(&str, &str)], body: &[u8], now: Timestamp) -> Result<Option<Notice>, BadNotice> {
-        let signature = headers.iter().find(|(name, _)| *name == "stripe-signature").ok_or(BadNotice::Forged)?.1;
-        webhooks::check(signature, body, &self.secrets, now)?;
-        webhooks::read(body)
+    fn notice(&self, headers: &[(&str, &str)], body: &[u8], now: Timestamp) -> Result<Option<WebhookEvent>, InvalidWebhook> {
+        let signature = headers.iter().find(|(name, _)| *name == "stripe-signature").ok_or(InvalidWebhook::Forged)?.1;
+        webhooks::verify_signature(signature, body, &self.secrets, now)?;
+        webhooks::parse_event(body)
     }
 }

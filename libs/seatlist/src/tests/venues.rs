@@ -207,7 +207,7 @@ fn a_formula_without_a_result_is_not_the_row_above() {
 
 #[test]
 fn prices_are_read_as_people_write_them() {
-    use PriceFault::{Ambiguous, Currency, Unclear};
+    use PriceError::{Ambiguous, Currency, Unclear};
     for (text, code, decimals, wanted) in [
         ("1.045,50", "EUR", 2, Ok(104_550)),
         ("35,- €", "EUR", 2, Ok(3_500)),

@@ -31,7 +31,7 @@ fn group(wanted: &[NodeId], leader: NodeId, voters: &[NodeId]) -> SeenGroup {
     SeenGroup {
         wanted: nodes(wanted.iter().copied()),
         version: 1,
-        led: Some(Led {
+        led: Some(LeaderView {
             leader,
             term: 1,
             voters: nodes(voters.iter().copied()),
@@ -47,7 +47,7 @@ fn group(wanted: &[NodeId], leader: NodeId, voters: &[NodeId]) -> SeenGroup {
             opening: None,
         }),
         hosts: voters.iter().map(|voter| (*voter, true)).collect(),
-        is_kept: false,
+        is_reserved: false,
     }
 }
 
@@ -144,7 +144,7 @@ fn what_is_placed_anew_is_formed_once_all_nodes_know_it() {
         version,
         led: None,
         hosts: wanted.iter().map(|node| (*node, false)).collect(),
-        is_kept: false,
+        is_reserved: false,
     };
     let of = |version| {
         let mut directory = group(&[1, 3, 4], 1, &[1, 3, 4]);
@@ -170,7 +170,7 @@ fn a_replica_moves_one_safe_step_at_a_time() {
     directory.led.as_mut().expect("led").learners.insert(4);
     let mut moving = view(&states, vec![directory, group(&[1, 2, 4], 3, &[1, 2, 3])]);
     let id = GroupId(1);
-    let led = |view: &mut View, change: &dyn Fn(&mut Led)| {
+    let led = |view: &mut View, change: &dyn Fn(&mut LeaderView)| {
         change(view.groups.get_mut(&id).and_then(|group| group.led.as_mut()).expect("led"));
     };
     assert_eq!(steps(&moving), [Step::AddLearner { group: id, leader: 3, node: 4, seen: membership(5) }]);

@@ -205,7 +205,7 @@ async fn put_group<R: Read>(
         renewed.map_err(|error| BackupError::Unsound { group, reason: error.to_string() })
     };
     let mut receiving = checkpoints.begin_receive(group).await?;
-    for page in refounded(reader, group, verified, skipped_ids(&config.cluster))?.chunks(PAGE_LEN) {
+    for page in rows_for_new_cluster(reader, group, verified, skipped_ids(&config.cluster))?.chunks(PAGE_LEN) {
         receiving = checkpoints.put_page(receiving, renewed(page.to_vec())?).await?;
     }
     let members: BTreeSet<NodeId> = config.peers.keys().copied().collect();
@@ -227,7 +227,7 @@ fn skipped_ids(cluster: &str) -> u64 {
 }
 
 /// The rows of the next group, for a new cluster.
-fn refounded<R: Read>(
+fn rows_for_new_cluster<R: Read>(
     reader: &mut BackupReader<R>,
     group: GroupId,
     verified: &Verified,

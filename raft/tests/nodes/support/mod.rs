@@ -22,7 +22,7 @@ use vestibule_raft::seams::{Clock, MemoryMeter, MemoryUse, SystemClock, SystemId
 use vestibule_raft::wal::WalConfig;
 
 /// How long anything that must happen may take.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(60);
+pub(crate) const TIMEOUT: Duration = Duration::from_secs(60);
 /// The number of shard groups in a test's cluster.
 pub(crate) const GROUPS: u32 = 4;
 
@@ -222,7 +222,7 @@ pub(crate) async fn start(
     clock: Arc<dyn Clock>,
     (delay, room, memory, version): (Delay, Room, Memory, Version),
 ) -> Running {
-    let deadline = std::time::Instant::now() + PATIENCE;
+    let deadline = std::time::Instant::now() + TIMEOUT;
     let data = loop {
         match DataDir::open(directory, &config.cluster, config.id, &SystemIds) {
             // sled may have just started the program `sync`. Until that runs, it has inherited the lock.
@@ -267,12 +267,12 @@ pub(crate) fn copy(from: &Path, to: &Path) {
 
 /// Retries until `attempt` returns something. Fails after [`PATIENCE`].
 pub(crate) async fn eventually<T, F: Future<Output = Option<T>>>(what: &str, mut attempt: impl FnMut() -> F) -> T {
-    let deadline = tokio::time::Instant::now() + PATIENCE;
+    let deadline = tokio::time::Instant::now() + TIMEOUT;
     loop {
         if let Some(found) = attempt().await {
             return found;
         }
-        assert!(tokio::time::Instant::now() < deadline, "this has not come true in {PATIENCE:?}: {what}");
+        assert!(tokio::time::Instant::now() < deadline, "this has not come true in {TIMEOUT:?}: {what}");
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
 }
@@ -287,11 +287,11 @@ pub(crate) async fn try_create(cluster: &dyn Cluster, request: u128) -> Result<R
     let command =
         DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name: format!("House {request}") });
     let envelope = Envelope { request: Some(RequestId(request)), command };
-    Ok(cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, PATIENCE).await?.0)
+    Ok(cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await?.0)
 }
 
 /// The value of a metric of a node.
-pub(crate) fn figure(node: &Node, name: &str) -> u64 {
+pub(crate) fn metric_value(node: &Node, name: &str) -> u64 {
     let text = node.metrics().render();
     let found = text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok());
     found.unwrap_or_else(|| panic!("there is no {name}"))

@@ -6,17 +6,17 @@ use rskafka::{BackoffError, ConnectionError};
 
 pub(super) fn failure(error: &Error, topic: &str) -> Failure {
     match error {
-        Error::ServerError { protocol_error, .. } => refusal(*protocol_error, topic),
+        Error::ServerError { protocol_error, .. } => protocol_failure(*protocol_error, topic),
         Error::RetryFailed(BackoffError::DeadlineExceded { source, .. })
         | Error::Connection(ConnectionError::RetryFailed(BackoffError::DeadlineExceded { source, .. })) => {
-            source.downcast_ref().map_or_else(|| broken(&source.to_string()), |cause| failure(cause, topic))
+            source.downcast_ref().map_or_else(|| connection_failure(&source.to_string()), |cause| failure(cause, topic))
         }
-        Error::Connection(cause) => broken(&cause.to_string()),
-        _ => broken(&error.to_string()),
+        Error::Connection(cause) => connection_failure(&cause.to_string()),
+        _ => connection_failure(&error.to_string()),
     }
 }
 
-pub(super) fn refusal(error: ProtocolError, topic: &str) -> Failure {
+pub(super) fn protocol_failure(error: ProtocolError, topic: &str) -> Failure {
     use ProtocolError as Code;
     let words = match error {
         Code::MessageTooLarge | Code::RecordListTooLarge => {
@@ -46,7 +46,7 @@ pub(super) fn refusal(error: ProtocolError, topic: &str) -> Failure {
 }
 
 /// The library gives the reason for a failed connection only as text.
-fn broken(text: &str) -> Failure {
+fn connection_failure(text: &str) -> Failure {
     let says = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
     let why = if let Some(rest) = text.strip_prefix("error connecting to broker ") {
         format!("cannot connect to {}", rest.replace('"', "").replace("IO Error: ", ""))

@@ -13,7 +13,7 @@ use crate::endpoint::{Endpoint, Tls, tls};
 use crate::kafka_partition::partition_of;
 use crate::message::{CONTENT_TYPE, Message};
 use crate::settings::{KafkaSettings, Mechanism, Sasl};
-use failure::{failure, refusal};
+use failure::{failure, protocol_failure};
 use futures::future::select_ok;
 use rskafka::BackoffConfig;
 use rskafka::chrono::DateTime;
@@ -66,8 +66,8 @@ impl Kafka {
 
     async fn open(&self, server: &Endpoint) -> Result<Cluster, Failure> {
         // The pool and its caller try again. Left alone, the library would try for ever, and the reason would be lost.
-        let one_try = BackoffConfig { deadline: Some(Duration::ZERO), ..BackoffConfig::default() };
-        let mut builder = ClientBuilder::new(vec![server.to_string()]).client_id("vestibule").backoff_config(one_try);
+        let no_retries = BackoffConfig { deadline: Some(Duration::ZERO), ..BackoffConfig::default() };
+        let mut builder = ClientBuilder::new(vec![server.to_string()]).client_id("vestibule").backoff_config(no_retries);
         if let Some(tls) = &self.tls {
             builder = builder.tls_config(tls.clone());
         }
@@ -83,7 +83,7 @@ impl Kafka {
         let topics = cluster.list_topics().await.map_err(|error| failure(&error, &self.topic))?;
         let topic = topics.iter().find(|topic| topic.name == self.topic);
         let count = topic.and_then(|topic| NonZeroU32::new(topic.partitions.len().try_into().ok()?));
-        let count = count.ok_or_else(|| refusal(ProtocolError::UnknownTopicOrPartition, &self.topic))?;
+        let count = count.ok_or_else(|| protocol_failure(ProtocolError::UnknownTopicOrPartition, &self.topic))?;
         Ok(partition_of(key.as_bytes(), count).cast_signed())
     }
 }
@@ -98,13 +98,13 @@ impl Client for Kafka {
     }
 
     async fn send(&self, link: &mut Link, first: &Message, rest: &[Message]) -> Result<usize, Failure> {
-        let in_words = |error| failure(&error, &self.topic);
+        let to_failure = |error| failure(&error, &self.topic);
         let partition = self.partition(&link.cluster, &first.key).await?;
         let leader = match link.leaders.remove(&partition) {
             Some(leader) => leader,
             None => {
                 let opening = link.cluster.partition_client(self.topic.clone(), partition, UnknownTopicHandling::Error);
-                opening.await.map_err(in_words)?
+                opening.await.map_err(to_failure)?
             }
         };
 
@@ -115,7 +115,7 @@ impl Client for Kafka {
         });
         let mut batch: Vec<_> = std::iter::once(first).chain(fitting).collect();
         let sent = loop {
-            match leader.produce(records(&batch), Compression::NoCompression).await.map_err(in_words) {
+            match leader.produce(records(&batch), Compression::NoCompression).await.map_err(to_failure) {
                 // The topic's limit is on the batch. Only a message that is refused alone can never go.
                 Err(Failure::Final(_)) if batch.len() > 1 => batch.truncate(batch.len() / 2),
                 sent => break sent,

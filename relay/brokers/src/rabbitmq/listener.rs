@@ -9,12 +9,12 @@ use async_trait::async_trait;
 use tokio::sync::mpsc;
 
 /// One message is under way at a time. A broker that says more than this has to wait until it is read.
-const NEWS_MAX: usize = 16;
+const EVENTS_MAX: usize = 16;
 
 #[derive(Clone)]
-pub(super) struct Listener(mpsc::Sender<News>);
+pub(super) struct Listener(mpsc::Sender<BrokerEvent>);
 
-pub(super) enum News {
+pub(super) enum BrokerEvent {
     /// The broker has dealt with the message of this number.
     Confirmed(u64),
     /// A queue does not take the message.
@@ -28,12 +28,12 @@ pub(super) enum News {
 }
 
 impl Listener {
-    pub(super) fn new() -> (Self, mpsc::Receiver<News>) {
-        let (sender, news) = mpsc::channel(NEWS_MAX);
+    pub(super) fn new() -> (Self, mpsc::Receiver<BrokerEvent>) {
+        let (sender, news) = mpsc::channel(EVENTS_MAX);
         (Self(sender), news)
     }
 
-    async fn tell(&self, news: News) {
+    async fn emit(&self, news: BrokerEvent) {
         // A session that has ended needs no news.
         let _ = self.0.send(news).await;
     }
@@ -42,12 +42,12 @@ impl Listener {
 #[async_trait]
 impl ConnectionCallback for Listener {
     async fn close(&mut self, _: &Connection, close: Close) -> Result<(), Error> {
-        self.tell(News::Closed(close.reply_text().clone())).await;
+        self.emit(BrokerEvent::Closed(close.reply_text().clone())).await;
         Ok(())
     }
 
     async fn blocked(&mut self, _: &Connection, reason: String) {
-        self.tell(News::Blocked(reason)).await;
+        self.emit(BrokerEvent::Blocked(reason)).await;
     }
 
     async fn unblocked(&mut self, _: &Connection) {}
@@ -58,7 +58,7 @@ impl ConnectionCallback for Listener {
 #[async_trait]
 impl ChannelCallback for Listener {
     async fn close(&mut self, _: &Channel, close: CloseChannel) -> Result<(), Error> {
-        self.tell(News::Closed(close.reply_text().clone())).await;
+        self.emit(BrokerEvent::Closed(close.reply_text().clone())).await;
         Ok(())
     }
 
@@ -71,14 +71,14 @@ impl ChannelCallback for Listener {
     }
 
     async fn publish_ack(&mut self, _: &Channel, ack: Ack) {
-        self.tell(News::Confirmed(ack.delivery_tag())).await;
+        self.emit(BrokerEvent::Confirmed(ack.delivery_tag())).await;
     }
 
     async fn publish_nack(&mut self, _: &Channel, _: Nack) {
-        self.tell(News::Refused).await;
+        self.emit(BrokerEvent::Refused).await;
     }
 
     async fn publish_return(&mut self, _: &Channel, _: Return, _: BasicProperties, _: Vec<u8>) {
-        self.tell(News::Returned).await;
+        self.emit(BrokerEvent::Returned).await;
     }
 }

@@ -16,7 +16,7 @@ use crate::broker::BrokerError;
 use crate::client::{Client, Failure};
 use crate::endpoint::{Endpoint, tls};
 use crate::message::{Message, NAME_LEN_MAX};
-use crate::pool::PATIENCE;
+use crate::pool::PUBLISH_TIMEOUT;
 use crate::settings::RabbitmqSettings;
 use amqprs::connection::OpenConnectionArguments;
 use amqprs::tls::TlsAdaptor;
@@ -78,24 +78,24 @@ impl Client for Rabbitmq {
 
 /// The life of one connection.
 async fn serve(target: Arc<Target>, opened: Reply, mut requests: mpsc::Receiver<(Message, Reply)>) {
-    let mut session = match in_time(Session::open(&target)).await {
+    let mut session = match with_timeout(Session::open(&target)).await {
         Ok(session) => session,
         Err(failure) => return drop(opened.send(Err(failure))),
     };
     let _ = opened.send(Ok(()));
     while let Some((message, reply)) = requests.recv().await {
-        let outcome = in_time(session.publish(&target.exchange, message)).await;
-        let is_trouble = outcome.is_err();
+        let outcome = with_timeout(session.publish(&target.exchange, message)).await;
+        let has_failed = outcome.is_err();
         let _ = reply.send(outcome);
-        if is_trouble {
+        if has_failed {
             break;
         }
     }
     // From here on the link fails at once, and the pool makes a new one.
     drop(requests);
-    let _ = timeout(PATIENCE, session.close()).await;
+    let _ = timeout(PUBLISH_TIMEOUT, session.close()).await;
 }
 
-async fn in_time<T>(round_trip: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
-    timeout(PATIENCE, round_trip).await.unwrap_or_else(|_| Err(Failure::late()))
+async fn with_timeout<T>(round_trip: impl Future<Output = Result<T, Failure>>) -> Result<T, Failure> {
+    timeout(PUBLISH_TIMEOUT, round_trip).await.unwrap_or_else(|_| Err(Failure::timed_out()))
 }

@@ -1,7 +1,7 @@
 //! A connection with one channel, on which one message is in flight at most.
 
 use super::Target;
-use super::listener::{Listener, News};
+use super::listener::{Listener, BrokerEvent};
 use crate::client::Failure;
 use crate::endpoint::Endpoint;
 use crate::message::{CONTENT_TYPE, Message};
@@ -15,7 +15,7 @@ pub(super) struct Session {
     connection: Connection,
     channel: Channel,
     /// Ends when the connection does.
-    news: mpsc::Receiver<News>,
+    events: mpsc::Receiver<BrokerEvent>,
     /// How many messages were sent. Confirmations count them too.
     sent_count: u64,
 }
@@ -23,15 +23,15 @@ pub(super) struct Session {
 impl Session {
     pub(super) async fn open(target: &Target) -> Result<Self, Failure> {
         let opening = async {
-            let (listener, news) = Listener::new();
+            let (listener, events) = Listener::new();
             let connection = Connection::open(&target.arguments).await?;
             connection.register_callback(listener.clone()).await?;
             let channel = connection.open_channel(None).await?;
             channel.register_callback(listener).await?;
             channel.confirm_select(ConfirmSelectArguments::default()).await?;
-            Ok(Self { connection, channel, news, sent_count: 0 })
+            Ok(Self { connection, channel, events, sent_count: 0 })
         };
-        opening.await.map_err(|error| not_opened(error, &target.endpoint))
+        opening.await.map_err(|error| connect_failure(error, &target.endpoint))
     }
 
     pub(super) async fn publish(&mut self, exchange: &str, message: Message) -> Result<(), Failure> {
@@ -46,17 +46,17 @@ impl Session {
         self.channel.basic_publish(properties, body, route).await.map_err(|_| Failure::closed())?;
         self.sent_count += 1;
 
-        Err(match self.news.recv().await.ok_or_else(Failure::closed)? {
-            News::Confirmed(count) if count == self.sent_count => return Ok(()),
-            News::Confirmed(_) => Failure::rubbish(),
-            News::Returned => Failure::Refused(format!("no queue is bound to the exchange {exchange} for {name}")),
-            News::Refused => Failure::Refused("a queue refuses the message: it is full or unwell".to_owned()),
-            News::Blocked(reason) => Failure::Refused(format!("RabbitMQ takes no messages for now: {reason}")),
+        Err(match self.events.recv().await.ok_or_else(Failure::closed)? {
+            BrokerEvent::Confirmed(count) if count == self.sent_count => return Ok(()),
+            BrokerEvent::Confirmed(_) => Failure::protocol_error(),
+            BrokerEvent::Returned => Failure::Refused(format!("no queue is bound to the exchange {exchange} for {name}")),
+            BrokerEvent::Refused => Failure::Refused("a queue refuses the message: it is full or unwell".to_owned()),
+            BrokerEvent::Blocked(reason) => Failure::Refused(format!("RabbitMQ takes no messages for now: {reason}")),
             // Its code, "precondition failed", has other causes too.
-            News::Closed(reason) if reason.starts_with("PRECONDITION_FAILED - message size") => {
+            BrokerEvent::Closed(reason) if reason.starts_with("PRECONDITION_FAILED - message size") => {
                 Failure::Final(format!("the message is too large: {reason}"))
             }
-            News::Closed(reason) => Failure::Broken(format!("RabbitMQ says: {reason}")),
+            BrokerEvent::Closed(reason) => Failure::Broken(format!("RabbitMQ says: {reason}")),
         })
     }
 
@@ -67,7 +67,7 @@ impl Session {
 }
 
 /// The library gives its reasons only as text.
-fn not_opened(error: Error, endpoint: &Endpoint) -> Failure {
+fn connect_failure(error: Error, endpoint: &Endpoint) -> Failure {
     match error {
         Error::NetworkError(text)
             if text == "peer shutdown" || text.contains("reset") || text.contains("close_notify") =>
@@ -78,7 +78,7 @@ fn not_opened(error: Error, endpoint: &Endpoint) -> Failure {
         }
         Error::NetworkError(text) => match text.strip_prefix("network io error: ") {
             Some(cause) => Failure::Broken(format!("cannot connect to {endpoint}: {cause}")),
-            None => Failure::rubbish(),
+            None => Failure::protocol_error(),
         },
         // The text shows the broker's whole answer, in which its reason is the part in quotes.
         Error::ConnectionOpenError(text) => Failure::Broken(match text.split('"').nth(1) {

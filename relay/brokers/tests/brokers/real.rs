@@ -1,6 +1,6 @@
 //! Against the brokers themselves.
 
-use crate::scenario::{broker, is_refused, messages, play};
+use crate::scenario::{broker, assert_refused, messages, run_scenario};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::{TcpListener, TcpStream};
@@ -8,20 +8,20 @@ use tokio_rustls::TlsAcceptor;
 use tokio_rustls::rustls::ServerConfig;
 use tokio_rustls::rustls::crypto::aws_lc_rs;
 use tokio_rustls::rustls::pki_types::PrivateKeyDer;
-use vestibule_brokers::PATIENCE;
+use vestibule_brokers::PUBLISH_TIMEOUT;
 use vestibule_servers::{BrokerServer, Kafka, Nats, Rabbit};
 
 #[tokio::test]
 async fn nats() {
     let Some(mut server) = Nats::start().await else { return };
     let envelope = "vestibule.orders.completed 21/0 application/cloudevents+json";
-    play(&mut server, envelope, "maximum messages exceeded").await;
+    run_scenario(&mut server, envelope, "maximum messages exceeded").await;
 
     let table = server.settings_toml(server.port());
-    is_refused(&format!("{table}subject = 'other'"), "no stream takes the subject other.orders.completed").await;
-    is_refused(&table.replace("sesame", "sesame2"), "authorization violation").await;
+    assert_refused(&format!("{table}subject = 'other'"), "no stream takes the subject other.orders.completed").await;
+    assert_refused(&table.replace("sesame", "sesame2"), "authorization violation").await;
     let secure = table.replace("nats://", "tls://");
-    is_refused(&secure, "certificate").await;
+    assert_refused(&secure, "certificate").await;
 
     // A repeat is confirmed and dropped.
     let count = server.messages().await.len();
@@ -32,41 +32,41 @@ async fn nats() {
 #[tokio::test]
 async fn kafka() {
     let Some(mut server) = Kafka::start().await else { return };
-    play(&mut server, "0 21 application/cloudevents+json", "disk that is full").await;
+    run_scenario(&mut server, "0 21 application/cloudevents+json", "disk that is full").await;
     assert!(server.held().await.iter().any(|held| held.envelope.starts_with("2 ")), "keys spread over the partitions");
 
     let table = server.settings_toml(server.port());
-    is_refused(&table.replace("\"vestibule\"", "'other'"), "the topic other does not exist").await;
+    assert_refused(&table.replace("\"vestibule\"", "'other'"), "the topic other does not exist").await;
     // A server that is down is passed over.
     let servers = format!("['127.0.0.1:{}', ", vestibule_servers::free_port());
     broker(&table.replace('[', &servers)).publish(&messages("21", 1..2)).await.unwrap();
-    is_refused(&server.settings_toml(vestibule_servers::free_port()), "cannot connect to 127.0.0.1:").await;
+    assert_refused(&server.settings_toml(vestibule_servers::free_port()), "cannot connect to 127.0.0.1:").await;
 
     let login = |mechanism, password| {
         format!("{table}sasl = {{ mechanism = '{mechanism}', user = 'vestibule', password = '{password}' }}")
     };
     broker(&login("plain", "sesame")).publish(&messages("21", 2..3)).await.unwrap();
-    is_refused(&login("plain", "sesame2"), "Kafka refuses the user or the password").await;
-    is_refused(&login("scram-sha-512", "sesame"), "Kafka offers no login with this mechanism").await;
+    assert_refused(&login("plain", "sesame2"), "Kafka refuses the user or the password").await;
+    assert_refused(&login("scram-sha-512", "sesame"), "Kafka offers no login with this mechanism").await;
 
     // The leader's own address is without TLS, so only the question for the topics can be answered.
-    let (port, ca_file) = tls_before(server.port()).await;
+    let (port, ca_file) = start_tls_proxy(server.port()).await;
     let secure = format!("{}tls = true\n", server.settings_toml(port).replace("\"vestibule\"", "'other'"));
-    is_refused(&secure, "certificate").await;
-    is_refused(&format!("{secure}ca_file = {:?}", ca_file.path()), "the topic other does not exist").await;
+    assert_refused(&secure, "certificate").await;
+    assert_refused(&format!("{secure}ca_file = {:?}", ca_file.path()), "the topic other does not exist").await;
 }
 
 #[tokio::test]
 async fn rabbitmq() {
     let Some(mut server) = Rabbit::start().await else { return };
-    play(&mut server, "orders.completed 21/0 application/cloudevents+json 2", "it is full").await;
+    run_scenario(&mut server, "orders.completed 21/0 application/cloudevents+json 2", "it is full").await;
 
     let table = server.settings_toml(server.port());
     let with_exchange = |name| table.replace("exchange = \"vestibule\"", &format!("exchange = '{name}'"));
-    is_refused(&with_exchange("other"), "no exchange 'other'").await;
-    is_refused(&with_exchange("amq.topic"), "no queue is bound to the exchange amq.topic for orders.completed").await;
-    is_refused(&table.replace("sesame", "sesame2"), "check the user and the password").await;
-    is_refused(&format!("{table}virtual_host = 'other'"), "vhost other not found").await;
+    assert_refused(&with_exchange("other"), "no exchange 'other'").await;
+    assert_refused(&with_exchange("amq.topic"), "no queue is bound to the exchange amq.topic for orders.completed").await;
+    assert_refused(&table.replace("sesame", "sesame2"), "check the user and the password").await;
+    assert_refused(&format!("{table}virtual_host = 'other'"), "vhost other not found").await;
 
     // Calls are dropped at every stage of connecting and publishing.
     let (hasty, some) = (broker(&table), messages("hasty", 0..2));
@@ -75,9 +75,9 @@ async fn rabbitmq() {
     }
     hasty.publish(&some).await.unwrap();
 
-    let (port, ca_file) = tls_before(server.port()).await;
+    let (port, ca_file) = start_tls_proxy(server.port()).await;
     let secure = server.settings_toml(port).replace("amqp://", "amqps://");
-    is_refused(&secure, "certificate").await;
+    assert_refused(&secure, "certificate").await;
     broker(&format!("{secure}ca_file = {:?}", ca_file.path())).publish(&messages("21", 1..2)).await.unwrap();
     assert!(server.messages().await.contains(&b"21/1".to_vec()));
 }
@@ -91,13 +91,13 @@ async fn a_silent_broker_is_given_up() {
         format!("kind = 'rabbitmq'\nurl = 'amqp://{address}'\nexchange = 'x'\nuser = 'u'\npassword = 'sesame'"),
     ] {
         let started_at = tokio::time::Instant::now();
-        is_refused(&table, "did not confirm within 10 seconds").await;
-        assert_eq!(started_at.elapsed().as_secs(), PATIENCE.as_secs());
+        assert_refused(&table, "did not confirm within 10 seconds").await;
+        assert_eq!(started_at.elapsed().as_secs(), PUBLISH_TIMEOUT.as_secs());
     }
 }
 
 /// Speaks TLS for a server. Gives its own port, and the certificate to trust.
-async fn tls_before(server_port: u16) -> (u16, tempfile::NamedTempFile) {
+async fn start_tls_proxy(server_port: u16) -> (u16, tempfile::NamedTempFile) {
     let identity = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).unwrap();
     let ca_file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&ca_file, identity.cert.pem()).unwrap();

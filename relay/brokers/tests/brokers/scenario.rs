@@ -17,18 +17,18 @@ pub(crate) fn messages(key: &str, numbers: Range<usize>) -> Vec<Message> {
 }
 
 /// Nothing can be published with these settings, for this reason, until somebody mends it.
-pub(crate) async fn is_refused(table: &str, reason: &str) {
+pub(crate) async fn assert_refused(table: &str, reason: &str) {
     let Unpublished { published, why, is_final } = broker(table).publish(&messages("no", 0..2)).await.unwrap_err();
     assert!(published == 0 && !is_final && why.contains(reason) && !why.contains("sesame"), "{why}");
 }
 
 /// `envelope` is that of the message `21/0`, and `full` is a part of what a full broker says.
-pub(crate) async fn play(server: &mut impl BrokerServer, envelope: &str, full: &str) {
+pub(crate) async fn run_scenario(server: &mut impl BrokerServer, envelope: &str, full: &str) {
     let broker = broker(&server.settings_toml(server.port()));
     broker.publish(&messages("21", 0..1)).await.unwrap();
     assert_eq!(server.held().await[0].envelope, envelope);
     many_keys_at_once(server, &broker).await;
-    troubles(server, &broker, full).await;
+    recovers_from_failures(server, &broker, full).await;
     too_large(server, &broker).await;
 }
 
@@ -40,7 +40,7 @@ async fn many_keys_at_once(server: &impl BrokerServer, broker: &Broker) {
     calls.iter().for_each(|call| assert_arrived(&held, call));
 }
 
-async fn troubles(server: &mut impl BrokerServer, broker: &Broker, full: &str) {
+async fn recovers_from_failures(server: &mut impl BrokerServer, broker: &Broker, full: &str) {
     let all = messages("troubled", 0..20);
     for (trouble, some) in Trouble::ALL.into_iter().zip(all.chunks(5)) {
         server.trouble(Some(trouble)).await;

@@ -6,7 +6,7 @@ const NATS: &str = "kind = 'nats'\nurl = 'nats://localhost'\n";
 const KAFKA: &str = "kind = 'kafka'\nservers = ['localhost:9092', '[::1]']\ntopic = 'events'\n";
 const RABBITMQ: &str = "kind = 'rabbitmq'\nurl = 'amqps://localhost/'\nexchange = 'x'\nuser = 'u'\npassword = '4711'\n";
 
-fn complaint(table: &str) -> Option<String> {
+fn settings_error(table: &str) -> Option<String> {
     match toml::from_str::<BrokerSettings>(table) {
         Ok(settings) => Broker::new(&settings).err().map(|error| error.to_string()),
         Err(error) => Some(error.message().to_owned()),
@@ -21,7 +21,7 @@ fn a_kind_works_or_names_its_feature() {
         (RABBITMQ, "rabbitmq", cfg!(feature = "rabbitmq")),
     ] {
         let missing = format!("this program was built without {feature}: build it with `--features {feature}`");
-        assert_eq!(complaint(table), (!is_built_in).then_some(missing));
+        assert_eq!(settings_error(table), (!is_built_in).then_some(missing));
     }
 }
 
@@ -47,7 +47,7 @@ fn a_mistake_is_named_and_no_secret_is() {
         (RABBITMQ.replace("'x'", "''"), "`exchange` must have"),
         (RABBITMQ.replace("localhost/", "localhost/shop"), "`url` must be"),
     ] {
-        let complaint = complaint(&table).unwrap_or_default();
+        let complaint = settings_error(&table).unwrap_or_default();
         assert!(complaint.contains(expected) && !complaint.contains("4711"), "{table}\n=> {complaint}");
     }
 }

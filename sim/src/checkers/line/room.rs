@@ -131,8 +131,8 @@ impl Line {
             return Ok(());
         }
         let since = *self.still_since.get_or_insert(now);
-        let patience = 60_000 / u64::from(self.sale.admission.rate_per_minute.max(1)) + STILL_MAX;
-        if now.0 - since.0 <= patience {
+        let timeout = 60_000 / u64::from(self.sale.admission.rate_per_minute.max(1)) + STILL_MAX;
+        if now.0 - since.0 <= timeout {
             return Ok(());
         }
         Err(format!(
@@ -145,7 +145,7 @@ impl Line {
 #[cfg(test)]
 mod tests {
     use super::super::Lines;
-    use super::super::tests::evening;
+    use super::super::tests::run_sale;
     use crate::checkers::stage::Stage;
     use crate::checkers::{Checker, Look};
     use vestibule_engine::{
@@ -172,7 +172,7 @@ mod tests {
 
     #[test]
     fn a_line_that_waits_for_those_who_have_gone_is_noticed() {
-        let look = evening(true, admission(1), silence);
+        let look = run_sale(true, admission(1), silence);
         Lines::default().observe(&look).expect("as it was");
         let mut still = look;
         for played in &mut still.played {
@@ -202,8 +202,8 @@ mod tests {
 
     #[test]
     fn a_call_to_no_seat_is_noticed() {
-        Lines::default().observe(&evening(true, admission(5), sold_out)).expect("the second waits");
-        let called = Lines::default().observe(&evening(false, admission(5), sold_out)).expect_err("there is no seat");
+        Lines::default().observe(&run_sale(true, admission(5), sold_out)).expect("the second waits");
+        let called = Lines::default().observe(&run_sale(false, admission(5), sold_out)).expect_err("there is no seat");
         assert!(called.contains("0 seats are free"), "{called}");
     }
 }

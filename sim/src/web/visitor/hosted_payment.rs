@@ -2,7 +2,7 @@
 
 use super::Visitor;
 use crate::books::Choice;
-use crate::visits::{Deed, ON_PAGE, Said};
+use crate::visits::{HttpAction, ON_PAGE, Said};
 use crate::web::browser::Way;
 use crate::web::by_hand::Request;
 use crate::web::provider::PAGES;
@@ -103,7 +103,7 @@ impl Visitor<'_> {
                 }
                 Some(Said::Page(id, status, order))
             };
-            match browser.send(gateway, Some(key), Deed::Pay(order, ON_PAGE.to_owned()), request, read).await {
+            match browser.send(gateway, Some(key), HttpAction::Pay(order, ON_PAGE.to_owned()), request, read).await {
                 Said::Unknown(_) => self.browser.pause(10..=300).await,
                 said => {
                     self.note_paid(&said);

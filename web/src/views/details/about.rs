@@ -39,7 +39,7 @@ pub struct About {
     /// Of the event of the page.
     pub facts: Facts,
     /// Of its venue, if it has only one.
-    pub way: Way,
+    pub way: VenueAccess,
     /// The full address of the page, for the preview of a link that is shared.
     pub url: Option<String>,
 }
@@ -99,7 +99,7 @@ pub struct Facts {
 /// The way to a venue, and into it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
-pub struct Way {
+pub struct VenueAccess {
     /// Street and number.
     pub address: Option<String>,
     /// The address of a map that shows it.

@@ -14,7 +14,7 @@ pub use office::*;
 pub use pay::*;
 pub use seats::*;
 
-use super::{Evening, SavedField};
+use super::{ShowtimeListRow, SavedField};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -27,7 +27,7 @@ pub struct Details {
     /// For the pages of tickets.
     pub ticket: TicketDetails,
     /// For the page of the line.
-    pub line: LineDetails,
+    pub line: QueuePageDetails,
     /// For the page of a draw.
     pub draw: DrawDetails,
     /// For the page of the seats.
@@ -39,13 +39,13 @@ pub struct Details {
     /// For the page of the cluster.
     pub cluster: ClusterDetails,
     /// What is sent by mail and in other ways.
-    pub relayed: super::Relayed,
+    pub relayed: super::EnabledChannels,
     /// The member who looks at a page of their house. Without one, the page offers everything.
-    pub colleague: Option<super::Colleague>,
+    pub colleague: Option<super::CurrentMember>,
     /// An order of a house: who did what to it.
-    pub deeds: Vec<super::DeedRow>,
+    pub deeds: Vec<super::AuditEntryRow>,
     /// The line and the seats: what the sale asks of somebody who has no place yet.
-    pub asks: Option<super::Asks>,
+    pub asks: Option<super::EntryRequirements>,
     /// Seats: the id of the ticket for whose session there can be more time.
     pub session: Option<String>,
     /// How many seconds that is, from when the visitor asks for it.
@@ -67,7 +67,7 @@ pub struct Details {
     /// Terms: whether the limit for a person also holds for each e-mail address.
     pub by_address: bool,
     /// Report: what came in and went back.
-    pub books: Option<Books>,
+    pub books: Option<RevenueTables>,
 
     /// Seats kept back: how those were kept back that were just put on sale again.
     pub undo: Vec<SeatsUndo>,
@@ -96,7 +96,7 @@ pub struct Details {
     /// Whether those who join first get their places by lot.
     pub has_lots: bool,
     /// Others that the venue has at the same time. The organiser says which of them take place.
-    pub others: Vec<Evening>,
+    pub others: Vec<ShowtimeListRow>,
     /// The ids of those that have another seating plan, and cannot be replaced.
     pub other_plans: Vec<String>,
     /// Of a copy: whether it keeps back what its original does.

@@ -1,6 +1,6 @@
 //! More for the pages of organisers.
 
-use crate::views::{Forms, Moment, Money, OrderBooks, Show, SoldBy};
+use crate::views::{Forms, Moment, Money, OrderFinances, Show, SoldBy};
 use serde::Serialize;
 
 /// More for the pages of organisers.
@@ -10,7 +10,7 @@ pub struct OfficeDetails {
     /// Signing in: the address of this site, for the command that makes a link.
     pub site: String,
     /// The figures of one showtime. They take the place of the list of showtimes.
-    pub figures: Option<ShowFigures>,
+    pub figures: Option<ShowtimeStatsView>,
     /// With those: the ids of the dates of its show, to compare them.
     pub dates: Vec<String>,
     /// The figures of several showtimes. They take the place of the list of showtimes.
@@ -20,9 +20,9 @@ pub struct OfficeDetails {
     /// Guest list: the seats that are held for somebody.
     pub held: Vec<HeldSeats>,
     /// Orders: those that are ticked.
-    pub ticks: Ticks,
+    pub ticks: OrderSelection,
     /// One order: what organisers did to it.
-    pub notes: Vec<Noted>,
+    pub notes: Vec<OrderNoteView>,
     /// One order: what the mail server said, if the last mail to its address has not arrived.
     pub bounce: Option<String>,
     /// One order: whether its tickets were just sent again.
@@ -42,7 +42,7 @@ pub struct OfficeDetails {
     /// Terms: the form for transfers, and whether the house has a bank account.
     pub transfers: Option<(Forms, bool)>,
     /// Terms: whether the sale has a group of the cluster for itself.
-    pub rush: Option<Rush>,
+    pub rush: Option<DedicatedGroupView>,
     /// Terms: whether it was just moved for that.
     pub has_moved: bool,
     /// Planner: whether it is to have one.
@@ -50,12 +50,12 @@ pub struct OfficeDetails {
     /// Console: how many payments a minute the provider takes.
     pub payments_max: Option<u32>,
     /// One order: its money.
-    pub books: Option<OrderBooks>,
+    pub books: Option<OrderFinances>,
 }
 
 /// Whether a sale has a group of the cluster for itself.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Rush {
+pub struct DedicatedGroupView {
     /// Until when it has.
     pub until: Option<Moment>,
     /// With how many other shows it shares its group.
@@ -66,7 +66,7 @@ pub struct Rush {
 
 /// How far the buyers of a showtime got, and how fast it sold.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct ShowFigures {
+pub struct ShowtimeStatsView {
     /// The showtime.
     pub show: Show,
     /// The steps that are counted, in order. The last is `paid`.
@@ -114,7 +114,7 @@ pub struct FunnelStep {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Comparison {
     /// Their figures, by date.
-    pub shows: Vec<ShowFigures>,
+    pub shows: Vec<ShowtimeStatsView>,
     /// Those that can be chosen, by date.
     pub choices: Vec<ShowChoice>,
     /// The most that are compared.
@@ -162,7 +162,7 @@ pub struct HeldSeats {
 
 /// The orders that are ticked in a list of several pages.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
-pub struct Ticks {
+pub struct OrderSelection {
     /// The ids of all of them.
     pub ticked: Vec<String>,
     /// Those that are not on this page.
@@ -177,7 +177,7 @@ pub struct Ticks {
 
 /// Something that an organiser did to an order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Noted {
+pub struct OrderNoteView {
     /// `refunded`, `readdressed`, `renamed` or `named`.
     pub what: String,
     /// Of a refund: how much.
@@ -235,20 +235,20 @@ pub struct AreaPlaces {
 
 /// The money of a showtime. The lines of each table add up to the same total.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Books {
+pub struct RevenueTables {
     /// By price. Money that belongs to no price, such as refunds, has a line without a name.
-    pub categories: Vec<BookLine>,
+    pub categories: Vec<RevenueRow>,
     /// By the day on which the money moved.
-    pub days: Vec<BookLine>,
+    pub days: Vec<RevenueRow>,
     /// By channel.
-    pub channels: Vec<BookLine>,
+    pub channels: Vec<RevenueRow>,
     /// All together.
-    pub total: BookLine,
+    pub total: RevenueRow,
 }
 
 /// A sum of movements.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct BookLine {
+pub struct RevenueRow {
     /// What they have in common.
     pub by: SoldBy,
     /// Seats sold, less those returned.

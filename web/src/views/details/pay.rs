@@ -1,6 +1,6 @@
 //! More for the pages on which buyers pay.
 
-use crate::views::{Awaited, Ways};
+use crate::views::{Awaited, PaymentOptions};
 use serde::Serialize;
 
 /// More for the pages on which buyers pay.
@@ -20,7 +20,7 @@ pub struct PayDetails {
     /// What the visitor has bought for this showtime.
     pub bought: Option<Bought>,
     /// How the buyer can pay. Without it there are only the test cards.
-    pub ways: Option<Ways>,
+    pub ways: Option<PaymentOptions>,
     /// What the order waits for. It takes the place of the form that pays.
     pub awaited: Option<Awaited>,
     /// Whether money may still arrive for an order that has ended.

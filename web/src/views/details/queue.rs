@@ -6,7 +6,7 @@ use serde::Serialize;
 /// More about a line, and the visitor's place in it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
-pub struct LineDetails {
+pub struct QueuePageDetails {
     /// Whether places are drawn among all who have joined by the opening.
     pub draw: bool,
     /// Until when those who join get their places by lot, if the line is in the order of joining.

@@ -1,12 +1,12 @@
 //! The parts of random commands: most fit the state of the model, and some are refused for one reason or another.
 
-use crate::test_rng::Dice;
+use crate::test_rng::SeededRng;
 use crate::directory::model::{Model, ModelVenue};
 use crate::directory::tests::{map, new_map};
 use crate::*;
 use std::sync::Arc;
 
-impl Dice {
+impl SeededRng {
     /// The number of one of `made` things, now and then one that does not exist.
     pub(super) fn number(&mut self, made: u64) -> u64 {
         if self.one_in(12) { self.pick(&[0, made + 1, 99]) } else { 1 + self.below(made.max(1)) }
@@ -95,7 +95,7 @@ fn two_categories() -> Arc<SeatMap> {
     Arc::new(SeatMap::new("Two".into(), vec![category("dear"), category("cheap")], vec![], vec![area]).unwrap())
 }
 
-pub(super) fn details(dice: &mut Dice) -> EventDetails {
+pub(super) fn details(dice: &mut SeededRng) -> EventDetails {
     EventDetails {
         title: dice.text(1, 300),
         description: dice.text(0, 20_000),
@@ -105,7 +105,7 @@ pub(super) fn details(dice: &mut Dice) -> EventDetails {
     }
 }
 
-pub(super) fn performers(dice: &mut Dice) -> Vec<String> {
+pub(super) fn performers(dice: &mut SeededRng) -> Vec<String> {
     match dice.below(40) {
         0 => vec!["x".into(); 100],
         1 => vec!["x".into(); 101],
@@ -114,14 +114,14 @@ pub(super) fn performers(dice: &mut Dice) -> Vec<String> {
 }
 
 /// Some evening, often one that has a show already: from the third level on there is only one at a time.
-fn start(dice: &mut Dice, model: &Model) -> Timestamp {
+fn start(dice: &mut SeededRng, model: &Model) -> Timestamp {
     if !model.showtimes.is_empty() && dice.one_in(2) {
         return dice.pick(&model.showtimes).starts_at;
     }
     Timestamp(dice.below(4) + dice.below(12) * 3_600_000)
 }
 
-pub(super) fn schedule(dice: &mut Dice, model: &Model) -> ScheduleShowtime {
+pub(super) fn schedule(dice: &mut SeededRng, model: &Model) -> ScheduleShowtime {
     let event = match dice.one_in(10) {
         true => EventId(dice.number(model.events_made)),
         false => {
@@ -171,11 +171,11 @@ pub(super) fn schedule(dice: &mut Dice, model: &Model) -> ScheduleShowtime {
 }
 
 /// Usually a draft that exists.
-pub(super) fn draft(dice: &mut Dice, model: &Model) -> Option<DraftRecord> {
+pub(super) fn draft(dice: &mut SeededRng, model: &Model) -> Option<DraftRecord> {
     if model.drafts.is_empty() || dice.one_in(15) { None } else { Some(dice.pick(&model.drafts)) }
 }
 
-pub(super) fn put_draft(dice: &mut Dice, model: &Model) -> PutDraft {
+pub(super) fn put_draft(dice: &mut SeededRng, model: &Model) -> PutDraft {
     let known = draft(dice, model).filter(|_| dice.one_in(3));
     let no_such = dice.one_in(15).then(|| ShowtimeId::new(GroupId(1), 99));
     let organisation = match &known {
@@ -204,7 +204,7 @@ pub(super) fn put_draft(dice: &mut Dice, model: &Model) -> PutDraft {
     }
 }
 
-pub(super) fn publish_draft(dice: &mut Dice, model: &Model) -> PublishDraft {
+pub(super) fn publish_draft(dice: &mut SeededRng, model: &Model) -> PublishDraft {
     let known = draft(dice, model);
     // A venue with its prices, and settings that are mostly valid.
     let ScheduleShowtime { by, mut venue, seat_map_version, prices, sale, .. } = schedule(dice, model);
@@ -221,7 +221,7 @@ pub(super) fn publish_draft(dice: &mut Dice, model: &Model) -> PublishDraft {
     // An evening that the event of the draft has in this venue already.
     let event = known.as_ref().and_then(|draft| draft.event);
     let twin = model.showtimes.iter().rfind(|it| Some(it.event) == event && it.venue == venue).filter(|_| dates == 1);
-    let date = |dice: &mut Dice| PlannedDate {
+    let date = |dice: &mut SeededRng| PlannedDate {
         starts_at: twin.map_or_else(|| start(dice, model), |twin| twin.starts_at),
         sale: sale.clone(),
         draw_secret: [dice.below(3) as u8; 32],
@@ -239,7 +239,7 @@ pub(super) fn publish_draft(dice: &mut Dice, model: &Model) -> PublishDraft {
 }
 
 /// Usually a showtime that exists, with its version.
-pub(super) fn showtime(dice: &mut Dice, model: &Model) -> (ShowtimeId, Option<u64>) {
+pub(super) fn showtime(dice: &mut SeededRng, model: &Model) -> (ShowtimeId, Option<u64>) {
     if model.showtimes.is_empty() || dice.one_in(15) {
         return (ShowtimeId::new(GroupId(dice.below(4) as u32), dice.below(14)), None);
     }

@@ -115,7 +115,7 @@ fn rotate_token_key_entry() -> Entry {
             ]
         },
         draw: |dice, model| {
-            let known = |dice: &mut Dice| (!model.keys.is_empty()).then(|| dice.pick(&model.keys));
+            let known = |dice: &mut SeededRng| (!model.keys.is_empty()).then(|| dice.pick(&model.keys));
             let add = match dice.below(8) {
                 0 => known(dice),
                 1..5 => Some(dice.key()),

@@ -13,12 +13,12 @@ macro_rules! row {
             setup: |$world: &mut Directory| {
                 let _ = $setup;
             },
-            bend: |command: &mut DirectoryCommand| {
+            mutate: |command: &mut DirectoryCommand| {
                 let DirectoryCommand::$command($ask) = command else { unreachable!("another command") };
                 let _ = $bend;
             },
             is_dependent: false,
-            apart: &[],
+            incompatible_with: &[],
         }
     };
 }
@@ -36,9 +36,9 @@ mod staff;
 
 use super::script::{self, Words};
 use super::*;
-use crate::test_rng::Dice;
+use crate::test_rng::SeededRng;
 use crate::directory::model::Model;
-use crate::precedence::{Case, Row, in_order, in_turn};
+use crate::precedence::{Case, Row, in_order, sorted_samples};
 use std::mem::discriminant;
 use std::sync::LazyLock;
 
@@ -56,7 +56,7 @@ pub(super) struct Entry {
     /// Every reason to refuse those forms.
     refused: fn() -> Vec<DirectoryRow>,
     /// Makes a random one.
-    draw: fn(&mut Dice, &Model) -> DirectoryCommand,
+    draw: fn(&mut SeededRng, &Model) -> DirectoryCommand,
 }
 
 type Prepare = fn(&mut Directory);
@@ -87,12 +87,12 @@ pub(super) fn read(verb: &str, words: &Words) -> DirectoryCommand {
 
 /// The samples of all commands, each in its turn.
 pub(in crate::directory) fn samples() -> Vec<DirectoryCommand> {
-    in_turn(ENTRIES.iter().flat_map(|(_, entry)| &entry.samples))
+    sorted_samples(ENTRIES.iter().flat_map(|(_, entry)| &entry.samples))
 }
 
 /// The samples that came with a level.
 pub(super) fn samples_of_level(level: u32) -> Vec<DirectoryCommand> {
-    in_turn(ENTRIES.iter().flat_map(|(_, entry)| &entry.samples).filter(|(turn, _)| turn / 100 == level))
+    sorted_samples(ENTRIES.iter().flat_map(|(_, entry)| &entry.samples).filter(|(turn, _)| turn / 100 == level))
 }
 
 /// Every command in forms that succeed, with every reason to refuse them.
@@ -102,7 +102,7 @@ pub(super) fn cases() -> Vec<Case<Directory, DirectoryCommand>> {
 }
 
 /// A random command of the same kind as this one.
-pub(in crate::directory) fn random(like: &DirectoryCommand, dice: &mut Dice, model: &Model) -> DirectoryCommand {
+pub(in crate::directory) fn random(like: &DirectoryCommand, dice: &mut SeededRng, model: &Model) -> DirectoryCommand {
     let is_like = |(_, entry): &&(&str, Entry)| discriminant(&entry.samples[0].1) == discriminant(like);
     let (_, entry) = ENTRIES.iter().find(is_like).expect("every command has an entry");
     (entry.draw)(dice, model)
@@ -126,8 +126,8 @@ fn dependent(row: DirectoryRow) -> DirectoryRow {
     DirectoryRow { is_dependent: true, ..row }
 }
 
-fn apart(row: DirectoryRow, apart: &'static [&'static str]) -> DirectoryRow {
-    DirectoryRow { apart, ..row }
+fn apart(row: DirectoryRow, incompatible_with: &'static [&'static str]) -> DirectoryRow {
+    DirectoryRow { incompatible_with: apart, ..row }
 }
 
 pub(super) fn ask(

@@ -35,7 +35,7 @@ fn keep_other(world: &mut Directory, group: u32, counter: u64) {
         run(world, schedule(1, 100, 1)).unwrap();
     }
     let showtime = ShowtimeId::new(GroupId(group), counter);
-    world.kept.insert(GroupId(group), KeptGroup { showtime, until: Timestamp(9_000_000) });
+    world.reserved_groups.insert(GroupId(group), GroupReservation { showtime, until: Timestamp(9_000_000) });
 }
 
 fn keep_group_entry() -> Entry {

@@ -36,9 +36,9 @@ fn put_setting_entry() -> Entry {
             if dice.one_in(2) {
                 return put(1, &dice.below(40).to_string(), None, Some(long(SETTING_LEN_MAX)));
             }
-            let (house, name) = (dice.number(model.organisations.len() as u64), dice.text(1, 40));
-            let version = model.settings(OrganisationId(house)).get(&name).map_or(0, |setting| setting.version);
-            put(house, &name, dice.version(Some(version)), (!dice.one_in(4)).then(|| dice.text(1, SETTING_LEN_MAX)))
+            let (organisation, name) = (dice.number(model.organisations.len() as u64), dice.text(1, 40));
+            let version = model.settings(OrganisationId(organisation)).get(&name).map_or(0, |setting| setting.version);
+            put(organisation, &name, dice.version(Some(version)), (!dice.one_in(4)).then(|| dice.text(1, SETTING_LEN_MAX)))
         },
     }
 }

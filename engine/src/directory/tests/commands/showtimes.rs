@@ -45,7 +45,7 @@ fn schedule_showtime_entry() -> Entry {
                 row!(ScheduleShowtime, "VersionMismatch", |ask| ask.seat_map_version = Some(9)),
                 row!(ScheduleShowtime, "VenueTaken", |world| raise_to_3(world), |_ask| {}),
                 apart(row!(ScheduleShowtime, "NoGroups", |world| world.group_count = 0, |_ask| {}), &[]),
-                row!(ScheduleShowtime, "AtCapacity", |world| fill_with_evenings(world), |_ask| {}),
+                row!(ScheduleShowtime, "AtCapacity", |world| fill_with_showtimes(world), |_ask| {}),
             ]
         },
         draw: |dice, model| DirectoryCommand::ScheduleShowtime(any::schedule(dice, model)),
@@ -87,7 +87,7 @@ fn schedule_accessible_entry() -> Entry {
                     .seat_map_version = Some(9)),
                 row!(ScheduleAccessible, "VenueTaken", |world| raise_to_3(world), |_ask| {}),
                 row!(ScheduleAccessible, "NoGroups", |world| world.group_count = 0, |_ask| {}),
-                row!(ScheduleAccessible, "AtCapacity", |world| fill_with_evenings(world), |_ask| {}),
+                row!(ScheduleAccessible, "AtCapacity", |world| fill_with_showtimes(world), |_ask| {}),
             ]
         },
         draw: |dice, model| {
@@ -147,7 +147,7 @@ fn schedule_overlapping_entry() -> Entry {
                     .seat_map_version = Some(9)),
                 row!(ScheduleOverlapping, "VenueTaken", |world| raise_to_3(world), |_ask| {}),
                 row!(ScheduleOverlapping, "NoGroups", |world| world.group_count = 0, |_ask| {}),
-                row!(ScheduleOverlapping, "AtCapacity", |world| fill_with_evenings(world), |_ask| {}),
+                row!(ScheduleOverlapping, "AtCapacity", |world| fill_with_showtimes(world), |_ask| {}),
             ]
         },
         draw: |dice, model| {
@@ -414,7 +414,7 @@ fn plan_a_twin(directory: &mut Directory) {
 }
 
 /// Schedules showtimes on different evenings until there is no room for another.
-fn fill_with_evenings(directory: &mut Directory) {
+fn fill_with_showtimes(directory: &mut Directory) {
     let groups = std::mem::replace(&mut directory.group_count, 2);
     fill(directory, |number| {
         let DirectoryCommand::ScheduleShowtime(ask) = schedule(1, 100, 1) else { unreachable!("another command") };

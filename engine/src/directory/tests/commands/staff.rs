@@ -12,7 +12,7 @@ pub(super) fn entries() -> Vec<Entry> {
             None => staff(StaffCommand::FixAccountGroups),
         },
         samples: vec![
-            (397, team(1, TeamChange::Invite(1, "a@b.example".into(), Rank::Door, LanguageCode::USUAL))),
+            (397, team(1, TeamChange::Invite(1, "a@b.example".into(), MemberRole::Door, LanguageCode::USUAL))),
             (397, team(1, begin)),
             (397, staff(StaffCommand::FixAccountGroups)),
             (397, staff(StaffCommand::NoteErasure(erasure, Timestamp(5), false))),
@@ -22,10 +22,10 @@ pub(super) fn entries() -> Vec<Entry> {
             let bound = row!(Staff, "OutOfBounds", |ask| if let StaffCommand::Team(.., change) = &mut **ask {
                 *change = TeamChange::SetRetention(Some(0));
             });
-            let house = row!(Staff, "NoSuchOrganisation", |ask| if let StaffCommand::Team(house, ..) = &mut **ask {
-                house.0 = 9;
+            let organisation = row!(Staff, "NoSuchOrganisation", |ask| if let StaffCommand::Team(organisation, ..) = &mut **ask {
+                organisation.0 = 9;
             });
-            vec![dependent(bound), house]
+            vec![dependent(bound), organisation]
         },
         draw,
     }]
@@ -35,12 +35,12 @@ fn staff(command: StaffCommand) -> DirectoryCommand {
     DirectoryCommand::Staff(Box::new(command))
 }
 
-fn team(house: u64, change: TeamChange) -> DirectoryCommand {
-    staff(StaffCommand::Team(OrganisationId(house), Actor::Operator, change))
+fn team(organisation: u64, change: TeamChange) -> DirectoryCommand {
+    staff(StaffCommand::Team(OrganisationId(organisation), Actor::Operator, change))
 }
 
-fn draw(dice: &mut Dice, model: &Model) -> DirectoryCommand {
-    let (id, user, rank) = (dice.below(2), UserId(dice.below(2).into()), dice.pick(&[Rank::Door, Rank::Admin]));
+fn draw(dice: &mut SeededRng, model: &Model) -> DirectoryCommand {
+    let (id, user, rank) = (dice.below(2), UserId(dice.below(2).into()), dice.pick(&[MemberRole::Door, MemberRole::Admin]));
     let email = format!("u{id}@example.org");
     let change = match dice.below(24) {
         0 => return staff(StaffCommand::FixAccountGroups),

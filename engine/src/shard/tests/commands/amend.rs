@@ -6,16 +6,16 @@ pub(super) fn entries() -> Vec<Entry> {
     vec![cancel_showtime(), set_prices(), renew_link(), put_picture()]
 }
 
-fn call_off(showtime: ShowtimeId, reason: &str) -> ShardCommand {
+fn cancel_command(showtime: ShowtimeId, reason: &str) -> ShardCommand {
     ShardCommand::CancelShowtime(CancelShowtime { showtime, reason: reason.into() })
 }
 
 fn cancel_showtime() -> Entry {
     Entry {
         verb: "calloff",
-        read: |Line { words, showtime, .. }| call_off(showtime, &words.join(" ")),
-        samples: vec![(9_000, call_off(SHOWTIME, "some text"))],
-        granted: vec![(call_off(SHOWTIME, "Storm"), nothing)],
+        read: |Line { words, showtime, .. }| cancel_command(showtime, &words.join(" ")),
+        samples: vec![(9_000, cancel_command(SHOWTIME, "some text"))],
+        granted: vec![(cancel_command(SHOWTIME, "Storm"), nothing)],
         refused: |_| {
             vec![
                 row!(CancelShowtime, "OutOfBounds", |ask| ask.reason.clear()),
@@ -27,7 +27,7 @@ fn cancel_showtime() -> Entry {
         may_matter: |model, _| model.orders.len() > 3,
         draw: |dice, model, of| {
             let is_early = model.orders.len() < 2 || dice.one_in(10);
-            call_off(of.showtime, if is_early { "" } else { "Storm" })
+            cancel_command(of.showtime, if is_early { "" } else { "Storm" })
         },
     }
 }
@@ -86,17 +86,17 @@ fn renew_link() -> Entry {
 }
 
 /// A picture of this size. None at all removes it.
-fn pictured(house: u64, event: u64, size: usize) -> ShardCommand {
+fn pictured(organisation: u64, event: u64, size: usize) -> ShardCommand {
     let picture = (size > 0).then(|| Picture { small: vec![1], large: vec![2; size - 1] });
-    ShardCommand::PutPicture(PutPicture { organisation: OrganisationId(house), event: EventId(event), picture })
+    ShardCommand::PutPicture(PutPicture { organisation: OrganisationId(organisation), event: EventId(event), picture })
 }
 
 fn put_picture() -> Entry {
     Entry {
         verb: "picture",
         read: |Line { words, .. }| {
-            let [house, event, size] = [0, 1, 2].map(|at| words[at].parse().unwrap());
-            pictured(house, event, size as usize)
+            let [organisation, event, size] = [0, 1, 2].map(|at| words[at].parse().unwrap());
+            pictured(organisation, event, size as usize)
         },
         samples: vec![(8_020, pictured(1, 1, 3))],
         granted: vec![(pictured(1, 1, 2_000), nothing)],

@@ -1,7 +1,7 @@
 //! The parts of random commands. Most fit the state of the model, some do not.
 
-use crate::test_rng::Dice;
-use crate::shard::model::{At, Model, ModelTicket};
+use crate::test_rng::SeededRng;
+use crate::shard::model::{ModelTicketState, Model, ModelTicket};
 use crate::shard::tests::{GROUP, eur, small_venue};
 use crate::*;
 use std::sync::{Arc, LazyLock};
@@ -44,11 +44,11 @@ static MIXED_VENUE: LazyLock<Arc<SeatMap>> = LazyLock::new(|| {
 
 static SMALL_VENUE: LazyLock<Arc<SeatMap>> = LazyLock::new(small_venue);
 
-fn beacon(dice: &mut Dice) -> Option<BeaconPlan> {
+fn beacon(dice: &mut SeededRng) -> Option<BeaconPlan> {
     dice.one_in(4).then(|| BeaconPlan { source: "drand".into(), round: 7 + dice.below(2) })
 }
 
-fn sale(dice: &mut Dice) -> Sale {
+fn sale(dice: &mut SeededRng) -> Sale {
     Sale {
         method: match dice.below(20) {
             0 => Method::Reject,
@@ -82,11 +82,11 @@ fn sale(dice: &mut Dice) -> Sale {
 }
 
 /// A change to some of the settings, chosen at random.
-pub(super) fn patch(dice: &mut Dice, now: Timestamp) -> SalePatch {
-    fn maybe<T>(dice: &mut Dice, value: impl FnOnce(&mut Dice) -> T) -> Option<T> {
+pub(super) fn patch(dice: &mut SeededRng, now: Timestamp) -> SalePatch {
+    fn maybe<T>(dice: &mut SeededRng, value: impl FnOnce(&mut SeededRng) -> T) -> Option<T> {
         dice.one_in(6).then(|| value(dice))
     }
-    let time = |dice: &mut Dice| {
+    let time = |dice: &mut SeededRng| {
         let soon = Timestamp(now.0 + dice.below(3_000));
         dice.pick(&[None, Some(Timestamp(0)), Some(soon), Some(soon)])
     };
@@ -111,7 +111,7 @@ pub(super) fn patch(dice: &mut Dice, now: Timestamp) -> SalePatch {
 }
 
 /// The command that creates one of the showtimes: mostly a valid one.
-pub(crate) fn create(dice: &mut Dice, number: u64) -> CreateShowtime {
+pub(crate) fn create(dice: &mut SeededRng, number: u64) -> CreateShowtime {
     CreateShowtime {
         showtime: ShowtimeId::new(GROUP, number),
         organisation: OrganisationId(1),
@@ -124,7 +124,7 @@ pub(crate) fn create(dice: &mut Dice, number: u64) -> CreateShowtime {
 }
 
 /// The name of a buyer, now and then an invalid one.
-pub(super) fn name(dice: &mut Dice) -> String {
+pub(super) fn name(dice: &mut SeededRng) -> String {
     dice.pick(&["Ann Byrne", "ann baker", "Bob", "Zoe", "Ann\nByrne", ""]).into()
 }
 
@@ -150,18 +150,18 @@ pub(super) struct Subject {
 
 impl Subject {
     /// Draws things that mostly exist: live tickets, live holds, recent orders.
-    pub(super) fn draw(dice: &mut Dice, model: &Model, command: &str, showtime: ShowtimeId) -> Self {
+    pub(super) fn draw(dice: &mut SeededRng, model: &Model, command: &str, showtime: ShowtimeId) -> Self {
         let seats = model.shows.get(&showtime).map_or(16, |show| show.layout.spots.len() as u64);
         let tickets = model.shows.get(&showtime).map_or(&[][..], |show| &show.tickets);
         let mut user = UserId(u128::from(1 + dice.below(tickets.len() as u64 + 3)));
         let mut ticket = TicketNumber(dice.below(tickets.len() as u64 + 2));
         if !dice.one_in(8) {
             // Mostly a ticket that fits the command, or at least a live one.
-            let is_it = |at: &At| match command {
-                "ClaimAdmission" => matches!(at, At::Called(_)),
-                "HoldSeats" | "ExtendSession" => matches!(at, At::Shopping(_)),
-                "JoinQueue" => matches!(at, At::Missed) || model.now.0.is_multiple_of(2),
-                _ => matches!(at, At::InLine | At::Back | At::Called(_) | At::Shopping(_)),
+            let is_it = |at: &ModelTicketState| match command {
+                "ClaimAdmission" => matches!(at, ModelTicketState::Called(_)),
+                "HoldSeats" | "ExtendSession" => matches!(at, ModelTicketState::Shopping(_)),
+                "JoinQueue" => matches!(at, ModelTicketState::Missed) || model.now.0.is_multiple_of(2),
+                _ => matches!(at, ModelTicketState::InLine | ModelTicketState::Back | ModelTicketState::Called(_) | ModelTicketState::Shopping(_)),
             };
             let live: Vec<(&ModelTicket, u64)> = tickets.iter().zip(1..).filter(|(it, _)| is_it(&it.at)).collect();
             if !live.is_empty() {
@@ -218,12 +218,12 @@ impl Subject {
         }
     }
 
-    pub(super) fn seats(&self, dice: &mut Dice) -> Vec<SeatId> {
+    pub(super) fn seats(&self, dice: &mut SeededRng) -> Vec<SeatId> {
         let beyond = u64::from(dice.one_in(40));
         (0..=dice.below(3)).map(|_| SeatId(dice.below(self.seats + beyond) as u32)).collect()
     }
 
-    pub(super) fn choice(&self, dice: &mut Dice) -> SeatChoice {
+    pub(super) fn choice(&self, dice: &mut SeededRng) -> SeatChoice {
         match dice.below(5) {
             0 => {
                 let area = AreaId(if dice.one_in(30) { 2 } else { dice.below(2) as u16 });
@@ -242,7 +242,7 @@ impl Subject {
     }
 
     /// Mostly places that the hold has.
-    pub(super) fn part(&self, dice: &mut Dice, model: &Model) -> SeatChoice {
+    pub(super) fn part(&self, dice: &mut SeededRng, model: &Model) -> SeatChoice {
         let places = model.holds.get(&self.hold.0).map_or(Places::default(), |hold| hold.places.clone());
         if dice.one_in(12) {
             return self.choice(dice);
@@ -259,7 +259,7 @@ impl Subject {
         }
     }
 
-    pub(super) fn amount(&self, dice: &mut Dice) -> Money {
+    pub(super) fn amount(&self, dice: &mut SeededRng) -> Money {
         match dice.below(12) {
             0 => eur(dice.pick(&[-1, 0, 1_000, 3_000, 5_000, 8_000])),
             1 => Money { currency: Currency(*b"USD"), ..self.total },
@@ -268,19 +268,19 @@ impl Subject {
     }
 }
 
-pub(super) fn category(dice: &mut Dice) -> Option<String> {
+pub(super) fn category(dice: &mut SeededRng) -> Option<String> {
     dice.pick(&[None, None, Some("front"), Some("front"), Some("back"), Some("back"), Some("floor"), Some("none")])
         .map(str::to_owned)
 }
 
-pub(super) fn channel(dice: &mut Dice) -> Option<String> {
+pub(super) fn channel(dice: &mut SeededRng) -> Option<String> {
     dice.pick(&[None, None, None, Some("press"), Some("club")]).map(str::to_owned)
 }
 
-pub(super) fn outcome(dice: &mut Dice) -> PaymentOutcome {
+pub(super) fn outcome(dice: &mut SeededRng) -> PaymentOutcome {
     if dice.one_in(4) { PaymentOutcome::Failed } else { PaymentOutcome::Succeeded }
 }
 
-pub(super) fn sink(dice: &mut Dice) -> String {
+pub(super) fn sink(dice: &mut SeededRng) -> String {
     dice.pick(&["broker", "broker", "mirror", ""]).into()
 }

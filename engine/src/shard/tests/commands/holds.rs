@@ -57,7 +57,7 @@ fn hold_seats() -> Entry {
                 // If nothing is named, nothing else can be wrong.
                 for row in &mut rows {
                     if row.wanted == "OutOfBounds" {
-                        row.apart = &["NoSuchSeat", "TooManySeats", "SeatsUnavailable", "LeavesOrphan"];
+                        row.incompatible_with = &["NoSuchSeat", "TooManySeats", "SeatsUnavailable", "LeavesOrphan"];
                     }
                 }
                 rows
@@ -400,8 +400,8 @@ fn unblock_seats() -> Entry {
 fn size_area() -> Entry {
     Entry {
         verb: "size",
-        read: |Line { showtime, area, capacity, kept_back, .. }| {
-            ShardCommand::SizeArea(SizeArea { showtime, area, capacity, kept_back })
+        read: |Line { showtime, area, capacity, blocked, .. }| {
+            ShardCommand::SizeArea(SizeArea { showtime, area, capacity, kept_back: blocked })
         },
         samples: vec![(
             440,
@@ -432,9 +432,9 @@ fn size_area() -> Entry {
         weight: 6,
         may_matter: |_, _| true,
         draw: |dice, _, &Subject { showtime, .. }| {
-            let (capacity, kept_back) =
+            let (capacity, blocked) =
                 ((!dice.one_in(3)).then(|| dice.below(14) as u32), dice.one_in(2).then(|| dice.below(4) as u32));
-            ShardCommand::SizeArea(SizeArea { showtime, area: AreaId(dice.below(2) as u16), capacity, kept_back })
+            ShardCommand::SizeArea(SizeArea { showtime, area: AreaId(dice.below(2) as u16), capacity, kept_back: blocked })
         },
     }
 }
@@ -499,7 +499,7 @@ fn change_of(add: Option<SeatChoice>, remove: Option<SeatChoice>) -> ShardComman
     ShardCommand::ChangeHold(ChangeHold { hold: HOLD, user: user_id("ann"), add, remove })
 }
 
-fn any_block(dice: &mut Dice, of: &Subject) -> BlockSeats {
+fn any_block(dice: &mut SeededRng, of: &Subject) -> BlockSeats {
     let reason = if dice.one_in(20) { "" } else { "camera" }.into();
     let (seats, channel) = (of.seats(dice), any::channel(dice));
     BlockSeats { showtime: of.showtime, seats, reason, channel }

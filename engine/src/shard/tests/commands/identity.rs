@@ -25,7 +25,7 @@ pub(super) fn entries() -> Vec<Entry> {
 }
 
 /// A random command about people, mostly for a showtime that exists.
-pub(in crate::shard::tests) fn random(dice: &mut Dice, model: &Model) -> ShardCommand {
+pub(in crate::shard::tests) fn random(dice: &mut SeededRng, model: &Model) -> ShardCommand {
     let showtime = if dice.one_in(40) { another() } else { ShowtimeId::new(GROUP, 1 + dice.below(2)) };
     let of = Subject::draw(dice, model, "", showtime);
     draw(dice, model, &of)
@@ -41,9 +41,9 @@ fn read(Line { words, who, user, showtime, .. }: Line<'_>) -> ShardCommand {
         |what| PeopleCommand::Forget(showtime, what, value_of(words, "from").map_or(0, |it| it.parse().unwrap()));
     people(match *words {
         ["register"] => PeopleCommand::Register(registration(1, &format!("{who}@example.org"))),
-        ["gate", "invited", ..] => gate(Admits::Invited),
-        ["gate", "confirmed", ..] => gate(Admits::Confirmed),
-        ["gate", ..] => gate(Admits::Anybody),
+        ["gate", "invited", ..] => gate(SaleAudience::Invited),
+        ["gate", "confirmed", ..] => gate(SaleAudience::Confirmed),
+        ["gate", ..] => gate(SaleAudience::Anybody),
         ["codes", ..] => PeopleCommand::AddCodes(showtime, words[1..].iter().map(|it| it.parse().unwrap()).collect()),
         ["qualify", ..] => {
             let credentials = Credentials {
@@ -56,18 +56,18 @@ fn read(Line { words, who, user, showtime, .. }: Line<'_>) -> ShardCommand {
         }
         ["adopt", former] => PeopleCommand::Adopt { former: user_id(former), heir: user, showtimes: vec![showtime] },
         ["erase", email, ..] => {
-            let house = OrganisationId(value_of(words, "house").map_or(1, |it| it.parse().unwrap()));
+            let organisation = OrganisationId(value_of(words, "house").map_or(1, |it| it.parse().unwrap()));
             let until = Timestamp(value_of(words, "until").map_or(u64::MAX, parse_time));
-            PeopleCommand::Erase(house, ExactAddress::of(email), until)
+            PeopleCommand::Erase(organisation, ExactAddress::of(email), until)
         }
-        ["forget", "unpaid", ..] => forget(Forgotten::Unpaid),
-        ["forget", "all", ..] => forget(Forgotten::All),
+        ["forget", "unpaid", ..] => forget(ErasureLevel::Unpaid),
+        ["forget", "all", ..] => forget(ErasureLevel::All),
         _ => panic!("not about people: {words:?}"),
     })
 }
 
-fn draw(dice: &mut Dice, model: &Model, &Subject { showtime, user, .. }: &Subject) -> ShardCommand {
-    let (other, house) = (UserId(1 + u128::from(dice.below(6))), OrganisationId(if dice.one_in(6) { 2 } else { 1 }));
+fn draw(dice: &mut SeededRng, model: &Model, &Subject { showtime, user, .. }: &Subject) -> ShardCommand {
+    let (other, organisation) = (UserId(1 + u128::from(dice.below(6))), OrganisationId(if dice.one_in(6) { 2 } else { 1 }));
     let (email, number) = (dice.pick(&["a@b.example", "A+x@b.example", "b@c.example"]), u128::from(dice.below(4)));
     let key = AddressKey::of_mail(email);
     people(match dice.below(32) {
@@ -75,8 +75,8 @@ fn draw(dice: &mut Dice, model: &Model, &Subject { showtime, user, .. }: &Subjec
         1 => PeopleCommand::Address(key, dice.pick(&[AddressStep::Try, AddressStep::Mail(Purpose::Reset)])),
         2 => PeopleCommand::Change(account_id(number), dice.pick(&[AccountChange::SignOut(1), AccountChange::Close])),
         3..5 => {
-            let (provider, open) = (Admits::Provider(dice.pick(&["", "uni", "uni"]).into()), Admits::Anybody);
-            let all = [Admits::Invited, Admits::Invited, Admits::Confirmed, Admits::Shop, provider, open.clone(), open];
+            let (provider, open) = (SaleAudience::Provider(dice.pick(&["", "uni", "uni"]).into()), SaleAudience::Anybody);
+            let all = [SaleAudience::Invited, SaleAudience::Invited, SaleAudience::Confirmed, SaleAudience::Shop, provider, open.clone(), open];
             PeopleCommand::SetGate(showtime, Gate { admits: dice.pick(&all), needs_work: dice.one_in(8) })
         }
         5..7 => PeopleCommand::AddCodes(showtime, (0..dice.pick(&[1, 3, 3, 300])).collect()),
@@ -84,7 +84,7 @@ fn draw(dice: &mut Dice, model: &Model, &Subject { showtime, user, .. }: &Subjec
             let credentials = Credentials {
                 address: (!dice.one_in(6)).then_some(key),
                 logins: vec![Login { key: AddressKey(100 + number), provider: dice.pick(&["uni", "uni", "x"]).into() }],
-                shop: Some(house),
+                shop: Some(organisation),
                 code: (!dice.one_in(6)).then_some(number),
                 has_worked: !dice.one_in(4),
             };
@@ -93,9 +93,9 @@ fn draw(dice: &mut Dice, model: &Model, &Subject { showtime, user, .. }: &Subjec
         20..26 => {
             PeopleCommand::Adopt { former: user, heir: other, showtimes: vec![showtime; dice.pick(&[0, 1, 1, 2])] }
         }
-        26..29 => PeopleCommand::Erase(house, ExactAddress::of(email), Timestamp(model.now.0 / (1 + dice.below(2)))),
+        26..29 => PeopleCommand::Erase(organisation, ExactAddress::of(email), Timestamp(model.now.0 / (1 + dice.below(2)))),
         _ => {
-            let what = dice.pick(&[Forgotten::Entries, Forgotten::Unpaid, Forgotten::All]);
+            let what = dice.pick(&[ErasureLevel::Entries, ErasureLevel::Unpaid, ErasureLevel::All]);
             PeopleCommand::Forget(showtime, what, dice.pick(&[0, 0, 0, 1, u64::MAX]))
         }
     })

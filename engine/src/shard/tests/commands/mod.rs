@@ -10,12 +10,12 @@ macro_rules! row {
         ShardRow {
             wanted: $wanted,
             setup: |world: &mut World| script(world, $script),
-            bend: |command: &mut ShardCommand| {
+            mutate: |command: &mut ShardCommand| {
                 let ShardCommand::$command($ask) = command else { unreachable!("another command") };
                 let _ = $bend;
             },
             is_dependent: false,
-            apart: &[],
+            incompatible_with: &[],
         }
     };
 }
@@ -33,9 +33,9 @@ mod sale;
 mod transactions;
 
 use super::*;
-use crate::test_rng::Dice;
-use crate::precedence::{Case, Row, in_order, in_turn};
-use crate::shard::model::{At, Model, Show};
+use crate::test_rng::SeededRng;
+use crate::precedence::{Case, Row, in_order, sorted_samples};
+use crate::shard::model::{ModelTicketState, Model, Show};
 use any::Subject;
 use std::sync::LazyLock;
 
@@ -57,7 +57,7 @@ pub(super) struct Entry {
     /// Whether it could do anything now. If not, it is seldom drawn.
     may_matter: fn(&Model, &Show) -> bool,
     /// Makes a random one.
-    draw: fn(&mut Dice, &Model, &Subject) -> ShardCommand,
+    draw: fn(&mut SeededRng, &Model, &Subject) -> ShardCommand,
 }
 
 /// A line of a transcript, without its time and verb.
@@ -75,7 +75,7 @@ pub(super) struct Line<'a> {
     pub(super) area: AreaId,
     pub(super) price: Option<Money>,
     pub(super) capacity: Option<u32>,
-    pub(super) kept_back: Option<u32>,
+    pub(super) blocked: Option<u32>,
 }
 
 type ShardRow = Row<World, ShardCommand>;
@@ -113,7 +113,7 @@ pub(super) fn read(verb: &str, line: Line<'_>) -> ShardCommand {
 
 /// The samples of all commands, each in its turn.
 pub(super) fn samples() -> Vec<ShardCommand> {
-    in_turn(ENTRIES.iter().flat_map(|(_, entry)| &entry.samples))
+    sorted_samples(ENTRIES.iter().flat_map(|(_, entry)| &entry.samples))
 }
 
 /// Every command in forms that succeed, with every reason to refuse them.
@@ -123,7 +123,7 @@ pub(super) fn cases() -> Vec<Case<World, ShardCommand>> {
 }
 
 /// A random command: mostly one that can do something, for a showtime that exists.
-pub(super) fn random(dice: &mut Dice, model: &Model) -> ShardCommand {
+pub(super) fn random(dice: &mut SeededRng, model: &Model) -> ShardCommand {
     let known: Vec<ShowtimeId> = model.shows.keys().copied().collect();
     let unknown = ShowtimeId::new(GROUP, 9);
     loop {
@@ -137,7 +137,7 @@ pub(super) fn random(dice: &mut Dice, model: &Model) -> ShardCommand {
 }
 
 /// A random command of relays, or else of the post.
-pub(super) fn random_of_topic(dice: &mut Dice, model: &Model, is_of_relays: bool) -> ShardCommand {
+pub(super) fn random_of_topic(dice: &mut SeededRng, model: &Model, is_of_relays: bool) -> ShardCommand {
     static TOPICS: LazyLock<[Vec<Entry>; 2]> = LazyLock::new(|| [notifications::entries(), relays::entries()]);
     let topic = &TOPICS[usize::from(is_of_relays)];
     let entry = dice.pick(&Vec::from_iter(topic.iter().flat_map(|entry| vec![entry; entry.weight as usize])));
@@ -146,7 +146,7 @@ pub(super) fn random_of_topic(dice: &mut Dice, model: &Model, is_of_relays: bool
     (entry.draw)(dice, model, &of)
 }
 
-fn any_entry(dice: &mut Dice) -> &'static (&'static str, Entry) {
+fn any_entry(dice: &mut SeededRng) -> &'static (&'static str, Entry) {
     let mut drawn = dice.below(ENTRIES.iter().map(|(_, entry)| entry.weight).sum());
     for named in ENTRIES.iter() {
         match drawn.checked_sub(named.1.weight) {
@@ -185,8 +185,8 @@ fn dependent(row: ShardRow) -> ShardRow {
     ShardRow { is_dependent: true, ..row }
 }
 
-fn apart(row: ShardRow, apart: &'static [&'static str]) -> ShardRow {
-    ShardRow { apart, ..row }
+fn apart(row: ShardRow, incompatible_with: &'static [&'static str]) -> ShardRow {
+    ShardRow { incompatible_with: apart, ..row }
 }
 
 /// A row whose state needs more than a script.
@@ -239,12 +239,12 @@ fn value_of<'a>(words: &[&'a str], name: &str) -> Option<&'a str> {
     words.iter().find_map(|word| word.strip_prefix(name)?.strip_prefix('='))
 }
 
-fn has_ticket(show: &Show, is_wanted: fn(&At) -> bool) -> bool {
+fn has_ticket(show: &Show, is_wanted: fn(&ModelTicketState) -> bool) -> bool {
     show.tickets.iter().any(|ticket| is_wanted(&ticket.at))
 }
 
 fn has_shopper(show: &Show) -> bool {
-    has_ticket(show, |at| matches!(at, At::Shopping(_)))
+    has_ticket(show, |at| matches!(at, ModelTicketState::Shopping(_)))
 }
 
 /// Whether the opening of its line is still to come.

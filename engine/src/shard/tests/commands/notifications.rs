@@ -10,7 +10,7 @@ pub(super) fn entries() -> Vec<Entry> {
         write_to_holders(),
         resend_tickets(),
         note_mail_bounce(),
-        ask_errand(),
+        ask_job(),
     ]
 }
 
@@ -23,16 +23,16 @@ fn order_in(words: &[&str]) -> OrderId {
     OrderId::new(GROUP, words[0][1..].parse().unwrap())
 }
 
-fn any_language(dice: &mut Dice) -> LanguageCode {
+fn any_language(dice: &mut SeededRng) -> LanguageCode {
     if dice.one_in(15) { NO_LANGUAGE } else { dice.pick(&[GERMAN, LanguageCode::USUAL]) }
 }
 
-fn any_email(dice: &mut Dice) -> String {
+fn any_email(dice: &mut SeededRng) -> String {
     if dice.one_in(8) { dice.pick(&["", "@bc", "ab@", "a b@c", "a@b\n", "a@@b"]) } else { "a@b.example" }.into()
 }
 
 /// A text of up to so many letters, now and then an empty or a longer one.
-fn any_text(dice: &mut Dice, max: usize) -> String {
+fn any_text(dice: &mut SeededRng, max: usize) -> String {
     match dice.below(30) {
         0 => String::new(),
         1 => long(max),
@@ -211,34 +211,34 @@ fn note_mail_bounce() -> Entry {
     }
 }
 
-fn asked(errand: Errand) -> ShardCommand {
-    ShardCommand::AskErrand(AskErrand { organisation: OrganisationId(1), errand })
+fn asked(job: RelayJob) -> ShardCommand {
+    ShardCommand::AskErrand(AskErrand { organisation: OrganisationId(1), errand: job })
 }
 
 fn trial(kind: &str, language: LanguageCode, to: &str) -> ShardCommand {
-    asked(Errand::TrialMail { kind: kind.into(), language, to: to.into() })
+    asked(RelayJob::TrialMail { kind: kind.into(), language, to: to.into() })
 }
 
-fn ask_errand() -> Entry {
+fn ask_job() -> Entry {
     Entry {
         verb: "errand",
         read: |Line { words, .. }| trial(words[0], GERMAN, words[1]),
         samples: vec![
             (8_360, trial("tickets", GERMAN, "a@b.example")),
-            (8_361, asked(Errand::TrialWebhook(3))),
-            (8_362, asked(Errand::EndpointOff(3))),
+            (8_361, asked(RelayJob::TrialWebhook(3))),
+            (8_362, asked(RelayJob::EndpointOff(3))),
         ],
         granted: vec![(trial("tickets", GERMAN, "a@b.example"), nothing)],
         refused: |_| {
             vec![row!(AskErrand, "OutOfBounds", |ask| {
-                ask.errand = Errand::TrialMail { kind: long(41), language: GERMAN, to: "a@b.example".into() };
+                ask.errand = RelayJob::TrialMail { kind: long(41), language: GERMAN, to: "a@b.example".into() };
             })]
         },
         weight: 2,
         may_matter: |_, _| true,
         draw: |dice, _, _| match dice.below(4) {
-            0 => asked(Errand::TrialWebhook(dice.below(3))),
-            1 => asked(Errand::EndpointOff(dice.below(3))),
+            0 => asked(RelayJob::TrialWebhook(dice.below(3))),
+            1 => asked(RelayJob::EndpointOff(dice.below(3))),
             _ => trial(&any_text(dice, 40), any_language(dice), &any_email(dice)),
         },
     }

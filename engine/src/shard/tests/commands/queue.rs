@@ -32,7 +32,7 @@ fn join_queue() -> Entry {
                 row!(JoinQueue, "WrongQueueState", "5s org close", |_ask| {}),
                 prepared(row!(JoinQueue, "QueueFull", |_ask| {}), |world| {
                     let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
-                    showtime.line.head.joined = crate::group_state::TICKETS_MAX;
+                    showtime.queue.head.joined = crate::group_state::TICKETS_MAX;
                 }),
                 // Dan left, and joins again.
                 prepared(row!(JoinQueue, "BuyerLimit", |ask| ask.user = user_id("dan")), |world| {
@@ -44,7 +44,7 @@ fn join_queue() -> Entry {
         },
         weight: 90,
         may_matter: |_, show| {
-            let has_room = show.tickets.len() < 12 || has_ticket(show, |at| *at == At::Missed);
+            let has_room = show.tickets.len() < 12 || has_ticket(show, |at| *at == ModelTicketState::Missed);
             matches!(show.sale.method, Method::Fifo | Method::Draw) && has_room
         },
         draw: |dice, _, &Subject { showtime, user, .. }| {
@@ -77,7 +77,7 @@ fn leave_queue() -> Entry {
         },
         weight: 14,
         may_matter: |_, show| {
-            has_ticket(show, |at| matches!(at, At::InLine | At::Back | At::Called(_) | At::Shopping(_)))
+            has_ticket(show, |at| matches!(at, ModelTicketState::InLine | ModelTicketState::Back | ModelTicketState::Called(_) | ModelTicketState::Shopping(_)))
         },
         draw: |_, _, &Subject { showtime, user, ticket, .. }| {
             ShardCommand::LeaveQueue(LeaveQueue { showtime, user, ticket })
@@ -119,8 +119,8 @@ fn claim_admission() -> Entry {
         },
         weight: 90,
         may_matter: |_, show| {
-            has_ticket(show, |at| matches!(at, At::Called(_)))
-                || show.state == QueueState::Open && has_ticket(show, |at| *at == At::InLine)
+            has_ticket(show, |at| matches!(at, ModelTicketState::Called(_)))
+                || show.state == QueueState::Open && has_ticket(show, |at| *at == ModelTicketState::InLine)
         },
         draw: |_, _, &Subject { showtime, user, ticket, .. }| {
             ShardCommand::ClaimAdmission(ClaimAdmission { showtime, user, ticket })
@@ -147,7 +147,7 @@ fn report_presence() -> Entry {
             ]
         },
         weight: 30,
-        may_matter: |_, show| has_ticket(show, |at| matches!(at, At::Called(_) | At::Shopping(_))),
+        may_matter: |_, show| has_ticket(show, |at| matches!(at, ModelTicketState::Called(_) | ModelTicketState::Shopping(_))),
         draw: |dice, _, &Subject { showtime, .. }| {
             let count = if dice.one_in(60) { 10_001 } else { dice.below(4) };
             let heard = (0..count).map(|_| TicketNumber(dice.below(14))).collect();

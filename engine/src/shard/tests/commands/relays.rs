@@ -9,33 +9,33 @@ pub(super) fn entries() -> Vec<Entry> {
 
 const LANE: Lane = Lane { receiver: 1, showtime: Some(SHOWTIME), key: 0 };
 
-fn parcel(sequence: Sequence) -> Parcel {
+fn message(sequence: Sequence) -> OutboxMessage {
     let (at, event) = (Timestamp(sequence), Event::QueueOpened);
-    Parcel { record: EventRecord { sequence, at, showtime: Some(SHOWTIME), event, chain: [1; 32] }, part: 0 }
+    OutboxMessage { record: EventRecord { sequence, at, showtime: Some(SHOWTIME), event, chain: [1; 32] }, part: 0 }
 }
 
-fn setback(next_at: Option<Timestamp>) -> Setback {
-    Setback { next_at, why: "down".into() }
+fn failure(next_at: Option<Timestamp>) -> DeliveryFailure {
+    DeliveryFailure { next_at, why: "down".into() }
 }
 
-fn tried(receiver: u64, parcel: Parcel, at: Timestamp) -> Try {
-    Try { receiver, parcel, at, took: 300, is_delivered: true, said: "200".into() }
+fn tried(receiver: u64, message: OutboxMessage, at: Timestamp) -> DeliveryAttempt {
+    DeliveryAttempt { receiver, parcel: message, at, took: 300, is_delivered: true, said: "200".into() }
 }
 
 /// The lane and the parcels of a word like `r1/5:7,8`.
-fn lane_in(word: &str) -> (Lane, Vec<Parcel>) {
-    let (lane, parcels) = word.split_once(':').unwrap_or((word, ""));
+fn lane_in(word: &str) -> (Lane, Vec<OutboxMessage>) {
+    let (lane, messages) = word.split_once(':').unwrap_or((word, ""));
     let (receiver, key) = lane[1..].split_once('/').unwrap_or((&lane[1..], "0"));
-    let parcels = parcels.split_terminator(',').map(|sequence| parcel(sequence.parse().unwrap()));
-    (Lane { receiver: receiver.parse().unwrap(), key: key.parse().unwrap(), ..LANE }, parcels.collect())
+    let messages = messages.split_terminator(',').map(|sequence| message(sequence.parse().unwrap()));
+    (Lane { receiver: receiver.parse().unwrap(), key: key.parse().unwrap(), ..LANE }, messages.collect())
 }
 
 /// The setback of `again=10s` or `again=never`.
-fn setback_in(words: &[&str]) -> Option<Setback> {
-    value_of(words, "again").map(|at| setback((at != "never").then(|| Timestamp(parse_time(at)))))
+fn failure_in(words: &[&str]) -> Option<DeliveryFailure> {
+    value_of(words, "again").map(|at| failure((at != "never").then(|| Timestamp(parse_time(at)))))
 }
 
-fn any_sink(dice: &mut Dice, model: &Model) -> String {
+fn any_sink(dice: &mut SeededRng, model: &Model) -> String {
     let leased: Vec<String> = model.leases.keys().cloned().collect();
     match dice.below(10) {
         0 => any::sink(dice),
@@ -46,18 +46,18 @@ fn any_sink(dice: &mut Dice, model: &Model) -> String {
 }
 
 /// A sink, mostly with the relay that has it.
-fn any_lease(dice: &mut Dice, model: &Model) -> (String, u128) {
+fn any_lease(dice: &mut SeededRng, model: &Model) -> (String, u128) {
     let sink = any_sink(dice, model);
     let owner = model.leases.get(&sink).filter(|_| !dice.one_in(8)).map(|lease| lease.owner);
     (sink, owner.unwrap_or_else(|| dice.below(3).into()))
 }
 
-fn any_seconds(dice: &mut Dice) -> u32 {
+fn any_seconds(dice: &mut SeededRng) -> u32 {
     if dice.one_in(30) { 301 } else { dice.pick(&[0, 1, 1, 30, 300]) }
 }
 
 /// Mostly a lane that is parked.
-fn any_lane(dice: &mut Dice, model: &Model) -> Lane {
+fn any_lane(dice: &mut SeededRng, model: &Model) -> Lane {
     if model.lanes.is_empty() || dice.one_in(2) {
         let showtime = dice.pick(&[None, Some(SHOWTIME), Some(SHOWTIME)]);
         return Lane { receiver: dice.below(3), showtime, key: dice.pick(&[0, 0, u64::MAX]) };
@@ -65,20 +65,20 @@ fn any_lane(dice: &mut Dice, model: &Model) -> Lane {
     dice.pick(&model.lanes).lane
 }
 
-fn any_parcel(dice: &mut Dice) -> Parcel {
-    let mut parcel = Parcel { part: u64::from(dice.one_in(6)), ..parcel(1 + dice.below(5)) };
+fn any_message(dice: &mut SeededRng) -> OutboxMessage {
+    let mut outbox_message = OutboxMessage { part: u64::from(dice.one_in(6)), ..message(1 + dice.below(5)) };
     if dice.one_in(6) {
-        parcel.record.event = Event::QueueMessageSet { text: Some(long(dice.pick(&[300, 1_500, 40_000]))) };
+        outbox_message.record.event = Event::QueueMessageSet { text: Some(long(dice.pick(&[300, 1_500, 40_000]))) };
     }
-    parcel
+    outbox_message
 }
 
-fn any_said(dice: &mut Dice) -> String {
+fn any_said(dice: &mut SeededRng) -> String {
     long(if dice.one_in(40) { 301 } else { dice.pick(&[0, 3, 300]) })
 }
 
-fn any_setback(dice: &mut Dice, model: &Model) -> Setback {
-    Setback { next_at: dice.pick(&[None, Some(model.now), Some(model.now + Millis(900))]), why: any_said(dice) }
+fn any_failure(dice: &mut SeededRng, model: &Model) -> DeliveryFailure {
+    DeliveryFailure { next_at: dice.pick(&[None, Some(model.now), Some(model.now + Millis(900))]), why: any_said(dice) }
 }
 
 fn leased(sink: &str, owner: u128, seconds: u32) -> ShardCommand {
@@ -115,19 +115,19 @@ fn acknowledge_leased() -> Entry {
         seconds: 30,
         sequence: 2,
         closes_gap: true,
-        progress: vec![LaneProgress { lane: LANE, delivered: vec![(1, 0)], setback: Some(setback(None)) }],
-        tries: vec![tried(1, parcel(1), Timestamp(7))],
+        progress: vec![LaneProgress { lane: LANE, delivered: vec![(1, 0)], setback: Some(failure(None)) }],
+        tries: vec![tried(1, message(1), Timestamp(7))],
     });
     Entry {
         verb: "reached",
         read: |Line { words, user, .. }| {
-            let progress = value_of(words, "sent").map(lane_in).map(|(lane, parcels)| LaneProgress {
+            let progress = value_of(words, "sent").map(lane_in).map(|(lane, messages)| LaneProgress {
                 lane,
-                delivered: parcels.iter().map(Parcel::id).collect(),
-                setback: setback_in(words),
+                delivered: messages.iter().map(OutboxMessage::id).collect(),
+                setback: failure_in(words),
             });
             let (lane, logged) = value_of(words, "tried").map(lane_in).unwrap_or_default();
-            let logged = logged.into_iter().map(|parcel| tried(lane.receiver, parcel.clone(), parcel.record.at));
+            let logged = logged.into_iter().map(|outbox_message| tried(lane.receiver, outbox_message.clone(), outbox_message.record.at));
             ShardCommand::AcknowledgeLeased(AcknowledgeLeased {
                 sink: words[0].into(),
                 owner: user.0,
@@ -160,12 +160,12 @@ fn acknowledge_leased() -> Entry {
             let (sink, owner) = any_lease(dice, model);
             let progress = (0..dice.below(3)).map(|_| LaneProgress {
                 lane: any_lane(dice, model),
-                delivered: (0..dice.below(3)).map(|_| any_parcel(dice).id()).collect(),
-                setback: dice.one_in(2).then(|| any_setback(dice, model)),
+                delivered: (0..dice.below(3)).map(|_| any_message(dice).id()).collect(),
+                setback: dice.one_in(2).then(|| any_failure(dice, model)),
             });
             let progress = progress.collect();
             let tries = (0..dice.below(4))
-                .map(|_| Try { said: any_said(dice), ..tried(dice.below(3), any_parcel(dice), model.now) });
+                .map(|_| DeliveryAttempt { said: any_said(dice), ..tried(dice.below(3), any_message(dice), model.now) });
             let tries = tries.collect();
             let (seconds, closes_gap) = (any_seconds(dice), dice.one_in(4));
             let sequence = (model.last_sequence() + 1).saturating_sub(dice.below(30));
@@ -176,14 +176,14 @@ fn acknowledge_leased() -> Entry {
 }
 
 fn park_deliveries() -> Entry {
-    let lane = ParkDelivery { lane: LANE, parcels: vec![parcel(1), parcel(2)], setback: setback(Some(Timestamp(9))) };
+    let lane = ParkDelivery { lane: LANE, parcels: vec![message(1), message(2)], setback: failure(Some(Timestamp(9))) };
     let sample = ShardCommand::ParkDeliveries(ParkDeliveries { sink: "mail".into(), owner: 1, lanes: vec![lane] });
     Entry {
         verb: "park",
         read: |Line { words, user, .. }| {
-            let setback = setback_in(words).unwrap_or(setback(None));
+            let delivery_failure = failure_in(words).unwrap_or(failure(None));
             let lanes = words[1..].iter().filter(|word| !word.contains('=')).map(|word| lane_in(word));
-            let lanes = lanes.map(|(lane, parcels)| ParkDelivery { lane, parcels, setback: setback.clone() });
+            let lanes = lanes.map(|(lane, messages)| ParkDelivery { lane, parcels: messages, setback: delivery_failure.clone() });
             ShardCommand::ParkDeliveries(ParkDeliveries {
                 sink: words[0].into(),
                 owner: user.0,
@@ -195,7 +195,7 @@ fn park_deliveries() -> Entry {
         refused: |_| {
             vec![
                 row!(ParkDeliveries, "OutOfBounds", |ask| ask.lanes[0].parcels.clear()),
-                row!(ParkDeliveries, "OutOfBounds", |ask| ask.lanes[0].parcels = vec![parcel(1); 1_001]),
+                row!(ParkDeliveries, "OutOfBounds", |ask| ask.lanes[0].parcels = vec![message(1); 1_001]),
                 row!(ParkDeliveries, "OutOfBounds", |ask| ask.lanes[0].lane.showtime = Some(ShowtimeId(0))),
                 row!(ParkDeliveries, "OutOfBounds", |ask| ask.lanes[0].setback.why = long(301)),
                 row!(ParkDeliveries, "NoSuchSink", |ask| ask.sink = "other".into()),
@@ -208,15 +208,15 @@ fn park_deliveries() -> Entry {
             let (sink, owner) = any_lease(dice, model);
             let lanes = (0..=dice.below(3)).map(|_| {
                 let count = if dice.one_in(40) { 0 } else { 1 + dice.below(4) };
-                let parcels = (0..count).map(|_| any_parcel(dice)).collect();
-                ParkDelivery { lane: any_lane(dice, model), parcels, setback: any_setback(dice, model) }
+                let messages = (0..count).map(|_| any_message(dice)).collect();
+                ParkDelivery { lane: any_lane(dice, model), parcels: messages, setback: any_failure(dice, model) }
             });
             ShardCommand::ParkDeliveries(ParkDeliveries { sink, owner, lanes: lanes.collect() })
         },
     }
 }
 
-fn mended(sink: &str, lanes: Lanes, remedy: Remedy) -> ShardCommand {
+fn dead_letter_command(sink: &str, lanes: Lanes, remedy: DeadLetterAction) -> ShardCommand {
     ShardCommand::MendLanes(MendLanes { sink: sink.into(), lanes, remedy })
 }
 
@@ -230,39 +230,39 @@ fn mend_lanes() -> Entry {
                 receiver => Lanes::Of(lane_in(receiver).0.receiver),
             };
             let remedy = match words[2] {
-                "retry" => Remedy::Retry,
-                "drop" => Remedy::Drop,
-                _ => Remedy::Skip((value_of(words, "skip").unwrap().parse().unwrap(), 0)),
+                "retry" => DeadLetterAction::Retry,
+                "drop" => DeadLetterAction::Drop,
+                _ => DeadLetterAction::Skip((value_of(words, "skip").unwrap().parse().unwrap(), 0)),
             };
-            mended(words[0], lanes, remedy)
+            dead_letter_command(words[0], lanes, remedy)
         },
         samples: vec![
-            (8_240, mended("mail", Lanes::All, Remedy::Retry)),
-            (8_241, mended("mail", Lanes::One(LANE), Remedy::Skip((1, 0)))),
-            (8_242, mended("mail", Lanes::Of(1), Remedy::Drop)),
+            (8_240, dead_letter_command("mail", Lanes::All, DeadLetterAction::Retry)),
+            (8_241, dead_letter_command("mail", Lanes::One(LANE), DeadLetterAction::Skip((1, 0)))),
+            (8_242, dead_letter_command("mail", Lanes::Of(1), DeadLetterAction::Drop)),
         ],
-        granted: vec![(mended("mail", Lanes::All, Remedy::Retry), lease_mail)],
+        granted: vec![(dead_letter_command("mail", Lanes::All, DeadLetterAction::Retry), lease_mail)],
         refused: |_| vec![row!(MendLanes, "NoSuchSink", |ask| ask.sink = "other".into())],
         weight: 4,
         may_matter: |model, _| !model.lanes.is_empty(),
         draw: |dice, model, _| {
-            let (lane, id) = (any_lane(dice, model), any_parcel(dice).id());
+            let (lane, id) = (any_lane(dice, model), any_message(dice).id());
             let lanes = dice.pick(&[Lanes::All, Lanes::Of(lane.receiver), Lanes::One(lane)]);
-            mended(&any_sink(dice, model), lanes, dice.pick(&[Remedy::Retry, Remedy::Drop, Remedy::Skip(id)]))
+            dead_letter_command(&any_sink(dice, model), lanes, dice.pick(&[DeadLetterAction::Retry, DeadLetterAction::Drop, DeadLetterAction::Skip(id)]))
         },
     }
 }
 
-fn again(sink: &str, receiver: u64, parcel: ParcelId) -> ShardCommand {
-    ShardCommand::Redeliver(Redeliver { sink: sink.into(), receiver, parcel })
+fn again(sink: &str, receiver: u64, message: OutboxMessageId) -> ShardCommand {
+    ShardCommand::Redeliver(Redeliver { sink: sink.into(), receiver, parcel: message })
 }
 
 fn redeliver() -> Entry {
     Entry {
         verb: "redeliver",
         read: |Line { words, .. }| {
-            let (lane, parcels) = lane_in(words[1]);
-            again(words[0], lane.receiver, parcels[0].id())
+            let (lane, messages) = lane_in(words[1]);
+            again(words[0], lane.receiver, messages[0].id())
         },
         samples: vec![(8_230, again("mail", 1, (1, 0)))],
         granted: vec![(again("mail", 1, (1, 0)), |world| {
@@ -279,7 +279,7 @@ fn redeliver() -> Entry {
         may_matter: |model, _| !model.logs.is_empty(),
         draw: |dice, model, _| {
             if model.logs.is_empty() || dice.one_in(5) {
-                return again(&any_sink(dice, model), dice.below(3), any_parcel(dice).id());
+                return again(&any_sink(dice, model), dice.below(3), any_message(dice).id());
             }
             let log = dice.pick(&model.logs);
             again(&log.sink, log.receiver, dice.pick(&log.tries).parcel.id())

@@ -140,7 +140,7 @@ fn open_queue() -> Entry {
                 // Once the line is closed, the randomness stays missing for good.
                 prepared(row!(OpenQueue, "BeaconMissing", |_ask| {}), |world| {
                     let showtime = world.shard.showtimes.get_mut(&ShowtimeId::new(GROUP, 2)).unwrap();
-                    showtime.line.await_beacon();
+                    showtime.queue.await_beacon();
                 }),
                 // A line waits for the randomness of its draw only once its time has come.
                 apart(

@@ -38,20 +38,20 @@ fn state_in(words: &[&str]) -> Option<TransactionState> {
 }
 
 fn has_transactions(model: &Model, _: &Show) -> bool {
-    model.dealings.values().any(|dealings| !dealings.transactions.is_empty())
+    model.payment_history.values().any(|payment_history| !payment_history.transactions.is_empty())
 }
 
 /// Mostly a transaction that exists, and of those mostly one of the last.
-fn some_transaction(dice: &mut Dice, model: &Model, of: &Subject) -> (OrderId, PaymentId) {
+fn some_transaction(dice: &mut SeededRng, model: &Model, of: &Subject) -> (OrderId, PaymentId) {
     let all =
-        model.dealings.iter().flat_map(|(&order, dealings)| dealings.transactions.iter().map(move |it| (order, it.id)));
+        model.payment_history.iter().flat_map(|(&order, payment_history)| payment_history.transactions.iter().map(move |it| (order, it.id)));
     let last: Vec<_> = all.rev().take(4).collect();
     if last.is_empty() || dice.one_in(10) { (of.order.0, PaymentId(dice.below(6))) } else { dice.pick(&last) }
 }
 
 /// The order has as many transactions as it may, and none can make room. It owes money, and is not paid.
 fn fill(world: &mut World) {
-    while world.shard.check_room(ORDER, PaymentId(u64::MAX)).is_ok() {
+    while world.shard.check_transaction_limit(ORDER, PaymentId(u64::MAX)).is_ok() {
         let id = PaymentId(1_000 + world.shard.transactions.of(ORDER).map_or(0, |it| it.transactions.len() as u64));
         let dispute = Transaction::new(id, TransactionKind::Dispute, "card", eur(1), Timestamp(0));
         world.shard.put_transaction(ORDER, dispute);

@@ -1,6 +1,6 @@
 //! Runs with commands about people, and the answers to what is asked about them.
 
-use super::{GROUP, Maker, Pair, Tally, run};
+use super::{GROUP, CommandGenerator, Pair, Tally, run};
 use crate::identity::tests::account_id;
 use crate::precedence::name_of;
 use crate::*;
@@ -36,10 +36,10 @@ impl Pair {
         for number in 1..=6 {
             let user = UserId(number.into());
             queries.extend([PeopleQuery::Traces(user), PeopleQuery::Account(account_id(user.0 - 1))]);
-            let ticket = Thing::Ticket(TicketId { showtime: showtimes[0], number: TicketNumber(number) });
-            let things = [ticket, Thing::Hold(HoldId::new(GROUP, number)), Thing::Order(OrderId::new(GROUP, number))];
+            let ticket = ResourceId::Ticket(TicketId { showtime: showtimes[0], number: TicketNumber(number) });
+            let things = [ticket, ResourceId::Hold(HoldId::new(GROUP, number)), ResourceId::Order(OrderId::new(GROUP, number))];
             queries.extend(
-                showtimes.map(Thing::Showtime).into_iter().chain(things).map(|it| PeopleQuery::Acting(user, it)),
+                showtimes.map(ResourceId::Showtime).into_iter().chain(things).map(|it| PeopleQuery::Acting(user, it)),
             );
         }
         queries.into_iter().try_for_each(|query| {
@@ -56,7 +56,7 @@ fn machine_and_model_agree_on_people() {
     for seed in
         (0..).filter(|seed| (2..198).contains(&(seed % 200))).take(super::commands_wanted(20_000) as usize / 400)
     {
-        let mut maker = Maker { favours_people: true, favours_relays: None, ..Maker::new(seed) };
+        let mut maker = CommandGenerator { favours_people: true, favours_relays: None, ..CommandGenerator::new(seed) };
         maker.planned.push(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
         run(maker, seed, 250, &mut tally);
     }

@@ -11,9 +11,9 @@ mod notifications;
 use super::commands::{self, ENTRIES, any};
 use super::{GROUP, load, precedence, seat_names, time};
 use crate::bounds::Bounds;
-use crate::test_rng::Dice;
+use crate::test_rng::SeededRng;
 use crate::precedence::name_of;
-use crate::shard::model::{At, Model};
+use crate::shard::model::{ModelTicketState, Model};
 use crate::*;
 use kinds::{EventKind, RefusalKind};
 use std::collections::{BTreeMap, BTreeSet};
@@ -76,7 +76,7 @@ impl Pair {
             Move::Drain => {
                 self.stored.merge(self.shard.drain_dirty());
                 self.since.clear();
-                super::compression::pack_all(&mut self.shard);
+                super::compression::compress_all(&mut self.shard);
                 Ok(())
             }
             Move::Restart => {
@@ -155,8 +155,8 @@ impl Pair {
             ask(ShardQuery::Seats(showtime), ShardAnswer::Seats(seats))?;
             let report = Some(Box::new(model.report(showtime)));
             ask(ShardQuery::Report(showtime), ShardAnswer::Report(report))?;
-            let particulars = Some(Box::new(model.particulars(showtime)));
-            ask(ShardQuery::Particulars(showtime), ShardAnswer::Particulars(particulars))?;
+            let terms = Some(Box::new(model.terms(showtime)));
+            ask(ShardQuery::Particulars(showtime), ShardAnswer::Particulars(terms))?;
             ask(ShardQuery::Draw(showtime), ShardAnswer::Draw(Some(model.draw_view(showtime))))?;
             ask(ShardQuery::Entrants(showtime), ShardAnswer::Entrants(show.fixed()))?;
             let views = model.ticket_views(showtime);
@@ -164,7 +164,7 @@ impl Pair {
                 let (number, user) = (view.number, view.user);
                 let last = views.iter().rfind(|other| other.user == user).cloned();
                 ask(ShardQuery::TicketOf { showtime, user }, ShardAnswer::Ticket(last))?;
-                let is_kept = model.level >= 3 && show.tickets[number.0 as usize - 1].at == At::Missed;
+                let is_kept = model.level >= 3 && show.tickets[number.0 as usize - 1].at == ModelTicketState::Missed;
                 ask(ShardQuery::KeepsPlace { showtime, number }, ShardAnswer::KeepsPlace(is_kept))?;
                 let ShardAnswer::Receipt(receipt) = self.shard.query(&ShardQuery::Receipt { showtime, number }) else {
                     return Err("a receipt was asked for".into());
@@ -207,7 +207,7 @@ impl Pair {
             }
         }
         for user in (1..=3).map(UserId) {
-            let wanted = Box::new(model.belongings(user));
+            let wanted = Box::new(model.holdings(user));
             ask(ShardQuery::Belongings(user), ShardAnswer::Belongings(wanted))?;
         }
         for PutPicture { organisation, event, picture } in &model.pictures {
@@ -379,8 +379,8 @@ fn describe(step: &Move) -> String {
 }
 
 /// Makes the commands of a run, one after the other.
-struct Maker {
-    dice: Dice,
+struct CommandGenerator {
+    dice: SeededRng,
     at: u64,
     made: Vec<Envelope<ShardCommand>>,
     /// Commands that come next, before any random ones.
@@ -391,9 +391,9 @@ struct Maker {
     favours_people: bool,
 }
 
-impl Maker {
+impl CommandGenerator {
     fn new(seed: u64) -> Self {
-        let mut dice = Dice::new(seed);
+        let mut dice = SeededRng::new(seed);
         let mut planned: Vec<ShardCommand> = Vec::new();
         // Few seats bring up orphans, waitlists and splits.
         let is_scarce = dice.one_in(2);
@@ -489,7 +489,7 @@ impl Maker {
 
 /// A log of random commands from one seed, for a machine with small bounds.
 pub(super) fn log(seed: u64, count: usize) -> Vec<Step> {
-    let mut maker = Maker::new(seed);
+    let mut maker = CommandGenerator::new(seed);
     let mut model = Model::with_bounds(GROUP, Bounds::SMALL);
     let step = |_| {
         let (at, envelope) = maker.next(&model);
@@ -500,9 +500,9 @@ pub(super) fn log(seed: u64, count: usize) -> Vec<Step> {
 }
 
 /// Plays random commands from one seed. A failure panics with the shortest list that still fails.
-fn run(mut maker: Maker, seed: u64, count: u64, tally: &mut Tally) {
+fn run(mut maker: CommandGenerator, seed: u64, count: u64, tally: &mut Tally) {
     // Some runs have the bounds of the product; the others reach theirs.
-    let bounds = if seed % 50 >= 48 { Bounds::PRODUCT } else { Bounds::SMALL };
+    let bounds = if seed % 50 >= 48 { Bounds::PRODUCTION } else { Bounds::SMALL };
     let mut pair = Pair::new(bounds);
     let mut moves = Vec::new();
     for _ in 0..count {
@@ -550,7 +550,7 @@ fn half(number: u64, usual: u64) {
             _ if seed % 40 < 2 => 500,
             _ => 110,
         };
-        run(Maker::new(seed), seed, count, &mut tally);
+        run(CommandGenerator::new(seed), seed, count, &mut tally);
         played += count;
         seed += 2;
     }

@@ -1,15 +1,15 @@
 //! The page of a house's money: the ledger, what is owed, and the accounts.
 
-use crate::services::{Ledger, OF_BANK, Repayment, Span, kind_of, reference_of, way_of};
-use crate::common::error::Fault;
+use crate::services::{Ledger, BANK_ACCOUNT_FIELDS, NextRefundStatus, LedgerSelection, ledger_line_kind, ledger_line_reference, ledger_line_method};
+use crate::common::error::ServiceError;
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::organiser::about::read;
-use crate::pages::organiser::edited_fields::{Refused, forms};
-use crate::pages::organiser::order_transactions::named;
+use crate::pages::organiser::about::parse_profile_form;
+use crate::pages::organiser::edited_fields::{RejectedForm, form_state};
+use crate::pages::organiser::order_transactions::order_id_and_number;
 use crate::pages::view_models::{moment, money};
-use crate::pages::visit::{FrameSettings, Visit, patiently};
+use crate::pages::visit::{FrameSettings, Visit, with_retry};
 use crate::tokens::Caller;
 use axum::response::Response;
 use http::StatusCode;
@@ -29,38 +29,38 @@ const ROWS_MAX: usize = 100;
 #[derive(Default)]
 struct Extras<'a> {
     query: Option<&'a Query>,
-    refused: Option<Refused<'a>>,
+    refused: Option<RejectedForm<'a>>,
     unreadable: Option<Unreadable>,
 }
 
 /// `GET /organiser/money`
-pub(crate) async fn show_books(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
-    draw(caller, visit, Extras { query: Some(&query), ..Extras::default() }).await
+pub(crate) async fn show_ledger(caller: Caller, visit: Visit, query: Query) -> Result<Response, Problem> {
+    render_ledger(caller, visit, Extras { query: Some(&query), ..Extras::default() }).await
 }
 
 /// `POST /organiser/money/bank`
 pub(crate) async fn save_bank(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (desk, house) = (visit.desk.clone(), caller.organiser()?.organisation()?);
+    let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
     // Both, or neither: that removes the account.
     let needed = ["accountHolder", "iban"];
     let is_removed = needed.iter().all(|name| form.text(name).is_empty());
-    let (texts, wrong) = read(&form, OF_BANK, if is_removed { &[] } else { &needed });
+    let (texts, wrong) = parse_profile_form(&form, BANK_ACCOUNT_FIELDS, if is_removed { &[] } else { &needed });
     if !wrong.is_empty() {
-        return draw(caller, visit, Extras { refused: Some(Refused { form: &form, wrong }), ..Extras::default() })
+        return render_ledger(caller, visit, Extras { refused: Some(RejectedForm { form: &form, errors: wrong }), ..Extras::default() })
             .await;
     }
-    match patiently(|| desk.change_seller(caller, house, &form.key, &texts)).await {
-        Ok(_) => visit.go_on(&format!("{PATH}?done=bank#bank"), None, None),
+    match with_retry(|| app.update_seller_profile(caller, organisation, &form.key, &texts)).await {
+        Ok(_) => visit.redirect(&format!("{PATH}?done=bank#bank"), None, None),
         Err(problem) if problem.code() == Code::SignInAgain => {
-            visit.go_on(&format!("/account/verify?next={PATH}%23bank"), None, None)
+            visit.redirect(&format!("/account/verify?next={PATH}%23bank"), None, None)
         }
         Err(problem) => Err(problem),
     }
 }
 
 /// The page after a file was refused: `of` is the form that sent it.
-pub(super) async fn refuse(caller: Caller, visit: Visit, of: &'static str, fault: Fault) -> Result<Response, Problem> {
-    let Fault::BadFile(bad) = fault else { return Err(fault.into()) };
+pub(super) async fn render_upload_error(caller: Caller, visit: Visit, of: &'static str, error: ServiceError) -> Result<Response, Problem> {
+    let ServiceError::BadFile(bad) = error else { return Err(error.into()) };
     let (why, line) = match bad {
         BadFile::Format => ("format", 0),
         BadFile::Column(name) => (name, 0),
@@ -68,11 +68,11 @@ pub(super) async fn refuse(caller: Caller, visit: Visit, of: &'static str, fault
         BadFile::TooLong => ("long", LINES_MAX),
     };
     let unreadable = Some(Unreadable { of, why: why.to_owned(), line: line as u64 });
-    draw(caller, visit, Extras { unreadable, ..Extras::default() }).await
+    render_ledger(caller, visit, Extras { unreadable, ..Extras::default() }).await
 }
 
 /// A page below that of the books.
-pub(super) async fn page(
+pub(super) async fn render_finance_page(
     caller: Caller,
     mut visit: Visit,
     status: StatusCode,
@@ -81,26 +81,26 @@ pub(super) async fn page(
     if !visit.path.starts_with(&format!("{PATH}?")) {
         PATH.clone_into(&mut visit.path);
     }
-    let heading = visit.desk.house_name(caller.organiser()?.organisation()?).await;
-    visit.page(status, view, FrameSettings { heading, ..FrameSettings::default() }).await
+    let heading = visit.app.organisation_name(caller.organiser()?.organisation()?).await;
+    visit.render(status, view, FrameSettings { heading, ..FrameSettings::default() }).await
 }
 
-async fn draw(
+async fn render_ledger(
     caller: Caller,
     visit: Visit,
     Extras { query, refused, unreadable }: Extras<'_>,
 ) -> Result<Response, Problem> {
-    let (desk, house) = (visit.desk.clone(), caller.organiser()?.organisation()?);
+    let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
     let asked = |name| query.and_then(|query| query.text(name)).filter(|text| !text.is_empty());
-    let profile = patiently(|| desk.profile_of(house, Consistency::Linearizable)).await?;
-    let saved = OF_BANK.iter().map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()));
-    let mut forms = forms(saved.collect(), refused, asked("done"));
+    let profile = with_retry(|| app.get_organisation_profile(organisation, Consistency::Linearizable)).await?;
+    let saved = BANK_ACCOUNT_FIELDS.iter().map(|&(name, _)| (name.to_owned(), profile.get(name).cloned().unwrap_or_default()));
+    let mut forms = form_state(saved.collect(), refused, asked("done"));
     let [from, to] = ["from", "to"].map(|name| {
         forms.values.insert(name.to_owned(), asked(name).unwrap_or_default().to_owned());
         asked(name)?.parse().map_err(|_| forms.wrong.insert(name.to_owned(), "day")).ok()
     });
-    let span = Span { from, to, zone: None, way: asked("way").map(str::to_owned) };
-    let ledger = match patiently(|| desk.see_ledger(caller, &span)).await {
+    let span = LedgerSelection { from, to, zone: None, method: asked("way").map(str::to_owned) };
+    let ledger = match with_retry(|| app.get_ledger(caller, &span)).await {
         Ok(ledger) => Some(ledger),
         Err(problem) if problem.status().is_client_error() => {
             forms.wrong.insert("from".to_owned(), "span");
@@ -110,34 +110,34 @@ async fn draw(
     };
     let days = ledger.iter().flat_map(|ledger| [("from", ledger.from), ("to", ledger.to)]);
     forms.values.extend(days.map(|(name, day)| (name.to_owned(), day.to_string())));
-    forms.values.insert("way".to_owned(), span.way.clone().unwrap_or_default());
+    forms.values.insert("way".to_owned(), span.method.clone().unwrap_or_default());
 
-    let mut owing = patiently(|| desk.see_owing(caller)).await?;
+    let mut owing = with_retry(|| app.list_outstanding_refunds(caller)).await?;
     // Those first for which somebody has to do something.
     owing.sort_by_key(|it| {
-        (it.is_part, !matches!(it.repayment, Repayment::ByHand(_) | Repayment::Failed | Repayment::Unanswered))
+        (it.is_partial_payment, !matches!(it.repayment, NextRefundStatus::Manual(_) | NextRefundStatus::Failed | NextRefundStatus::Unanswered))
     });
     let owing_more = owing.len().saturating_sub(ROWS_MAX) as u64;
     let owing = owing.into_iter().take(ROWS_MAX).map(|it| {
-        let state = if it.is_part { "part" } else { it.repayment.as_str() };
-        OwingRow { order: named(it.order), email: it.email, amount: money(it.amount), state }
+        let state = if it.is_partial_payment { "part" } else { it.repayment.as_str() };
+        OwingRow { order: order_id_and_number(it.order), email: it.email, amount: money(it.amount), state }
     });
-    let account = desk.account_name_of(house);
+    let account = app.payment_account_name(organisation);
     let is_right = forms.wrong.is_empty() && unreadable.is_none();
     let view = MoneyPage {
         forms,
-        ledger: ledger.map(|ledger| part_of(&ledger, span.way.as_deref(), account.as_deref())),
+        ledger: ledger.map(|ledger| ledger_view(&ledger, span.method.as_deref(), account.as_deref())),
         owing: owing.collect(),
         owing_more,
-        organisation: house.to_string(),
-        account: account.map(|name| (name, desk.abilities_of(house).is_test)),
+        organisation: organisation.to_string(),
+        account: account.map(|name| (name, app.provider_capabilities(organisation).is_test)),
         unreadable,
     };
-    page(caller, visit, if is_right { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY }, &View::Money(view))
+    render_finance_page(caller, visit, if is_right { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY }, &View::Money(view))
         .await
 }
 
-fn part_of(ledger: &Ledger, way: Option<&str>, account: Option<&str>) -> LedgerPart {
+fn ledger_view(ledger: &Ledger, way: Option<&str>, account: Option<&str>) -> LedgerPart {
     let mut sums: Vec<_> = ledger.sums().into_iter().collect();
     sums.sort_by_key(|&((currency, way), _)| (currency, way.is_none()));
     let ways = sums.iter().filter_map(|((_, way), _)| *way).chain(way).chain(account).chain([BY_TRANSFER]);
@@ -147,12 +147,12 @@ fn part_of(ledger: &Ledger, way: Option<&str>, account: Option<&str>) -> LedgerP
     query.extend_pairs(way.map(|way| ("way", way)));
     let row = |line: &LedgerLine| MoneyRow {
         at: moment(line.at, Some(&ledger.zone)),
-        kind: kind_of(line),
+        kind: ledger_line_kind(line),
         state: "done",
-        way: way_of(line).to_owned(),
+        way: ledger_line_method(line).to_owned(),
         amount: money(line.amount),
-        order: named(line.order),
-        reference: reference_of(line).to_owned(),
+        order: order_id_and_number(line.order),
+        reference: ledger_line_reference(line).to_owned(),
     };
     let sums =
         sums.into_iter().map(|((currency, way), sums)| (way.map(str::to_owned), sums.money(currency).map(money)));

@@ -1,10 +1,10 @@
 //! A provider's payout list beside the ledger.
 
-use super::ledger::{page, refuse};
-use crate::services::reference_of;
+use super::ledger::{render_finance_page, render_upload_error};
+use crate::services::ledger_line_reference;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::organiser::order_transactions::named;
+use crate::pages::organiser::order_transactions::order_id_and_number;
 use crate::pages::view_models::money;
 use crate::pages::visit::Visit;
 use crate::tokens::Caller;
@@ -20,20 +20,20 @@ const ROWS_MAX: usize = 500;
 
 /// `POST /organiser/money/payout`
 pub(crate) async fn compare(caller: Caller, visit: Visit, request: Request) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
+    let app = visit.app.clone();
     caller.organiser()?;
-    let (_, file) = Form::with_file(request, &desk).await?;
-    let payout = match desk.compare_payout(caller, file).await {
+    let (_, file) = Form::with_file(request, &app).await?;
+    let payout = match app.compare_payout(caller, file).await {
         Ok(payout) => payout,
-        Err(fault) => return refuse(caller, visit, "payout", fault).await,
+        Err(error) => return render_upload_error(caller, visit, "payout", error).await,
     };
-    let ours = |line: &LedgerLine| (named(line.order), money(line.amount));
+    let ours = |line: &LedgerLine| (order_id_and_number(line.order), money(line.amount));
     let listed = payout.compared().map(|(row, result, line)| {
         let theirs = Some((row.line as u64, money(row.gross), money(row.fee)));
         PayoutRow { label: row.label.clone(), result, theirs, ours: line.map(ours) }
     });
     let missing = payout.missing().map(|line| PayoutRow {
-        label: reference_of(line).to_owned(),
+        label: ledger_line_reference(line).to_owned(),
         result: "missing",
         theirs: None,
         ours: Some(ours(line)),
@@ -45,5 +45,5 @@ pub(crate) async fn compare(caller: Caller, visit: Visit, request: Request) -> R
         (rows.iter().filter(|row| !agrees(row)).count() as u64, rows.len().saturating_sub(ROWS_MAX) as u64);
     rows.truncate(ROWS_MAX);
     let sums = payout.sums().into_iter().map(|sums| sums.map(money)).collect();
-    page(caller, visit, StatusCode::OK, &View::Payout(PayoutPage { sums, differences, rows, more })).await
+    render_finance_page(caller, visit, StatusCode::OK, &View::Payout(PayoutPage { sums, differences, rows, more })).await
 }

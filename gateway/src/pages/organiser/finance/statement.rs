@@ -1,15 +1,15 @@
 //! Loads a bank statement, and books the lines for which staff name an order.
 
-use super::ledger::{page, refuse};
-use crate::services::{Booking, Desk, Moved, order_named};
+use super::ledger::{render_finance_page, render_upload_error};
+use crate::services::{StatementLineStatus, AppState, ManualTransaction, parse_order_id};
 use crate::common::error::no_such_order;
 use crate::common::time_zones;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::organiser::order_transactions::named;
-use crate::pages::organiser::orders::standing;
+use crate::pages::organiser::order_transactions::order_id_and_number;
+use crate::pages::organiser::orders::order_status_view;
 use crate::pages::view_models::{moment, money};
-use crate::pages::visit::{Visit, patiently};
+use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;
 use axum::extract::Request;
 use axum::response::Response;
@@ -42,7 +42,7 @@ impl Line {
             payer: payer.clone(),
             text: text.clone(),
             result,
-            order: order.map(named),
+            order: order.map(order_id_and_number),
             carried: serde_json::to_string(self)
                 .ok()
                 .filter(|_| ["unknown", "doubtful", "check"].contains(&result))
@@ -55,22 +55,22 @@ impl Line {
 
 /// `POST /organiser/money/statement`
 pub(crate) async fn load(caller: Caller, visit: Visit, request: Request) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let house = caller.organiser()?.organisation()?;
-    let (_, file) = Form::with_file(request, &desk).await?;
-    let usual = patiently(|| desk.currency_of(house)).await?.unwrap_or(Currency(*b"EUR"));
-    let mut loaded = match desk.load_statement(caller, file, usual).await {
+    let app = visit.app.clone();
+    let organisation = caller.organiser()?.organisation()?;
+    let (_, file) = Form::with_file(request, &app).await?;
+    let usual = with_retry(|| app.organisation_currency(organisation)).await?.unwrap_or(Currency(*b"EUR"));
+    let mut loaded = match app.import_bank_statement(caller, file, usual).await {
         Ok(loaded) => loaded,
-        Err(fault) => return refuse(caller, visit, "statement", fault).await,
+        Err(error) => return render_upload_error(caller, visit, "statement", error).await,
     };
-    loaded.lines.sort_by_key(|line| line.booking);
-    let mut counts = BTreeMap::<Booking, u64>::new();
-    loaded.lines.iter().for_each(|line| *counts.entry(line.booking).or_default() += 1);
+    loaded.lines.sort_by_key(|line| line.status);
+    let mut counts = BTreeMap::<StatementLineStatus, u64>::new();
+    loaded.lines.iter().for_each(|line| *counts.entry(line.status).or_default() += 1);
     let cut = |text: &str, max| text.chars().take(max).collect::<String>();
     let rows = loaded.lines.iter().take(ROWS_MAX).map(|line| {
         let (credit, id) = (&line.credit, line.id.clone());
         let (payer, text) = (cut(&credit.payer, PAYER_LEN_MAX), cut(&credit.text, TEXT_LEN_MAX));
-        Line(id, credit.day.to_string(), credit.amount, payer, text).row(line.booking.as_str(), line.order)
+        Line(id, credit.day.to_string(), credit.amount, payer, text).row(line.status.as_str(), line.order)
     });
     let view = StatementPage {
         counts: counts.into_iter().map(|(booking, count)| (booking.as_str(), count)).collect(),
@@ -78,18 +78,18 @@ pub(crate) async fn load(caller: Caller, visit: Visit, request: Request) -> Resu
         more: loaded.lines.len().saturating_sub(ROWS_MAX) as u64,
         others: loaded.others as u64,
     };
-    page(caller, visit, StatusCode::OK, &View::Statement(view)).await
+    render_finance_page(caller, visit, StatusCode::OK, &View::Statement(view)).await
 }
 
 /// `POST /organiser/money/lines`: shows the same lines again, with what has become of them.
 pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let (desk, mut rows, mut counts) = (visit.desk.clone(), Vec::new(), BTreeMap::new());
+    let (app, mut rows, mut counts) = (visit.app.clone(), Vec::new(), BTreeMap::new());
     caller.organiser()?;
-    for (at, carried) in form.beginning("line-").take(ROWS_MAX) {
+    for (at, carried) in form.fields_with_prefix("line-").take(ROWS_MAX) {
         let line: Line =
             serde_json::from_str(carried).map_err(|_| Problem::malformed("this is no line of a statement"))?;
         let typed = form.text(&format!("order-{at}"));
-        let row = match book(&desk, caller, &form, &line, (typed, form.text(&format!("sure-{at}")))).await {
+        let row = match book(&app, caller, &form, &line, (typed, form.text(&format!("sure-{at}")))).await {
             Err(problem) if problem.status().is_client_error() => {
                 StatementRow { refused: (!typed.is_empty()).then(|| typed.to_owned()), ..line.row("unknown", None) }
             }
@@ -101,28 +101,28 @@ pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<R
     let is_refused = rows.iter().any(|row| row.refused.is_some());
     let status = if is_refused { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     let view = StatementPage { counts: counts.into_iter().collect(), rows, ..StatementPage::default() };
-    page(caller, visit, status, &View::Statement(view)).await
+    render_finance_page(caller, visit, status, &View::Statement(view)).await
 }
 
 /// Books a line for the order with the typed number, if that is the order that the page has `shown` beside it. Otherwise it
 /// only shows it: most mistyped numbers are those of other orders, and a booking cannot be undone.
 async fn book(
-    desk: &Desk,
+    app: &AppState,
     caller: Caller,
     form: &Form,
     line: &Line,
     (typed, shown): (&str, &str),
 ) -> Result<StatementRow, Problem> {
-    let (Line(id, day, amount, payer, _), order) = (line, order_named(typed).ok_or_else(no_such_order)?);
-    let (here, _) = patiently(|| desk.see_bought(caller, order)).await?;
+    let (Line(id, day, amount, payer, _), order) = (line, parse_order_id(typed).ok_or_else(no_such_order)?);
+    let (here, _) = with_retry(|| app.get_organisation_order(caller, order)).await?;
     if shown != order.to_string() {
         let name = here.name.unwrap_or_else(|| here.order.email.clone());
-        let buyer = Some((name, money(here.order.total), standing(&here.order)));
+        let buyer = Some((name, money(here.order.total), order_status_view(&here.order)));
         return Ok(StatementRow { buyer, ..line.row("check", Some(order)) });
     }
-    let (moved, key) = (Moved { amount: *amount, day: day.parse().ok(), note: payer.clone() }, form.key.step(id));
-    let after = patiently(|| desk.confirm_transfer(caller, order, (moved.clone(), Some(id)), &key)).await?.value.order;
+    let (moved, key) = (ManualTransaction { amount: *amount, day: day.parse().ok(), note: payer.clone() }, form.key.step(id));
+    let after = with_retry(|| app.confirm_transfer(caller, order, (moved.clone(), Some(id)), &key)).await?.value.order;
     let is_new = (after.captured, &after.foreign) != (here.order.captured, &here.order.foreign);
-    let booking = if is_new { Booking::of(*amount, here.order.state, &after) } else { Booking::Before };
+    let booking = if is_new { StatementLineStatus::of(*amount, here.order.state, &after) } else { StatementLineStatus::AlreadyRecorded };
     Ok(line.row(booking.as_str(), Some(order)))
 }

@@ -1,19 +1,19 @@
 //! An organiser writes to all who have tickets for a showtime, and is asked once before it goes.
 
-use super::{forms, page, typed, wording_in};
+use super::{form_state, render_notifications_page, unvalidated_template, parse_template};
 use crate::http::extract::{Id, Query};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::email_frame::framed;
-use crate::pages::organiser::edited_fields::Wrongs;
+use crate::pages::email_frame::render_email_frame;
+use crate::pages::organiser::edited_fields::FieldErrors;
 use crate::pages::view_models::{moment, show};
-use crate::pages::visit::{Visit, patiently};
+use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;
 use axum::response::Response;
 use vestibule_engine::{MESSAGES_MAX, ShowtimeId};
-use vestibule_notifications::Wording;
+use vestibule_notifications::EmailTemplate;
 use vestibule_web::Words;
-use vestibule_web::views::{Forms, PostPage};
+use vestibule_web::views::{Forms, NotificationsPage};
 
 fn path(id: ShowtimeId) -> String {
     format!("/organiser/showtimes/{id}/messages")
@@ -26,7 +26,7 @@ pub(crate) async fn show_page(
     visit: Visit,
     query: Query,
 ) -> Result<Response, Problem> {
-    draw(id, caller, visit, forms([], Wrongs::new(), query.text("done")), false).await
+    render_page(id, caller, visit, form_state([], FieldErrors::new(), query.text("done")), false).await
 }
 
 /// `POST /organiser/showtimes/{id}/messages`
@@ -36,54 +36,54 @@ pub(crate) async fn send(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (wrong, asks) = match wording_in(&form, None) {
+    let (wrong, asks) = match parse_template(&form, None) {
         Ok(wording) if form.has("sure") => {
-            patiently(|| visit.desk.write_to_holders(caller, id, &form.key, &wording)).await?;
-            return visit.go_on(&format!("{}?done=message", path(id)), None, None);
+            with_retry(|| visit.app.write_to_holders(caller, id, &form.key, &wording)).await?;
+            return visit.redirect(&format!("{}?done=message", path(id)), None, None);
         }
-        Ok(_) => (Wrongs::new(), !form.has("edit")),
+        Ok(_) => (FieldErrors::new(), !form.has("edit")),
         Err(wrong) => (wrong, false),
     };
-    draw(id, caller, visit, forms(["subject", "text"].map(|name| (name, form.text(name))), wrong, None), asks).await
+    render_page(id, caller, visit, form_state(["subject", "text"].map(|name| (name, form.text(name))), wrong, None), asks).await
 }
 
 /// `GET /organiser/showtimes/{id}/messages/preview`: where the words will stand.
 pub(crate) async fn preview(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let words = Words::of(visit.language);
-    frame(id, caller, visit, Wording { subject: words.word("mail-subject"), text: words.word("mail-text") }).await
+    render_preview(id, caller, visit, EmailTemplate { subject: words.word("mail-subject"), text: words.word("mail-text") }).await
 }
 
 /// `POST` of the same: with the words as they are typed.
-pub(crate) async fn preview_typed(
+pub(crate) async fn preview_unsaved(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    frame(id, caller, visit, typed(&form)).await
+    render_preview(id, caller, visit, unvalidated_template(&form)).await
 }
 
-async fn frame(id: ShowtimeId, caller: Caller, visit: Visit, wording: Wording) -> Result<Response, Problem> {
-    framed(&visit.desk, patiently(|| visit.desk.sample_message(caller, id, visit.language, wording.clone())).await?)
+async fn render_preview(id: ShowtimeId, caller: Caller, visit: Visit, wording: EmailTemplate) -> Result<Response, Problem> {
+    render_email_frame(&visit.app, with_retry(|| visit.app.preview_announcement(caller, id, visit.language, wording.clone())).await?)
         .await
 }
 
-async fn draw(id: ShowtimeId, caller: Caller, mut visit: Visit, forms: Forms, asks: bool) -> Result<Response, Problem> {
-    let desk = visit.desk.clone();
-    let (showtime, bill) = patiently(|| desk.own_show_now(caller, id)).await?;
-    let messages = patiently(|| desk.see_messages(caller, id)).await?;
-    let counts = patiently(|| desk.see_repayment(caller, id)).await?;
-    visit.tell_change(&showtime, Some(&bill));
-    let sent_home =
-        showtime.particulars().cancellation.as_ref().map(|_| counts.under_way + counts.failed + counts.refunded);
-    let (orders, left) = (counts.waiting + sent_home.unwrap_or(0), MESSAGES_MAX.saturating_sub(messages.len()) as u64);
+async fn render_page(id: ShowtimeId, caller: Caller, mut visit: Visit, forms: Forms, asks: bool) -> Result<Response, Problem> {
+    let app = visit.app.clone();
+    let (showtime, cached_event) = with_retry(|| app.reload_own_showtime(caller, id)).await?;
+    let messages = with_retry(|| app.list_announcements(caller, id)).await?;
+    let counts = with_retry(|| app.get_refund_progress(caller, id)).await?;
+    visit.add_schedule_change(&showtime, Some(&cached_event));
+    let cancelled_orders =
+        showtime.terms().cancellation.as_ref().map(|_| counts.under_way + counts.failed + counts.refunded);
+    let (orders, left) = (counts.waiting + cancelled_orders.unwrap_or(0), MESSAGES_MAX.saturating_sub(messages.len()) as u64);
     let sent = messages
         .into_iter()
         .rev()
-        .map(|it| (moment(it.at, bill.zone(showtime.info.venue)), it.subject, it.text))
+        .map(|it| (moment(it.at, cached_event.zone(showtime.info.venue)), it.subject, it.text))
         .collect();
-    let (house, is_refused) = (patiently(|| desk.own_house(caller)).await?, !forms.wrong.is_empty());
+    let (organisation, is_refused) = (with_retry(|| app.get_notification_settings(caller)).await?, !forms.wrong.is_empty());
     let view =
-        PostPage::Messages { show: show(&showtime, Some(&bill)), forms, orders, asks: asks && left > 0, sent, left };
-    page(visit, &house, path(id), is_refused, view).await
+        NotificationsPage::Messages { show: show(&showtime, Some(&cached_event)), forms, orders, asks: asks && left > 0, sent, left };
+    render_notifications_page(visit, &organisation, path(id), is_refused, view).await
 }

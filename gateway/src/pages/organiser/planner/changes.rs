@@ -1,10 +1,10 @@
 //! What others have saved of a draft since a page was opened: see [`seen`](super::super::seen). The page also has the
 //! version of the draft, so that a whole draft is only published or discarded as it was shown.
 
-use super::context::Scene;
+use super::context::PlannerContext;
 use super::step::Step;
 use crate::pages::form::Form;
-use crate::pages::organiser::edit_conflicts::{Field, marks, take_in as take_in_fields};
+use crate::pages::organiser::edit_conflicts::{Field, field_fingerprints, merge_concurrent_changes as take_in_fields};
 use vestibule_web::views::{PlanStep, SavedField};
 
 /// The version that the page showed.
@@ -12,14 +12,14 @@ pub(super) fn version_of(form: &Form) -> Option<u64> {
     form.text("seen").split(' ').next()?.parse().ok()
 }
 
-fn fields(scene: &Scene, step: Step) -> Vec<Field> {
+fn fields(context: &PlannerContext, step: Step) -> Vec<Field> {
     if step == Step::Venue {
         // The view of this step would draw the venue, which is not needed here.
-        let name = scene.layout.as_ref().map(|layout| layout.name.clone()).unwrap_or_default();
-        let venue = scene.outline.venue.map(|venue| venue.to_string()).unwrap_or_default();
+        let name = context.layout.as_ref().map(|layout| layout.name.clone()).unwrap_or_default();
+        let venue = context.outline.venue.map(|venue| venue.to_string()).unwrap_or_default();
         return vec![Field::new("house", &venue).shown_as(name)];
     }
-    match scene.view(step, None) {
+    match context.view(step, None) {
         PlanStep::Show(show) => {
             let dates: Vec<String> = show.dates.into_iter().filter(|date| !date.is_empty()).collect();
             vec![
@@ -40,7 +40,7 @@ fn fields(scene: &Scene, step: Step) -> Vec<Field> {
         PlanStep::Schedule(schedule) => vec![
             Field::new("method", &schedule.method),
             // A suggested opening was not saved by anybody.
-            Field::time("opens", if scene.outline.sale.opens_at.is_some() { &schedule.opens } else { "" }),
+            Field::time("opens", if context.outline.sale.opens_at.is_some() { &schedule.opens } else { "" }),
             Field::time("joins", &schedule.joins),
             Field::time("closes", &schedule.closes),
         ],
@@ -48,7 +48,7 @@ fn fields(scene: &Scene, step: Step) -> Vec<Field> {
             Field::new("seats", &limits.seats),
             Field::new("minutes", &limits.minutes),
             Field::new("no-single", if limits.no_single { "1" } else { "" }),
-            Field::new("rush", if scene.outline.crowd.is_hot() { "1" } else { "" }),
+            Field::new("rush", if context.outline.crowd.is_hot() { "1" } else { "" }),
             Field::new("rate", &limits.rate),
             Field::new("inside", &limits.inside),
             Field::new("claim", &limits.claim),
@@ -58,16 +58,16 @@ fn fields(scene: &Scene, step: Step) -> Vec<Field> {
 }
 
 /// The version and hashes for a page.
-pub(super) fn seen(scene: &Scene, step: Step) -> String {
-    let Some(draft) = &scene.draft else { return String::new() };
-    format!("{} {}", draft.version, marks(&fields(scene, step))).trim_end().to_owned()
+pub(super) fn draft_fingerprint(context: &PlannerContext, step: Step) -> String {
+    let Some(draft) = &context.draft else { return String::new() };
+    format!("{} {}", draft.version, field_fingerprints(&fields(context, step))).trim_end().to_owned()
 }
 
 /// What others have saved of a step since the page was opened. Fields that were not edited on the page get the saved
 /// values.
-pub(super) fn take_in(scene: &Scene, step: Step, form: &mut Form) -> Vec<SavedField> {
-    if scene.draft.as_ref().is_none_or(|draft| version_of(form) == Some(draft.version)) {
+pub(super) fn merge_step_changes(context: &PlannerContext, step: Step, form: &mut Form) -> Vec<SavedField> {
+    if context.draft.as_ref().is_none_or(|draft| version_of(form) == Some(draft.version)) {
         return Vec::new();
     }
-    take_in_fields(fields(scene, step), form)
+    take_in_fields(fields(context, step), form)
 }

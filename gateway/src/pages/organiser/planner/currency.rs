@@ -3,7 +3,7 @@
 use vestibule_engine::VenueDetails;
 
 /// Currencies with the countries that use them, and their time zones in case the country is not known.
-const PLACES: [(&str, &str, &str); 34] = [
+const CURRENCY_REGIONS: [(&str, &str, &str); 34] = [
     ("GBP", "GB UK GG IM JE", "Europe/London Europe/Belfast Europe/Jersey Europe/Guernsey Europe/Isle_of_Man"),
     ("CHF", "CH LI", "Europe/Zurich Europe/Vaduz Europe/Busingen"),
     ("PLN", "PL", "Europe/Warsaw"),
@@ -63,15 +63,15 @@ const PLACES: [(&str, &str, &str); 34] = [
     ("ZAR", "ZA", "Africa/Johannesburg"),
 ];
 
-fn has(words: &str, word: &str) -> bool {
+fn contains_word(words: &str, word: &str) -> bool {
     words.split_whitespace().any(|known| known == word)
 }
 
 /// The currency of a venue, from its country or else its time zone.
 pub(super) fn of_venue(venue: Option<&VenueDetails>, zone: Option<&str>) -> Option<&'static str> {
     let country = venue.map(|venue| venue.country.trim().to_uppercase()).unwrap_or_default();
-    let by_country = PLACES.iter().find(|(_, countries, _)| has(countries, &country));
-    let by_zone = || PLACES.iter().find(|(_, _, zones)| zone.is_some_and(|zone| has(zones, zone)));
+    let by_country = CURRENCY_REGIONS.iter().find(|(_, countries, _)| contains_word(countries, &country));
+    let by_zone = || CURRENCY_REGIONS.iter().find(|(_, _, zones)| zone.is_some_and(|zone| contains_word(zones, zone)));
     by_country.or_else(by_zone).map(|(code, ..)| *code)
 }
 
@@ -92,7 +92,7 @@ mod tests {
         assert_eq!(of("ch", "Europe/London"), Some("CHF"), "the country is known");
         assert_eq!(of("Austria", "Europe/Vienna"), Some("EUR"));
         assert_eq!(of("", "Antarctica/Troll"), None);
-        for (code, _, zones) in PLACES {
+        for (code, _, zones) in CURRENCY_REGIONS {
             assert!(currencies().any(|known| known == code), "{code}");
             let is_known = |zone: &&str| ZONES.iter().any(|known| known == zone);
             assert!(zones.split_whitespace().any(|zone| is_known(&zone)), "{code} has no zone that there is");

@@ -4,7 +4,7 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use vestibule_engine::plan::PlanProblems;
-use vestibule_engine::{SEAT_KEPT_BACK, SeatMap};
+use vestibule_engine::{SEAT_BLOCKED, SeatMap};
 use vestibule_web::views::Drawing;
 
 /// If a venue has more seats, only some of them are drawn.
@@ -23,18 +23,18 @@ struct Dot {
 }
 
 /// A venue. Seats that are not for sale are marked.
-pub(super) fn of_map(map: &SeatMap) -> Option<Drawing> {
+pub(super) fn draw_seat_map(map: &SeatMap) -> Option<Drawing> {
     let dots = map.seats().map(|seat| Dot {
         x: seat.x.into(),
         y: seat.y.into(),
         group: seat.category.0.into(),
-        is_marked: seat.flags & SEAT_KEPT_BACK != 0,
+        is_marked: seat.flags & SEAT_BLOCKED != 0,
     });
     draw(dots.collect())
 }
 
 /// A seating plan with errors, as far as it can be drawn. Seats with errors are marked.
-pub(super) fn of_plan(plan: &str, problems: &PlanProblems) -> Option<Drawing> {
+pub(super) fn draw_invalid_plan(plan: &str, problems: &PlanProblems) -> Option<Drawing> {
     let plan: Value = serde_json::from_str(plan).ok()?;
     let place = |of: &Value| {
         let side = |name: &str| of["position"][name].as_f64().unwrap_or_default();
@@ -118,7 +118,7 @@ mod tests {
     fn a_venue_is_drawn_and_what_is_wrong_with_it_is_marked() {
         let theatre = plan::theatre();
         let map = plan::import(theatre.as_bytes()).unwrap();
-        let drawing = of_map(&map).unwrap();
+        let drawing = draw_seat_map(&map).unwrap();
         assert_eq!(drawing.seats.iter().map(|path| path.matches('M').count()).sum::<usize>(), 1_204);
         assert!(drawing.width > 300 && drawing.height > 300 && drawing.marks.is_empty());
 
@@ -126,9 +126,9 @@ mod tests {
         broken["zones"][1]["rows"][0]["seats"][2]["category"] = "Gods".into();
         let broken = broken.to_string();
         let problems = plan::read(broken.as_bytes(), &[]).unwrap_err();
-        assert_eq!(of_plan(&broken, &problems).unwrap().marks.len(), 1);
+        assert_eq!(draw_invalid_plan(&broken, &problems).unwrap().marks.len(), 1);
         for nothing in ["", "{}", "[1]", r#"{"zones": [{"rows": [{"seats": []}]}]}"#] {
-            assert_eq!(of_plan(nothing, &problems), None);
+            assert_eq!(draw_invalid_plan(nothing, &problems), None);
         }
     }
 }

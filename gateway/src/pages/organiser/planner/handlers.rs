@@ -1,60 +1,60 @@
 //! The addresses of the planner: shows a step, and saves it.
 
-use super::context::Scene;
+use super::context::PlannerContext;
 use super::step::{Step, path_of};
 use super::{changes, limits, prices, publish, schedule, show, venue};
-use crate::services::{Desk, Draft, Gap};
+use crate::services::{AppState, Draft, PublishBlocker};
 use crate::drand::with_round;
 use crate::http::extract::Id;
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::organiser::fields::Wrongs;
-use crate::pages::visit::{Visit, patiently};
+use crate::pages::organiser::fields::FieldErrors;
+use crate::pages::visit::{Visit, with_retry};
 use crate::tokens::Caller;
 use axum::extract::{Path, Request};
 use axum::response::Response;
 use http::StatusCode;
 use std::sync::Arc;
 use vestibule_engine::{Sale, SalePatch, ShowtimeId};
-use vestibule_web::views::{HouseStep, PlanStep};
+use vestibule_web::views::{VenueStep, PlanStep};
 
 /// `GET /organiser/new`
-pub(crate) async fn begin(caller: Caller, visit: Visit) -> Result<Response, Problem> {
-    let scene = Scene::new(&visit.desk, caller).await?;
-    let now = scene.view(Step::Show, None);
-    scene.draw(visit, now, Wrongs::new(), None).await
+pub(crate) async fn show_new(caller: Caller, visit: Visit) -> Result<Response, Problem> {
+    let context = PlannerContext::new(&visit.app, caller).await?;
+    let now = context.view(Step::Show, None);
+    context.render_page(visit, now, FieldErrors::new(), None).await
 }
 
 /// `POST /organiser/new`
-pub(crate) async fn make(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
-    let desk = Arc::clone(&visit.desk);
-    let mut scene = Scene::new(&desk, caller).await?;
-    let wrong = show::read(&mut scene, &form);
+pub(crate) async fn create_draft(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
+    let app = Arc::clone(&visit.app);
+    let mut context = PlannerContext::new(&app, caller).await?;
+    let wrong = show::apply_form(&mut context, &form);
     if form.has("add") {
-        let now = scene.view(Step::Show, Some(&form));
-        return scene.draw(visit, now, Wrongs::new(), None).await;
+        let now = context.view(Step::Show, Some(&form));
+        return context.render_page(visit, now, FieldErrors::new(), None).await;
     }
     if form.has("later") && show::is_blank(&form) {
-        return visit.go_on("/organiser", None, None);
+        return visit.redirect("/organiser", None, None);
     }
     let problem = if wrong.is_empty() {
-        match patiently(|| desk.begin_draft(caller, &form.key, None, &scene.outline)).await {
-            Ok(_) if form.has("later") => return visit.go_on("/organiser?drafts=1", None, None),
-            Ok(done) => return visit.go_on(&path_of(done.value, Step::Venue), None, None),
+        match with_retry(|| app.create_draft(caller, &form.key, None, &context.outline)).await {
+            Ok(_) if form.has("later") => return visit.redirect("/organiser?drafts=1", None, None),
+            Ok(written) => return visit.redirect(&path_of(written.value, Step::Venue), None, None),
             Err(problem) => Some(problem),
         }
     } else {
         None
     };
-    let now = scene.view(Step::Show, Some(&form));
-    scene.draw(visit, now, wrong, problem).await
+    let now = context.view(Step::Show, Some(&form));
+    context.render_page(visit, now, wrong, problem).await
 }
 
 /// A draft, or if it was published, the address of its showtime.
-async fn draft_or_way(desk: &Desk, caller: Caller, id: ShowtimeId) -> Result<Result<Draft, String>, Problem> {
-    match patiently(|| desk.own_draft(caller, id)).await {
+async fn draft_or_redirect(app: &AppState, caller: Caller, id: ShowtimeId) -> Result<Result<Draft, String>, Problem> {
+    match with_retry(|| app.get_own_draft(caller, id)).await {
         Err(problem) if problem.code().is_absence() => {
-            patiently(|| desk.own_showtime(caller, id)).await?;
+            with_retry(|| app.get_own_showtime(caller, id)).await?;
             Ok(Err(format!("/organiser/showtimes/{id}")))
         }
         draft => Ok(Ok(draft?)),
@@ -62,15 +62,15 @@ async fn draft_or_way(desk: &Desk, caller: Caller, id: ShowtimeId) -> Result<Res
 }
 
 /// `GET /organiser/drafts/{id}`: redirects to the first step that is incomplete.
-pub(crate) async fn go_on(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit) -> Result<Response, Problem> {
-    let desk = Arc::clone(&visit.desk);
-    let draft = match draft_or_way(&desk, caller, id).await? {
+pub(crate) async fn resume_draft(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit) -> Result<Response, Problem> {
+    let app = Arc::clone(&visit.app);
+    let draft = match draft_or_redirect(&app, caller, id).await? {
         Ok(draft) => draft,
-        Err(way) => return visit.go_on(&way, None, None),
+        Err(path) => return visit.redirect(&path, None, None),
     };
-    let layout = patiently(|| desk.layout_of(&draft.outline)).await?;
-    let gaps = draft.outline.gaps(draft.event.is_none(), layout.as_deref(), desk.clock.now());
-    visit.go_on(&path_of(id, gaps.first().map_or(Step::Review, Step::of_gap)), None, None)
+    let layout = with_retry(|| app.draft_layout(&draft.outline)).await?;
+    let gaps = draft.outline.publish_blockers(draft.event.is_none(), layout.as_deref(), app.clock.now());
+    visit.redirect(&path_of(id, gaps.first().map_or(Step::Review, Step::of_gap)), None, None)
 }
 
 /// `GET /organiser/drafts/{id}/{step}`
@@ -80,15 +80,15 @@ pub(crate) async fn show_step(
     caller: Caller,
     visit: Visit,
 ) -> Result<Response, Problem> {
-    let desk = Arc::clone(&visit.desk);
-    let draft = match draft_or_way(&desk, caller, id).await? {
+    let app = Arc::clone(&visit.app);
+    let draft = match draft_or_redirect(&app, caller, id).await? {
         Ok(draft) => draft,
-        Err(way) => return visit.go_on(&way, None, None),
+        Err(path) => return visit.redirect(&path, None, None),
     };
-    let Some(step) = Step::of(&step) else { return visit.go_on(&path_of(id, Step::Review), None, None) };
-    let scene = Scene::of_draft(&desk, caller, draft).await?;
-    let now = scene.view(step, None);
-    scene.draw(visit, now, Wrongs::new(), None).await
+    let Some(step) = Step::of(&step) else { return visit.redirect(&path_of(id, Step::Review), None, None) };
+    let context = PlannerContext::from_draft(&app, caller, draft).await?;
+    let now = context.view(step, None);
+    context.render_page(visit, now, FieldErrors::new(), None).await
 }
 
 /// `POST /organiser/drafts/{id}/{step}`, also for the whole draft: `publish` and `discard`.
@@ -99,90 +99,90 @@ pub(crate) async fn save(
     mut visit: Visit,
     request: Request,
 ) -> Result<Response, Problem> {
-    let desk = Arc::clone(&visit.desk);
+    let app = Arc::clone(&visit.app);
     // Read before the draft: while a file is uploaded, somebody may save another step.
-    let (form, file) = Form::with_file(request, &desk).await?;
+    let (form, file) = Form::with_file(request, &app).await?;
     if step == "publish" {
         return publish::publish(id, caller, visit, &form).await;
     }
-    let draft = match draft_or_way(&desk, caller, id).await {
+    let draft = match draft_or_redirect(&app, caller, id).await {
         // Pressed twice: the draft is deleted already.
         Err(problem) if step == "discard" && problem.code().is_absence() => {
-            return visit.go_on("/organiser?drafts=1", None, None);
+            return visit.redirect("/organiser?drafts=1", None, None);
         }
-        Ok(Err(way)) => return visit.go_on(&way, None, None),
+        Ok(Err(path)) => return visit.redirect(&path, None, None),
         draft => draft?.map_err(|_| Problem::internal("a published draft has no steps"))?,
     };
     if step == "discard" {
         if changes::version_of(&form).is_some_and(|seen| seen != draft.version) {
             // Somebody else has worked on it since: they may want to keep it.
-            return tell_theirs(caller, visit, draft, Step::Review, &form).await;
+            return render_conflict(caller, visit, draft, Step::Review, &form).await;
         }
-        patiently(|| desk.drop_draft(caller, &form.key, id)).await?;
-        return visit.go_on("/organiser?drafts=1", None, None);
+        with_retry(|| app.delete_draft(caller, &form.key, id)).await?;
+        return visit.redirect("/organiser?drafts=1", None, None);
     }
-    let Some(step) = Step::of(&step) else { return visit.go_on(&path_of(id, Step::Review), None, None) };
-    let mut scene = Scene::of_draft(&desk, caller, draft).await?;
-    let is_older = !changes::take_in(&scene, step, &mut form.clone()).is_empty();
-    if step == Step::Show && form.has("add") && !is_older {
-        let now = scene.view(step, Some(&form));
-        return scene.draw(visit, now, Wrongs::new(), None).await;
+    let Some(step) = Step::of(&step) else { return visit.redirect(&path_of(id, Step::Review), None, None) };
+    let mut context = PlannerContext::from_draft(&app, caller, draft).await?;
+    let is_stale = !changes::merge_step_changes(&context, step, &mut form.clone()).is_empty();
+    if step == Step::Show && form.has("add") && !is_stale {
+        let now = context.view(step, Some(&form));
+        return context.render_page(visit, now, FieldErrors::new(), None).await;
     }
-    let mut seen = HouseStep::default();
+    let mut seen = VenueStep::default();
     let wrong = match step {
-        Step::Show => show::read(&mut scene, &form),
-        Step::Venue => venue::read(&mut scene, &form, file, (&mut seen, &mut visit.details)).await?,
-        Step::Prices => prices::read(&mut scene, &form),
-        Step::Schedule => schedule::read(&mut scene, &form),
-        Step::Limits => limits::read(&mut scene, &form),
-        Step::Review => Wrongs::new(),
+        Step::Show => show::apply_form(&mut context, &form),
+        Step::Venue => venue::apply_form(&mut context, &form, file, (&mut seen, &mut visit.details)).await?,
+        Step::Prices => prices::apply_form(&mut context, &form),
+        Step::Schedule => schedule::apply_form(&mut context, &form),
+        Step::Limits => limits::apply_form(&mut context, &form),
+        Step::Review => FieldErrors::new(),
     };
     let mut problem = None;
-    let Some(mut draft) = scene.draft.clone() else { return Err(Problem::internal("a step without a draft")) };
-    let before = std::mem::replace(&mut draft.outline, scene.outline.clone());
-    draft.outline.sale = with_its_round(&draft.outline.sale, &before.sale)?;
+    let Some(mut draft) = context.draft.clone() else { return Err(Problem::internal("a step without a draft")) };
+    let before = std::mem::replace(&mut draft.outline, context.outline.clone());
+    draft.outline.sale = with_drand_round(&draft.outline.sale, &before.sale)?;
     // If the outline is unchanged, the form was sent twice.
-    if is_older && draft.outline != before {
-        return tell_theirs(caller, visit, Draft { outline: before, ..draft }, step, &form).await;
+    if is_stale && draft.outline != before {
+        return render_conflict(caller, visit, Draft { outline: before, ..draft }, step, &form).await;
     }
     if wrong.is_empty() && visit.details.questions.is_empty() {
-        match patiently(|| desk.keep_draft(caller, &form.key, &draft)).await {
-            Ok(_) if form.has("later") => return visit.go_on("/organiser?drafts=1", None, None),
+        match with_retry(|| app.save_draft(caller, &form.key, &draft)).await {
+            Ok(_) if form.has("later") => return visit.redirect("/organiser?drafts=1", None, None),
             Ok(_) => {
-                let gaps = scene.outline.gaps(false, scene.layout.as_deref(), scene.now);
-                let is_unpriced = step == Step::Prices && gaps.iter().any(|gap| matches!(gap, Gap::Price(_)));
+                let gaps = context.outline.publish_blockers(false, context.layout.as_deref(), context.now);
+                let is_unpriced = step == Step::Prices && gaps.iter().any(|gap| matches!(gap, PublishBlocker::MissingPrice(_)));
                 // The step is shown again so that the organiser can check a new venue, or enter missing prices.
                 let next = if step == Step::Venue || is_unpriced { step } else { step.next() };
-                return visit.go_on(&path_of(id, next), None, None);
+                return visit.redirect(&path_of(id, next), None, None);
             }
             Err(refused) if refused.status() == StatusCode::PRECONDITION_FAILED => {
                 // Somebody else has saved the draft at the same moment.
-                let draft = patiently(|| desk.own_draft(caller, id)).await?;
-                return tell_theirs(caller, visit, draft, step, &form).await;
+                let draft = with_retry(|| app.get_own_draft(caller, id)).await?;
+                return render_conflict(caller, visit, draft, step, &form).await;
             }
             Err(refused) => problem = Some(refused),
         }
     }
     let now = match step {
-        Step::Venue => PlanStep::House(Box::new(venue::view(&scene, Some(&form), seen))),
-        step => scene.view(step, Some(&form)),
+        Step::Venue => PlanStep::House(Box::new(venue::view(&context, Some(&form), seen))),
+        step => context.view(step, Some(&form)),
     };
-    scene.draw(visit, now, wrong, problem).await
+    context.render_page(visit, now, wrong, problem).await
 }
 
 /// The page of a step that somebody else has saved since it was opened, with the values of both. Nothing is saved until
 /// the form is sent again.
-async fn tell_theirs(caller: Caller, visit: Visit, draft: Draft, step: Step, form: &Form) -> Result<Response, Problem> {
-    let mut scene = Scene::of_draft(&visit.desk, caller, draft).await?;
+async fn render_conflict(caller: Caller, visit: Visit, draft: Draft, step: Step, form: &Form) -> Result<Response, Problem> {
+    let mut context = PlannerContext::from_draft(&visit.app, caller, draft).await?;
     let mut both = form.clone();
-    scene.theirs = Some(changes::take_in(&scene, step, &mut both));
-    let now = scene.view(step, Some(&both));
-    scene.draw(visit, now, Wrongs::new(), None).await
+    context.conflicts = Some(changes::merge_step_changes(&context, step, &mut both));
+    let now = context.view(step, Some(&both));
+    context.render_page(visit, now, FieldErrors::new(), None).await
 }
 
 /// The sale with a round of drand that is published after its opening. With an earlier one, everybody would know the
 /// order while they can still join.
-fn with_its_round(sale: &Sale, before: &Sale) -> Result<Sale, Problem> {
+fn with_drand_round(sale: &Sale, before: &Sale) -> Result<Sale, Problem> {
     let opening = SalePatch { opens_at: Some(sale.opens_at), ..SalePatch::default() };
     Ok(with_round(opening, None, before)?.apply(sale))
 }
@@ -194,7 +194,7 @@ pub(crate) async fn copy(
     visit: Visit,
     form: Form,
 ) -> Result<Response, Problem> {
-    let desk = Arc::clone(&visit.desk);
-    let done = patiently(|| desk.copy_sale(caller, &form.key, id, Vec::new())).await?;
-    visit.go_on(&path_of(done.value, Step::Show), None, None)
+    let app = Arc::clone(&visit.app);
+    let written = with_retry(|| app.copy_sale(caller, &form.key, id, Vec::new())).await?;
+    visit.redirect(&path_of(written.value, Step::Show), None, None)
 }

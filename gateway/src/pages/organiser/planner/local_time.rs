@@ -5,7 +5,7 @@ use jiff::civil::DateTime;
 use jiff::tz::{AmbiguousOffset, TimeZone, TimeZoneDatabase};
 use std::sync::LazyLock;
 use vestibule_engine::Timestamp;
-use vestibule_web::views::Wrong;
+use vestibule_web::views::PlannerFieldError;
 
 /// Only zones with these prefixes are offered. Others are old names, or do not belong to a place.
 const REGIONS: [&str; 8] =
@@ -22,9 +22,9 @@ pub(in crate::pages::organiser) static ZONES: LazyLock<Vec<String>> = LazyLock::
 
 /// The time zone of a venue; UTC if none is set.
 #[derive(Clone)]
-pub(in crate::pages::organiser) struct Clock(TimeZone);
+pub(in crate::pages::organiser) struct VenueTimeZone(TimeZone);
 
-impl Clock {
+impl VenueTimeZone {
     pub(in crate::pages::organiser) fn of(zone: Option<&str>) -> Self {
         Self(time_zones::named(zone))
     }
@@ -34,42 +34,42 @@ impl Clock {
     }
 
     /// `2027-03-13T19:30`
-    pub(in crate::pages::organiser) fn write(&self, at: Timestamp) -> String {
+    pub(in crate::pages::organiser) fn format(&self, at: Timestamp) -> String {
         self.local(at).map(|at| at.strftime("%Y-%m-%dT%H:%M").to_string()).unwrap_or_default()
     }
 
     /// Reads a local time. In the night in which the clocks go back some come twice: then `which` tells the `first` from
     /// the `second`. Without it, the `kept` time is meant if it looks like this.
-    pub(in crate::pages::organiser) fn read(
+    pub(in crate::pages::organiser) fn parse(
         &self,
         text: &str,
         which: &str,
-        kept: &[Timestamp],
-    ) -> Result<Timestamp, Wrong> {
-        let local: DateTime = text.parse().map_err(|_| Wrong::Time)?;
+        saved: &[Timestamp],
+    ) -> Result<Timestamp, PlannerFieldError> {
+        let local: DateTime = text.parse().map_err(|_| PlannerFieldError::Time)?;
         let found = self.0.to_ambiguous_timestamp(local);
         if matches!(found.offset(), AmbiguousOffset::Gap { .. }) {
-            return Err(Wrong::Skipped);
+            return Err(PlannerFieldError::Skipped);
         }
         let is_twice = matches!(found.offset(), AmbiguousOffset::Fold { .. });
         let at = match which {
             "first" => found.earlier(),
             "second" => found.later(),
             _ if is_twice => {
-                return kept.iter().copied().find(|at| self.write(*at) == text).ok_or(Wrong::Twice);
+                return saved.iter().copied().find(|at| self.format(*at) == text).ok_or(PlannerFieldError::Twice);
             }
             _ => found.compatible(),
         };
-        at.ok().and_then(stamp).ok_or(Wrong::Time)
+        at.ok().and_then(to_timestamp).ok_or(PlannerFieldError::Time)
     }
 
     /// The time at which the clock in this zone shows what the other zone showed at `at`.
-    pub(in crate::pages::organiser) fn same_as(&self, other: &Self, at: Timestamp) -> Timestamp {
+    pub(in crate::pages::organiser) fn same_wall_time(&self, other: &Self, at: Timestamp) -> Timestamp {
         other.local(at).and_then(|local| time_zones::instant(local, &self.0)).unwrap_or(at)
     }
 }
 
-fn stamp(at: jiff::Timestamp) -> Option<Timestamp> {
+fn to_timestamp(at: jiff::Timestamp) -> Option<Timestamp> {
     u64::try_from(at.as_millisecond()).ok().map(Timestamp)
 }
 
@@ -79,20 +79,20 @@ mod tests {
 
     #[test]
     fn a_time_is_by_the_clock_of_the_venue() {
-        let (vienna, utc) = (Clock::of(Some("Europe/Vienna")), Clock::of(None));
-        let read = |text| vienna.read(text, "", &[]);
+        let (vienna, utc) = (VenueTimeZone::of(Some("Europe/Vienna")), VenueTimeZone::of(None));
+        let read = |text| vienna.parse(text, "", &[]);
         let at = read("2027-07-13T19:30").unwrap();
-        assert_eq!((vienna.write(at), utc.write(at)), ("2027-07-13T19:30".to_owned(), "2027-07-13T17:30".to_owned()));
-        assert_eq!(utc.write(utc.same_as(&vienna, at)), "2027-07-13T19:30");
+        assert_eq!((vienna.format(at), utc.format(at)), ("2027-07-13T19:30".to_owned(), "2027-07-13T17:30".to_owned()));
+        assert_eq!(utc.format(utc.same_wall_time(&vienna, at)), "2027-07-13T19:30");
         for text in ["", "soon", "2027-02-30T10:00", "1960-01-01T10:00"] {
-            assert_eq!(read(text), Err(Wrong::Time), "{text}");
+            assert_eq!(read(text), Err(PlannerFieldError::Time), "{text}");
         }
-        assert_eq!(read("2027-03-28T02:30"), Err(Wrong::Skipped));
+        assert_eq!(read("2027-03-28T02:30"), Err(PlannerFieldError::Skipped));
         // The clocks go back from three to two.
         let twice = "2027-10-31T02:30";
-        let [first, second] = ["first", "second"].map(|which| vienna.read(twice, which, &[]).unwrap());
-        assert_eq!((second - first, read(twice)), (vestibule_engine::Millis(3_600_000), Err(Wrong::Twice)));
-        assert_eq!(vienna.read(twice, "", &[at, second]), Ok(second), "it was saved like this");
+        let [first, second] = ["first", "second"].map(|which| vienna.parse(twice, which, &[]).unwrap());
+        assert_eq!((second - first, read(twice)), (vestibule_engine::Millis(3_600_000), Err(PlannerFieldError::Twice)));
+        assert_eq!(vienna.parse(twice, "", &[at, second]), Ok(second), "it was saved like this");
         assert!(ZONES.len() > 300 && ZONES.iter().any(|zone| zone == "Europe/Dublin"));
     }
 }

@@ -1,27 +1,27 @@
 //! Prices. A category without one is not an error in this step: the review lists it.
 
 use super::currency;
-use super::context::Scene;
+use super::context::PlannerContext;
 use super::venue::seats_by_category;
 use crate::pages::form::Form;
-use crate::pages::organiser::fields::{Wrongs, typed};
+use crate::pages::organiser::fields::{FieldErrors, submitted_or_saved};
 use crate::pages::view_models::money;
 use vestibule_api::money::currencies;
 use vestibule_engine::{Currency, Money, PRICE_MAX};
-use vestibule_seatlist::{Price, PriceFault};
+use vestibule_seatlist::{Price, PriceError};
 use vestibule_web::minor_digits;
-use vestibule_web::views::{CurrencyChoice, PriceField, PricesStep, Wrong};
+use vestibule_web::views::{CurrencyChoice, PriceField, PricesStep, PlannerFieldError};
 
 /// An amount in minor units, from what people write: `72`, `72.50`, `72,50 €`.
-pub(in crate::pages::organiser) fn amount_of(text: &str, code: &str) -> Result<i64, Wrong> {
+pub(in crate::pages::organiser) fn parse_amount(text: &str, code: &str) -> Result<i64, PlannerFieldError> {
     match Price::typed(text, code, minor_digits(code)) {
         Ok(amount) if amount <= PRICE_MAX => Ok(amount),
-        Err(PriceFault::Currency) => Err(Wrong::Currency),
-        _ => Err(Wrong::Price),
+        Err(PriceError::Currency) => Err(PlannerFieldError::Currency),
+        _ => Err(PlannerFieldError::Price),
     }
 }
 
-pub(in crate::pages::organiser) fn write_amount(amount: i64, digits: u32) -> String {
+pub(in crate::pages::organiser) fn format_amount(amount: i64, digits: u32) -> String {
     let unit = 10_i64.pow(digits);
     match digits {
         0 => amount.to_string(),
@@ -29,16 +29,16 @@ pub(in crate::pages::organiser) fn write_amount(amount: i64, digits: u32) -> Str
     }
 }
 
-pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
-    let mut wrong = Wrongs::new();
+pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> FieldErrors {
+    let mut wrong = FieldErrors::new();
     let code = form.text("currency");
     let currency = currencies().find(|known| *known == code).and_then(Currency::new);
-    let Some(layout) = &scene.layout else { return wrong };
+    let Some(layout) = &context.layout else { return wrong };
     let Some(currency) = currency else {
-        wrong.insert("currency".to_owned(), Wrong::Needed);
+        wrong.insert("currency".to_owned(), PlannerFieldError::Needed);
         return wrong;
     };
-    let outline = &mut scene.outline;
+    let outline = &mut context.outline;
     outline.currency = Some(currency);
     outline.prices.clear();
     for (at, category) in layout.map.categories.iter().enumerate() {
@@ -47,41 +47,41 @@ pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
         if text.is_empty() {
             continue;
         }
-        match amount_of(text, code) {
+        match parse_amount(text, code) {
             Ok(amount) => drop(outline.prices.insert(category.name.clone(), Money { amount, currency })),
-            Err(fault) => drop(wrong.insert(field, fault)),
+            Err(error) => drop(wrong.insert(field, error)),
         }
     }
     wrong
 }
 
 /// The price of this many seats.
-fn times(price: Money, seats: u64) -> Money {
+fn multiply_price(price: Money, seats: u64) -> Money {
     let seats = i64::try_from(seats).unwrap_or(i64::MAX);
     Money { amount: price.amount.saturating_mul(seats), ..price }
 }
 
 /// The revenue if everything is sold; `None` while a category has no price.
-pub(super) fn sold_out_total(scene: &Scene) -> Option<Money> {
-    let map = &scene.layout.as_ref()?.map;
+pub(super) fn sold_out_total(context: &PlannerContext) -> Option<Money> {
+    let map = &context.layout.as_ref()?.map;
     let mut total: Option<Money> = None;
     for (category, seats) in map.categories.iter().zip(seats_by_category(map)) {
-        let part = times(*scene.outline.prices.get(&category.name)?, seats);
+        let part = multiply_price(*context.outline.prices.get(&category.name)?, seats);
         let sum = total.map_or(0, |total| total.amount);
         total = Some(Money { amount: sum.saturating_add(part.amount), ..part });
     }
     total
 }
 
-pub(super) fn view(scene: &Scene, form: Option<&Form>) -> PricesStep {
-    let outline = &scene.outline;
+pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> PricesStep {
+    let outline = &context.outline;
     let kept = outline.currency.or_else(|| outline.prices.values().next().map(|price| price.currency));
-    let currency = typed(form, "currency", || {
-        let venue = scene.venues.iter().find(|venue| Some(venue.venue) == outline.venue);
-        let usual = || currency::of_venue(venue, outline.zone_among(&scene.venues)).unwrap_or_default().to_owned();
+    let currency = submitted_or_saved(form, "currency", || {
+        let venue = context.venues.iter().find(|venue| Some(venue.venue) == outline.venue);
+        let usual = || currency::of_venue(venue, outline.effective_time_zone(&context.venues)).unwrap_or_default().to_owned();
         kept.map_or_else(usual, |currency| currency.to_string())
     });
-    let Some(layout) = &scene.layout else { return PricesStep { currency, ..PricesStep::default() } };
+    let Some(layout) = &context.layout else { return PricesStep { currency, ..PricesStep::default() } };
     let seats = seats_by_category(&layout.map);
     let digits = minor_digits(&currency);
     let group = |(at, (category, &seats)): (usize, (&vestibule_engine::Category, &u64))| {
@@ -89,10 +89,10 @@ pub(super) fn view(scene: &Scene, form: Option<&Form>) -> PricesStep {
         PriceField {
             name: category.name.clone(),
             seats,
-            price: typed(form, &format!("price-{at}"), || {
-                price.map(|price| write_amount(price.amount, digits)).unwrap_or_default()
+            price: submitted_or_saved(form, &format!("price-{at}"), || {
+                price.map(|price| format_amount(price.amount, digits)).unwrap_or_default()
             }),
-            total: price.map(|&price| money(times(price, seats))),
+            total: price.map(|&price| money(multiply_price(price, seats))),
         }
     };
     let is_unpriced = |name: &&String| !outline.prices.contains_key(*name);
@@ -107,7 +107,7 @@ pub(super) fn view(scene: &Scene, form: Option<&Form>) -> PricesStep {
             .collect(),
         groups: layout.map.categories.iter().zip(&seats).enumerate().map(group).collect(),
         seats: seats.iter().sum(),
-        total: sold_out_total(scene).map(money),
+        total: sold_out_total(context).map(money),
         currency,
     }
 }
@@ -123,16 +123,16 @@ mod tests {
             ("72.5", "EUR", Ok(7_250)),
             ("72,50 €", "EUR", Ok(7_250)),
             ("£35", "GBP", Ok(3_500)),
-            ("£35", "EUR", Err(Wrong::Currency)),
+            ("£35", "EUR", Err(PlannerFieldError::Currency)),
             ("0", "EUR", Ok(0)),
             ("9500", "JPY", Ok(9_500)),
-            ("1,234", "EUR", Err(Wrong::Price)),
+            ("1,234", "EUR", Err(PlannerFieldError::Price)),
             ("1,234", "KWD", Ok(1_234)),
-            ("-1", "EUR", Err(Wrong::Price)),
-            ("99999999999999999999", "EUR", Err(Wrong::Price)),
+            ("-1", "EUR", Err(PlannerFieldError::Price)),
+            ("99999999999999999999", "EUR", Err(PlannerFieldError::Price)),
         ] {
-            assert_eq!(amount_of(text, code), wanted, "{text}");
+            assert_eq!(parse_amount(text, code), wanted, "{text}");
         }
-        assert_eq!([write_amount(7_205, 2), write_amount(9_500, 0)], ["72.05", "9500"]);
+        assert_eq!([format_amount(7_205, 2), format_amount(9_500, 0)], ["72.05", "9500"]);
     }
 }

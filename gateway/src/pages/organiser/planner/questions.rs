@@ -14,23 +14,23 @@ use vestibule_web::views::SeatQuestion;
 const ROWS_MAX: usize = 300;
 
 /// The file as the text of a field.
-pub(super) fn pack(file: &[u8]) -> Result<String, Problem> {
-    let mut packed = Vec::new();
-    DeflateEncoder::new(file, Compression::fast()).read_to_end(&mut packed).map_err(Problem::internal)?;
-    Ok(URL_SAFE_NO_PAD.encode(packed))
+pub(super) fn encode_file(file: &[u8]) -> Result<String, Problem> {
+    let mut compressed = Vec::new();
+    DeflateEncoder::new(file, Compression::fast()).read_to_end(&mut compressed).map_err(Problem::internal)?;
+    Ok(URL_SAFE_NO_PAD.encode(compressed))
 }
 
 /// The file that a page has carried.
-pub(super) fn unpack(text: &str) -> Result<Vec<u8>, Problem> {
+pub(super) fn decode_file(text: &str) -> Result<Vec<u8>, Problem> {
     let damaged = || Problem::malformed("the file in the form is damaged: choose it again").with("field", "carried");
-    let (packed, mut file) = (URL_SAFE_NO_PAD.decode(text).map_err(|_| damaged())?, Vec::new());
-    let len = DeflateDecoder::new(&packed[..]).take(PLAN_LEN_MAX as u64 + 1).read_to_end(&mut file);
+    let (compressed, mut file) = (URL_SAFE_NO_PAD.decode(text).map_err(|_| damaged())?, Vec::new());
+    let len = DeflateDecoder::new(&compressed[..]).take(PLAN_LEN_MAX as u64 + 1).read_to_end(&mut file);
     len.is_ok_and(|len| len <= PLAN_LEN_MAX).then_some(file).ok_or_else(damaged)
 }
 
 /// The answers that a form has.
-pub(super) fn answers(form: &Form) -> Answers {
-    form.beginning("answer-").filter_map(|(number, name)| Some((number.parse().ok()?, Answer::named(name)?))).collect()
+pub(super) fn parse_answers(form: &Form) -> Answers {
+    form.fields_with_prefix("answer-").filter_map(|(number, name)| Some((number.parse().ok()?, Answer::named(name)?))).collect()
 }
 
 pub(super) fn view(question: Question) -> SeatQuestion {

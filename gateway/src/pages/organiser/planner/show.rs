@@ -1,28 +1,28 @@
 //! The event and its dates.
 
-use super::context::Scene;
-use crate::common::error::Fault;
+use super::context::PlannerContext;
+use crate::common::error::ServiceError;
 use crate::common::validation::{check_line, check_lines, check_name};
 use crate::pages::form::Form;
-use crate::pages::organiser::fields::{Wrongs, typed};
+use crate::pages::organiser::fields::{FieldErrors, submitted_or_saved};
 use vestibule_engine::Timestamp;
-use vestibule_web::views::{ShowStep, Wrong};
+use vestibule_web::views::{ShowStep, PlannerFieldError};
 
 /// How many empty fields are offered for more dates, and how many to somebody who asks for more without a script.
-const MORE: usize = 2;
-const MORE_ASKED: usize = 6;
+const EMPTY_DATE_FIELDS: usize = 2;
+const EMPTY_DATE_FIELDS_EXPANDED: usize = 6;
 
-pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
-    let mut wrong = Wrongs::new();
-    let (clock, now) = (scene.clock(), scene.now);
-    let outline = &mut scene.outline;
-    if scene.known.is_none() {
+pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> FieldErrors {
+    let mut wrong = FieldErrors::new();
+    let (clock, now) = (context.clock(), context.now);
+    let outline = &mut context.outline;
+    if context.existing_title.is_none() {
         let event = &mut outline.event;
-        let mut take = |name: &str, len_max: usize, check: fn(&str, &str) -> Result<(), Fault>| {
+        let mut take = |name: &str, len_max: usize, check: fn(&str, &str) -> Result<(), ServiceError>| {
             // Forms send a line break as two characters.
             let text = form.text(name).replace("\r\n", "\n");
             if text.chars().count() > len_max || check(name, &text).is_err() {
-                wrong.insert(name.to_owned(), Wrong::Text);
+                wrong.insert(name.to_owned(), PlannerFieldError::Text);
             }
             text
         };
@@ -31,22 +31,22 @@ pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
         event.city = take("city", 200, check_line);
         event.description = take("description", 20_000, check_lines);
         if event.title.is_empty() {
-            wrong.insert("title".to_owned(), Wrong::Needed);
+            wrong.insert("title".to_owned(), PlannerFieldError::Needed);
         }
     }
     let times = form.all("date");
     let which = form.text("date-which");
-    let dates: Result<Vec<Timestamp>, Wrong> =
-        times.iter().map(|text| clock.read(text, which, &outline.dates)).collect();
-    let (mut dates, fault) = match dates {
-        Ok(dates) if dates.is_empty() => (dates, Some(Wrong::Needed)),
+    let dates: Result<Vec<Timestamp>, PlannerFieldError> =
+        times.iter().map(|text| clock.parse(text, which, &outline.dates)).collect();
+    let (mut dates, error) = match dates {
+        Ok(dates) if dates.is_empty() => (dates, Some(PlannerFieldError::Needed)),
         Ok(dates) => {
-            let fault = dates.iter().any(|date| *date <= now).then_some(Wrong::Passed);
-            (dates, fault)
+            let error = dates.iter().any(|date| *date <= now).then_some(PlannerFieldError::Passed);
+            (dates, error)
         }
-        Err(fault) => (Vec::new(), Some(fault)),
+        Err(error) => (Vec::new(), Some(error)),
     };
-    wrong.extend(fault.map(|fault| ("date".to_owned(), fault)));
+    wrong.extend(error.map(|error| ("date".to_owned(), error)));
     dates.sort_unstable();
     dates.dedup();
     // The end of the sale is set relative to the first date, so it moves with it.
@@ -58,7 +58,7 @@ pub(super) fn read(scene: &mut Scene, form: &Form) -> Wrongs {
     outline.dates = dates;
     if form.has("later") {
         // A draft may be incomplete.
-        wrong.retain(|_, wrong| *wrong != Wrong::Needed);
+        wrong.retain(|_, wrong| *wrong != PlannerFieldError::Needed);
     }
     wrong
 }
@@ -68,17 +68,17 @@ pub(super) fn is_blank(form: &Form) -> bool {
     ["title", "category", "description", "date"].iter().all(|name| form.all(name).is_empty())
 }
 
-pub(super) fn view(scene: &Scene, form: Option<&Form>) -> ShowStep {
-    let (event, clock) = (&scene.outline.event, scene.clock());
-    let kept = || scene.outline.dates.iter().map(|&date| clock.write(date)).collect();
+pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> ShowStep {
+    let (event, clock) = (&context.outline.event, context.clock());
+    let kept = || context.outline.dates.iter().map(|&date| clock.format(date)).collect();
     let mut dates: Vec<String> = form.map_or_else(kept, |form| form.all("date"));
-    dates.extend(vec![String::new(); if form.is_some_and(|form| form.has("add")) { MORE_ASKED } else { MORE }]);
+    dates.extend(vec![String::new(); if form.is_some_and(|form| form.has("add")) { EMPTY_DATE_FIELDS_EXPANDED } else { EMPTY_DATE_FIELDS }]);
     ShowStep {
-        known: scene.known.clone(),
-        title: typed(form, "title", || event.title.clone()),
-        category: typed(form, "category", || event.category.clone()),
-        city: typed(form, "city", || event.city.clone()),
-        description: typed(form, "description", || event.description.clone()),
+        known: context.existing_title.clone(),
+        title: submitted_or_saved(form, "title", || event.title.clone()),
+        category: submitted_or_saved(form, "category", || event.category.clone()),
+        city: submitted_or_saved(form, "city", || event.city.clone()),
+        description: submitted_or_saved(form, "description", || event.description.clone()),
         dates,
     }
 }

@@ -1,6 +1,6 @@
 //! The steps of the planner, and their addresses.
 
-use crate::services::Gap;
+use crate::services::PublishBlocker;
 use vestibule_engine::ShowtimeId;
 use vestibule_web::views::PlanStep;
 
@@ -48,12 +48,12 @@ impl Step {
     }
 
     /// The step in which the missing value can be entered.
-    pub(super) fn of_gap(gap: &Gap) -> Self {
+    pub(super) fn of_gap(gap: &PublishBlocker) -> Self {
         match gap {
-            Gap::Title | Gap::Date | Gap::Passed(_) => Self::Show,
-            Gap::Venue => Self::Venue,
-            Gap::Price(_) => Self::Prices,
-            Gap::OpensLate | Gap::Ended => Self::Schedule,
+            PublishBlocker::MissingTitle | PublishBlocker::MissingDate | PublishBlocker::DateInPast(_) => Self::Show,
+            PublishBlocker::MissingVenue => Self::Venue,
+            PublishBlocker::MissingPrice(_) => Self::Prices,
+            PublishBlocker::OpensLate | PublishBlocker::SaleEnded => Self::Schedule,
         }
     }
 }

@@ -1,24 +1,24 @@
 //! The venue: an existing one, or a new one from a file or from a few numbers.
 
-use super::local_time::{Clock, ZONES};
-use super::context::Scene;
+use super::local_time::{VenueTimeZone, ZONES};
+use super::context::PlannerContext;
 use super::{currency, drawing, questions};
-use crate::services::{Desk, NewVenue, VenueFile, understand};
+use crate::services::{AppState, NewVenue, VenueFile, parse_venue_file};
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
-use crate::pages::organiser::fields::{Wrongs, number, typed};
+use crate::pages::organiser::fields::{FieldErrors, parse_number_field, submitted_or_saved};
 use bytes::Bytes;
 use futures::future::join_all;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_engine::plan::{Answers, ExtraArea, ListedSeat, PlanProblems, Question, lay_out_with_areas};
 use vestibule_engine::{
-    AREA_CAPACITY_MAX, Currency, Money, SEAT_KEPT_BACK, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatMap, VenueDetails,
+    AREA_CAPACITY_MAX, Currency, Money, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_WHEELCHAIR, SeatMap, VenueDetails,
     VenueId,
 };
 use vestibule_seatlist::CategoryPrice;
 use vestibule_web::minor_digits;
-use vestibule_web::views::{Details, Drawing, HousePart, HouseStep, PlanNote, TakenHouse, VenueChoice, Wrong};
+use vestibule_web::views::{Details, Drawing, VenuePart, VenueStep, PlanNote, ChosenVenue, VenueChoice, PlannerFieldError};
 
 /// The most seats of a venue that is made from numbers.
 const SEATS_MAX: u32 = 20_000;
@@ -27,67 +27,67 @@ const COUNTED_MAX: usize = 20;
 /// How many warnings about a file are saved.
 const NOTES_MAX: usize = 20;
 
-pub(super) async fn read(
-    scene: &mut Scene,
+pub(super) async fn apply_form(
+    context: &mut PlannerContext,
     form: &Form,
     file: Bytes,
-    (seen, details): (&mut HouseStep, &mut Details),
-) -> Result<Wrongs, Problem> {
+    (seen, details): (&mut VenueStep, &mut Details),
+) -> Result<FieldErrors, Problem> {
     details.standing = form.text("standing").to_owned();
-    let mut wrong = Wrongs::new();
+    let mut wrong = FieldErrors::new();
     let way = match form.text("house") {
         // Filling in one of the options selects it.
         "" if !file.is_empty() => "file",
         "" if !form.text("seats").is_empty() || !details.standing.is_empty() => "made",
         way => way,
     };
-    let before = scene.clock();
+    let before = context.clock();
     let made = match way {
         "file" if form.has("carried") => {
-            let (carried, answers) = (form.text("carried").to_owned(), questions::answers(form));
-            scene.desk.file_work.run(move || look_at(&questions::unpack(&carried)?, &answers)).await??
+            let (carried, answers) = (form.text("carried").to_owned(), questions::parse_answers(form));
+            context.app.file_pool.run(move || inspect_upload(&questions::decode_file(&carried)?, &answers)).await??
         }
         "file" if file.is_empty() => {
-            wrong.insert("file".to_owned(), Wrong::Needed);
+            wrong.insert("file".to_owned(), PlannerFieldError::Needed);
             return Ok(wrong);
         }
-        "file" => scene.desk.file_work.run(move || look_at(&file, &Answers::new())).await??,
-        "made" => match (area_of(form, &mut wrong), rows_of(form, &mut wrong)) {
+        "file" => context.app.file_pool.run(move || inspect_upload(&file, &Answers::new())).await??,
+        "made" => match (generate_standing_area(form, &mut wrong), generate_rows(form, &mut wrong)) {
             (area, Some(seats)) => {
                 let name = form.text(if form.text("name").is_empty() { "part" } else { "name" }).to_owned();
                 let plan = move || lay_out_with_areas(&name, &seats, area.as_slice());
-                scene.desk.file_work.run(move || look_at(plan().as_bytes(), &Answers::new())).await??
+                context.app.file_pool.run(move || inspect_upload(plan().as_bytes(), &Answers::new())).await??
             }
             (_, None) => return Ok(wrong),
         },
         venue => {
-            let venue = scene.venues.iter().find(|known| known.venue.to_string() == venue).map(|known| known.venue);
+            let venue = context.venues.iter().find(|known| known.venue.to_string() == venue).map(|known| known.venue);
             match venue {
                 Some(venue) => {
-                    scene.outline.notes.clear();
-                    take(scene, venue, &before).await?;
+                    context.outline.notes.clear();
+                    set_venue(context, venue, &before).await?;
                 }
-                None => drop(wrong.insert("house".to_owned(), Wrong::Needed)),
+                None => drop(wrong.insert("house".to_owned(), PlannerFieldError::Needed)),
             }
             return Ok(wrong);
         }
     };
-    let FileContent { map, notes, drawing, prices, open } = made;
+    let FileContent { map, notes, drawing, prices, unanswered: open } = made;
     let Some(map) = map else {
         (seen.notes, seen.drawing) = (notes, drawing);
-        wrong.insert("file".to_owned(), Wrong::File);
+        wrong.insert("file".to_owned(), PlannerFieldError::File);
         return Ok(wrong);
     };
     let name = Some(form.text("name")).filter(|name| !name.is_empty()).unwrap_or(&map.name).to_owned();
     let zone = Some(form.text("zone").to_owned()).filter(|zone| ZONES.contains(zone));
     for (field, is_missing) in [("name", name.is_empty()), ("zone", zone.is_none())] {
         if is_missing {
-            wrong.insert(field.to_owned(), Wrong::Needed);
+            wrong.insert(field.to_owned(), PlannerFieldError::Needed);
         }
     }
     let mut new = NewVenue { name, city: form.text("place").to_owned(), country: String::new(), time_zone: zone };
     if new.check().is_err() || new.name.chars().count() > 200 || new.city.chars().count() > 200 {
-        wrong.entry("name".to_owned()).or_insert(Wrong::Text);
+        wrong.entry("name".to_owned()).or_insert(PlannerFieldError::Text);
     }
     if !wrong.is_empty() {
         return Ok(wrong);
@@ -96,51 +96,51 @@ pub(super) async fn read(
         (details.questions, details.carried) = (asked.into_iter().map(questions::view).collect(), file);
         return Ok(wrong);
     }
-    let venue = match same(scene, &new, &map).await? {
+    let venue = match find_identical_venue(context, &new, &map).await? {
         Some(venue) => venue,
         None => {
             let key = form.key.step("venue");
-            let venue = scene.desk.make_venue(scene.caller, &key, new, Arc::new(map)).await?.value.0;
-            scene.venues = scene.desk.own_venues(scene.caller).await?;
+            let venue = context.app.create_venue(context.caller, &key, new, Arc::new(map)).await?.value.0;
+            context.venues = context.app.list_own_venues(context.caller).await?;
             venue
         }
     };
-    scene.outline.notes = notes.into_iter().map(|note| [note.place, note.message]).collect();
-    take(scene, venue, &before).await?;
-    set_prices(scene, &prices);
+    context.outline.notes = notes.into_iter().map(|note| [note.place, note.message]).collect();
+    set_venue(context, venue, &before).await?;
+    set_prices(context, &prices);
     Ok(wrong)
 }
 
 /// The number of seats and places for sale in each venue. Only for the newest venues, since each must be loaded.
-async fn count_seats(desk: &Desk, venues: &[VenueDetails]) -> BTreeMap<VenueId, u64> {
+async fn count_seats(app: &AppState, venues: &[VenueDetails]) -> BTreeMap<VenueId, u64> {
     let asked = venues.iter().rev().take(COUNTED_MAX).map(|venue| async {
         // If this fails, the page lacks a number.
-        let layout = desk.mirror.layout(venue.venue).await.ok()?;
+        let layout = app.cache.layout(venue.venue).await.ok()?;
         Some((venue.venue, seats_by_category(&layout.map).iter().sum()))
     });
     join_all(asked).await.into_iter().flatten().collect()
 }
 
 /// Sets the venue. Planned times keep their local hour in its time zone.
-async fn take(scene: &mut Scene, venue: VenueId, before: &Clock) -> Result<(), Problem> {
-    let layout = scene.desk.mirror.layout(venue).await?;
-    scene.outline.take_venue(venue, &layout);
-    scene.layout = Some(layout);
-    let clock = scene.clock();
-    let outline = &mut scene.outline;
+async fn set_venue(context: &mut PlannerContext, venue: VenueId, before: &VenueTimeZone) -> Result<(), Problem> {
+    let layout = context.app.cache.layout(venue).await?;
+    context.outline.set_venue(venue, &layout);
+    context.layout = Some(layout);
+    let clock = context.clock();
+    let outline = &mut context.outline;
     let times =
         [&mut outline.sale.prequeue_at, &mut outline.sale.opens_at, &mut outline.sale.closes_at].into_iter().flatten();
-    times.chain(&mut outline.dates).for_each(|at| *at = clock.same_as(before, *at));
+    times.chain(&mut outline.dates).for_each(|at| *at = clock.same_wall_time(before, *at));
     Ok(())
 }
 
 /// An identical venue with this name, so that uploading a file twice does not make two.
-async fn same(scene: &Scene, new: &NewVenue, map: &SeatMap) -> Result<Option<VenueId>, Problem> {
+async fn find_identical_venue(context: &PlannerContext, new: &NewVenue, map: &SeatMap) -> Result<Option<VenueId>, Problem> {
     let is_alike = |venue: &&VenueDetails| {
         venue.name == new.name && (venue.city == new.city || new.city.is_empty()) && venue.time_zone == new.time_zone
     };
-    for venue in scene.venues.iter().filter(is_alike) {
-        if *scene.desk.mirror.layout(venue.venue).await?.map == *map {
+    for venue in context.venues.iter().filter(is_alike) {
+        if *context.app.cache.layout(venue.venue).await?.map == *map {
             return Ok(Some(venue.venue));
         }
     }
@@ -149,18 +149,18 @@ async fn same(scene: &Scene, new: &NewVenue, map: &SeatMap) -> Result<Option<Ven
 
 /// Takes over the prices of a seat list, in place of earlier ones, and notes which have changed. If it names no currency,
 /// that of the draft or of the venue is used.
-fn set_prices(scene: &mut Scene, prices: &[CategoryPrice]) {
-    let venue = scene.venues.iter().find(|venue| Some(venue.venue) == scene.outline.venue);
-    let usual = currency::of_venue(venue, scene.outline.zone_among(&scene.venues)).and_then(Currency::new);
+fn set_prices(context: &mut PlannerContext, prices: &[CategoryPrice]) {
+    let venue = context.venues.iter().find(|venue| Some(venue.venue) == context.outline.venue);
+    let usual = currency::of_venue(venue, context.outline.effective_time_zone(&context.venues)).and_then(Currency::new);
     let named = prices.iter().find_map(|it| Currency::new(it.price.as_ref()?.currency.as_ref()?));
-    let outline = &mut scene.outline;
+    let outline = &mut context.outline;
     let Some(currency) = named.or(outline.currency).or(usual).filter(|_| !prices.is_empty()) else { return };
     let (code, before) = (currency.to_string(), outline.prices.clone());
     outline.currency = Some(currency);
     outline.prices.retain(|_, price| price.currency == currency);
     for CategoryPrice { category, price, .. } in prices {
         let is_sold =
-            scene.layout.iter().flat_map(|layout| &layout.map.categories).any(|known| known.name == *category);
+            context.layout.iter().flat_map(|layout| &layout.map.categories).any(|known| known.name == *category);
         // Where the list contradicts itself, the next step asks.
         match price.as_ref().filter(|price| is_sold && price.currency.as_ref().is_none_or(|named| *named == code)) {
             Some(price) => outline
@@ -184,18 +184,18 @@ struct FileContent {
     drawing: Option<Drawing>,
     prices: Vec<CategoryPrice>,
     /// Its questions and the file itself, packed, unless all are answered.
-    open: Option<(Vec<Question>, String)>,
+    unanswered: Option<(Vec<Question>, String)>,
 }
 
-fn look_at(file: &[u8], answers: &Answers) -> Result<FileContent, Problem> {
-    let VenueFile { map, prices, problems, warnings, plan, questions: asked } = understand(file, false, answers)?;
+fn inspect_upload(file: &[u8], answers: &Answers) -> Result<FileContent, Problem> {
+    let VenueFile { map, prices, problems, warnings, plan, questions: asked } = parse_venue_file(file, false, answers)?;
     if problems.is_empty() {
         let is_answered = (1..=asked.len()).all(|number| answers.contains_key(&number));
-        let open = if is_answered { None } else { Some((asked, questions::pack(file)?)) };
-        return Ok(FileContent { map, notes: notes_of(&warnings), drawing: None, prices, open });
+        let open = if is_answered { None } else { Some((asked, questions::encode_file(file)?)) };
+        return Ok(FileContent { map, notes: notes_of(&warnings), drawing: None, prices, unanswered: open });
     }
-    let drawing = plan.and_then(|plan| drawing::of_plan(plan.get(), &problems));
-    Ok(FileContent { map: None, notes: notes_of(&problems), drawing, prices, open: None })
+    let drawing = plan.and_then(|plan| drawing::draw_invalid_plan(plan.get(), &problems));
+    Ok(FileContent { map: None, notes: notes_of(&problems), drawing, prices, unanswered: None })
 }
 
 fn notes_of(problems: &PlanProblems) -> Vec<PlanNote> {
@@ -208,26 +208,26 @@ fn notes_of(problems: &PlanProblems) -> Vec<PlanNote> {
 }
 
 /// The places for standing of a venue that is made from numbers. They have a price of their own.
-fn area_of(form: &Form, wrong: &mut Wrongs) -> Option<ExtraArea> {
+fn generate_standing_area(form: &Form, wrong: &mut FieldErrors) -> Option<ExtraArea> {
     let name = Some(form.text("area")).filter(|name| !name.is_empty()).unwrap_or("Standing");
     let capacity =
-        (!matches!(form.text("standing"), "" | "0")).then(|| number(form, "standing", AREA_CAPACITY_MAX, wrong))?;
+        (!matches!(form.text("standing"), "" | "0")).then(|| parse_number_field(form, "standing", AREA_CAPACITY_MAX, wrong))?;
     Some(ExtraArea { name: name.to_owned(), capacity, category: name.to_owned() })
 }
 
 /// The seats of a venue that is made from numbers: rows of equal length, and any remainder in the first rows.
-fn rows_of(form: &Form, wrong: &mut Wrongs) -> Option<Vec<ListedSeat>> {
+fn generate_rows(form: &Form, wrong: &mut FieldErrors) -> Option<Vec<ListedSeat>> {
     if matches!(form.text("seats"), "" | "0") && !matches!(form.text("standing"), "" | "0") {
         return wrong.is_empty().then(Vec::new);
     }
-    let seats = number(form, "seats", SEATS_MAX, wrong);
+    let seats = parse_number_field(form, "seats", SEATS_MAX, wrong);
     let rows = match form.text("rows") {
         // Makes the venue a little wider than deep.
         "" => (f64::from(seats) / 1.6).sqrt().ceil() as u32,
-        _ => number(form, "rows", SEATS_MAX, wrong),
+        _ => parse_number_field(form, "rows", SEATS_MAX, wrong),
     };
     if rows > seats {
-        wrong.insert("rows".to_owned(), Wrong::Number);
+        wrong.insert("rows".to_owned(), PlannerFieldError::Number);
     }
     if !wrong.is_empty() {
         return None;
@@ -250,26 +250,26 @@ fn rows_of(form: &Form, wrong: &mut Wrongs) -> Option<Vec<ListedSeat>> {
 }
 
 /// The details of the chosen venue.
-pub(super) fn taken(scene: &Scene) -> Option<TakenHouse> {
-    let layout = scene.layout.as_ref()?;
+pub(super) fn selected_venue(context: &PlannerContext) -> Option<ChosenVenue> {
+    let layout = context.layout.as_ref()?;
     let map = &layout.map;
     let with = |flag: u8| map.seats().filter(|seat| seat.flags & flag != 0).count() as u64;
-    let sections = map.sections.iter().map(|section| HousePart {
+    let sections = map.sections.iter().map(|section| VenuePart {
         name: section.name.clone(),
         rows: Some(section.rows.len() as u64),
         seats: section.rows.iter().map(|row| row.seats.len() as u64).sum(),
     });
     let areas =
-        map.areas.iter().map(|area| HousePart { name: area.name.clone(), rows: None, seats: area.capacity.into() });
-    let parts: Vec<HousePart> = sections.chain(areas).collect();
-    Some(TakenHouse {
+        map.areas.iter().map(|area| VenuePart { name: area.name.clone(), rows: None, seats: area.capacity.into() });
+    let parts: Vec<VenuePart> = sections.chain(areas).collect();
+    Some(ChosenVenue {
         name: layout.name.clone(),
         city: layout.city.clone(),
         seats: parts.iter().map(|part| part.seats).sum(),
         parts,
         wheelchairs: with(SEAT_WHEELCHAIR),
         restricted: with(SEAT_RESTRICTED_VIEW),
-        kept_back: with(SEAT_KEPT_BACK),
+        kept_back: with(SEAT_BLOCKED),
     })
 }
 
@@ -282,43 +282,43 @@ pub(super) fn seats_by_category(map: &SeatMap) -> Vec<u64> {
 }
 
 /// The venues that can be chosen. Those with the same name are numbered.
-pub(super) async fn choices(scene: &Scene) -> Vec<VenueChoice> {
-    let seats = count_seats(&scene.desk, &scene.venues).await;
+pub(super) async fn choices(context: &PlannerContext) -> Vec<VenueChoice> {
+    let seats = count_seats(&context.app, &context.venues).await;
     let choice = |(at, venue): (usize, &VenueDetails)| {
         let is_namesake = |other: &&VenueDetails| other.name.to_lowercase() == venue.name.to_lowercase();
-        let namesakes = scene.venues.iter().filter(is_namesake).count();
+        let namesakes = context.venues.iter().filter(is_namesake).count();
         VenueChoice {
             venue: venue.venue.to_string(),
             name: venue.name.clone(),
             city: venue.city.clone(),
             seats: seats.get(&venue.venue).copied(),
             // Venues are in the order in which they were made.
-            number: (namesakes > 1).then(|| scene.venues[..=at].iter().filter(is_namesake).count() as u64),
+            number: (namesakes > 1).then(|| context.venues[..=at].iter().filter(is_namesake).count() as u64),
         }
     };
-    scene.venues.iter().enumerate().map(choice).collect()
+    context.venues.iter().enumerate().map(choice).collect()
 }
 
-pub(super) fn view(scene: &Scene, form: Option<&Form>, seen: HouseStep) -> HouseStep {
+pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueStep) -> VenueStep {
     // Errors in the last file are more important than the chosen venue.
     let is_refused = !seen.notes.is_empty();
-    let map = scene.layout.as_ref().filter(|_| !is_refused).map(|layout| &layout.map);
+    let map = context.layout.as_ref().filter(|_| !is_refused).map(|layout| &layout.map);
     let kept =
-        scene.outline.notes.iter().map(|[place, message]| PlanNote { place: place.clone(), message: message.clone() });
-    let taken = if is_refused { None } else { taken(scene) };
-    let zone = scene.outline.zone_among(&scene.venues).unwrap_or_default().to_owned();
-    HouseStep {
+        context.outline.notes.iter().map(|[place, message]| PlanNote { place: place.clone(), message: message.clone() });
+    let taken = if is_refused { None } else { selected_venue(context) };
+    let zone = context.outline.effective_time_zone(&context.venues).unwrap_or_default().to_owned();
+    VenueStep {
         notes: if is_refused { seen.notes } else { kept.collect() },
-        drawing: seen.drawing.or_else(|| drawing::of_map(map?)),
+        drawing: seen.drawing.or_else(|| drawing::draw_seat_map(map?)),
         taken,
         // Added by `choices`, which has to count them.
         venues: Vec::new(),
-        way: typed(form, "house", || scene.outline.venue.map(|venue| venue.to_string()).unwrap_or_default()),
-        name: typed(form, "name", String::new),
-        city: typed(form, "place", || scene.outline.event.city.clone()),
-        zone: typed(form, "zone", || zone),
+        way: submitted_or_saved(form, "house", || context.outline.venue.map(|venue| venue.to_string()).unwrap_or_default()),
+        name: submitted_or_saved(form, "name", String::new),
+        city: submitted_or_saved(form, "place", || context.outline.event.city.clone()),
+        zone: submitted_or_saved(form, "zone", || zone),
         zones: ZONES.clone(),
-        seats: typed(form, "seats", String::new),
-        rows: typed(form, "rows", String::new),
+        seats: submitted_or_saved(form, "seats", String::new),
+        rows: submitted_or_saved(form, "rows", String::new),
     }
 }

@@ -20,14 +20,14 @@ enum Key<'a> {
 
 /// What must agree besides.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Fit {
+enum AmountMatch {
     Amount(Money),
     Sign(i64),
 }
 
 #[derive(Default)]
 struct Index<'a> {
-    lines: BTreeMap<(Key<'a>, Fit), VecDeque<usize>>,
+    lines: BTreeMap<(Key<'a>, AmountMatch), VecDeque<usize>>,
     /// The order of each line that has this name.
     orders: BTreeMap<Key<'a>, OrderId>,
     is_used: Vec<bool>,
@@ -41,7 +41,7 @@ pub(super) fn compare(rows: &[Row], ledger: &[LedgerLine]) -> Comparison {
         rows.iter().map(|row| if row.is_of_account { Verdict::OfAccount } else { Verdict::Unknown }).collect();
     for (is_exact, rank) in [(true, 0), (true, 1), (false, 0), (false, 1)] {
         for ((row, keys), verdict) in rows.iter().zip(&keys).zip(&mut verdicts) {
-            let fit = if is_exact { Fit::Amount(row.gross) } else { Fit::Sign(row.gross.amount.signum()) };
+            let fit = if is_exact { AmountMatch::Amount(row.gross) } else { AmountMatch::Sign(row.gross.amount.signum()) };
             if *verdict == Verdict::Unknown
                 && let Some(at) = keys[rank].iter().find_map(|&key| index.take(key, fit))
             {
@@ -49,7 +49,7 @@ pub(super) fn compare(rows: &[Row], ledger: &[LedgerLine]) -> Comparison {
             }
         }
     }
-    Comparison { verdicts, missing: missing(ledger, &index.is_used) }
+    Comparison { verdicts, missing: find_missing(ledger, &index.is_used) }
 }
 
 impl<'a> Index<'a> {
@@ -66,7 +66,7 @@ impl<'a> Index<'a> {
                 keys.push(Key::UnnamedReturnOf(line.order));
             }
             for key in keys {
-                for fit in [Fit::Amount(line.amount), Fit::Sign(line.amount.amount.signum())] {
+                for fit in [AmountMatch::Amount(line.amount), AmountMatch::Sign(line.amount.amount.signum())] {
                     index.lines.entry((key, fit)).or_default().push_back(at);
                 }
             }
@@ -106,7 +106,7 @@ impl<'a> Index<'a> {
         }
     }
 
-    fn take(&mut self, key: Key<'a>, fit: Fit) -> Option<usize> {
+    fn take(&mut self, key: Key<'a>, fit: AmountMatch) -> Option<usize> {
         let lines = self.lines.get_mut(&(key, fit))?;
         let at = std::iter::from_fn(|| lines.pop_front()).find(|&at| !self.is_used[at])?;
         self.is_used[at] = true;
@@ -114,11 +114,11 @@ impl<'a> Index<'a> {
     }
 }
 
-fn missing(ledger: &[LedgerLine], is_used: &[bool]) -> Vec<usize> {
+fn find_missing(ledger: &[LedgerLine], is_used: &[bool]) -> Vec<usize> {
     let used = || ledger.iter().zip(is_used).filter(|(_, is_used)| **is_used).map(|(line, _)| line);
-    let ways: BTreeSet<_> = used().map(|line| &line.way).collect();
+    let accounts: BTreeSet<_> = used().map(|line| &line.way).collect();
     let span = used().map(|line| line.at).min()..=used().map(|line| line.at).max();
     let is_missing =
-        |&at: &usize| !is_used[at] && ways.contains(&ledger[at].way) && span.contains(&Some(ledger[at].at));
+        |&at: &usize| !is_used[at] && accounts.contains(&ledger[at].way) && span.contains(&Some(ledger[at].at));
     (0..ledger.len()).filter(is_missing).collect()
 }

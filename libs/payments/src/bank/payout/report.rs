@@ -1,8 +1,8 @@
 //! Reads a payout list: an itemised report of Stripe, its export of one payout, or a settlement of Mollie.
 
 use super::Row;
-use crate::bank::statement::{BadFile, dates::day, numbers::Notation};
-use crate::bank::table::{self, Record, Table, one_line, plain};
+use crate::bank::statement::{BadFile, dates::parse_date, numbers::Notation};
+use crate::bank::table::{self, Record, Table, one_line, normalise};
 use std::collections::BTreeSet;
 use vestibule_engine::Money;
 
@@ -27,7 +27,7 @@ const ACCOUNT_KINDS: &[&str] =
     &["payout", "reserve", "topup", "transfer", "minimumbalance", "contribution", "advance", "otheradjustment"];
 
 /// The columns of an amount and of its currency.
-type Pair = (Option<usize>, Option<usize>);
+type MoneyColumns = (Option<usize>, Option<usize>);
 
 /// Where a list has what.
 struct Columns {
@@ -35,11 +35,11 @@ struct Columns {
     ids: Vec<usize>,
     kind: Option<usize>,
     description: Option<usize>,
-    gross: Pair,
+    gross: MoneyColumns,
     /// What the buyer has paid, in a report whose gross is converted already.
-    paid: Pair,
+    paid: MoneyColumns,
     /// The gross in the currency of the payout.
-    settled: Pair,
+    settled: MoneyColumns,
     fee: Option<usize>,
     is_mollie: bool,
 }
@@ -47,15 +47,15 @@ struct Columns {
 pub(super) fn read(file: &[u8]) -> Result<Vec<Row>, BadFile> {
     let known = [DATE, ID, KIND, METHOD, DESCRIPTION, GROSS, CURRENCY, FEE, SETTLED];
     let table = Table::read(&table::decode(file)?, &known)?;
-    let columns = Columns::of(&table)?;
+    let columns = Columns::detect(&table)?;
     let amounts = [columns.gross.0, columns.fee, columns.settled.0];
-    let notation = Notation::of(table.records.iter().flat_map(|record| amounts.map(|at| record.cell(at))));
-    let row = |record| columns.row(record, notation).filter(|_| !table.is_shifted(record));
+    let notation = Notation::infer(table.records.iter().flat_map(|record| amounts.map(|at| record.cell(at))));
+    let row = |record| columns.parse_row(record, notation).filter(|_| !table.is_shifted(record));
     table.records.iter().map(|record| row(record).ok_or(BadFile::Line(record.line))).collect()
 }
 
 impl Columns {
-    fn of(table: &Table) -> Result<Self, BadFile> {
+    fn detect(table: &Table) -> Result<Self, BadFile> {
         let (ids, fee) = (table.columns(ID), table.column(FEE));
         let is_mollie = fee.is_none() && table.column(METHOD).or(table.column(SETTLED)).is_some();
         let kind = table.column(if is_mollie { METHOD } else { KIND });
@@ -77,21 +77,21 @@ impl Columns {
         })
     }
 
-    fn row(&self, record: &Record, notation: Notation) -> Option<Row> {
+    fn parse_row(&self, record: &Record, notation: Notation) -> Option<Row> {
         let is_filled =
-            |&(amount, currency): &Pair| !record.cell(amount).is_empty() && !record.cell(currency).is_empty();
-        let money = |(amount, currency): Pair| {
-            notation.read(record.cell(amount), table::currency(&record.cell(currency).to_uppercase())?)
+            |&(amount, currency): &MoneyColumns| !record.cell(amount).is_empty() && !record.cell(currency).is_empty();
+        let money = |(amount, currency): MoneyColumns| {
+            notation.parse(record.cell(amount), table::currency(&record.cell(currency).to_uppercase())?)
         };
         let settled = money([self.settled, self.gross].into_iter().find(is_filled)?)?;
         let mut gross = money([self.paid, self.gross, self.settled].into_iter().find(is_filled)?)?;
         if settled.amount != 0 {
             gross.amount = gross.amount.abs() * settled.amount.signum();
         }
-        let mut fee = notation.read(record.cell(self.fee), settled.currency)?;
+        let mut fee = notation.parse(record.cell(self.fee), settled.currency)?;
 
         let id = self.ids.iter().map(|&at| record.cell(at)).find(|id| !id.is_empty());
-        let kind = plain(record.cell(self.kind));
+        let kind = normalise(record.cell(self.kind));
         let is_among = |words: &[&str]| !self.is_mollie && words.iter().any(|word| kind.contains(word));
         let is_fee = is_among(FEE_KINDS) || (self.is_mollie && id.is_none());
         if is_fee {
@@ -101,13 +101,13 @@ impl Columns {
         let is_of_account = is_fee || is_among(ACCOUNT_KINDS);
         let detail = id.filter(|_| !is_of_account).unwrap_or(record.cell(self.description));
         let label = one_line(&format!("{} {detail}", record.cell(self.kind)), LABEL_LEN_MAX);
-        let day = day(record.cell(self.date));
-        Some(Row { line: record.line, day, label, names: names(record), gross, fee, is_of_account })
+        let day = parse_date(record.cell(self.date));
+        Some(Row { line: record.line, day, label, names: extract_ids(record), gross, fee, is_of_account })
     }
 }
 
 /// The words of a record that look like ids, each once.
-fn names(record: &Record) -> Vec<String> {
+fn extract_ids(record: &Record) -> Vec<String> {
     let words = record.cells().flat_map(|cell| cell.split(|it: char| !it.is_ascii_alphanumeric() && it != '_'));
     let mut seen = BTreeSet::new();
     words.filter(|word| word.contains('_') && seen.insert(*word)).map(String::from).collect()

@@ -1,11 +1,11 @@
 //! A statement as CSV. Every bank has its own columns, so they are found by their names, in English, German and Dutch.
 
-use super::dates::day;
+use super::dates::parse_date;
 use super::entries::Entries;
 use super::numbers::{Notation, currency_in, is_debit};
 use super::{BadFile, Statement};
 use crate::bank::reference::orders_in;
-use crate::bank::table::{self, Record, Table, plain};
+use crate::bank::table::{self, Record, Table, normalise};
 use vestibule_engine::{Currency, Money};
 
 // In each list the better name comes first.
@@ -39,7 +39,7 @@ const TEXT: &[&str] = &[
     "omschrijving3", "mededeling", "mededelingen",
 ];
 /// Most banks write the kind of booking there, but some the whole text.
-const SECOND_TEXT: &[&str] = &["buchungstext", "umsatztext"];
+const FALLBACK_TEXT: &[&str] = &["buchungstext", "umsatztext"];
 #[rustfmt::skip]
 const PAYER: &[&str] = &[
     "payer", "payername", "sender", "counterparty", "counterpartyname", "partnername", "zahlungspflichtiger",
@@ -75,12 +75,12 @@ struct Columns {
     statuses: Vec<usize>,
 }
 
-pub(super) fn read(text: &str, usual: Currency) -> Result<Statement, BadFile> {
-    let table = Table::read(text, &[DATE, AMOUNT, CREDIT, DEBIT, SIGN, CURRENCY, TEXT, SECOND_TEXT, PAYER])?;
-    let columns = Columns::of(&table)?;
-    let dated: Vec<_> = table.records.iter().filter(|record| day(record.cell(columns.date)).is_some()).collect();
+pub(super) fn read(text: &str, default_currency: Currency) -> Result<Statement, BadFile> {
+    let table = Table::read(text, &[DATE, AMOUNT, CREDIT, DEBIT, SIGN, CURRENCY, TEXT, FALLBACK_TEXT, PAYER])?;
+    let columns = Columns::detect(&table)?;
+    let dated: Vec<_> = table.records.iter().filter(|record| parse_date(record.cell(columns.date)).is_some()).collect();
     let notation =
-        Notation::of(dated.iter().flat_map(|record| [record.cell(columns.amount), record.cell(columns.debit)]));
+        Notation::infer(dated.iter().flat_map(|record| [record.cell(columns.amount), record.cell(columns.debit)]));
     // A file that ends within a row may have lost digits of the amount, or the text.
     if let Some(last) = dated.last()
         && !text.ends_with('\n')
@@ -96,7 +96,7 @@ pub(super) fn read(text: &str, usual: Currency) -> Result<Statement, BadFile> {
         let bad = || BadFile::Line(record.line);
         let text = columns.texts.iter().map(|&at| record.cell(at)).collect::<Vec<_>>().join(" ");
         let (date, has_order) = (record.cell(columns.date), !orders_in(&text).is_empty());
-        if !has_order && record.cells().any(|cell| BALANCES.contains(&plain(cell).as_str())) {
+        if !has_order && record.cells().any(|cell| BALANCES.contains(&normalise(cell).as_str())) {
             continue;
         }
         // A row whose date is in an unknown form must not pass for a summary.
@@ -106,33 +106,33 @@ pub(super) fn read(text: &str, usual: Currency) -> Result<Statement, BadFile> {
                 None => !date.contains(|it: char| it.is_ascii_digit()),
             };
         if columns.is_not_booked(record) || (date.is_empty() && !is_summary) {
-            entries.other()?;
+            entries.count_other()?;
         } else if !is_summary {
-            let day = day(date).filter(|_| !table.is_shifted(record)).ok_or_else(bad)?;
+            let day = parse_date(date).filter(|_| !table.is_shifted(record)).ok_or_else(bad)?;
             let currency = match record.cell(columns.currency) {
-                "" => named.or_else(|| currency_in(record.cell(columns.amount))).unwrap_or(usual),
+                "" => named.or_else(|| currency_in(record.cell(columns.amount))).unwrap_or(default_currency),
                 code => named.or_else(|| table::currency(&code.to_uppercase())).ok_or_else(bad)?,
             };
             let amount = columns.amount(record, notation, currency).ok_or_else(bad)?;
-            entries.booked(day, amount, record.cell(columns.payer), &text)?;
+            entries.add_booked(day, amount, record.cell(columns.payer), &text)?;
         }
     }
     Ok(entries.statement)
 }
 
 impl Columns {
-    fn of(table: &Table) -> Result<Self, BadFile> {
+    fn detect(table: &Table) -> Result<Self, BadFile> {
         let date = table.column(DATE).ok_or(BadFile::Column("date"))?;
         let (amount, debit) = match (table.column(CREDIT), table.column(DEBIT), table.column(AMOUNT)) {
             (Some(credit), debit @ Some(_), _) | (Some(credit), debit, None) => (credit, debit),
             (_, _, amount) => (amount.ok_or(BadFile::Column("amount"))?, None),
         };
-        let texts = [table.columns(TEXT), table.columns(SECOND_TEXT)].concat();
+        let texts = [table.columns(TEXT), table.columns(FALLBACK_TEXT)].concat();
         if texts.is_empty() {
             return Err(BadFile::Column("text"));
         }
         // A column of signs may have any name, or none. If it were missed, money that has left would count as paid.
-        let dated: Vec<_> = table.records.iter().filter(|record| day(record.cell(date)).is_some()).collect();
+        let dated: Vec<_> = table.records.iter().filter(|record| parse_date(record.cell(date)).is_some()).collect();
         let all = |at: usize, is_so: fn(&str) -> bool| dated.iter().all(|record| is_so(record.cell(at)));
         let is_sign = |cell: &str| cell != "-" && is_debit(cell).is_some();
         let has_signs = |&at: &usize| !texts.contains(&at) && all(at, is_sign);
@@ -154,7 +154,7 @@ impl Columns {
     }
 
     fn is_not_booked(&self, record: &Record) -> bool {
-        let mut cells = self.statuses.iter().chain([&self.date]).map(|&at| plain(record.cell(at)));
+        let mut cells = self.statuses.iter().chain([&self.date]).map(|&at| normalise(record.cell(at)));
         cells.any(|cell| NOT_BOOKED.iter().any(|word| cell.contains(word)))
     }
 
@@ -162,15 +162,15 @@ impl Columns {
     fn amount(&self, record: &Record, notation: Notation, currency: Currency) -> Option<Money> {
         // The record must reach this far, or it was cut off.
         record.cells().nth(self.amount)?;
-        let amount = notation.read(record.cell(self.amount), currency)?;
+        let amount = notation.parse(record.cell(self.amount), currency)?;
         if amount.amount <= 0 {
             return Some(amount);
         }
-        if notation.read(record.cell(self.debit), currency)?.amount != 0 {
+        if notation.parse(record.cell(self.debit), currency)?.amount != 0 {
             return None;
         }
-        let has_left = self.sign.map_or(Some(false), |at| is_debit(record.cell(at)))?;
-        let has_left = has_left || plain(record.cell(self.kind)) == "debit";
-        Some(if has_left { Money { amount: -amount.amount, currency } } else { amount })
+        let is_outgoing = self.sign.map_or(Some(false), |at| is_debit(record.cell(at)))?;
+        let is_outgoing = is_outgoing || normalise(record.cell(self.kind)) == "debit";
+        Some(if is_outgoing { Money { amount: -amount.amount, currency } } else { amount })
     }
 }

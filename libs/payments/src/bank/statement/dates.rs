@@ -3,7 +3,7 @@
 use jiff::civil::Date;
 
 /// Reads a date that begins with its year of four digits, or else with its day. A time after it is ignored.
-pub(in crate::bank) fn day(text: &str) -> Option<Date> {
+pub(in crate::bank) fn parse_date(text: &str) -> Option<Date> {
     let date = text.trim().split([' ', 'T', ',']).next()?;
     let parts: Vec<&str> = date.splitn(4, ['-', '.', '/']).collect();
     if !parts.iter().all(|part| part.bytes().all(|byte| byte.is_ascii_digit())) {
@@ -27,10 +27,10 @@ mod tests {
     fn the_day_comes_before_the_month_unless_the_year_is_first() {
         for text in ["2026-03-04", "2026-03-04T23:10:00+01:00", "4.3.26", "04/03/2026 10:00", "04-03-2026", "20260304"]
         {
-            assert_eq!(day(text), Some(jiff::civil::date(2026, 3, 4)), "{text}");
+            assert_eq!(parse_date(text), Some(jiff::civil::date(2026, 3, 4)), "{text}");
         }
         for text in ["", "Total", "03/24/2026", "30.02.2026", "04032026", "1.2.3.4", "äöüß"] {
-            assert_eq!(day(text), None, "{text}");
+            assert_eq!(parse_date(text), None, "{text}");
         }
     }
 }

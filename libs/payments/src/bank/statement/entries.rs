@@ -2,7 +2,7 @@
 
 use super::{BadFile, Credit, LINES_MAX, Statement};
 use crate::bank::reference::orders_in;
-use crate::bank::table::{one_line, plain};
+use crate::bank::table::{one_line, normalise};
 use jiff::civil::Date;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
@@ -16,26 +16,26 @@ const TEXT_LEN_MAX: usize = 300;
 pub(super) struct Entries {
     pub(super) statement: Statement,
     /// How many credits so far had these facts.
-    equals: BTreeMap<String, usize>,
+    occurrences: BTreeMap<String, usize>,
 }
 
 impl Entries {
     /// Adds a booked line. It is a credit only if its amount is above 0.
-    pub(super) fn booked(&mut self, day: Date, amount: Money, payer: &str, text: &str) -> Result<(), BadFile> {
+    pub(super) fn add_booked(&mut self, day: Date, amount: Money, payer: &str, text: &str) -> Result<(), BadFile> {
         if amount.amount <= 0 {
-            return self.other();
+            return self.count_other();
         }
-        self.check_room()?;
+        self.check_line_limit()?;
         let orders = orders_in(text);
         // Checksums are stored. If these facts are ever written differently, old statements are booked a second time.
         let about = if orders.is_empty() {
-            format!("text {}{}", plain(payer), plain(text))
+            format!("text {}{}", normalise(payer), normalise(text))
         } else {
             format!("orders {}", orders.iter().map(ToString::to_string).collect::<Vec<_>>().join(" "))
         };
         let facts = format!("{day}\n{}\n{}\n{about}\n", amount.amount, amount.currency);
         let hash = Sha256::new_with_prefix(&facts);
-        let before = self.equals.entry(facts).or_default();
+        let before = self.occurrences.entry(facts).or_default();
         let mut checksum = format!("{:x}", hash.chain_update(before.to_string()).finalize());
         checksum.truncate(32);
         *before += 1;
@@ -45,13 +45,13 @@ impl Entries {
     }
 
     /// Counts a line that is no credit.
-    pub(super) fn other(&mut self) -> Result<(), BadFile> {
-        self.check_room()?;
+    pub(super) fn count_other(&mut self) -> Result<(), BadFile> {
+        self.check_line_limit()?;
         self.statement.others += 1;
         Ok(())
     }
 
-    fn check_room(&self) -> Result<(), BadFile> {
+    fn check_line_limit(&self) -> Result<(), BadFile> {
         if self.statement.credits.len() + self.statement.others < LINES_MAX { Ok(()) } else { Err(BadFile::TooLong) }
     }
 }

@@ -61,13 +61,13 @@ pub enum BadFile {
 }
 
 /// Reads a statement, whatever its format and encoding. `usual` is the currency of a table that names none.
-pub fn read(file: &[u8], usual: Currency) -> Result<Statement, BadFile> {
+pub fn read(file: &[u8], default_currency: Currency) -> Result<Statement, BadFile> {
     let text = table::decode(file)?;
     if text.trim_start().starts_with('<') {
         camt::read(&text)
-    } else if mt940::is_one(&text) {
+    } else if mt940::is_mt940(&text) {
         mt940::read(&text)
     } else {
-        csv_format::read(&text, usual)
+        csv_format::read(&text, default_currency)
     }
 }

@@ -21,9 +21,9 @@ struct Field<'a> {
 }
 
 /// Whether a field `:20:` comes before anything that looks like a table.
-pub(super) fn is_one(text: &str) -> bool {
-    let mut head = text.lines().take(20).take_while(|line| tagged(line).is_some() || !line.contains([';', ',', '\t']));
-    head.any(|line| matches!(tagged(line), Some(("20", _))))
+pub(super) fn is_mt940(text: &str) -> bool {
+    let mut head = text.lines().take(20).take_while(|line| split_tag(line).is_some() || !line.contains([';', ',', '\t']));
+    head.any(|line| matches!(split_tag(line), Some(("20", _))))
 }
 
 pub(super) fn read(text: &str) -> Result<Statement, BadFile> {
@@ -41,13 +41,13 @@ pub(super) fn read(text: &str) -> Result<Statement, BadFile> {
             }
             "62F" | "62M" => (currency, is_closed) = (None, true),
             "61" => {
-                let (day, amount, rest) = currency.and_then(|it| movement(&field.value, it)).ok_or_else(bad)?;
-                let mut about = Vec::new();
+                let (day, amount, rest) = currency.and_then(|it| parse_entry(&field.value, it)).ok_or_else(bad)?;
+                let mut details = Vec::new();
                 while let Some(next) = fields.next_if(|next| matches!(next.tag, "86" | "NS")) {
-                    about.push(next.value);
+                    details.push(next.value);
                 }
-                let (payer, text) = payer_and_text(&about.join("\n"));
-                entries.booked(day, amount, &payer, &with_references(text, rest))?;
+                let (payer, text) = payer_and_text(&details.join("\n"));
+                entries.add_booked(day, amount, &payer, &with_references(text, rest))?;
             }
             _ => {}
         }
@@ -59,9 +59,9 @@ pub(super) fn read(text: &str) -> Result<Statement, BadFile> {
 fn fields(text: &str) -> impl Iterator<Item = Field<'_>> {
     let mut lines = text.lines().zip(1..).peekable();
     std::iter::from_fn(move || {
-        let ((tag, value), line) = lines.find_map(|(text, line)| Some((tagged(text)?, line)))?;
+        let ((tag, value), line) = lines.find_map(|(text, line)| Some((split_tag(text)?, line)))?;
         let mut value = value.to_owned();
-        while let Some((more, _)) = lines.next_if(|(text, _)| tagged(text).is_none()) {
+        while let Some((more, _)) = lines.next_if(|(text, _)| split_tag(text).is_none()) {
             value.extend(["\n", more]);
         }
         Some(Field { line, tag, value })
@@ -69,14 +69,14 @@ fn fields(text: &str) -> impl Iterator<Item = Field<'_>> {
 }
 
 /// The tag and the rest of a line that begins a field. An envelope may stand before the first field.
-fn tagged(line: &str) -> Option<(&str, &str)> {
+fn split_tag(line: &str) -> Option<(&str, &str)> {
     let line = line.trim_start_matches(char::is_control);
     let line = if line.starts_with('{') || line.starts_with("-}") { line.split_once("{4:")?.1 } else { line };
     line.strip_prefix(':')?.split_once(':').filter(|(tag, _)| TAGS.contains(tag))
 }
 
 /// The day, the amount and the rest of a field `:61:`. The amount is above 0 only for a credit that is no reversal.
-fn movement(value: &str, currency: Currency) -> Option<(Date, Money, &str)> {
+fn parse_entry(value: &str, currency: Currency) -> Option<(Date, Money, &str)> {
     let pair = |at: usize| value.get(at..at + 2)?.parse::<i8>().ok();
     let (mut year, mut month, mut day) = (2_000 + i16::from(pair(0)?), pair(2)?, pair(4)?);
     let mut rest = value.get(6..)?.trim_start();
@@ -96,15 +96,15 @@ fn movement(value: &str, currency: Currency) -> Option<(Date, Money, &str)> {
     Some((Date::new(year, month, day).ok()?, amount, rest))
 }
 
-fn payer_and_text(about: &str) -> (String, String) {
+fn payer_and_text(details: &str) -> (String, String) {
     // Lines are cut at a fixed length, even within a mark.
-    let joined = about.replace('\n', "");
-    german(&joined).or_else(|| dutch(&joined)).unwrap_or_else(|| (String::new(), about.to_owned()))
+    let joined = details.replace('\n', "");
+    parse_german_details(&joined).or_else(|| parse_dutch_details(&joined)).unwrap_or_else(|| (String::new(), details.to_owned()))
 }
 
 /// A code of three digits, then subfields that each begin with `?` and two digits.
-fn german(about: &str) -> Option<(String, String)> {
-    let subfields = about.trim_start_matches(|it: char| it.is_ascii_digit() || it == ' ').strip_prefix('?')?;
+fn parse_german_details(details: &str) -> Option<(String, String)> {
+    let subfields = details.trim_start_matches(|it: char| it.is_ascii_digit() || it == ' ').strip_prefix('?')?;
     let number = |piece: &str| piece.get(..2).filter(|it| !it.starts_with('+'))?.parse::<u8>().ok();
     let (mut payer, mut text, mut current) = (String::new(), String::new(), number(subfields)?);
     for piece in subfields.split('?') {
@@ -124,9 +124,9 @@ fn german(about: &str) -> Option<(String, String)> {
     Some((payer, text))
 }
 
-fn dutch(about: &str) -> Option<(String, String)> {
+fn parse_dutch_details(details: &str) -> Option<(String, String)> {
     let part = |mark: &str| {
-        let rest = about.split_once(mark)?.1;
+        let rest = details.split_once(mark)?.1;
         Some(&rest[..DUTCH_MARKS.iter().filter_map(|next| rest.find(next)).min().unwrap_or(rest.len())])
     };
     // The other party is written as account, bank, name and town.
@@ -134,5 +134,5 @@ fn dutch(about: &str) -> Option<(String, String)> {
     let text = part("/REMI/").map(|it| it.trim_start_matches("USTD/").trim_start_matches("STRD/"));
     payer.or(text)?;
     let bare = |part: Option<&str>| part.unwrap_or_default().trim_matches('/').to_owned();
-    Some((bare(payer), with_references(bare(text), about)))
+    Some((bare(payer), with_references(bare(text), details)))
 }

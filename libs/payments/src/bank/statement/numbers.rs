@@ -1,7 +1,7 @@
 //! Amounts as tables write them. `1.234` has two readings, so the whole column decides which mark is the decimal one.
 
 use crate::amounts::{digits, from_decimal};
-use crate::bank::table::{self, plain};
+use crate::bank::table::{self, normalise};
 use vestibule_engine::{Currency, Money};
 
 /// The decimal mark of a column, if any of its cells shows it.
@@ -9,7 +9,7 @@ use vestibule_engine::{Currency, Money};
 pub(in crate::bank) struct Notation(Option<char>);
 
 /// A cell, taken apart.
-struct Written {
+struct RawAmount {
     is_negative: bool,
     /// Digits, points and commas.
     number: String,
@@ -18,8 +18,8 @@ struct Written {
 
 impl Notation {
     /// The first cell with only one reading decides. A later cell in the other notation then cannot be read.
-    pub(in crate::bank) fn of<'a>(cells: impl Iterator<Item = &'a str>) -> Self {
-        Self(cells.filter_map(Written::new).find_map(|it| match (it.decimal('.'), it.decimal(',')) {
+    pub(in crate::bank) fn infer<'a>(cells: impl Iterator<Item = &'a str>) -> Self {
+        Self(cells.filter_map(RawAmount::new).find_map(|it| match (it.decimal('.'), it.decimal(',')) {
             (Some(_), None) => Some('.'),
             (None, Some(_)) => Some(','),
             _ => None,
@@ -27,11 +27,11 @@ impl Notation {
     }
 
     /// `None` if the cell is no amount in this currency, or has two readings. An empty cell is 0.
-    pub(in crate::bank) fn read(self, cell: &str, currency: Currency) -> Option<Money> {
+    pub(in crate::bank) fn parse(self, cell: &str, currency: Currency) -> Option<Money> {
         if cell.is_empty() {
             return Some(Money::zero(currency));
         }
-        let written = Written::new(cell).filter(|it| it.currency.is_none_or(|named| named == currency))?;
+        let written = RawAmount::new(cell).filter(|it| it.currency.is_none_or(|named| named == currency))?;
         // Many currencies use this symbol. The codes of dollars end in D.
         if cell.contains('$') && currency.0[2] != b'D' {
             return None;
@@ -49,19 +49,19 @@ impl Notation {
 
 /// The currency that stands beside the number in a cell.
 pub(super) fn currency_in(cell: &str) -> Option<Currency> {
-    Written::new(cell)?.currency
+    RawAmount::new(cell)?.currency
 }
 
 /// Whether a word says that money has left. `None` if it says neither that nor the opposite.
 pub(super) fn is_debit(word: &str) -> Option<bool> {
-    match (word, plain(word).as_str()) {
+    match (word, normalise(word).as_str()) {
         ("-", _) | (_, "s" | "soll" | "af" | "d" | "db" | "dr" | "dbit" | "debit" | "debet") => Some(true),
         ("+", _) | (_, "h" | "haben" | "bij" | "c" | "cr" | "crdt" | "credit") => Some(false),
         _ => None,
     }
 }
 
-impl Written {
+impl RawAmount {
     fn new(cell: &str) -> Option<Self> {
         let is_number = |it: char| it.is_ascii_digit() || matches!(it, '.' | ',');
         let (start, end) = (cell.find(is_number)?, cell.rfind(is_number)? + 1);
@@ -97,8 +97,8 @@ mod tests {
     use super::*;
 
     fn column(code: &str, cells: &[&str]) -> Vec<Option<i64>> {
-        let notation = Notation::of(cells.iter().copied());
-        cells.iter().map(|cell| Some(notation.read(cell, Currency::new(code).unwrap())?.amount)).collect()
+        let notation = Notation::infer(cells.iter().copied());
+        cells.iter().map(|cell| Some(notation.parse(cell, Currency::new(code).unwrap())?.amount)).collect()
     }
 
     #[test]

@@ -12,7 +12,7 @@ fn filled(sample: &str) -> String {
 }
 
 /// Each credit on a line, and then the number of other lines.
-fn told(sample: &str) -> Vec<String> {
+fn summarise(sample: &str) -> Vec<String> {
     let statement = read(filled(sample).as_bytes(), EUR).unwrap();
     let tell = |it: &Credit| format!("{} {} {} {}", it.day, it.amount, it.payer, it.orders.len());
     statement.credits.iter().map(tell).chain([statement.others.to_string()]).collect()
@@ -49,7 +49,7 @@ fn samples() -> [String; 3] {
 fn a_payment_has_one_checksum_in_all_formats_and_encodings() {
     let mut checksums = Vec::new();
     for sample in samples() {
-        assert_eq!(told(&sample), ["2027-01-02 123450 EUR Ann Müster 1", "1"], "{sample}");
+        assert_eq!(summarise(&sample), ["2027-01-02 123450 EUR Ann Müster 1", "1"], "{sample}");
         let wide = format!("\u{feff}{sample}").encode_utf16().flat_map(u16::to_le_bytes).collect();
         let narrow = encoding_rs::WINDOWS_1252.encode(&sample).0.into_owned();
         for file in [format!("\u{feff}{sample}").into_bytes(), wide, narrow] {
@@ -76,14 +76,14 @@ fn a_batch_is_split_only_if_it_adds_up() {
                  </RmtInf></TxDtls><TxDtls><AmtDtls><TxAmt><Amt Ccy='EUR'>2</Amt></TxAmt></AmtDtls></TxDtls></NtryDtls>";
     let file =
         camt(&[entry("3", "BOOK", batch), entry("4", "BOOK", batch), entry("5", "BOOK", "<RvslInd>true</RvslInd>")]);
-    assert_eq!(told(&file), ["2027-01-02 100 EUR  1", "2027-01-02 200 EUR  0", "2027-01-02 400 EUR  1", "1"]);
+    assert_eq!(summarise(&file), ["2027-01-02 100 EUR  1", "2027-01-02 200 EUR  0", "2027-01-02 400 EUR  1", "1"]);
 }
 
 #[test]
 fn each_statement_of_a_file_has_its_currency() {
     let file = ":20:1\n:60F:C270101EUR0,\n:61:2701011231C7,NTRF\n:86:/NAME/Bob/REMI/<1>\n<2>/EREF/1\n:62M:C270101EUR7,\n-\n\
                 :20:2\n:60M:C270101CHF0,\n:61:270103C8,10NTRF\n:86:<1>\n<2>\n:61:270230D1,NCHG\n:62F:C270101CHF7,10\n";
-    assert_eq!(told(file), ["2026-12-31 700 EUR Bob 1", "2027-01-03 810 CHF  1", "1"]);
+    assert_eq!(summarise(file), ["2026-12-31 700 EUR Bob 1", "2027-01-03 810 CHF  1", "1"]);
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn money_that_has_left_is_no_credit_however_a_table_says_so() {
         "Date\tName\tDetails\tPaid out\tPaid in\n2/1/2027\tBob\t<1><2>\t\t7.00\n2/1/2027\tX\t\t1,000.00\t",
         "Buchungstag;Valuta;Name;Text;Umsatz; \n2.1.27;2.1.27;Bob;<1><2>;7;H\n2.1.27;;X;;1;S\n2.1.27;;;Endsaldo;6;H",
     ] {
-        assert_eq!(told(file), ["2027-01-02 700 EUR Bob 1", "1"], "{file}");
+        assert_eq!(summarise(file), ["2027-01-02 700 EUR Bob 1", "1"], "{file}");
     }
 }
 

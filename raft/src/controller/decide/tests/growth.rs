@@ -15,7 +15,7 @@ fn costing(leader: NodeId, percent: u64) -> SeenGroup {
     group
 }
 
-fn told(view: &View) -> Vec<String> {
+fn explanations(view: &View) -> Vec<String> {
     steps(view).iter().filter_map(|step| explain(view, step)).map(|(what, why)| format!("{what}: {why}")).collect()
 }
 
@@ -61,7 +61,7 @@ fn busy_groups_part_whatever_the_numbers_and_the_hottest_stays() {
         |costs: &[(NodeId, u64)]| view(&THREE, costs.iter().map(|&(leader, cost)| costing(leader, cost)).collect());
     let crowded = led(&[(2, 0), (2, 0), (3, 30), (3, 0), (1, 90), (1, 20)]);
     assert_eq!(
-        told(&crowded),
+        explanations(&crowded),
         [
             "node 2 takes the lead of g5 from node 1: the busy groups of node 1 cost 110 % of a core, those of node 2 0 %"
         ]
@@ -69,20 +69,20 @@ fn busy_groups_part_whatever_the_numbers_and_the_hottest_stays() {
     assert_eq!(steps(&led(&[(2, 0), (2, 0), (3, 30), (3, 0), (1, 90), (2, 20)])), []);
     assert_eq!(steps(&led(&[(1, 24), (1, 22), (2, 20), (3, 19)])), [], "it would be hardly better");
     assert_eq!(
-        told(&led(&[(1, 90), (1, 0), (3, 0)])),
+        explanations(&led(&[(1, 90), (1, 0), (3, 0)])),
         ["node 2 takes the lead of g1 from node 1: node 1 led 2 groups, and node 2 led 0"]
     );
 
     let mut planned = led(&[(2, 0), (3, 0), (1, 0), (1, 0)]);
     assert_eq!(steps(&planned), []);
-    [2, 3].into_iter().for_each(|id| change(&mut planned, id, |group| group.is_kept = true));
+    [2, 3].into_iter().for_each(|id| change(&mut planned, id, |group| group.is_reserved = true));
     assert_eq!(steps(&planned), [Step::Transfer { group: GroupId(2), leader: 1, to: 2 }]);
 }
 
 #[test]
 fn nothing_moves_around_an_opening_unless_a_node_is_lost() {
     let mut opening = view(&FOUR, vec![costing(1, 0), costing(1, 90), costing(1, 90)]);
-    opening.calm = Some((GroupId(1), Duration::from_secs(400)));
+    opening.freeze = Some((GroupId(1), Duration::from_secs(400)));
     let joins = Step::AddLearner { group: GroupId(0), leader: 1, node: 4, seen: membership(5) };
     assert_eq!(steps(&opening), [joins]);
     change(&mut opening, 0, |group| group.led.iter_mut().for_each(|led| led.learners = nodes([4])));
@@ -92,7 +92,7 @@ fn nothing_moves_around_an_opening_unless_a_node_is_lost() {
     let obstacles = vec!["a sale of g1 opens about now: groups stay where they are for 7 min more".to_owned()];
     assert_eq!(decide(&opening, true), Decision { steps: Vec::new(), obstacles });
     let moves = [Step::AddLearner { group: GroupId(2), leader: 1, node: 4, seen: membership(5) }];
-    assert_eq!(steps(&View { calm: None, ..opening.clone() }), moves);
+    assert_eq!(steps(&View { freeze: None, ..opening.clone() }), moves);
     silence(&mut opening, 3);
     assert_eq!(steps(&opening), moves);
 }
@@ -108,5 +108,5 @@ fn a_group_with_two_copies_in_one_zone_moves_one_and_says_so() {
         (group.wanted, _) = (nodes([1, 3, 4]), group.hosts.insert(4, true));
         group.led.iter_mut().for_each(|led| _ = led.matched.insert(4, 1_000));
     });
-    assert_eq!(told(&zoned), ["g0 moves from node 2 to node 4: it had two copies in one zone"]);
+    assert_eq!(explanations(&zoned), ["g0 moves from node 2 to node 4: it had two copies in one zone"]);
 }

@@ -1,0 +1,6 @@
+//! Names from earlier releases, kept so that existing programs still compile.
+
+pub(crate) mod root {
+pub use crate::{PriceError as PriceFault};
+}
+
