@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn more_buyers_need_more_but_one_show_never_more_than_three_nodes() {
+    fn estimate_scales_with_at_most_three_nodes_per_show() {
         let (few, many) = (sale(1, 1, 8), sale(10_000_000, 1, 1));
         assert_eq!((few.nodes, few.gateways, few.node_memory_gigabytes, few.streams), (3, 2, 1, 1));
         assert!(many.nodes == 3 && many.gateways > 2 && many.node_memory_gigabytes > 1, "{many:?}");

@@ -155,7 +155,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_command_that_renews_names_whose_certificate_it_is() {
+    fn renew_command_names_the_certificate_owner() {
         let bearer = |file: &str, names: &[&str]| {
             let names: Vec<String> = names.iter().map(|&name| name.to_owned()).collect();
             bearer(Path::new(file), &names)
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn dates_are_read_by_people() {
+    fn dates_are_human_readable() {
         assert_eq!(format_utc(Timestamp(1_767_225_660_999)), "2026-01-01 00:01 UTC");
         assert_eq!(format_utc(Timestamp(u64::MAX)), "never");
     }

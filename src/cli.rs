@@ -719,7 +719,7 @@ mod tests {
     }
 
     #[test]
-    fn peers_are_read_or_refused_with_a_reason() {
+    fn peers_parse_or_fail_with_a_reason() {
         let peers: Peers = "1=127.0.0.1:7101, 2=node-2:7102".parse().expect("two peers");
         assert_eq!(peers.0, BTreeMap::from([(1, "127.0.0.1:7101".to_owned()), (2, "node-2:7102".to_owned())]));
         for (bad, says) in [

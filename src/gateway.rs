@@ -96,7 +96,7 @@ mod tests {
 
     #[cfg(target_os = "linux")]
     #[tokio::test]
-    async fn many_connect_before_the_first_is_accepted_and_get_their_messages_at_once() {
+    async fn listener_has_large_backlog_and_nodelay() {
         let listener = listen((Ipv4Addr::LOCALHOST, 0).into()).expect("loopback has free ports");
         let address = listener.local_addr().expect("it is bound");
         let allowed = std::fs::read_to_string("/proc/sys/net/core/somaxconn").ok();

@@ -59,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_asked_for_has_to_fit_and_what_is_usual_is_cut() {
+    fn explicit_limit_must_fit_and_default_is_capped() {
         assert_eq!(fit_connections(None, 20_000, 1 << 20).ok(), Some(20_000));
         assert_eq!(fit_connections(None, 20_000, 4_096).ok(), Some(3_840));
         assert_eq!(fit_connections(None, 20_000, 256).ok(), Some(128));

@@ -51,7 +51,7 @@ mod tests {
     use clap::Parser;
 
     #[test]
-    fn the_sandbox_sells_to_other_machines_only_where_somebody_said_so() {
+    fn sandbox_is_opt_in_beyond_loopback() {
         let sells = |line: &str| {
             let words = format!("vestibule gateway --nodes 127.0.0.1:7101 {line}");
             let Some(Command::Gateway(args)) = Cli::parse_from(words.split_whitespace()).command else {

@@ -285,7 +285,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_code_is_an_error_with_a_name_of_its_own() {
+    fn codes_have_unique_names_and_error_statuses() {
         for &code in Code::ALL {
             assert_eq!(Code::named(code.as_str()), Some(code));
             assert_eq!(code.as_str().replace('_', ""), format!("{code:?}").to_lowercase());

@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_currencies_that_people_pay_with_are_taken() {
+    fn only_circulating_currencies_are_accepted() {
         let is_accepted = |code: &str| {
             serde_json::from_value::<MoneyInput>(serde_json::json!({"amount": 1, "currency": code})).is_ok()
         };

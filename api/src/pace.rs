@@ -80,7 +80,7 @@ mod tests {
     }
 
     #[test]
-    fn a_million_who_wait_for_the_opening_learn_their_places_one_after_the_other() {
+    fn polls_are_staggered_after_opening() {
         let asks = poll_histogram(Some(Millis(8_000)), |number| ticket(number, TicketState::Prequeue));
         assert!(asks.keys().all(|secs| (9..=68).contains(secs)), "{asks:?}");
         assert!(asks.values().all(|&count| count <= 2 * POLLS_PER_SECOND), "{asks:?}");
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn the_longer_the_line_the_less_often_its_end_asks() {
+    fn back_of_long_queue_polls_less_often() {
         let waiting = |ahead| TicketView {
             place: Some(ahead + 1),
             ahead: Some(ahead),

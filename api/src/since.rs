@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_last_event_is_read_as_it_is_written() {
+    fn cursor_round_trips() {
         let last = Since::new(0x9f2c, 5_012);
         assert_eq!(last.to_string(), "0000000000009f2c-5012");
         assert_eq!("0000000000009f2c-5012".parse(), Ok(last));
@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_counts_in_its_own_history_only() {
+    fn cursor_matches_only_its_history() {
         assert!(Since::new(7, 1).is_of(7));
         assert!(!Since::new(7, 1).is_of(8));
         assert!(!Since::new(0, 1).is_of(0), "a history without a name is any");

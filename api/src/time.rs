@@ -98,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_are_written_in_utc_with_no_more_digits_than_they_need() {
+    fn times_are_formatted_in_utc_without_trailing_zeros() {
         let texts = [0, 1_795_165_200_120, 1_795_165_200_001, u64::MAX].map(|millis| time_text(Timestamp(millis)));
         let wanted =
             ["1970-01-01T00:00:00Z", "2026-11-20T09:00:00.12Z", "2026-11-20T09:00:00.001Z", "9999-12-31T23:59:59.999Z"];
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn all_of_rfc_3339_is_read_and_nothing_else() {
+    fn parser_accepts_exactly_rfc_3339() {
         for (text, utc) in [
             ("2027-03-13T19:30:00+01:00", "2027-03-13T18:30:00Z"),
             ("2027-03-13t19:30:00.5z", "2027-03-13T19:30:00.5Z"),

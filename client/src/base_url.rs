@@ -91,7 +91,7 @@ mod tests {
     use expect_test::expect;
 
     #[test]
-    fn urls_of_gateways() {
+    fn gateway_urls_are_validated() {
         let mut transcript = String::new();
         for url in [
             "http://127.0.0.1:8080",

@@ -481,7 +481,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pauses_grow_and_are_never_shorter_than_asked() {
+    fn backoff_grows_and_respects_retry_after() {
         let client = Client::new(["http://127.0.0.1:1"], Settings::default(), 1).expect("a URL");
         let pauses = |attempt, asked: Option<u64>| {
             let draw = |_| client.backoff(attempt, asked.map(Duration::from_secs)).as_secs_f64();

@@ -426,7 +426,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn what_was_done_is_not_reported_as_a_failure_because_the_answer_was_lost() {
+    async fn command_is_retried_after_lost_response() {
         let (leader, address) = FakeNode::start().await;
         register(&mut leader.state());
         leader.state().answers_lost = 1;
@@ -437,7 +437,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_node_is_added_under_the_address_that_it_gives_itself() {
+    async fn add_node_requires_advertised_address() {
         let ((leader, known), (waiting, address)) = (FakeNode::start().await, FakeNode::start().await);
         register(&mut leader.state());
         let member = |address: &str| v1::Member { node: 5, address: address.to_owned(), state: String::new() };

@@ -214,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn groups_are_first_spread_in_turn() {
+    fn initial_placement_is_round_robin() {
         let five = nodes(1..=5);
         assert_eq!(first_voters(GroupId(0), &five), nodes([1, 2, 3]));
         assert_eq!(first_voters(GroupId(4), &five), nodes([5, 1, 2]));
@@ -225,7 +225,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_that_leaves_is_replaced_everywhere_by_the_idlest() {
+    fn leaving_node_is_replaced_by_least_loaded() {
         let wanted = placed(8, &nodes(1..=4));
         let active = nodes([1, 2, 4, 5]);
         let mut next = wanted.clone();
@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn too_few_voters_become_enough_when_nodes_arrive() {
+    fn under_replicated_groups_use_new_nodes() {
         let wanted = placed(3, &nodes([1]));
         let next = repair(&wanted, &nodes(1..=3), &nodes(1..=3));
         assert_eq!(next.len(), 4);
@@ -277,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn new_groups_are_in_three_zones_and_evenly_on_their_nodes() {
+    fn new_groups_span_three_zones_evenly() {
         let (zones, all, mut wanted) = (zones("aabbcc"), nodes(1..=6), Voters::new());
         for group in (0..12).map(GroupId) {
             wanted.insert(group, zones.voters(&wanted, &all));
@@ -287,7 +287,7 @@ mod tests {
     }
 
     #[test]
-    fn groups_of_one_zone_move_into_those_that_come_and_no_change_takes_them_out() {
+    fn groups_spread_into_new_zones_and_stay_spread() {
         let (zones, all) = (zones("aaabbc"), nodes(1..=6));
         let mut wanted = placed(7, &nodes(1..=3));
         assert_eq!(zones.decisive(&wanted[&GroupId(1)]), Some("a"));
@@ -303,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn a_full_node_keeps_what_it_has_and_gets_no_more() {
+    fn full_node_keeps_replicas_but_gets_no_more() {
         let wanted = placed(8, &nodes(1..=3));
         let active = nodes(1..=5);
         let open = nodes([1, 2, 3, 5]);

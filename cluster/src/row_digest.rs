@@ -87,7 +87,7 @@ mod tests {
     use tonic::Code;
 
     #[test]
-    fn rows_that_are_not_those_that_were_sent_are_refused() {
+    fn mismatched_rows_are_rejected() {
         let meta = |value: u8| {
             let mut meta = RowDigest::default();
             meta.add_row(&Row { key: vec![1], value: vec![value] });

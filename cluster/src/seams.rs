@@ -163,7 +163,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_address_names_one_machine_and_a_port() {
+    fn address_requires_specific_host_and_port() {
         for good in ["127.0.0.1:7101", "[::1]:1", "node-1:65535", "localhost:7101"] {
             assert_eq!(check_address(good), Ok(()));
         }
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn plain_text_stays_on_this_machine() {
+    async fn plain_text_is_loopback_only() {
         for here in ["127.0.0.1:7101", "127.9.9.9:1", "[::1]:7101", "localhost:7101"] {
             assert!(is_loopback(here), "{here}");
             assert!(TcpConnector.channel(here).is_ok(), "{here}");

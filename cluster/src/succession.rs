@@ -179,7 +179,7 @@ mod tests {
     use vestibule_engine::{Area, Category, CategoryId};
 
     #[test]
-    fn a_place_that_somebody_has_is_not_sold_again() {
+    fn taken_seats_are_not_resold() {
         let category = Category { name: "all".into(), color: String::new() };
         let area = |name: &str| Area { name: name.into(), capacity: 10, category: CategoryId(0) };
         let map = SeatMap::new("Hall".into(), vec![category], Vec::new(), vec![area("floor"), area("gallery")]);

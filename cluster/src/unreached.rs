@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn the_reason_is_told_from_the_error() {
+    async fn connection_errors_are_classified() {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
         let address = listener.local_addr().expect("it is bound").to_string();
         // What a TLS server answers to a plain-text client: an alert.
@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn what_the_libraries_say_is_put_into_words() {
+    fn library_error_texts_are_classified() {
         let of = |text: &str| Unreached::of_text(text).map(|reason| reason.to_string()).unwrap_or_default();
         assert!(of("received corrupt message of type InvalidContentType").contains("speaks plain text"));
         assert!(of("invalid peer certificate: Expired").ends_with("does not accept the node's: Expired"));

@@ -79,7 +79,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_record_of_months_stays_small_and_forgets_nobody() {
+    fn history_stays_bounded_and_keeps_its_total() {
         let mut calls = Calls::new(Timestamp(500));
         for minute in 0..200_000 {
             calls.add(Timestamp(500 + minute * MINUTE), 3);
@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_minute_is_counted_and_not_reckoned() {
+    fn last_minute_is_counted_not_extrapolated() {
         let mut calls = Calls::new(Timestamp(0));
         // Ten at once, and nobody after them: that is no rate of 600 a minute.
         calls.add(Timestamp(1), 10);

@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_the_shuffle_of_the_consensus_specification() {
+    fn shuffle_matches_specification_vectors() {
         let file = include_str!("../tests/fixtures/draw-vectors.json");
         let Vectors { vectors } = serde_json::from_str(file).unwrap();
         assert!(vectors.len() > 3);
@@ -108,7 +108,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_a_permutation() {
+    fn shuffle_is_a_permutation() {
         let powers = (1..10).flat_map(|power| [(1 << power) - 1, 1 << power, (1 << power) + 1]);
         for count in (0..70).chain(powers).chain([1_000]) {
             let shuffle = Shuffle::new([count as u8; 32], count);
@@ -146,7 +146,7 @@ mod tests {
 
     /// The vectors of the specification end at 100 entrants: below the first step to a second hash of a round.
     #[test]
-    fn it_is_the_specification_also_for_many() {
+    fn large_shuffles_match_reference_implementation() {
         for (count, step) in [(1, 1), (100, 1), (257, 1), (1_000, 1), (65_537, 97), (10_000_000, 9_973)] {
             for seed in [[0; 32], [7; 32], Sha256::digest([1]).into()] {
                 let shuffle = Shuffle::new(seed, count);
@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn of_ten_million_any_can_be_computed() {
+    fn positions_round_trip_for_ten_million_entrants() {
         let shuffle = Shuffle::new([7; 32], 10_000_000);
         for index in (0..10_000_000).step_by(9_999_991 / 500).chain([9_999_999]) {
             let position = shuffle.position_of(index).unwrap();

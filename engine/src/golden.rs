@@ -131,21 +131,21 @@ fn variants_are_numbered_as_in_version_1() {
 }
 
 #[test]
-fn refusals_are_written_as_version_1_was() {
+fn refusal_encoding_matches_version_1() {
     let lines: Vec<String> = crate::transcript::refusals().chain(samples::refusals()).map(value_line).collect();
     check_complete::<Refusal>("refusals-v1.txt", &lines);
     check("refusals-v1.txt", include_str!("../tests/fixtures/refusals-v1.txt"), &lines);
 }
 
 #[test]
-fn outcomes_are_written_as_version_1_was() {
+fn outcome_encoding_matches_version_1() {
     let lines: Vec<String> = samples::outcomes().into_iter().map(value_line).collect();
     check_complete::<Outcome>("outcomes-v1.txt", &lines);
     check("outcomes-v1.txt", include_str!("../tests/fixtures/outcomes-v1.txt"), &lines);
 }
 
 #[test]
-fn events_are_written_as_version_1_was() {
+fn event_encoding_matches_version_1() {
     let lines: Vec<String> = samples::events().into_iter().map(value_line).collect();
     check_complete::<Event>("events-v1.txt", &lines);
     check("events-v1.txt", include_str!("../tests/fixtures/events-v1.txt"), &lines);

@@ -111,7 +111,7 @@ mod tests {
 
     /// Small and large, growing and shrinking.
     #[test]
-    fn what_is_in_an_index_is_found_and_nothing_else() {
+    fn index_matches_a_reference_set() {
         let hash_of = |number: &u64| hasher(7).hash_one(*number);
         let Bounds { index_split_at: split_at, index_tables: tables, .. } = Bounds::SMALL;
         for capacity in [0, split_at - 1, split_at, 1_000] {

@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_the_tree_of_certificate_transparency() {
+    fn tree_matches_certificate_transparency_vectors() {
         let file = include_str!("../tests/fixtures/merkle-vectors.json");
         let vectors: Vectors = serde_json::from_str(file).unwrap();
         let leaves: Vec<Hash> = vectors.leaves.iter().map(|leaf| leaf_hash(&bytes(leaf))).collect();
@@ -213,7 +213,7 @@ mod tests {
     }
 
     #[test]
-    fn every_leaf_is_proved_and_no_other() {
+    fn proofs_verify_only_their_own_leaf() {
         for count in (1..40).chain([63, 64, 65, 100]) {
             let leaves: Vec<Hash> = (0..count).map(|leaf: u64| leaf_hash(&leaf.to_be_bytes())).collect();
             let mut frontier = Frontier::default();

@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn seats_are_side_by_side_where_they_stand_so() {
+    fn seat_adjacency_follows_positions() {
         check(&[("A", straight(&[0, 25, 150, 175]))], "A 1 2 | 3 4");
         check(&[("A", straight(&[0, 25, 75, 100, 50]))], "A 1 2 5 3 4");
         // Odd numbers on the left, even ones on the right.
@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn aisles_are_marked_where_the_list_leaps() {
+    fn aisles_are_marked_between_non_adjacent_seats() {
         let category = crate::Category { name: "A".into(), color: String::new() };
         let sections = vec![section(&[("A", straight(&[0, 25, 75, 100, 50, 225]))])];
         let map = Arc::new(SeatMap::new("Hall".into(), vec![category], sections, Vec::new()).unwrap());
@@ -238,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn positions_that_say_nothing_change_nothing() {
+    fn meaningless_positions_keep_plan_order() {
         check(&[("A", straight(&[0; 5]))], "A 1 2 3 4 5");
         check(&[("A", straight(&[7]))], "A 1");
         check(&[("A", straight(&[0, 500]))], "A 1 2");
@@ -250,7 +250,7 @@ mod tests {
     }
 
     #[test]
-    fn a_row_that_curves_is_followed() {
+    fn curved_rows_are_ordered_along_the_curve() {
         // Three quarters of a circle, and one seat listed too late on a shallow arc.
         let on_circle = [(-71, 71), (-100, 0), (-71, -71), (0, -100), (71, -71), (100, 0), (71, 71)];
         check(&[("A", on_circle.to_vec())], "A 1 2 3 4 5 6 7");
@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn rows_are_neighbours_where_they_stand_so() {
+    fn row_adjacency_follows_positions() {
         let row = |y: i32, from: i32| (from..6).map(|x| (x * 10, y)).collect::<Vec<_>>();
         check(&[("A", row(0, 0)), ("C", row(40, 0)), ("B", row(20, 3))], "A 1 2 3 4 5 6, B 1 2 3, C 1 2 3 4 5 6");
         check(&[("C", row(40, 0)), ("B", row(20, 0)), ("A", row(0, 5))], "C 1 2 3 4 5 6, B 1 2 3 4 5 6, A 1");

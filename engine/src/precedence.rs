@@ -178,7 +178,7 @@ where
 }
 
 #[test]
-fn no_two_refusals_stand_in_one_place() {
+fn refusal_precedences_are_unique() {
     let places: BTreeSet<u16> = crate::transcript::refusals().map(|refusal| refusal.precedence()).collect();
     assert_eq!(places.len(), variants::<Refusal>().len());
 }

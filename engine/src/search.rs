@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn a_word_is_compared_once_and_a_long_one_first() {
+    fn words_are_deduplicated_and_sorted_longest_first() {
         let text = "e ".repeat(400) + "the zzzz The";
         let filter = EventFilter { text: Some(text), ..EventFilter::default() };
         assert_eq!(EventMatcher::new(&filter).words.0, ["zzzz", "the", "e"].map(|word| (word.to_owned(), None)));

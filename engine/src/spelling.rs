@@ -107,7 +107,7 @@ mod tests {
     use super::plain;
 
     #[test]
-    fn what_people_type_is_what_is_meant() {
+    fn normalisation_ignores_case_and_accents() {
         for (typed, meant) in [
             ("zurich", "Zürich"),
             ("Zu\u{308}rich ", "zürich"),

@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn a_request_is_told_once_and_a_stream_as_long_as_it_is_open() {
+    fn requests_are_reported_once_and_streams_while_open() {
         let presence = Arc::new(Presence::default());
         presence.record_request(SHOW, UserId(1));
         let stay = presence.track_stream(SHOW, UserId(2));
@@ -195,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn those_inside_are_noted_first() {
+    fn admitted_buyers_are_tracked_when_the_table_is_full() {
         let presence = Presence::default();
         let len = |presence: &Presence| presence.stripes.iter().map(|stripe| stripe.lock().len()).sum::<usize>();
         for user in 0..300_000 {

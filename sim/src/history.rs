@@ -330,7 +330,7 @@ mod tests {
     }
 
     #[test]
-    fn a_client_is_owed_what_it_has_heard() {
+    fn client_reads_must_be_monotonic() {
         let heard = Heard::default();
         [7, 3].into_iter().for_each(|index| heard.note(GROUP, Position { term: 1, index }));
         let owed = |group, index| heard.owed(group, Consistency::AppliedMin(index));
@@ -350,7 +350,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_no_attempt_may_have_done_is_not_done() {
+    fn not_done_requires_every_attempt_to_be_not_done() {
         let history = History::new(Trace::default());
         let attempt = || history.attempt("gateway-1", GROUP, RequestId(1), ask(1));
         let no = || Answer::NotDone("no leader".to_owned());

@@ -423,7 +423,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_missing_is_excused_until_nothing_is() {
+    fn missing_data_is_tolerated_until_a_clean_check() {
         let machine = Machine::new(1, &Options::of(3), &Trace::default(), &Tally::default());
         let missing = || Err("something is missing".to_owned());
         machine.judge_look(missing()).expect_err("nobody took anything");

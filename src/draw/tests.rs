@@ -21,7 +21,7 @@ fn count_failures(found: &[CheckResult]) -> usize {
 }
 
 #[test]
-fn a_draw_as_it_was_published_holds() {
+fn published_draw_verifies() {
     let found = check_modified(|_, _| {});
     assert!(found.iter().all(|found| matches!(found, CheckResult::Passed(_))), "{found:#?}");
     let text: String = found.iter().map(|found| format!("{found}\n")).collect();
@@ -32,7 +32,7 @@ fn a_draw_as_it_was_published_holds() {
 }
 
 #[test]
-fn whatever_was_changed_is_noticed() {
+fn tampering_is_detected() {
     let other = serde_json::json!("00".repeat(32));
     for member in ["commitment", "secret", "seed", "merkleRoot"] {
         assert!(count_failures(&check_modified(|draw, _| draw[member] = other.clone())) > 0, "{member}");
@@ -51,7 +51,7 @@ fn whatever_was_changed_is_noticed() {
 }
 
 #[test]
-fn the_receipt_of_another_draw_says_nothing_against_this_one() {
+fn receipt_of_another_draw_is_not_a_failed_check() {
     let other = serde_json::json!("00".repeat(32));
     let found = check_modified(|_, receipt| receipt["merkleRoot"] = other.clone());
     assert_eq!((count_failures(&found), found.iter().filter(|found| matches!(found, CheckResult::OtherDraw(_))).count()), (0, 1));
@@ -68,7 +68,7 @@ fn the_receipt_of_another_draw_says_nothing_against_this_one() {
 }
 
 #[test]
-fn what_is_wrong_is_counted() {
+fn verdict_counts_failures() {
     let verdict = |found: Vec<CheckResult>| verdict(&found);
     assert!(verdict(check_modified(|_, _| {})).0);
     let (holds, text) = verdict(check_modified(|draw, _| draw["rounds"] = 89.into()));
@@ -81,7 +81,7 @@ fn what_is_wrong_is_counted() {
 }
 
 #[test]
-fn what_the_files_do_not_say_is_not_claimed() {
+fn missing_data_is_reported_as_not_checked() {
     let open = |found: Vec<CheckResult>| {
         assert_eq!(count_failures(&found), 0, "{found:#?}");
         found.iter().filter(|found| matches!(found, CheckResult::NotChecked(_))).count()
@@ -102,7 +102,7 @@ fn what_the_files_do_not_say_is_not_claimed() {
 }
 
 #[test]
-fn files_are_read_as_people_save_them() {
+fn files_are_read_in_common_encodings() {
     let directory = tempfile::tempdir().unwrap();
     let save = |name: &str, bytes: &[u8]| -> PathBuf {
         let file = directory.path().join(name);

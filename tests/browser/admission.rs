@@ -9,7 +9,7 @@ use serde_json::json;
 const LAPTOP: (u32, u32) = (1366, 650);
 
 #[test]
-fn a_buyer_pays_without_a_connection_and_the_next_is_called_on_the_home_page() {
+fn checkout_survives_going_offline_and_the_next_buyer_is_alerted() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
@@ -66,7 +66,7 @@ fn a_buyer_pays_without_a_connection_and_the_next_is_called_on_the_home_page() {
 }
 
 #[test]
-fn a_page_that_waits_turns_into_the_cancellation() {
+fn waiting_page_shows_a_cancellation() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);

@@ -7,7 +7,7 @@ use crate::{DESKTOP, axe, go_to, sign_in};
 use serde_json::json;
 
 #[test]
-fn the_cluster_is_watched_and_changed_by_keyboard() {
+fn cluster_page_is_keyboard_operable() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let mut cluster = Cluster::start(4, 1);

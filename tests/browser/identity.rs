@@ -9,7 +9,7 @@ use serde_json::json;
 use vestibule_servers::SmtpServer;
 
 #[test]
-fn a_buyer_registers_signs_in_with_a_passkey_and_does_the_work_for_a_sale() {
+fn buyer_registers_uses_a_passkey_and_solves_proof_of_work() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");

@@ -15,7 +15,7 @@ use vestibule_engine::{OrderId, ShowtimeId};
 use vestibule_servers::{SmtpServer, find_program};
 
 #[test]
-fn the_mail_of_a_buyer_has_tickets_that_a_door_accepts() {
+fn emailed_tickets_scan_and_verify() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let Some(_) = find_program("pdftoppm", "run `apt-get install poppler-utils`") else { return };

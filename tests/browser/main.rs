@@ -91,7 +91,7 @@ fn see_tickets(window: &Window<'_>, tickets: usize) {
 }
 
 #[test]
-fn a_buyer_waits_is_called_and_comes_from_the_map_to_the_ticket() {
+fn buyer_queues_picks_seats_and_gets_tickets() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
@@ -154,7 +154,7 @@ fn a_buyer_waits_is_called_and_comes_from_the_map_to_the_ticket() {
 }
 
 #[test]
-fn of_two_who_want_one_seat_the_second_is_told() {
+fn second_buyer_of_a_seat_sees_the_conflict() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
@@ -179,7 +179,7 @@ fn of_two_who_want_one_seat_the_second_is_told() {
 }
 
 #[test]
-fn the_keyboard_alone_buys_a_ticket() {
+fn purchase_is_keyboard_operable() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);
@@ -216,7 +216,7 @@ fn go_to(window: &Window<'_>, selector: &str, key: char) {
 }
 
 #[test]
-fn a_leader_killed_between_hold_and_payment_costs_no_seat() {
+fn hold_survives_leader_failover_before_payment() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let mut cluster = Cluster::start(3, 1);
@@ -232,7 +232,7 @@ fn a_leader_killed_between_hold_and_payment_costs_no_seat() {
 }
 
 #[test]
-fn a_page_that_waits_sees_its_times_move() {
+fn waiting_page_shows_schedule_changes() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);

@@ -24,7 +24,7 @@ fn check_out(window: &Window<'_>, page: &str, way: &str) {
 }
 
 #[test]
-fn one_buyer_pays_on_a_page_and_one_by_transfer_and_the_books_have_both() {
+fn redirect_and_transfer_payments_appear_in_the_ledger() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);

@@ -18,7 +18,7 @@ fn sold(driver: &Driver) -> (Cluster, String) {
 }
 
 #[test]
-fn an_order_is_found_and_one_of_its_seats_given_back_by_keyboard() {
+fn order_search_and_seat_refund_are_keyboard_operable() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let (cluster, _) = sold(&driver);
@@ -57,7 +57,7 @@ fn an_order_is_found_and_one_of_its_seats_given_back_by_keyboard() {
 }
 
 #[test]
-fn seats_are_kept_back_by_drawing_and_by_writing() {
+fn seats_are_blocked_by_dragging_or_typing() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let (cluster, showtime) = sold(&driver);

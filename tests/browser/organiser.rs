@@ -21,7 +21,7 @@ fn go_on(window: &Window<'_>, step: &str, own: &str) {
 }
 
 #[test]
-fn a_sale_is_made_of_a_plan_file_and_its_line_is_paused_while_a_crowd_buys() {
+fn organiser_creates_a_sale_from_a_plan_and_pauses_its_queue() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);

@@ -25,7 +25,7 @@ async fn file(Path(path): Path<String>) -> impl IntoResponse {
 }
 
 #[test]
-fn the_scripts_pass_their_own_tests() {
+fn javascript_tests_pass() {
     let Some(driver) = Driver::start() else { return };
     let runtime =
         tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a runtime");

@@ -9,7 +9,7 @@ use serde_json::json;
 const LAPTOP: (u32, u32) = (1366, 650);
 
 #[test]
-fn a_family_with_a_wheelchair_user_chooses_on_a_small_laptop() {
+fn wheelchair_seat_selection_works_on_a_small_laptop() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);

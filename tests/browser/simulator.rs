@@ -12,7 +12,7 @@ at 1 s: the leader of g1 is cut off from all for 1 s
 at 3 s: expect ann has no tickets";
 
 #[test]
-fn the_page_of_a_run_opens_where_it_broke_and_tells_stories() {
+fn html_report_opens_at_the_failure_and_shows_histories() {
     let _turn = turn();
     let simulator = Path::new(PROGRAM).with_file_name("vestibule-sim");
     if !simulator.exists() {

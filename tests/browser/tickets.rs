@@ -5,7 +5,7 @@ use crate::support::{Cluster, eventually, turn};
 use crate::{DESKTOP, HOLD_TIMER, PHONE, address, axe, pay, see_tickets};
 
 #[test]
-fn tickets_bought_on_a_laptop_open_on_a_phone_without_a_signal() {
+fn tickets_bought_on_a_laptop_open_offline_on_a_phone() {
     let _turn = turn();
     let Some(driver) = Driver::start() else { return };
     let cluster = Cluster::start(1, 1);

@@ -133,7 +133,7 @@ fn is_clean(cluster: &Cluster) -> bool {
 }
 
 #[test]
-fn a_flipped_byte_in_any_file_is_named_or_made_good() {
+fn corrupt_file_is_reported_or_repaired() {
     let _turn = turn();
     let mut cluster = Cluster::without_nodes(3, 2, &["--segment-mib", "4", "--ballast-mib", "1"]);
     cluster.log_nodes("warn");

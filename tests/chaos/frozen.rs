@@ -34,7 +34,7 @@ fn judge(session: &mut Session, hold: HoldId) -> (usize, usize) {
 }
 
 #[test]
-fn a_leader_that_was_frozen_answers_nothing_stale_and_loses_no_write() {
+fn resumed_leader_serves_no_stale_reads_and_loses_no_writes() {
     let _turn = turn();
     let mut cluster = Cluster::start(3, 2);
     let token = cluster.token();

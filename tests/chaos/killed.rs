@@ -5,7 +5,7 @@ use crate::support::{Cluster, vestibule};
 use crate::{repetitions, turn};
 
 #[test]
-fn each_node_and_all_at_once_are_killed_and_nothing_acknowledged_is_lost() {
+fn acknowledged_writes_survive_killing_any_or_all_nodes() {
     let _turn = turn();
     let mut cluster = Cluster::without_nodes(3, 2, &["--segment-mib", "4", "--ballast-mib", "1"]);
     (1..=3).for_each(|id| cluster.start_node(id));

@@ -41,7 +41,7 @@ pub(crate) fn remove(cluster: &mut Cluster, id: usize) {
 }
 
 #[test]
-fn a_node_joins_and_another_leaves_in_mid_rush() {
+fn nodes_join_and_leave_under_load() {
     let _turn = turn();
     let mut cluster = Cluster::start(3, 2);
     let mut rush = rush(&cluster, "61");
@@ -59,7 +59,7 @@ fn a_node_joins_and_another_leaves_in_mid_rush() {
 }
 
 #[test]
-fn a_waiting_node_is_added_and_another_leaves_in_mid_rush() {
+fn waiting_node_is_added_and_another_removed_under_load() {
     let _turn = turn();
     let mut cluster = Cluster::start(3, 2);
     let mut rush = rush(&cluster, "62");

@@ -113,7 +113,7 @@ fn answers_questions(network: &Network, cluster: &Cluster, node: usize) -> bool 
 }
 
 #[test]
-fn a_gateway_that_does_not_reach_the_leader_sells_on() {
+fn gateway_partitioned_from_the_leader_keeps_selling() {
     let _turn = turn();
     let network = match Network::lay() {
         Ok(network) => network,
@@ -149,7 +149,7 @@ fn a_gateway_that_does_not_reach_the_leader_sells_on() {
 }
 
 #[test]
-fn a_minority_refuses_the_majority_goes_on_and_both_meet_again() {
+fn only_the_majority_serves_until_the_partition_heals() {
     let _turn = turn();
     let network = match Network::lay() {
         Ok(network) => network,

@@ -59,7 +59,7 @@ impl Drop for Disk {
 }
 
 #[test]
-fn what_was_acknowledged_outlives_a_power_cut_of_all_nodes() {
+fn acknowledged_writes_survive_a_power_cut_of_all_nodes() {
     let _turn = turn();
     let disk = match Disk::make() {
         Ok(disk) => disk,

@@ -37,7 +37,7 @@ struct Fixture {
 }
 
 #[test]
-fn receivers_are_killed_slow_wrong_and_full_and_get_everything_in_order() {
+fn delivery_is_complete_and_ordered_despite_receiver_faults() {
     let _turn = turn();
     let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a runtime");
     // The client of RabbitMQ needs a runtime when it is dropped.

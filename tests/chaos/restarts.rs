@@ -5,7 +5,7 @@ use crate::{group_of, repetitions, turn};
 use std::time::Instant;
 
 #[test]
-fn all_nodes_are_restarted_in_turn_and_no_request_fails() {
+fn rolling_restart_fails_no_request() {
     let _turn = turn();
     let mut cluster = Cluster::start(3, 2);
     let token = cluster.token();

@@ -8,7 +8,7 @@ use crate::{run, turn};
 const VICTIM: usize = 3;
 
 #[test]
-fn a_node_that_was_rolled_back_is_refused_and_nothing_acknowledged_is_lost() {
+fn rolled_back_node_is_rejected_without_data_loss() {
     let _turn = turn();
     let mut cluster = Cluster::without_nodes(3, 1, &["--segment-mib", "4", "--ballast-mib", "1"]);
     cluster.log_nodes("error,openraft=off");

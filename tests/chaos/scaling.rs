@@ -8,7 +8,7 @@ use std::path::Path;
 use std::time::Duration;
 
 #[test]
-fn three_nodes_and_two_groups_become_six_and_twelve_while_they_sell() {
+fn cluster_scales_out_during_a_sale() {
     let _turn = turn();
     let root = tempfile::tempdir().expect("a temporary directory");
     let Some(program) = released::SECOND.program(root.path()) else { return };

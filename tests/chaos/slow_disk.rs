@@ -61,7 +61,7 @@ fn load(cluster: &Cluster, showtime: &str, is_over: &AtomicBool, count: &AtomicU
 }
 
 #[test]
-fn a_slow_disk_of_one_follower_slows_nobody_and_ends_nobody() {
+fn slow_follower_disk_causes_no_slowdown_or_crash() {
     let _turn = turn();
     let probe = vestibule_with_slow_disk(Duration::from_millis(1), &["--version"]).output();
     let works = probe.as_ref().is_ok_and(|output| output.status.success());

@@ -28,17 +28,17 @@ enum Part {
 }
 
 #[test]
-fn a_cluster_of_the_first_release_is_upgraded_while_it_sells() {
+fn rolling_upgrade_from_the_first_release() {
     upgrade_from(released::FIRST);
 }
 
 #[test]
-fn a_cluster_of_the_second_release_is_upgraded_while_it_sells() {
+fn rolling_upgrade_from_the_second_release() {
     upgrade_from(released::SECOND);
 }
 
 #[test]
-fn a_cluster_of_the_third_release_is_upgraded_while_it_sells() {
+fn rolling_upgrade_from_the_third_release() {
     upgrade_from(released::THIRD);
 }
 
@@ -54,7 +54,7 @@ fn upgrade_from(release: released::Release) {
 }
 
 #[test]
-fn either_version_takes_checkpoints_of_the_other() {
+fn checkpoints_transfer_between_versions_in_both_directions() {
     let _turn = turn();
     let root = tempfile::tempdir().expect("a temporary directory");
     let Some(program) = released::LAST.program(root.path()) else { return };

@@ -66,7 +66,7 @@ fn client(cluster: &Cluster) -> Client {
 
 #[test]
 #[ignore = "long: just long"]
-fn long_a_cluster_is_backed_up_while_it_sells_and_made_again() {
+fn long_backup_taken_during_a_sale_can_be_restored() {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let root = tempfile::tempdir().expect("a temporary directory");
     let file = root.path().join("backup");

@@ -7,7 +7,7 @@ use vestibule_client::{Client, HoldRequest, IdempotencyKey, OrderState, PaymentS
 
 #[test]
 #[ignore = "long: just long"]
-fn long_a_rush_goes_on_when_the_leader_is_killed_and_the_node_comes_back() {
+fn long_rush_survives_leader_failover_and_the_node_rejoins() {
     let mut cluster = Cluster::start(3, 2);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);
@@ -39,7 +39,7 @@ fn catches_up(cluster: &Cluster, node: usize, group: u64) {
 
 #[test]
 #[ignore = "long: just long"]
-fn long_damage_is_named_and_what_can_be_made_again_is() {
+fn long_corruption_is_reported_and_checkpoints_are_rebuilt() {
     let mut cluster = Cluster::start(3, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);
@@ -118,7 +118,7 @@ fn applied(cluster: &Cluster, group: u64) -> u64 {
 }
 
 #[test]
-fn what_was_acknowledged_is_there_after_everything_was_killed() {
+fn acknowledged_writes_survive_killing_all_processes() {
     let mut cluster = Cluster::start(3, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--method", "passthrough", "--hold-seconds", "3600"]);

@@ -74,7 +74,7 @@ fn help(command: &[String]) -> String {
 }
 
 #[test]
-fn every_option_and_variable_is_one_of_the_program() {
+fn all_options_and_variables_exist_in_the_binary() {
     let compose = compose();
     for (name, service) in services(&compose) {
         let command = words(&service["command"]);
@@ -95,7 +95,7 @@ fn every_option_and_variable_is_one_of_the_program() {
 }
 
 #[test]
-fn what_is_started_reads_its_command_line_and_looks_for_its_certificate() {
+fn service_commands_parse_and_require_certificates() {
     assert!(!std::path::Path::new("/certs").exists(), "this test needs a machine without /certs");
     let compose = compose();
     for (name, service) in services(&compose) {
@@ -114,7 +114,7 @@ fn what_is_started_reads_its_command_line_and_looks_for_its_certificate() {
 }
 
 #[test]
-fn the_parts_fit_together() {
+fn services_are_configured_consistently() {
     let compose = compose();
     let made = words(&compose["services"]["certs"]["command"]);
     let volumes: BTreeSet<&String> = compose["volumes"].as_object().expect("volumes").keys().collect();
@@ -211,7 +211,7 @@ fn buyers_reach_all_gateways_through_the_proxy_only() {
 }
 
 #[test]
-fn every_certificate_that_is_made_is_renewed_when_it_is_due() {
+fn every_issued_certificate_is_renewed_when_due() {
     let compose = compose();
     let directory = tempfile::tempdir().expect("a temporary directory");
     let command = |service: &str| {
@@ -262,7 +262,7 @@ fn replace(broken: &str, more: &[&str]) -> (Vec<String>, bool) {
 }
 
 #[test]
-fn containers_are_replaced_one_by_one_and_only_while_all_is_well() {
+fn containers_are_replaced_one_by_one_only_while_healthy() {
     let (asked, is_done) = replace("nothing", &[]);
     assert_eq!(
         asked.join(" "),

@@ -10,7 +10,7 @@ fn ready(demo: &mut Process) -> (String, String, Value) {
 }
 
 #[test]
-fn a_rush_on_the_demo_ends_with_the_books_in_order() {
+fn rush_on_the_demo_leaves_consistent_records() {
     let mut demo =
         Process::start("demo", &["demo", "--ephemeral", "--http", "127.0.0.1:0", "--json", "--hold-seconds", "5"]);
     let (url, showtime, line) = ready(&mut demo);
@@ -46,7 +46,7 @@ fn a_rush_on_the_demo_ends_with_the_books_in_order() {
 
 #[test]
 #[ignore = "long: just long"]
-fn long_the_demo_goes_on_where_it_was() {
+fn long_demo_keeps_its_state_across_restarts() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let data = root.path().join("data");
     let args =
@@ -82,7 +82,7 @@ fn sold(url: &str, showtime: &str) -> u64 {
 
 /// `cargo run` has to know which program is meant. This only reads the files, because another build would take minutes.
 #[test]
-fn the_run_command_of_the_readme_finds_the_program() {
+fn readme_run_command_selects_the_binary() {
     let read = |file: &str| std::fs::read_to_string(file).expect("the file is there");
     assert!(read("README.md").contains("\ncargo run  "));
     assert!(read("Cargo.toml").contains("\ndefault-run = \"vestibule\"\n"));
@@ -101,7 +101,7 @@ fn version_and_status_show_the_commit() {
 }
 
 #[test]
-fn mistakes_on_the_command_line_are_named() {
+fn invalid_arguments_are_reported() {
     let cases: [(&[&str], &str); 6] = [
         (
             &["demo", "--ephemeral", "--plan", "/nonexistent/plan.json", "--http", "127.0.0.1:0"],
@@ -122,7 +122,7 @@ fn mistakes_on_the_command_line_are_named() {
 }
 
 #[test]
-fn plans_are_made_and_checked() {
+fn seating_plans_are_generated_and_validated() {
     let root = tempfile::tempdir().expect("a temporary directory");
     for (args, seats) in [(vec!["plan", "theatre"], 1_204), (vec!["plan", "arena", "--seats", "20000"], 20_000)] {
         let made = vestibule(&args).output().expect("the binary runs");

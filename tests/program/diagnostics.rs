@@ -43,7 +43,7 @@ fn text(output: &Output) -> String {
 }
 
 #[test]
-fn a_cluster_that_loses_its_majority_says_so_everywhere() {
+fn quorum_loss_is_reported_everywhere() {
     let mut cluster = Cluster::start_logging(3, LOG);
     cluster.token();
     cluster.targets();
@@ -91,7 +91,7 @@ fn a_cluster_that_loses_its_majority_says_so_everywhere() {
 }
 
 #[test]
-fn whoever_reaches_no_node_says_where_it_looked_and_why_that_fails() {
+fn unreachable_cluster_logs_addresses_and_causes() {
     let addresses = free_addresses(4);
     let [node, absent, http, figures] = addresses[..] else { panic!("four addresses") };
     let root = tempfile::tempdir().expect("a temporary directory");
@@ -133,7 +133,7 @@ fn whoever_reaches_no_node_says_where_it_looked_and_why_that_fails() {
 }
 
 #[test]
-fn a_tool_says_that_its_certificates_are_missing_or_too_many() {
+fn ctl_reports_missing_or_unexpected_certificates() {
     let secured = Cluster::start_secured(1, 0);
     secured.token();
     let plain = Cluster::start(1, 0);
@@ -159,7 +159,7 @@ fn a_tool_says_that_its_certificates_are_missing_or_too_many() {
 }
 
 #[test]
-fn a_pipe_that_nobody_reads_ends_a_command_quietly() {
+fn command_exits_quietly_on_a_broken_pipe() {
     // As behind `head`, which ends first.
     for (args, code) in [(&["plan", "arena"][..], 0), (&["ctl", "status", "--nodes", "127.0.0.1:1"], 1)] {
         let mut command = vestibule(args);
@@ -205,7 +205,7 @@ async fn over_http2(address: SocketAddr, headers: usize, body: Vec<u8>) -> (u16,
 }
 
 #[tokio::test]
-async fn what_is_too_large_is_refused_with_a_problem_over_http2_too() {
+async fn oversized_http2_request_gets_a_problem_response() {
     let [http] = free_addresses(1)[..] else { panic!("one address") };
     let _gateway = Process::start("gateway", &["gateway", "--http", &http.to_string(), "--nodes", "127.0.0.1:1"]);
     eventually("it listens", || std::net::TcpStream::connect(http).ok());
@@ -230,7 +230,7 @@ fn messages(source: &str) -> Vec<String> {
 }
 
 #[test]
-fn every_warning_and_error_stands_in_the_runbook() {
+fn every_warning_and_error_is_in_the_runbook() {
     let page = include_str!("../../docs/operations/messages.md");
     let sources = ["src", "cluster/src", "raft/src", "gateway/src", "relay/src"]
         .map(|part| Path::new(env!("CARGO_MANIFEST_DIR")).join(part));

@@ -73,7 +73,7 @@ fn full(cluster: &Cluster) -> Vec<Option<bool>> {
 
 #[test]
 #[ignore = "long: just long"]
-fn long_a_full_disk_costs_no_sale_and_three_of_them_cost_nothing_but_time() {
+fn long_sales_survive_one_full_disk_and_resume_after_all_are_full() {
     let mut cluster = Cluster::without_nodes(3, 1, &["--segment-mib", "1", "--ballast-mib", "8"]);
     let mut disks = Vec::new();
     for id in 1..=3 {
@@ -127,7 +127,7 @@ fn long_a_full_disk_costs_no_sale_and_three_of_them_cost_nothing_but_time() {
 
 #[test]
 #[ignore = "long: just long"]
-fn long_a_node_that_is_restarted_on_a_full_disk_takes_part_and_loses_no_checkpoint() {
+fn long_node_restarted_on_a_full_disk_rejoins_and_keeps_its_checkpoints() {
     let mut cluster = Cluster::without_nodes(3, 1, &["--segment-mib", "1", "--ballast-mib", "8"]);
     let Some(disk) = Tmpfs::mount(cluster.node_data(1), 96) else {
         vestibule_servers::skip_test("no tmpfs can be mounted; run as root");

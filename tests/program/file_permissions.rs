@@ -34,7 +34,7 @@ fn assert_private(root: &Path) {
 }
 
 #[test]
-fn nobody_else_can_read_what_has_keys_in_it() {
+fn key_files_are_readable_only_by_the_owner() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let path = |name: &str| root.path().join(name).to_str().expect("plain names").to_owned();
     let (data, certs, backup) = (path("demo"), path("certs"), path("monday"));

@@ -21,7 +21,7 @@ fn printed(cluster: &Cluster, args: &[&str]) -> String {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_gateway_neither_turns_keys_nor_becomes_an_operator() {
+async fn gateway_cannot_rotate_keys_or_become_an_operator() {
     let cluster = Cluster::start_secured(1, 1);
     printed(&cluster, &["rotate-keys"]);
     let (staff, operator) = (cluster.token(), printed(&cluster, &["token", "--admin"]));
@@ -75,7 +75,7 @@ async fn a_gateway_neither_turns_keys_nor_becomes_an_operator() {
 }
 
 #[test]
-fn a_restored_cluster_repeats_what_was_erased_since() {
+fn restored_cluster_reapplies_later_erasures() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let [backup, list] = ["backup", "erasures"].map(|name| root.path().join(name).display().to_string());
     let old = Cluster::start(1, 1);

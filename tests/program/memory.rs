@@ -9,7 +9,7 @@ fn text(output: &Output) -> String {
 }
 
 #[test]
-fn what_is_on_sale_sells_on_while_a_node_is_short_of_memory() {
+fn sales_continue_while_a_node_is_low_on_memory() {
     let mut cluster = Cluster::start_logging(3, "warn,openraft=off");
     let token = cluster.token();
     let (sale, line) =

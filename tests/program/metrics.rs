@@ -45,7 +45,7 @@ pub(crate) fn documented(of_relays: bool) -> BTreeSet<String> {
 }
 
 #[test]
-fn figures_are_documented_and_tell_what_happened() {
+fn metrics_are_documented_and_accurate() {
     let mut cluster = Cluster::start(3, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);
@@ -95,7 +95,7 @@ fn figures_are_documented_and_tell_what_happened() {
 }
 
 #[test]
-fn a_request_has_one_id_from_the_gateway_to_the_group() {
+fn request_id_propagates_from_gateway_to_group() {
     let cluster = Cluster::start_logging(1, "error,openraft=off,vestibule_raft=debug");
     let token = cluster.token();
     let body = r#"{"title":"Aida","description":"","category":"opera","city":"Linz","performers":[]}"#;

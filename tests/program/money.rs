@@ -31,7 +31,7 @@ fn block_on<T>(future: impl Future<Output = T>) -> T {
 
 #[test]
 #[ignore = "long: just long"]
-fn long_a_rush_by_redirect_ends_with_the_books_in_order() {
+fn long_rush_with_redirect_payments_leaves_consistent_records() {
     let Demo { url, showtime, token, .. } = &demo("fifo");
     let mut args = vec!["rush", "--url", url, "--showtime", showtime, "--token", token.as_str()];
     let crowd = "--buyers 150 --concurrency 30 --seed 7 --json --wait-expiry 0 --decline 20% --redirect 80% \
@@ -51,7 +51,7 @@ fn long_a_rush_by_redirect_ends_with_the_books_in_order() {
 }
 
 #[test]
-fn the_demo_takes_transfers() {
+fn demo_accepts_bank_transfers() {
     let Demo { showtime, token, client, .. } = &demo("passthrough");
     block_on(async {
         for event in client.search_events(&EventSearch::default()).await?.items {

@@ -37,7 +37,7 @@ const FUZZED: [&str; 3] = ["account", "admin", "operator"];
 
 #[test]
 #[ignore = "long: just long"]
-fn long_no_answer_is_a_500_or_outside_the_description() {
+fn long_responses_match_openapi_and_are_never_500() {
     if Command::new("schemathesis").arg("--version").output().is_err() {
         return vestibule_servers::skip_test("schemathesis is not on PATH");
     }

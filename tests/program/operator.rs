@@ -50,7 +50,7 @@ fn rush(cluster: &Cluster, seed: &str) -> (Process, u64) {
 
 #[test]
 #[ignore = "long: just long"]
-fn long_a_node_is_drained_in_mid_rush_and_taken_back() {
+fn long_node_is_drained_under_load_and_reactivated() {
     let mut cluster = Cluster::start(3, 2);
     cluster.token();
     cluster.targets();
@@ -108,7 +108,7 @@ fn table_is_right(cluster: &Cluster) -> bool {
 
 #[test]
 #[ignore = "long: just long"]
-fn long_leadership_is_handed_to_the_node_that_is_named() {
+fn long_leadership_transfers_to_the_requested_node() {
     let mut cluster = Cluster::start(3, 2);
     let (rush, group) = rush(&cluster, "73");
     let name = format!("g{group}");
@@ -138,7 +138,7 @@ fn long_leadership_is_handed_to_the_node_that_is_named() {
 
 #[test]
 #[ignore = "long: just long"]
-fn long_nodes_with_certificates_join_are_added_restart_and_are_removed() {
+fn long_membership_changes_work_with_mutual_tls() {
     let mut cluster = Cluster::start_secured(3, 1);
     let token = cluster.token();
     cluster.targets();
@@ -178,7 +178,7 @@ fn call(gateway: SocketAddr, token: &str, call: &str) -> (String, Value) {
 }
 
 #[test]
-fn a_gateway_shows_the_cluster_and_changes_it_as_an_operator_only() {
+fn gateway_needs_an_operator_certificate_to_change_the_cluster() {
     let mut cluster = Cluster::start_secured(4, 1);
     cluster.token();
     cluster.targets();

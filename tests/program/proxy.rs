@@ -11,7 +11,7 @@ const UPGRADE: &str = "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocke
 
 #[test]
 #[ignore = "needs HAProxy: just integration"]
-fn streams_pass_the_proxy_and_requests_go_on_without_a_gateway() {
+fn proxy_forwards_streams_and_fails_over_between_gateways() {
     let Some(program) = vestibule_servers::find_program("haproxy", "run `apt-get install haproxy`") else { return };
     let cluster = Cluster::start(1, 1);
     let addresses = free_addresses(2);

@@ -41,7 +41,7 @@ fn sign_in(cluster: &Cluster) -> String {
 
 #[test]
 #[ignore = "needs mail servers: just integration"]
-fn bounces_are_shown_beside_their_orders_and_a_forged_one_is_not() {
+fn bounces_appear_on_their_orders_unless_forged() {
     let runtime = runtime();
     let Some(smtp) = runtime.block_on(SmtpServer::start()) else { return };
     let Some(imap) = runtime.block_on(ImapServer::start()) else { return };
@@ -85,7 +85,7 @@ fn bounces_are_shown_beside_their_orders_and_a_forged_one_is_not() {
 }
 
 #[test]
-fn bad_settings_are_refused_with_their_place() {
+fn invalid_settings_are_rejected_with_their_location() {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let file = directory.path().join("relay.toml");
     let file = file.to_str().expect("a plain name");

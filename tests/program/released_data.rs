@@ -288,31 +288,31 @@ fn check_backup(release: Release) {
 }
 
 #[test]
-fn data_of_the_first_release_gives_the_same_answers_and_its_log_the_same_state() {
+fn first_release_data_reads_and_replays_identically() {
     check_data(FIRST);
 }
 
 #[test]
-fn data_of_the_second_release_gives_the_same_answers_and_its_log_the_same_state() {
+fn second_release_data_reads_and_replays_identically() {
     check_data(SECOND);
 }
 
 #[test]
-fn data_of_the_third_release_gives_the_same_answers_and_its_log_the_same_state() {
+fn third_release_data_reads_and_replays_identically() {
     check_data(THIRD);
 }
 
 #[test]
-fn a_backup_of_the_first_release_makes_another_cluster() {
+fn first_release_backup_can_be_restored() {
     check_backup(FIRST);
 }
 
 #[test]
-fn a_backup_of_the_second_release_makes_another_cluster() {
+fn second_release_backup_can_be_restored() {
     check_backup(SECOND);
 }
 
 #[test]
-fn a_backup_of_the_third_release_makes_another_cluster() {
+fn third_release_backup_can_be_restored() {
     check_backup(THIRD);
 }

@@ -112,7 +112,7 @@ fn is_let_in(status: &Status) -> bool {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn everybody_is_who_their_certificate_says() {
+async fn certificates_determine_identity_and_permissions() {
     let cluster = Cluster::start_secured(3, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);
@@ -251,7 +251,7 @@ async fn everybody_is_who_their_certificate_says() {
 }
 
 #[test]
-fn certificates_that_cannot_work_are_named_at_the_start() {
+fn unusable_certificates_are_reported_at_startup() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let file = |name: &str| root.path().join(name).to_str().expect("a plain name").to_owned();
     let made = vestibule(&["ctl", "certs", &file(""), "--node", "1=localhost,127.0.0.1", "--node", "2", "--gateway"]);
@@ -325,7 +325,7 @@ fn certificates_that_cannot_work_are_named_at_the_start() {
 }
 
 #[test]
-fn only_what_fits_takes_the_place_of_certificates() {
+fn certificate_reload_rejects_invalid_files() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let directory = root.path();
     let certs = |more: &[&str]| {
@@ -372,7 +372,7 @@ fn only_what_fits_takes_the_place_of_certificates() {
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "long: just long"]
-async fn long_an_expired_certificate_is_told_of_and_renewed_without_a_restart() {
+async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
     let mut cluster = Cluster::start_secured(3, 1);
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);
@@ -457,7 +457,7 @@ async fn long_an_expired_certificate_is_told_of_and_renewed_without_a_restart() 
 }
 
 #[test]
-fn plain_text_stays_on_the_machine_unless_told_otherwise() {
+fn plaintext_is_loopback_only_by_default() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let data = root.path().join("data").to_str().expect("a plain name").to_owned();
     let node = |listen: &str, peers: &str| {

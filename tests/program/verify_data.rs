@@ -28,7 +28,7 @@ fn look(directory: &Path) -> (bool, Value) {
 }
 
 #[test]
-fn damage_to_the_checkpoint_is_seen_or_made_good_by_the_log() {
+fn checkpoint_corruption_is_detected_or_repaired() {
     let mut cluster = Cluster::without_nodes(1, 1, &["--segment-mib", "1", "--ballast-mib", "1"]);
     cluster.start_node(1);
     let token = cluster.token();
@@ -70,7 +70,7 @@ fn damage_to_the_checkpoint_is_seen_or_made_good_by_the_log() {
 /// sled runs the program `sync`, which writes everything that waits for any disk of the machine. However long that
 /// takes, good checkpoints must not count as damaged.
 #[test]
-fn checkpoints_are_good_however_long_the_machine_takes_to_write() {
+fn slow_sync_does_not_fail_checkpoint_verification() {
     let mut cluster = Cluster::without_nodes(1, 1, &["--segment-mib", "1", "--ballast-mib", "1"]);
     cluster.start_node(1);
     cluster.sell(&cluster.token(), &[]);

@@ -68,7 +68,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_choice_wins_over_the_browser() {
+    fn explicit_choice_overrides_accept_language() {
         let choose = |chosen, accepted| Language::choose(chosen, accepted).code();
         assert_eq!(choose(Some("de"), Some("en")), "de");
         assert_eq!(choose(Some("ar"), Some("ar-EG,de;q=0.5")), "de");

@@ -97,7 +97,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn messages_about_files_are_said_in_german() {
+    fn import_messages_are_translated_to_german() {
         for (english, wanted) in [
             ("zone 3 (Balcony, left), row 1 (A), seat 15", "Zone 3 (Balcony, left), Reihe 1 (A), Platz 15"),
             ("line 12, column Price", "Zeile 12, Spalte Price"),

@@ -39,7 +39,7 @@ mod tests {
 
     /// The finder pattern, a ring of 7 by 7 modules, is in three corners.
     #[test]
-    fn has_the_corners_that_scanners_look_for() {
+    fn has_finder_patterns() {
         let (size, path) = path("https://tickets.example/place/abc", EcLevel::L).expect("short");
         assert_eq!(size, 29);
         assert!(path.starts_with("M0 0h7v1h-7z"));
@@ -47,7 +47,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_too_long_is_no_code() {
+    fn oversized_text_is_rejected() {
         assert!(qr_svg(&"a".repeat(2_900)).is_some());
         assert_eq!(qr_svg(&"a".repeat(3_000)), None);
     }

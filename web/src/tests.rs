@@ -55,12 +55,12 @@ fn every_text_is_used_and_every_language_has_it() {
 }
 
 #[test]
-fn a_language_without_texts_gives_english_pages() {
+fn untranslated_language_falls_back_to_english() {
     assert_eq!(waiting(Language::Arabic, samples::waiting()), waiting(Language::English, samples::waiting()));
 }
 
 #[test]
-fn pages_keep_to_the_content_policy() {
+fn pages_comply_with_csp() {
     for language in Language::OFFERED {
         for sample in samples::all(language) {
             let (name, page) = (&sample.name, page(&sample));
@@ -395,7 +395,7 @@ fn plan_with_texts(step: &mut PlanStep, text: &str) {
 }
 
 #[test]
-fn texts_of_others_stay_text() {
+fn untrusted_text_is_escaped() {
     let mut seen = 0;
     for language in Language::OFFERED {
         for sample in samples::all(language) {
@@ -443,13 +443,13 @@ fn counts_have_their_plural_forms() {
 }
 
 #[test]
-fn a_draw_says_on_which_day_its_list_is_closed() {
+fn draw_page_shows_entry_closing_date() {
     let draw = samples::all(Language::English).into_iter().find(|sample| sample.name == "draw-open").expect("a sample");
     assert!(page(&draw).contains("Mon 11 January 2027, 10:00"));
 }
 
 #[test]
-fn without_script_the_line_renews_itself_until_told_not_to() {
+fn queue_page_auto_refreshes_without_scripts_unless_disabled() {
     let mut frame = Frame::new(Language::English, "/showtimes/showtime_13?lang=en", "key-1");
     frame.renew_after = Some(5);
     let view = View::Line(samples::queue_page(samples::waiting()));
@@ -479,7 +479,7 @@ fn a_path_never_leads_to_another_host() {
 }
 
 #[test]
-fn a_big_house_is_listed_in_parts() {
+fn large_venue_seat_list_is_paginated() {
     let arena =
         samples::all(Language::English).into_iter().find(|sample| sample.name == "seats-arena").expect("a sample");
     let page = page(&arena);

@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn times_are_written_in_the_zone_of_the_house() {
+    fn times_use_the_venue_time_zone() {
         let [english, german] = texts();
         let dublin = at(SATURDAY, "Europe/Dublin");
         assert_eq!(dublin.date(&english), "Sat 13 March 2027, 19:30");
@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn without_a_known_zone_it_is_utc_and_says_so() {
+    fn unknown_zone_falls_back_to_labelled_utc() {
         let [english, german] = texts();
         for zone in [None, Some("Europe/Atlantis".to_owned()), Some("../../etc/passwd".to_owned())] {
             let local = Local::new(&Moment { millis: SATURDAY, zone });
@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn no_number_is_too_far_away() {
+    fn extreme_timestamps_are_clamped() {
         let [english, _] = texts();
         assert!(at(i64::MAX, "Europe/Dublin").date(&english).contains("9999"));
         assert!(!at(i64::MIN, "Europe/Dublin").date(&english).is_empty());
@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn today_is_by_the_clock_of_the_house() {
+    fn same_day_uses_the_venue_time_zone() {
         let (tokyo, dublin) = (at(SATURDAY, "Asia/Tokyo"), at(SATURDAY, "Europe/Dublin"));
         assert!(dublin.is_same_day(19 * 3_600));
         assert!(!dublin.is_same_day(20 * 3_600));
@@ -160,7 +160,7 @@ mod tests {
     }
 
     #[test]
-    fn spans_have_the_unit_in_which_people_say_them() {
+    fn durations_use_natural_units() {
         let [english, german] = texts();
         let say = |seconds| format!("{} | {}", span(seconds, &english), span(seconds, &german));
         assert_eq!(say(1), "1 second | 1 Sekunde");

@@ -59,7 +59,7 @@ fn lines(audience: Audience) -> String {
 }
 
 #[test]
-fn the_envelope_names_the_event_and_its_showtime() {
+fn envelope_identifies_event_and_showtime() {
     expect![[r#"
         {
           "at": "2026-11-20T09:00:00Z",
@@ -76,7 +76,7 @@ fn the_envelope_names_the_event_and_its_showtime() {
 }
 
 #[test]
-fn the_house_is_told_whose_it_is() {
+fn organisation_events_include_private_fields() {
     expect![[r#"
         "queue.opened" {"showtimeId":"showtime_0008000000001"}
         "queue.draw.published" {"beacon":null,"commitment":"0101010101010101010101010101010101010101010101010101010101010101","entrants":2,"merkleRoot":"0303030303030303030303030303030303030303030303030303030303030303","rounds":90,"secret":"0202020202020202020202020202020202020202020202020202020202020202","seed":"0404040404040404040404040404040404040404040404040404040404040404","showtimeId":"showtime_0008000000001"}
@@ -94,7 +94,7 @@ fn the_house_is_told_whose_it_is() {
 }
 
 #[test]
-fn everybody_is_told_of_seats_and_lines_and_of_nobody() {
+fn public_events_cover_only_seats_and_queues() {
     let lines = lines(Audience::Public);
     for secret in ["user_", "hold_", "order_", "pay_", "offer_", "Ill", "12050"] {
         assert!(!lines.contains(secret), "{secret} in {lines}");

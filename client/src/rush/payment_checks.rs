@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn each_check_of_the_money_can_fail() {
+    fn each_payment_check_can_fail() {
         let (none, kept, back) = ([0, 0], [10, 0], [10, 10]);
         assert_eq!(failed_checks(0, false, [none; 3]), [""; 0]);
         assert_eq!(failed_checks(1, true, [kept; 3]), [""; 0]);

@@ -496,7 +496,7 @@ mod tests {
     }
 
     #[test]
-    fn organisers_may_refund_orders_if_the_rush_is_not_alone() {
+    fn refunds_are_allowed_with_not_alone() {
         let found = |state, seats: &[&str], is_refunded| FoundOrder {
             state,
             seats: seats.iter().map(|seat| (*seat).to_owned()).collect(),

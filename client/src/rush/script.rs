@@ -89,7 +89,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     #[test]
-    fn a_seed_gives_the_same_scripts_and_the_wanted_shares() {
+    fn scripts_are_deterministic_and_match_shares() {
         let draw = |seed, buyer| {
             let script = Script::draw(seed, buyer, 0.10, 0.06);
             (script.party, script.ending)

@@ -235,7 +235,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn follows_changes_and_ignores_old_news() {
+    fn applies_deltas_and_ignores_stale_ones() {
         let full = br#"{"sequence": 5, "counts": {"available": 3, "sold": 1},
             "states": {"A-1-10": "available", "A-1-9": "available", "A-1-1": "sold", "B-1-1": "available"}}"#;
         let mut stock = Stock::new(full).unwrap();

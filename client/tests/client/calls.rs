@@ -81,7 +81,7 @@ async fn hold(client: &Client) -> Result<vestibule_client::Hold, Error> {
 }
 
 #[tokio::test]
-async fn a_call_is_repeated_under_its_key_until_it_is_answered() {
+async fn retries_reuse_the_idempotency_key() {
     let replies = [MockReply::RetryAfter(503, "0"), MockReply::Stall(Duration::from_secs(9)), MockReply::CutOff, MockReply::Answer(201, HOLD)];
     let (url, server) = serve(replies).await;
     let client = Client::new([&url], settings(), 1).unwrap();
@@ -112,7 +112,7 @@ async fn holds_are_changed_and_passes_read() {
 }
 
 #[tokio::test]
-async fn attempts_are_counted_and_an_unknown_outcome_is_called_so() {
+async fn attempts_are_limited_and_unknown_outcomes_reported() {
     let (url, server) = serve((0..9).map(|_| MockReply::CutOff)).await;
     let client = Client::new([&url], settings(), 1).unwrap();
     let error = hold(&client).await.unwrap_err();
@@ -136,7 +136,7 @@ async fn attempts_are_counted_and_an_unknown_outcome_is_called_so() {
 }
 
 #[tokio::test]
-async fn a_refusal_is_final_and_says_everything() {
+async fn refusal_is_not_retried_and_keeps_its_details() {
     let body = r#"{"type": "t", "title": "T", "status": 409, "detail": "taken", "code": "seats_unavailable",
         "requestId": "r1", "seats": ["A-1-1"], "ahead": 7}"#;
     let (url, server) = serve([MockReply::Answer(409, body)]).await;
@@ -148,7 +148,7 @@ async fn a_refusal_is_final_and_says_everything() {
 }
 
 #[tokio::test]
-async fn the_server_is_left_alone_as_long_as_it_wishes() {
+async fn retry_after_is_respected() {
     let (url, _) = serve([MockReply::RetryAfter(429, "1"), MockReply::Answer(201, HOLD)]).await;
     let started = Instant::now();
     hold(&Client::new([&url], settings(), 1).unwrap()).await.unwrap();
@@ -176,7 +176,7 @@ async fn every_call_ends_by_its_deadline() {
 }
 
 #[tokio::test]
-async fn answers_are_bounded_and_have_to_fit() {
+async fn oversized_and_malformed_responses_are_errors() {
     let (url, _) = serve([MockReply::Answer(200, HOLD)]).await;
     let client = Client::new([&url], Settings { answer_len_max: 50, ..settings() }, 1).unwrap();
     let error = client.get_hold(&Token::new("t"), &"hold_1".into()).await.unwrap_err();
@@ -195,7 +195,7 @@ async fn answers_are_bounded_and_have_to_fit() {
 }
 
 #[tokio::test]
-async fn the_next_gateway_is_asked_when_one_is_gone() {
+async fn client_fails_over_to_next_gateway() {
     let (url, server) = serve([MockReply::Answer(200, HOLD), MockReply::Answer(200, HOLD)]).await;
     let client = Client::new(["http://127.0.0.1:1", &url], settings(), 1).unwrap();
     for _ in 0..2 {
@@ -210,7 +210,7 @@ async fn the_next_gateway_is_asked_when_one_is_gone() {
 }
 
 #[tokio::test]
-async fn ids_from_elsewhere_stay_in_their_place() {
+async fn untrusted_ids_are_percent_encoded() {
     let (url, server) = serve([]).await;
     let client = Client::new([&url], settings(), 1).unwrap();
     for id in ["a/b", "..", "a?b#c", "a b", "ä"] {
@@ -225,7 +225,7 @@ async fn ids_from_elsewhere_stay_in_their_place() {
 }
 
 #[tokio::test]
-async fn a_seed_gives_the_same_keys_and_another_seed_others() {
+async fn idempotency_keys_are_determined_by_the_seed() {
     let client = |seed| Client::new(["http://127.0.0.1:1"], settings(), seed).unwrap();
     let (a, b) = (client(1), client(1));
     let (first, second) = (a.new_key(), a.new_key());

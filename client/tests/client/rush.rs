@@ -34,7 +34,7 @@ fn violated(report: &RushReport) -> BTreeSet<&'static str> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_rush_on_an_honest_seller_leaves_the_books_in_order() {
+async fn correct_server_passes_all_checks() {
     let seller = FakeGateway::start(Settings { seats: 300, ..Settings::default() }).await;
     let report = rush(&seller, options(400)).await;
     assert!(report.is_clean(), "{report}");
@@ -81,7 +81,7 @@ async fn rush_with_dropouts(fault: Fault) -> RushReport {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn some_leave_and_some_come_late() {
+async fn dropouts_and_late_buyers_pass_all_checks() {
     let report = rush_with_dropouts(Fault::None).await;
     assert!(report.is_clean(), "{report}");
     let share = |outcome| report.outcomes.get(&outcome).copied().unwrap_or(0);
@@ -93,7 +93,7 @@ async fn some_leave_and_some_come_late() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
-async fn long_a_place_that_a_late_buyer_loses_is_noticed() {
+async fn long_lost_position_of_late_buyer_is_detected() {
     let report = rush_with_dropouts(Fault::LosesPositions).await;
     assert!(violated(&report).contains("a ticket keeps its number and place"), "{report}");
     let report = rush_with_dropouts(Fault::SkipsRejoinedBuyers).await;
@@ -101,7 +101,7 @@ async fn long_a_place_that_a_late_buyer_loses_is_noticed() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn trouble_on_the_way_breaks_nothing() {
+async fn transient_errors_cause_no_violations() {
     let settings = Settings { seats: 200, fail_every: 7, ..Settings::default() };
     let seller = FakeGateway::start(settings).await;
     let report = rush(&seller, options(300)).await;
@@ -110,7 +110,7 @@ async fn trouble_on_the_way_breaks_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_sale_without_a_line() {
+async fn sale_without_queue_passes_all_checks() {
     let seller = FakeGateway::start(Settings { method: "passthrough", ..Settings::default() }).await;
     let report = rush(&seller, options(100)).await;
     assert!(report.is_clean(), "{report}");
@@ -119,7 +119,7 @@ async fn a_sale_without_a_line() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_dead_gateway_is_passed_over() {
+async fn buyers_fail_over_from_dead_gateway() {
     let seller = FakeGateway::start(Settings::default()).await;
     let options = options(50);
     let urls = ["http://127.0.0.1:1", &seller.url];
@@ -130,7 +130,7 @@ async fn a_dead_gateway_is_passed_over() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn holds_that_outlive_the_rush_are_named_and_are_no_violation() {
+async fn unexpired_holds_are_reported_but_not_violations() {
     let seller =
         FakeGateway::start(Settings { seats: 400, hold_ttl: Duration::from_secs(300), ..Settings::default() }).await;
     let report = rush(&seller, RushOptions { wait_expiry: Duration::ZERO, ..options(100) }).await;
@@ -139,7 +139,7 @@ async fn holds_that_outlive_the_rush_are_named_and_are_no_violation() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn buyers_still_in_line_at_the_time_limit_are_sent_home() {
+async fn time_limit_stops_queued_buyers() {
     let seller = FakeGateway::start(Settings { calls_per_ms: 0.02, ..Settings::default() }).await;
     let report = rush(&seller, RushOptions { time_limit: Duration::from_secs(2), ..options(200) }).await;
     assert_eq!(violated(&report), ["every buyer comes to an end"].into(), "{report}");
@@ -171,7 +171,7 @@ const FAULTS: &[(Fault, &[&str])] = &[
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
-async fn long_every_broken_promise_is_caught() {
+async fn long_every_injected_fault_is_detected() {
     let runs = stream::iter(FAULTS).map(|&(fault, checks)| async move {
         // If sales are forgotten, there must be so many seats that none of them is sold again. If nobody has to pay,
         // there must be so many buyers that some of them are declined and cancel.
@@ -193,7 +193,7 @@ async fn long_every_broken_promise_is_caught() {
 }
 
 #[tokio::test]
-async fn an_answer_out_of_contract_stops_a_rush_before_it_starts() {
+async fn malformed_response_fails_startup() {
     let seller = FakeGateway::start(Settings { fault: Fault::SendsMalformedStatus, ..Settings::default() }).await;
     let options = options(1);
     let client = Client::new([&seller.url], options.client_settings(), 1).unwrap();
@@ -202,7 +202,7 @@ async fn an_answer_out_of_contract_stops_a_rush_before_it_starts() {
 }
 
 #[tokio::test]
-async fn nobody_there_stops_a_rush_before_it_starts() {
+async fn unreachable_server_fails_startup() {
     let options = options(1);
     let client = Client::new(["http://127.0.0.1:1"], options.client_settings(), 1).unwrap();
     let error = run(client, options, ProgressBar::hidden()).await.unwrap_err();

@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn nodes_without_work_and_zones_that_decide_are_named() {
+    fn unused_nodes_and_critical_zones_are_reported() {
         assert_eq!(advice(&["", "", ""], 3), []);
         assert_eq!(advice(&["a", "b", "c"], 3), []);
         assert_eq!(advice(&["", "", "", ""], 3), [Advice::TooFewGroups { nodes: 4, groups: 3 }, Advice::Unused(4)]);

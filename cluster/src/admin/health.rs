@@ -449,7 +449,7 @@ mod tests {
     }
 
     #[test]
-    fn a_copy_is_behind_until_it_has_what_its_leader_had_a_moment_ago() {
+    fn replica_lags_until_it_reaches_leaders_earlier_index() {
         let applied = |indexes: [u64; 3], change: fn(&mut GroupStatus)| {
             let mut overview = overview();
             for (node, index) in indexes.into_iter().enumerate() {
@@ -470,14 +470,14 @@ mod tests {
     }
 
     #[test]
-    fn a_log_time_in_the_future_is_named() {
+    fn future_log_time_is_reported() {
         let mut overview = overview();
         overview.reports[0].1.as_mut().expect("it answers").groups[0].time_ahead_ms = 7_140_000;
         assert!(texts(overview.ailments())[0].contains("stand still and its holds do not end for 119 min"));
     }
 
     #[test]
-    fn every_fault_of_a_node_is_reported() {
+    fn every_node_issue_is_reported() {
         assert!(overview().faults().is_empty());
         let with = |change: fn(&mut StatusResponse)| {
             let mut overview = overview();
@@ -534,7 +534,7 @@ mod tests {
     }
 
     #[test]
-    fn a_leader_without_a_majority_leads_nothing() {
+    fn leader_without_quorum_is_ignored() {
         let leads = |overview: &Overview| {
             let leads = overview.led()[&GroupId::DIRECTORY].is_some();
             assert_eq!(overview.leads(1), usize::from(leads));

@@ -169,7 +169,7 @@ mod tests {
     const REPLICA: BreakerKey = (GroupId(1), Responder::Replica);
 
     #[tokio::test(start_paused = true)]
-    async fn a_group_is_silent_once_a_request_has_waited_in_vain_and_nobody_was_answered() {
+    async fn breaker_opens_after_timeout_without_other_responses() {
         let breaker = CircuitBreaker::default();
         let begun = Instant::now();
         advance(TIMEOUT / 2).await;
@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_leader_that_answers_is_a_replica_that_answers() {
+    async fn leader_response_closes_replica_breaker() {
         let breaker = CircuitBreaker::default();
         let begun = Instant::now();
         advance(TIMEOUT).await;

@@ -82,7 +82,7 @@ mod tests {
     use std::sync::Arc;
 
     #[tokio::test(start_paused = true)]
-    async fn isolation_is_known_once_every_node_was_asked_in_vain() {
+    async fn isolation_is_reported_once_all_nodes_fail() {
         let seeds = vec!["127.0.0.1:1".to_owned(), "127.0.0.1:2".to_owned()];
         let cluster = GrpcCluster::new(seeds.clone(), Arc::new(TcpConnector));
         // The cluster's own task does not run before this test ends, so it asks no node meanwhile.

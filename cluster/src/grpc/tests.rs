@@ -142,7 +142,7 @@ impl Connector for FailingConnector {
 
 /// Seed 1180 of the simulator: all nodes that a gateway knew were replaced before it learned of any other.
 #[tokio::test(start_paused = true)]
-async fn nodes_that_are_gone_do_not_keep_it_from_hearing_of_others() {
+async fn dead_nodes_do_not_block_discovery() {
     let connector = Arc::new(FailingConnector::default());
     let _cluster = GrpcCluster::new(["a", "b", "c"].map(str::to_owned).to_vec(), connector.clone());
     tokio::time::sleep(MEMBERS_INTERVAL / 2).await;
@@ -152,7 +152,7 @@ async fn nodes_that_are_gone_do_not_keep_it_from_hearing_of_others() {
 
 /// Concurrent requests must not take turns in such a way that each asks only some of the nodes.
 #[tokio::test(start_paused = true)]
-async fn every_request_that_looks_for_a_leader_asks_every_node() {
+async fn leader_search_tries_every_node() {
     for requests in 1..=4 {
         let connector = Arc::new(FailingConnector::default());
         let cluster = GrpcCluster::new(["a", "b", "c", "d"].map(str::to_owned).to_vec(), connector.clone());
@@ -164,7 +164,7 @@ async fn every_request_that_looks_for_a_leader_asks_every_node() {
 }
 
 #[tokio::test]
-async fn gateways_that_were_started_alike_read_from_different_nodes() {
+async fn gateways_with_same_seeds_read_from_different_nodes() {
     let nodes = ["a:1", "b:1", "c:1"].map(str::to_owned);
     let (mut first, mut second) = (BTreeMap::<_, u32>::new(), BTreeMap::<_, u32>::new());
     for draw in 1..=300 {
@@ -199,7 +199,7 @@ fn members_as_of(applied_index: u64, members: &[(u64, &str, &str)]) -> v1::Statu
 }
 
 #[tokio::test]
-async fn addresses_at_which_no_node_is_any_more_are_forgotten() {
+async fn stale_addresses_are_dropped() {
     let given = ["any:1", "b:1"].map(str::to_owned).to_vec();
     let cluster = GrpcCluster::new(given, Arc::new(FailingConnector::default()));
     cluster.update_members(&members_as_of(5, &[(1, "a:1", "active"), (2, "b:1", "active"), (3, "c:1", "draining")]));
@@ -232,7 +232,7 @@ async fn organisations(cluster: &GrpcCluster, consistency: Consistency) -> Resul
 }
 
 #[tokio::test]
-async fn whatever_is_read_contains_what_was_done_before() {
+async fn reads_include_earlier_writes() {
     let (late, late_at) = FakeNode::start().await;
     let (_leader, leader_at) = FakeNode::start().await;
     late.state().leader = Some(leader_at.clone());
@@ -246,7 +246,7 @@ async fn whatever_is_read_contains_what_was_done_before() {
 }
 
 #[tokio::test]
-async fn a_leader_that_falls_silent_does_not_use_up_the_patience_of_a_query() {
+async fn query_fails_over_from_unresponsive_leader() {
     let (first, first_at) = FakeNode::start().await;
     let (_second, second_at) = FakeNode::start().await;
     let cluster = GrpcCluster::new(vec![second_at, first_at.clone()], Arc::new(TcpConnector));

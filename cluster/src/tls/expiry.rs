@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn a_certificate_is_spoken_of_from_thirty_days_before_its_end() {
+    fn warnings_start_thirty_days_before_expiry() {
         for (seconds_left, says) in [
             (i64::MAX, "is good"),
             (30 * 86_400 + 1, "is good"),
@@ -129,12 +129,12 @@ mod tests {
     }
 
     #[test]
-    fn a_node_leads_until_shortly_before_the_end() {
+    fn node_steps_down_shortly_before_expiry() {
         assert!(!runs_out(601) && runs_out(600) && runs_out(-1));
     }
 
     #[test]
-    fn it_is_said_at_first_once_a_day_and_when_it_is_over() {
+    fn reminder_fires_initially_daily_and_on_expiry() {
         let (mut reminder, end) = (Reminder::default(), days(100));
         assert_eq!(reminder.due(end, days(69)), None, "there is time");
         let ending = |days: i64| Some(CertificateStatus::Ending { seconds_left: days * 86_400 });

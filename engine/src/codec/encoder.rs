@@ -355,7 +355,7 @@ mod tests {
     }
 
     #[test]
-    fn the_bytes_are_those_of_bincode() {
+    fn encoding_matches_bincode() {
         for shift in 0..128 {
             for near in -2_i32..=2 {
                 let value = (1_u128 << shift).wrapping_add_signed(i128::from(near));

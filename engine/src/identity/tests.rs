@@ -96,7 +96,7 @@ impl<M: StateMachine> Bench<M> {
 }
 
 #[test]
-fn keys_and_roles_that_hold_everywhere_are_for_operators() {
+fn global_keys_and_roles_are_operator_only() {
     let staff = |command| DirectoryCommand::Staff(Box::new(command));
     let (by, user, expected_version, (private, public)) = (UserId(1), UserId(2), None, turn(0, None).operator);
     let grant = |organisation| {

@@ -72,7 +72,7 @@ fn transcript(map: &SeatMap) -> String {
 }
 
 #[test]
-fn reads_a_plan_as_pretix_writes_it() {
+fn imports_a_pretix_plan() {
     expect![[r#"
         Kleines Haus: 6 seats
         category Stalls #7f4a91
@@ -90,7 +90,7 @@ fn reads_a_plan_as_pretix_writes_it() {
 
 /// Each of these is a plan as people really have it.
 #[test]
-fn takes_a_plan_as_people_have_it() {
+fn accepts_real_world_plan_variations() {
     type Change = fn(&mut Value);
     let table: &[(&str, Change)] = &[
         ("a row whose seats were deleted", |p| p["zones"][0]["rows"][1]["seats"] = json!([])),
@@ -175,7 +175,7 @@ fn takes_a_plan_as_people_have_it() {
 }
 
 #[test]
-fn takes_a_plan_in_the_encodings_of_json() {
+fn accepts_json_text_encodings() {
     let plan = fixture().to_string();
     let utf16 = |unit: fn(u16) -> [u8; 2], mark: &str| format!("{mark}{plan}").encode_utf16().flat_map(unit).collect();
     let saved: [(&str, Vec<u8>); 5] = [
@@ -193,7 +193,7 @@ fn takes_a_plan_in_the_encodings_of_json() {
 
 /// A map with newer features needs level 2, because released nodes do not know them.
 #[test]
-fn a_map_with_news_waits_for_the_second_level() {
+fn new_map_features_need_level_2() {
     let [mut unnamed, mut blocked] = [import_value(&fixture()).unwrap(), import_value(&fixture()).unwrap()];
     assert_eq!(unnamed.needs(), Needs::level(1));
     unnamed.sections[0].rows[0].name.clear();
@@ -205,7 +205,7 @@ fn a_map_with_news_waits_for_the_second_level() {
 }
 
 #[test]
-fn refuses_and_names_the_place() {
+fn errors_name_their_location() {
     type Spoil = fn(&mut Value);
     let table: &[(&str, Spoil)] = &[
         ("category of a seat", |p| p["zones"][0]["rows"][0]["seats"][2]["category"] = json!("Stals")),
@@ -410,7 +410,7 @@ fn refuses_and_names_the_place() {
 }
 
 #[test]
-fn refuses_what_is_not_a_plan_at_all() {
+fn rejects_input_that_is_not_a_plan() {
     let texts: &[(&str, Vec<u8>)] = &[
         ("nothing", Vec::new()),
         ("no JSON", b"BEGIN:VCALENDAR".to_vec()),
@@ -448,7 +448,7 @@ fn refuses_what_is_not_a_plan_at_all() {
 
 /// The work grows no faster than the input: each of these is answered at once, where quadratic work would take minutes.
 #[test]
-fn ten_megabytes_of_nonsense() {
+fn large_pathological_input_is_handled_quickly() {
     let len = 10 << 20;
     let deep = "[".repeat(len);
     let deep_inside = format!("{{\"name\": {}", "{\"a\":".repeat(len / 5));
@@ -475,7 +475,7 @@ fn ten_megabytes_of_nonsense() {
 }
 
 #[test]
-fn areas_come_beside_the_plan_too() {
+fn areas_can_be_supplied_separately() {
     let bare = json!({"name": "Field", "categories": [{"name": "Entry"}], "zones": []});
     let bare = bare.to_string();
     let area = |name: &str, capacity, category: &str| ExtraArea {
@@ -519,12 +519,12 @@ fn transcript_of_areas(map: &SeatMap) -> String {
 }
 
 #[test]
-fn the_theatre_in_the_repository_is_the_one_that_is_generated() {
+fn committed_theatre_plan_matches_the_generator() {
     expect_file!["../../../plans/theatre.json"].assert_eq(&theatre());
 }
 
 #[test]
-fn the_theatre_is_a_theatre() {
+fn generated_theatre_has_the_expected_layout() {
     let map = import(theatre().as_bytes()).unwrap();
     let mut transcript = String::new();
     for section in &map.sections {
@@ -562,7 +562,7 @@ fn the_theatre_is_a_theatre() {
 }
 
 #[test]
-fn an_arena_has_exactly_the_seats_asked_for() {
+fn arena_has_the_requested_seat_count() {
     for seats in [1, 2, 7, 99, 1_000, 20_000, ARENA_SEATS_MAX] {
         let json = arena(seats).unwrap();
         assert!(json.len() < PLAN_LEN_MAX / 10 * 9, "{seats} seats make {} bytes", json.len());
@@ -631,7 +631,7 @@ fn an_index_agrees_with_its_map() {
 
 /// A map from the log, or one built by hand, is checked by the same rules as one from a plan.
 #[test]
-fn a_map_checks_itself() {
+fn validation_rejects_invalid_seat_maps() {
     type Spoil = fn(&mut SeatMap);
     let table: &[Spoil] = &[
         |map| map.sections[0].rows[0].seats[0].category.0 = 9,
@@ -684,7 +684,7 @@ fn a_map_checks_itself() {
 
 /// A new name must not differ from another only by invisible characters. Stored maps stay readable.
 #[test]
-fn names_with_what_is_not_drawn_are_refused_when_they_come_in() {
+fn new_names_with_invisible_characters_are_refused() {
     let hidden = [
         '\u{ad}',
         '\u{34f}',

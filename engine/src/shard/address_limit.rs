@@ -108,7 +108,7 @@ mod tests {
     use super::mailbox;
 
     #[test]
-    fn one_mailbox_has_many_spellings() {
+    fn mailbox_ignores_ascii_case_and_subaddress() {
         let same = |one: &str, other: &str| mailbox(one) == mailbox(other);
         assert!(same("ann@b.example", "Ann+theatre@B.Example"));
         assert!(same("ann+a+b@b.example", "ann@b.example"));

@@ -87,7 +87,7 @@ mod tests {
     use super::Ranks;
 
     #[test]
-    fn ranks_are_those_of_a_sorted_list() {
+    fn ranks_match_a_sorted_list() {
         let mut ranks = Ranks::default();
         let mut list: Vec<u64> = Vec::new();
         let mut dice = 1_u64;

@@ -423,7 +423,7 @@ mod tests {
     use vestibule_engine::{Millis, Sale};
 
     #[test]
-    fn bounds_are_told_in_the_units_in_which_callers_set_a_field() {
+    fn bounds_are_reported_in_api_units() {
         let refused = |sale: Sale| ServiceError::from(sale.validate().expect_err("it is out of bounds"));
         let says = |sale| refused(sale).to_string();
         let hold = |secs| Sale { hold_ttl: Millis::from_secs(secs), ..Sale::default() };

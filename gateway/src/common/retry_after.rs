@@ -38,7 +38,7 @@ mod tests {
     use tokio::time::advance;
 
     #[tokio::test(start_paused = true)]
-    async fn a_crowd_that_is_turned_away_comes_back_bit_by_bit() {
+    async fn retries_are_spread_evenly() {
         let schedule = RetrySchedule::default();
         let mut by_second = BTreeMap::<u32, u32>::new();
         for _ in 0..100_000 {

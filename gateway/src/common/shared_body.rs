@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_body_that_does_not_get_shorter_stays_as_it_is() {
+    fn incompressible_body_is_not_compressed() {
         let noise: Vec<u8> = (0..128_u8).flat_map(|n| Sha256::digest([n])).collect();
         assert_eq!(SharedBody::new(noise).gzip(), None);
         assert!(SharedBody::new("a".repeat(4_096)).gzip().is_some_and(|gzip| gzip.len() < 100));

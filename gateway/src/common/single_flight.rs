@@ -105,7 +105,7 @@ mod tests {
     use tokio::time::{Instant, sleep};
 
     #[tokio::test(start_paused = true)]
-    async fn one_answer_serves_all_who_wait_and_the_next_fetch_begins_anew() {
+    async fn concurrent_callers_share_one_fetch() {
         let (flights, count) = (SingleFlight::<u8, u32>::default(), Arc::new(AtomicU32::new(0)));
         let fetch = || {
             let count = Arc::clone(&count);
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_fetch_that_may_be_out_of_date_serves_only_those_who_waited_already() {
+    async fn invalidated_fetch_serves_only_existing_waiters() {
         let flights = SingleFlight::<(), u32>::default();
         let fetch = |value| {
             move || async move {
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_fetch_that_panics_is_a_problem_and_not_the_last_one() {
+    async fn panicking_fetch_fails_and_can_be_retried() {
         let flights = SingleFlight::<(), u32>::default();
         let broken = flights.join((), || async { panic!("a planned one") }).await;
         assert_eq!(broken.err(), Some(ServiceError::Internal));

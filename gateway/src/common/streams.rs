@@ -113,7 +113,7 @@ mod tests {
     use vestibule_cluster::seams::SystemClock;
 
     #[tokio::test]
-    async fn the_more_clients_there_are_the_longer_they_take_to_come_back() {
+    async fn reconnect_window_grows_with_stream_count() {
         let live = Streams::new(&GatewayConfig::default(), Metrics::new(Arc::new(SystemClock)));
         let first = live.try_open("queue").expect("there is room");
         assert_eq!(live.reconnect_window(), RECONNECT_WINDOW_MIN);

@@ -111,7 +111,7 @@ mod tests {
     use super::{parse_email, suggest_email};
 
     #[test]
-    fn a_slip_in_an_address_is_noticed() {
+    fn email_typos_get_a_suggestion() {
         for host in ["gmail", "gmail,com", "gmial.com", "gmai.com", "gmail.con", "gmaill.com", "Gmail.com."] {
             assert_eq!(suggest_email(&format!("Ann@{host}")).as_deref(), Some("Ann@gmail.com"), "{host}");
         }
@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn an_address_is_one_to_which_mail_can_go() {
+    fn emails_are_normalised_and_validated() {
         for typed in ["Ann Example <ann@example.org>", "ann＠example．org", " ann@example.org\u{200b}"] {
             assert_eq!(parse_email(typed).ok().as_deref(), Some("ann@example.org"), "{typed}");
         }

@@ -143,7 +143,7 @@ mod tests {
     const ROUND_72785: &str = r#"{"round":72785,"signature":"82f5d3d2de4db19d40a6980e8aa37842a0e55d1df06bd68bddc8d60002e8e959eb9cfa368b3c1b77d18f02a54fe047b80f0989315f83b12a74fd8679c4f12aae86eaf6ab5690b34f1fddd50ee3cc6f6cdf59e95526d5a5d82aaa84fa6f181e42","previous_signature":"a609e19a03c2fcc559e8dae14900aaefe517cb55c840f6e69bc8e4f66c8d18e8a609685d9917efbfb0c37f058c2de88f13d297c7e19e0ab24813079efe57a182554ff054c7638153f9b26a60e7111f71a0ff63d9571704905d3ca6df0b031747"}"#;
 
     #[test]
-    fn rounds_that_were_published_are_genuine_and_no_others() {
+    fn only_published_rounds_verify() {
         for (chain, round, json) in [(QUICKNET, 657_413, ROUND_657413), (DEFAULT, 72_785, ROUND_72785)] {
             let proof = chain.read(round, json.as_bytes()).unwrap();
             assert!(proof.len() <= 256, "more is not recorded");
@@ -167,7 +167,7 @@ mod tests {
 
     /// The hash covers all other fields, and the data with which the chain began.
     #[test]
-    fn key_and_timetable_are_those_that_the_hash_stands_for() {
+    fn chain_hash_matches_key_and_schedule() {
         let groups = [
             "f477d5c89f21a17c863a7f937c6a6d15859414d2be09cd448d4279af331c5d3e",
             "176f93498eac9ca337150b46d21dd58673ea4e3581185f869672e59fa4cb390a",
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn rounds_follow_the_clock() {
+    fn converts_between_rounds_and_times() {
         let at = |secs: u64| Timestamp(secs * 1_000);
         assert_eq!(QUICKNET.published_at(1), at(1_692_803_367));
         assert_eq!(QUICKNET.published_at(657_413), at(1_694_775_603));

@@ -95,7 +95,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_only_wants_drand_gets_a_round_that_comes_after_the_opening() {
+    fn default_round_is_after_the_opening() {
         let quicknet = Chain::KNOWN[0].source();
         for source in ["drand", "drand:quicknet", &quicknet] {
             let plan = after(&sale(), SalePatch::default(), asked(source, None)).unwrap().unwrap();
@@ -125,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn other_sources_are_taken_at_their_word() {
+    fn non_drand_sources_are_accepted_unverified() {
         for source in ["https://beacon.example/rounds", "the lottery of Saturday"] {
             let plan = after(&sale(), SalePatch::default(), asked(source, Some(7)));
             assert_eq!(plan, Ok(Some((source.to_owned(), 7))));

@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn rounds_come_over_tls_or_from_this_machine() {
+    fn url_must_be_https_or_loopback() {
         for good in [
             "https://drand.example",
             "https://drand.example:8443/v1/",

@@ -91,7 +91,7 @@ mod tests {
     }
 
     #[test]
-    fn only_our_own_pages_are_our_own() {
+    fn cross_origin_requests_are_rejected() {
         let headers = |pairs: &[(&'static str, &str)]| {
             let mut headers = HeaderMap::new();
             for (name, value) in pairs {

@@ -56,7 +56,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn settings_are_no_part_of_an_address() {
+    fn preference_parameters_are_stripped() {
         assert_eq!(without_settings("/tickets", "lang=de&still=1"), "/tickets");
         assert_eq!(without_settings("/", "q=a%26b&lang=de&city=K%C3%B6ln"), "/?q=a%26b&city=K%C3%B6ln");
     }

@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn only_who_names_gzip_gets_it() {
+    fn gzip_must_be_requested_explicitly() {
         for (value, wanted) in [
             ("gzip", true),
             ("br, GZIP;q=0.5", true),
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn only_who_names_the_compact_form_gets_it() {
+    fn compact_form_must_be_requested_explicitly() {
         let compact = Media::CompactSeats;
         let name = compact.name();
         for (value, wanted) in [

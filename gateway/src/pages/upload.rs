@@ -51,7 +51,7 @@ mod tests {
     }
 
     #[test]
-    fn fields_and_files_are_told_apart() {
+    fn distinguishes_fields_from_files() {
         let field = "--x\r\nContent-Disposition: form-data; name=\"key\"\r\n\r\n1\r\n";
         let file = "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.csv\"\r\nContent-Type: text/csv\r\n\r\na;b\r\n--y\r\n\r\n";
         let read = read(&format!("{field}{file}--x--\r\n")).unwrap();
@@ -60,7 +60,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_is_one_whatever_it_is_called() {
+    fn detects_files_with_unusual_names() {
         for name in [&b"back\\"[..], b"pl\xe4n.csv", b""] {
             let head = b"--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"";
             let body = [&head[..], name, b"\"\r\n\r\na\r\n--x--"].concat();
@@ -70,7 +70,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_form_is_none() {
+    fn rejects_malformed_multipart() {
         let empty = "--x\r\nContent-Disposition: form-data; name=\"a\"\r\n\r\n\r\n--x--";
         assert_eq!(read(empty).unwrap(), [("a".to_owned(), false, String::new())]);
         let headless = "--x\r\n\r\n1\r\n--x--";

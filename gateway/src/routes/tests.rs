@@ -8,7 +8,7 @@ use vestibule_api::bodies::sale::SaleInput;
 use vestibule_engine::Sale;
 
 #[test]
-fn every_route_is_described_once_and_nothing_else() {
+fn openapi_lists_exactly_the_served_routes() {
     let routes: BTreeSet<_> =
         CALLS.iter().chain(FIXED).map(|(right, _)| format!("{} {}", right.method, right.path)).collect();
     let mut entries = BTreeSet::new();
@@ -30,7 +30,7 @@ fn is_accepted(change: Value) -> bool {
 }
 
 #[test]
-fn the_bounds_of_a_sale_are_those_that_hold() {
+fn documented_sale_bounds_match_validation() {
     let document = serde_json::to_value(&*DOCUMENT).expect("JSON");
     let mut seen = 0;
     for (schema, around) in [("SaleInput", None), ("AdmissionInput", Some("admission"))] {

@@ -117,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn a_crowd_leaves_room_for_others_and_gives_it_back() {
+    fn hot_showtime_leaves_slots_for_others() {
         let slots = Slots::new(4_096);
         let (hot, cold) = (format!("/api/v1/showtimes/{}/queue", show(1, 1)), format!("/showtimes/{}", show(2, 1)));
         let crowd = fill(&slots, &hot);
@@ -132,7 +132,7 @@ mod tests {
     }
 
     #[test]
-    fn the_shows_of_one_group_do_not_fill_the_gateway_together() {
+    fn one_group_cannot_take_all_slots() {
         let slots = Slots::new(400);
         let crowds: Vec<_> =
             (1..=50).map(|number| fill(&slots, &format!("/showtimes/{}/seats", show(1, number)))).collect();
@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn the_path_says_what_a_request_is_about() {
+    fn target_is_parsed_from_path() {
         let id = show(3, 7);
         assert_eq!(RequestTarget::from_path(&format!("/api/v1/showtimes/{id}/holds")), RequestTarget { group: GroupId(3), show: Some(id) });
         let (hold, order) = (HoldId::new(GroupId(3), 1), OrderId::new(GroupId(4), 1));

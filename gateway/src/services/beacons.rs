@@ -150,7 +150,7 @@ mod tests {
     use vestibule_engine::BeaconPlan;
 
     #[test]
-    fn a_line_without_its_round_is_named_once() {
+    fn overdue_round_is_reported_once() {
         let (chain, round) = (&Chain::KNOWN[0], 34_120_622);
         let published_at = chain.published_at(round);
         let planned = |counter, source: String| PlannedBeacon {

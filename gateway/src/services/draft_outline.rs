@@ -189,7 +189,7 @@ mod tests {
     const HOUR: u64 = 3_600_000;
 
     #[test]
-    fn each_date_has_its_own_end() {
+    fn closing_time_shifts_with_each_date() {
         let (first, second) = (Timestamp(100 * HOUR), Timestamp(124 * HOUR));
         let outline = |closes_at: Option<u64>| Outline {
             dates: vec![first, second],
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn noon_stays_noon_when_summer_time_begins() {
+    fn closing_time_keeps_local_time_across_dst() {
         let at = |text| vestibule_api::time::parse_time(text).unwrap();
         let sale = Sale { closes_at: Some(at("2027-03-20T12:00:00+01:00")), ..Sale::default() };
         let (dates, zone) = (vec![at("2027-03-21T19:30:00+01:00")], Some("Europe/Vienna".to_owned()));
@@ -211,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn an_outline_of_an_older_program_is_read() {
+    fn outline_from_older_version_deserialises() {
         assert_eq!(serde_json::from_str::<Outline>("{}").unwrap(), Outline::default());
         let outline =
             Outline { accessible: Some(AccessibleHours { hours: None }), sale: recommended_sale(), ..Outline::default() };

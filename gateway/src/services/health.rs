@@ -119,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_time_of_one_node_counts_only_if_there_is_no_other() {
+    fn one_clock_sample_suffices_only_for_a_single_node() {
         let node = |id, has_sample: bool| {
             let mut node = NodeReach::new(id, "");
             node.clock = has_sample.then_some(Timestamp(7));

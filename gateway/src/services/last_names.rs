@@ -22,7 +22,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn names_are_listed_under_their_last_word() {
+    fn finds_last_name() {
         for (name, last) in [
             ("Ann Byrne", "Byrne"),
             ("Byrne, Ann", "Byrne"),

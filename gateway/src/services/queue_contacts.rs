@@ -82,7 +82,7 @@ impl AppState {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn a_number_needs_its_country() {
+    fn phone_number_requires_country_code() {
         for typed in ["+44 7700 900123", "0044 (0)7700-900123"] {
             assert_eq!(super::phone(typed).ok().as_deref(), Some("+447700900123"));
         }

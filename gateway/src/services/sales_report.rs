@@ -222,7 +222,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn days_are_those_of_the_venue() {
+    fn days_follow_venue_time_zone() {
         // In Dublin, 28 March 2027 has 23 hours, and 31 October has 25.
         let zone = TimeZone::get("Europe/Dublin").expect("a zone");
         let days = days_until(Timestamp(1_825_459_200_000), &zone).unwrap_or_default();

@@ -252,7 +252,7 @@ mod tests {
     }
 
     #[test]
-    fn what_people_write_is_what_they_mean() {
+    fn parses_common_notations() {
         let venue = venue();
         for (text, meant) in [
             ("Stalls H 2–5", "Stalls H 2–5"),
@@ -283,7 +283,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_written_is_read_back() {
+    fn formatted_seats_round_trip() {
         let venue = venue();
         for chosen in 1..1_u32 << 10 {
             let seats: Vec<SeatId> = (0..10).filter(|seat| chosen >> seat & 1 == 1).map(SeatId).collect();

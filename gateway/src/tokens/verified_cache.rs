@@ -94,7 +94,7 @@ mod tests {
     }
 
     #[test]
-    fn a_token_is_believed_as_long_as_it_is_valid_and_no_other_is() {
+    fn cache_returns_only_known_valid_tokens() {
         let cache = VerifiedTokenCache::default();
         for (token, secs, is_cached) in [
             ("a.b.c", 1_000, true),
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn the_oldest_make_room() {
+    fn oldest_tokens_are_evicted() {
         let (cache, max) = (VerifiedTokenCache::default(), STRIPES * STRIPE_LEN_MAX.get());
         (0..max + max / 10).for_each(|number| cache.put(&number.to_string(), valid_from_1000_to_2000()));
         assert_eq!(cache.0.iter().map(|stripe| stripe.lock().len()).sum::<usize>(), max);

@@ -8,7 +8,7 @@ use serde_json::json;
 use vestibule_picture::posters::{Motif, draw};
 
 #[tokio::test(start_paused = true)]
-async fn a_short_link_opens_the_tickets_anywhere_until_it_is_replaced() {
+async fn short_link_works_in_any_browser_until_replaced() {
     let world = World::new().with_public_url(ORIGIN);
     let other = world.another_gateway().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;
@@ -47,7 +47,7 @@ async fn a_short_link_opens_the_tickets_anywhere_until_it_is_replaced() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_address_that_guesses_links_is_stopped_and_others_are_not() {
+async fn link_guessing_is_rate_limited_per_ip() {
     let world = World::new().with_public_url(ORIGIN);
     let link = buyer(&world, &open_sale(&world).await, &["Stalls-A-1"]).await.page.link("/t/");
     let world = world.another_gateway().with_public_url(ORIGIN).with_rate_limit(30_000, &[]);
@@ -62,7 +62,7 @@ async fn an_address_that_guesses_links_is_stopped_and_others_are_not() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn my_tickets_says_what_is_left_after_a_return() {
+async fn my_tickets_shows_remainder_after_refund() {
     let world = World::new().with_public_url(ORIGIN);
     let mut ann = buyer(&world, &open_sale(&world).await, &["Stalls-A-1", "Stalls-A-2", "Stalls-A-3"]).await;
     let refund = world.post(&format!("{}/refunds", ann.path)).token(&world.organizer().await).key("refund");
@@ -71,7 +71,7 @@ async fn my_tickets_says_what_is_left_after_a_return() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_an_organiser_tells_reaches_buyers_as_text() {
+async fn profiles_reach_buyers_as_escaped_text() {
     let world = World::new().with_public_url(ORIGIN);
     let other = world.another_gateway().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;
@@ -135,7 +135,7 @@ async fn what_an_organiser_tells_reaches_buyers_as_text() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_picture_is_written_anew_and_served_by_every_gateway() {
+async fn image_is_reencoded_and_served_by_every_gateway() {
     let world = World::new().with_public_url(ORIGIN);
     let other = world.another_gateway().with_public_url(ORIGIN);
     let (event, token) =
@@ -168,7 +168,7 @@ async fn a_picture_is_written_anew_and_served_by_every_gateway() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_show_that_is_sold_out_says_so_and_leads_on() {
+async fn sold_out_showtime_is_labelled_and_links_onward() {
     let world = World::new().with_public_url(ORIGIN);
     let (showtime, token) = (open_sale(&world).await, world.organizer().await);
     let rows = [("Stalls-A", 3), ("Stalls-B", 3), ("Circle-A", 4)];

@@ -22,7 +22,7 @@ async fn served(world: &World, token: &str) -> usize {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_buyer_has_one_limit_for_all_tokens_and_addresses() {
+async fn buyer_rate_limit_spans_tokens_and_ips() {
     let world = World::new();
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
     let (ann, _, admission) = world.admitted(&showtime).await;
@@ -52,7 +52,7 @@ async fn a_buyer_has_one_limit_for_all_tokens_and_addresses() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn each_house_and_each_api_key_has_a_limit() {
+async fn organisations_and_api_keys_are_rate_limited() {
     let world = World::new().another_gateway_configured(|gateway| gateway.with_organisation_limit(20));
     let mut office = signed_in(&world, ORGANISATION).await;
     world.advance(MINUTE).await;
@@ -68,7 +68,7 @@ async fn each_house_and_each_api_key_has_a_limit() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn thirty_sign_ins_of_a_network_may_fail_in_an_hour() {
+async fn network_is_limited_to_thirty_failed_logins_per_hour() {
     let world = World::new().with_rate_limit(30_000, &[]);
     let wrong = json!({"email": "ann@example.org", "password": "not her password at all"});
     let login = |from: String, number: u32| {
@@ -102,7 +102,7 @@ async fn fill(world: &World, path: &str, token: &str) -> usize {
 }
 
 #[tokio::test(start_paused = true)]
-async fn those_who_are_admitted_are_served_when_there_is_too_much() {
+async fn load_shedding_prioritises_admitted_buyers() {
     let world = World::with(GatewayConfig { requests_max: 16, ..support::config() }).with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
     let (path, (ann, _, admission)) = (format!("/showtimes/{showtime}"), world.admitted(&showtime).await);
@@ -137,7 +137,7 @@ async fn those_who_are_admitted_are_served_when_there_is_too_much() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn scripts_of_the_sites_that_were_named_may_ask() {
+async fn cors_allows_configured_origins() {
     let plain = World::new();
     let status = format!("/api/v1/showtimes/{}/queue", plain.showtime(json!({"opensAt": OPEN})).await);
     let world =
@@ -174,7 +174,7 @@ async fn scripts_of_the_sites_that_were_named_may_ask() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn every_answer_has_the_headers_that_protect_it() {
+async fn every_response_has_security_headers() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
     for path in ["/", "/api/v1/events", "/api/v1/nothing", "/sw.js", "/tickets/", "/health/live"] {

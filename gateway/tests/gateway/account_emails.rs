@@ -77,7 +77,7 @@ async fn invite(fixture: &RelayFixture, id: u64, email: &str, language: &str) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn each_link_of_an_account_arrives_and_works_and_no_webhook_hears_of_it() {
+async fn account_links_work_and_trigger_no_webhooks() {
     for (language, [day, short, half]) in
         [("en", ["24 hours", "10 minutes", "30 minutes"]), ("de", ["24 Stunden", "10 Minuten", "30 Minuten"])]
     {
@@ -119,7 +119,7 @@ async fn each_link_of_an_account_arrives_and_works_and_no_webhook_hears_of_it() 
 }
 
 #[tokio::test(start_paused = true)]
-async fn nothing_is_sent_about_what_is_gone_by_then() {
+async fn obsolete_emails_are_not_sent() {
     let mut fixture = RelayFixture::open().await;
     fixture.kill_relay().await;
     let (user, organisation) = (register(&fixture, "en").await, get_organisation_id(&fixture).await);
@@ -134,7 +134,7 @@ async fn nothing_is_sent_about_what_is_gone_by_then() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_invitation_comes_from_the_house_and_fifty_go_in_an_hour() {
+async fn invitations_name_organisation_and_are_limited_to_fifty_per_hour() {
     let fixture = RelayFixture::open().await;
     let organisation = get_organisation_id(&fixture).await;
     for (id, language, words) in [(1, "en", ["Your role: door", "27 November"]), (2, "de", ["Einlass", "27. November"])]
@@ -157,7 +157,7 @@ async fn an_invitation_comes_from_the_house_and_fifty_go_in_an_hour() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_wants_no_reminders_and_messages_still_hears_of_a_move_and_a_cancellation() {
+async fn opt_out_does_not_suppress_reschedule_or_cancellation_emails() {
     let fixture = RelayFixture::open().await;
     let user = register(&fixture, "en").await;
     let [letter] = fixture.expect_emails().await;

@@ -11,7 +11,7 @@ const ANN: &str = "ann@example.org";
 const OTHER: &str = "a stranger chose this one";
 
 #[tokio::test(start_paused = true)]
-async fn two_gateways_agree_on_a_session_and_on_its_end() {
+async fn sessions_and_sign_outs_apply_across_gateways() {
     let fixture = RelayFixture::open().await;
     let (one, other) = (&fixture.world, fixture.world.another_gateway());
     fixture.person(ANN).await;
@@ -40,7 +40,7 @@ async fn two_gateways_agree_on_a_session_and_on_its_end() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_access_token_lives_a_quarter_of_an_hour_and_a_session_thirty_days() {
+async fn access_token_lasts_15_minutes_and_session_30_days() {
     let fixture = RelayFixture::open().await;
     let (world, mut ann) = (&fixture.world, fixture.person(ANN).await);
     world.advance(16 * MINUTE).await;
@@ -58,7 +58,7 @@ async fn an_access_token_lives_a_quarter_of_an_hour_and_a_session_thirty_days() 
 }
 
 #[tokio::test(start_paused = true)]
-async fn registering_tells_nobody_who_has_an_account_and_takes_none_over() {
+async fn registration_prevents_account_enumeration_and_takeover() {
     let fixture = RelayFixture::open().await;
     let world = &fixture.world;
     let stranger = world.register("", ANN, OTHER).await;
@@ -89,7 +89,7 @@ async fn registering_tells_nobody_who_has_an_account_and_takes_none_over() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn guesses_slow_down_and_the_owner_comes_in_by_mail() {
+async fn failed_logins_are_throttled_but_magic_link_works() {
     let fixture = RelayFixture::open().await;
     let world = &fixture.world;
     *world.cluster.log.lock() = Some(Vec::new());
@@ -131,7 +131,7 @@ async fn guesses_slow_down_and_the_owner_comes_in_by_mail() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_code_works_once_and_no_mail_replaces_it() {
+async fn second_factor_code_is_single_use_and_not_bypassed_by_email() {
     let fixture = RelayFixture::open().await;
     let (world, ann) = (&fixture.world, fixture.person(ANN).await);
     let weak = Person::of(&world.log_in(ANN, PASSWORD).await.json());
@@ -151,7 +151,7 @@ async fn a_code_works_once_and_no_mail_replaces_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_new_address_is_confirmed_and_the_old_one_is_told_and_freed() {
+async fn email_change_notifies_and_releases_old_address() {
     let fixture = RelayFixture::open().await;
     let (world, ann) = (&fixture.world, fixture.person(ANN).await);
     // Some of them have their home in the other group.
@@ -168,7 +168,7 @@ async fn a_new_address_is_confirmed_and_the_old_one_is_told_and_freed() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn whoever_registers_keeps_place_hold_order_and_limit() {
+async fn registering_keeps_queue_position_hold_order_and_limit() {
     let fixture = RelayFixture::open().await;
     let world = &fixture.world;
     let show = world
@@ -205,7 +205,7 @@ async fn whoever_registers_keeps_place_hold_order_and_limit() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_bought_as_a_guest_finds_the_order_once_the_address_is_confirmed() {
+async fn guest_orders_appear_after_email_confirmation() {
     let fixture = RelayFixture::open().await;
     let (world, order) = (&fixture.world, fixture.sold("A-1").await);
     fixture.expect_emails::<1>().await;
@@ -227,7 +227,7 @@ async fn who_bought_as_a_guest_finds_the_order_once_the_address_is_confirmed() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_dead_home_of_an_account_stops_no_sale_in_another_group() {
+async fn account_group_outage_does_not_stop_other_sales() {
     let fixture = RelayFixture::open().await;
     let (world, ann) = (&fixture.world, fixture.person(ANN).await);
     let home = ann.id.parse::<vestibule_engine::UserId>().unwrap().home().unwrap();
@@ -242,7 +242,7 @@ async fn a_dead_home_of_an_account_stops_no_sale_in_another_group() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_sign_in_that_is_repeated_late_revives_no_session() {
+async fn replayed_login_does_not_revive_session() {
     let fixture = RelayFixture::open().await;
     let (world, body) = (&fixture.world, json!({"email": "ann@example.org", "password": PASSWORD}));
     fixture.person("ann@example.org").await;

@@ -75,7 +75,7 @@ impl PaymentProvider for Bank {
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_button_pays_everybody_back_and_everybody_reads_why() {
+async fn cancellation_refunds_all_buyers_and_shows_reason() {
     let world = World::new().with_public_url(ORIGIN).another_gateway_with_provider(Arc::new(Bank::default())).with_public_url(ORIGIN);
     let other = world.another_gateway_without_payments().with_public_url(ORIGIN);
     let showtime = open_sale(&world).await;
@@ -129,7 +129,7 @@ async fn one_button_pays_everybody_back_and_everybody_reads_why() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn holds_orders_refunds_and_books_keep_their_prices_on_every_gateway() {
+async fn repricing_leaves_holds_orders_refunds_and_reports_unchanged() {
     let world = World::new().with_public_url(ORIGIN);
     let other = world.another_gateway();
     let (showtime, token) = (open_sale(&world).await, world.organizer().await);
@@ -172,7 +172,7 @@ async fn holds_orders_refunds_and_books_keep_their_prices_on_every_gateway() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_keeps_the_ticket_for_the_new_date_keeps_it() {
+async fn tickets_stay_valid_after_rescheduling() {
     let world = World::new().with_public_url(ORIGIN);
     let other = world.another_gateway().with_public_url(ORIGIN);
     let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "closesAt": "2026-12-24T17:30:00Z"});
@@ -226,7 +226,7 @@ async fn who_keeps_the_ticket_for_the_new_date_keeps_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn buyers_of_a_sale_that_was_replaced_move_along_and_are_refunded() {
+async fn rescheduling_and_refunds_include_replaced_sale() {
     let world = World::new().with_public_url(ORIGIN);
     let (old, token) = (open_sale(&world).await, world.organizer().await);
     let mut ann = buyer(&world, &old, &["Stalls-A-1"]).await;

@@ -7,7 +7,7 @@ use base64::prelude::BASE64_STANDARD;
 use serde_json::{Value::Null, json};
 
 #[tokio::test(start_paused = true)]
-async fn a_key_opens_what_it_names_until_it_ends() {
+async fn api_key_grants_its_scopes_until_it_ends() {
     let fixture = RelayFixture::open().await;
     let (world, other) = (&fixture.world, fixture.world.another_gateway());
     let elsewhere = world.showtime(json!({})).await;
@@ -41,7 +41,7 @@ async fn a_key_opens_what_it_names_until_it_ends() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_program_finds_the_token_endpoint_and_gets_what_its_key_has() {
+async fn client_discovers_token_endpoint_and_gets_key_scopes() {
     let fixture = RelayFixture::open().await;
     let (world, (id, key)) = (&fixture.world, fixture.api_key(json!({"scopes": ["reports", "orders"]})).await);
     let found = world.plain("GET", "/.well-known/openid-configuration").send().await.json();

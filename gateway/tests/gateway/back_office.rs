@@ -79,7 +79,7 @@ async fn guests_are_listed_by_last_name_and_wheelchairs_are_marked() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_order_tells_why_it_was_refunded_and_a_colleague_that_it_was() {
+async fn order_shows_refund_reason_and_detects_concurrent_refund() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let order = buy(&world, &showtime, json!({"seats": ["Stalls-B-1", "Stalls-B-2"]}), "Ann Byrne").await;
@@ -108,7 +108,7 @@ async fn an_order_tells_why_it_was_refunded_and_a_colleague_that_it_was() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn ticks_stay_from_page_to_page() {
+async fn selection_survives_pagination() {
     let world = World::new().with_public_url(ORIGIN);
     let mut venue = venue();
     venue["areas"][0]["capacity"] = json!(100);
@@ -138,7 +138,7 @@ async fn ticks_stay_from_page_to_page() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_first_step_of_a_sale_takes_more_dates_and_loses_nothing() {
+async fn adding_date_fields_preserves_input() {
     let world = World::new().with_public_url(ORIGIN);
     let mut office = signed_in(&world, "Theatre Royal").await;
     office.open("/organiser/new").await;
@@ -185,7 +185,7 @@ async fn limits_are_set_for_all_dates_of_a_show_at_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_command_for_a_link_has_the_address_of_this_site() {
+async fn sign_in_instructions_include_site_url() {
     let world = World::new().with_public_url(ORIGIN);
     for path in ["/organiser", "/sign-in"] {
         let html = Browser::new(&world).open(path).await.html.replace("&#x2f;", "/");

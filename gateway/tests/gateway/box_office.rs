@@ -45,7 +45,7 @@ async fn find(world: &World, token: &str, query: &str) -> (Vec<String>, Value) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_order_is_found_by_what_people_say_on_the_phone() {
+async fn order_search_matches_buyer_details() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let other = world.showtime(on_sale()).await;
@@ -96,7 +96,7 @@ async fn an_order_is_found_by_what_people_say_on_the_phone() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn pages_of_orders_have_each_of_them_once() {
+async fn pagination_lists_each_order_once() {
     let world = World::new().with_public_url(ORIGIN);
     let mut organisation = support::venue();
     organisation["areas"][0]["capacity"] = 2_000.into();
@@ -126,7 +126,7 @@ async fn pages_of_orders_have_each_of_them_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_box_office_gives_a_seat_back_changes_the_address_and_makes_a_link() {
+async fn box_office_refunds_seat_changes_email_and_shares_link() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1", "Stalls-A-2"]}), "\"<b>ann\"@example.org").await;
@@ -196,7 +196,7 @@ async fn the_box_office_gives_a_seat_back_changes_the_address_and_makes_a_link()
 }
 
 #[tokio::test(start_paused = true)]
-async fn several_orders_are_given_back_at_once_and_each_answers_for_itself() {
+async fn bulk_refund_reports_result_per_order() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let mut ids = Vec::new();
@@ -246,7 +246,7 @@ async fn file(world: &World, token: &str, path: &str) -> Vec<u8> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_was_sold_is_told_by_category_day_and_channel() {
+async fn sales_are_reported_by_category_day_and_channel() {
     let world = World::new().with_public_url(ORIGIN);
     let mut organisation = support::venue();
     organisation["timeZone"] = "Australia/Sydney".into();
@@ -300,7 +300,7 @@ async fn what_was_sold_is_told_by_category_day_and_channel() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn files_say_what_the_page_says_in_the_language_of_the_house() {
+async fn exports_match_page_and_are_localised() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let own = world.organizer().await;
@@ -326,7 +326,7 @@ async fn files_say_what_the_page_says_in_the_language_of_the_house() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_order_has_the_name_of_whoever_buys() {
+async fn order_records_buyer_name() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let own = world.organizer().await;
@@ -393,7 +393,7 @@ async fn an_order_has_the_name_of_whoever_buys() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_address_of_a_form_leads_back_to_its_page() {
+async fn get_of_form_url_redirects_to_its_page() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let id = buy(&world, &showtime, json!({"seats": ["Stalls-A-1"]}), "ann@example.org").await;
@@ -416,7 +416,7 @@ async fn the_address_of_a_form_leads_back_to_its_page() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn seats_are_kept_back_in_words() {
+async fn seats_are_blocked_from_text_input() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let mut office = signed_in(&world, "Theatre Royal").await;
@@ -454,7 +454,7 @@ async fn seats_are_kept_back_in_words() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn seats_put_on_sale_by_a_slip_are_kept_back_again() {
+async fn unblocking_seats_can_be_undone() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(on_sale()).await;
     let mut office = signed_in(&world, "Theatre Royal").await;
@@ -485,7 +485,7 @@ async fn seats_put_on_sale_by_a_slip_are_kept_back_again() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn guests_with_one_address_buy_no_more_than_one_person() {
+async fn guests_with_same_email_share_purchase_limit() {
     let world = World::new().with_public_url(ORIGIN);
     let mut sale = on_sale();
     (sale["maxSeatsPerBuyer"], sale["limitByAddress"]) = (json!(2), json!(true));
@@ -517,7 +517,7 @@ async fn guests_with_one_address_buy_no_more_than_one_person() {
 
 /// Ten times the size of a theatre: nothing is left out, and each page shows where the next one begins.
 #[tokio::test(start_paused = true)]
-async fn a_large_house_is_told_whole() {
+async fn large_venue_is_reported_completely() {
     let world = World::new().with_public_url(ORIGIN);
     world.cluster.audits.store(false, std::sync::atomic::Ordering::SeqCst);
     let mut organisation = support::venue();

@@ -22,7 +22,7 @@ fn fifo() -> Value {
 }
 
 #[tokio::test(start_paused = true)]
-async fn from_the_door_to_the_till() {
+async fn buyer_queues_holds_orders_and_pays() {
     let world = World::new();
     let showtime = world.showtime(fifo()).await;
     let ann = world.guest().await;
@@ -90,7 +90,7 @@ async fn from_the_door_to_the_till() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_line_says_who_is_next() {
+async fn queue_reports_positions() {
     let world = World::new();
     let showtime = world.showtime(fifo()).await;
     let entries = format!("/showtimes/{showtime}/queue/entries");
@@ -190,7 +190,7 @@ async fn holds_are_all_or_nothing_and_expire() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_hold_is_changed_without_losing_the_rest() {
+async fn changing_hold_keeps_other_seats() {
     let world = World::new();
     let showtime = world.showtime(fifo()).await;
     let holds = format!("/showtimes/{showtime}/holds");
@@ -252,7 +252,7 @@ async fn a_hold_is_changed_without_losing_the_rest() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_not_yours_looks_like_what_never_was() {
+async fn other_users_resources_look_nonexistent() {
     let world = World::new();
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let (ann, bob, rival) =
@@ -404,7 +404,7 @@ impl PaymentProvider for Bank {
 }
 
 #[tokio::test(start_paused = true)]
-async fn two_payments_at_once_charge_once() {
+async fn concurrent_payments_charge_once() {
     let world = World::new();
     let bank = Arc::new(Bank::default());
     let (cluster, clock, ids) = (world.cluster.clone(), world.clock.clone(), world.ids.clone());
@@ -458,7 +458,7 @@ async fn two_payments_at_once_charge_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_costs_nothing_is_ordered_without_a_card() {
+async fn free_order_needs_no_payment() {
     let world = World::new();
     let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"});
     let prices = json!({"Stalls": support::eur(0), "Circle": support::eur(0)});
@@ -479,7 +479,7 @@ async fn what_costs_nothing_is_ordered_without_a_card() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_line_tells_who_is_really_ahead_and_goes_on_after_it_was_closed() {
+async fn queue_counts_buyers_ahead_and_resumes_after_closing() {
     let world = World::new();
     let sale = json!({"method": "draw", "opensAt": "2026-11-21T09:00:00Z", "admission": {"maxActive": 1}});
     let showtime = world.showtime(sale).await;
@@ -519,7 +519,7 @@ async fn a_line_tells_who_is_really_ahead_and_goes_on_after_it_was_closed() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn seats_and_addresses_are_taken_as_they_were_meant() {
+async fn seats_and_email_addresses_are_validated() {
     let world = World::new();
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let ann = world.guest().await;
@@ -576,7 +576,7 @@ fn read_code(code: &str) -> (u8, Vec<u8>, Vec<u8>) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn whoever_has_paid_gets_a_pass_for_each_place() {
+async fn paid_order_has_one_pass_per_place() {
     let world = World::new();
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let (ann, bob) = (world.guest().await, world.guest().await);
@@ -642,7 +642,7 @@ async fn whoever_has_paid_gets_a_pass_for_each_place() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn keys_are_required_where_repeating_would_hurt() {
+async fn unsafe_retries_require_idempotency_key() {
     let world = World::new();
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let ann = world.guest().await;
@@ -674,7 +674,7 @@ async fn keys_are_required_where_repeating_would_hurt() {
 
 /// Found by `vestibule-sim run --seed 3`: if changes were not remembered any more, an old cached body was returned.
 #[tokio::test(start_paused = true)]
-async fn whoever_has_seen_more_elsewhere_is_not_shown_an_older_body() {
+async fn seat_reads_are_monotonic_across_gateways() {
     let seats_age_max = Duration::from_secs(60);
     let world = World::with(GatewayConfig { changes_max: 1, seats_age_max, ..support::config() });
     let other = world.another_gateway();
@@ -759,7 +759,7 @@ async fn seats_are_served_from_memory() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_public_status_is_one_question_for_everybody() {
+async fn public_status_requests_share_one_query() {
     let world = World::new();
     let showtime = world.showtime(fifo()).await;
     let path = format!("/showtimes/{showtime}/queue");
@@ -785,7 +785,7 @@ async fn the_public_status_is_one_question_for_everybody() {
 
 /// Found by seed 138 of the simulator: an existing showtime was answered with 404.
 #[tokio::test(start_paused = true)]
-async fn what_a_replica_has_not_heard_of_yet_is_found_all_the_same() {
+async fn lagging_replica_causes_no_404() {
     let world = World::new();
     let showtime = world.showtime(json!({"method": "draw", "prequeueAt": "2026-11-20T09:00:00Z"})).await;
     let path = format!("/showtimes/{showtime}");
@@ -802,7 +802,7 @@ async fn what_a_replica_has_not_heard_of_yet_is_found_all_the_same() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_look_at_the_seats_finds_what_the_gateway_answered() {
+async fn seat_reads_include_acknowledged_writes() {
     let world = World::new();
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let path = format!("/showtimes/{showtime}/seats");
@@ -864,7 +864,7 @@ async fn a_look_at_the_seats_finds_what_the_gateway_answered() {
 
 /// Random holds, orders, payments, late payments and expiries: the cached seats always equal those of the group.
 #[tokio::test(start_paused = true)]
-async fn the_mirror_shows_what_there_is() {
+async fn seat_cache_matches_cluster_state() {
     let (mut forgotten, mut changed) = (0, 0);
     for seed in 1..=8 {
         let run = run_cache_scenario(seed).await;
@@ -975,7 +975,7 @@ async fn run_cache_scenario(seed: u64) -> (u32, usize) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_best_seats_are_those_asked_for() {
+async fn best_available_seats_match_filters() {
     let world = World::new();
     let mut venue = support::venue();
     let seats = &mut venue["plan"]["zones"][0]["rows"][1]["seats"];

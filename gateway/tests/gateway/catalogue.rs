@@ -49,7 +49,7 @@ async fn searches_do_not_reach_the_directory() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn changes_are_found() {
+async fn search_reflects_changes() {
     let world = World::new();
     let other = world.another_gateway();
     let aida = announce(&world, "Aida").await;
@@ -76,7 +76,7 @@ async fn changes_are_found() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn without_the_directory_the_old_copy_is_shown_with_its_age() {
+async fn directory_outage_serves_stale_cache_with_age() {
     let world = World::new();
     announce(&world, "Aida").await;
     let fresh = world.get("/events").send().await;
@@ -94,7 +94,7 @@ async fn without_the_directory_the_old_copy_is_shown_with_its_age() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn shows_are_found_by_the_day_and_name_of_their_venue_and_the_next_comes_first() {
+async fn search_uses_venue_day_and_name_and_sorts_by_date() {
     let world = World::new();
     let token = world.organizer().await;
     let post = async |path: &str, body| world.post(path).token(&token).json(body).send().await;

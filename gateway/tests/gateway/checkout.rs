@@ -49,7 +49,7 @@ fn assert_input_preserved(page: &Page) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn when_time_runs_out_the_same_seats_are_offered_again() {
+async fn expired_hold_offers_same_seats_again() {
     let sale = Sale::new().await;
     let (mut ann, order) = sale.at_checkout().await;
     advance_in_steps(&sale.world, 301).await;
@@ -70,7 +70,7 @@ async fn when_time_runs_out_the_same_seats_are_offered_again() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn seats_that_have_gone_are_not_offered_and_what_was_typed_waits_for_others() {
+async fn taken_seats_are_not_offered_and_input_is_preserved() {
     let sale = Sale::new().await;
     let (mut ann, order) = sale.at_checkout().await;
     advance_in_steps(&sale.world, 301).await;
@@ -88,7 +88,7 @@ async fn seats_that_have_gone_are_not_offered_and_what_was_typed_waits_for_other
 }
 
 #[tokio::test(start_paused = true)]
-async fn more_time_and_back_to_the_seats_keep_what_was_typed() {
+async fn extending_and_going_back_preserve_input() {
     let sale = Sale::new().await;
     let (mut ann, _) = sale.at_checkout().await;
     advance_in_steps(&sale.world, 200).await;
@@ -101,7 +101,7 @@ async fn more_time_and_back_to_the_seats_keep_what_was_typed() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn neither_another_tab_nor_lost_cookies_are_blamed_on_the_time() {
+async fn other_tab_or_lost_cookies_are_not_reported_as_expiry() {
     let sale = Sale::new().await;
     let (mut ann, order) = sale.at_checkout().await;
     let (first_tab, pay) = (ann.fill(&order, &TYPED), format!("{}?pay=1", sale.path));
@@ -141,7 +141,7 @@ async fn back_after_paying_shows_that_tickets_were_bought() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_mistyped_address_is_asked_about_once() {
+async fn email_typo_prompts_once() {
     let sale = Sale::new().await;
     let (mut ann, order) = sale.at_checkout().await;
     let typed = |email| [TYPED[0], ("email", email), TYPED[2]];
@@ -153,7 +153,7 @@ async fn a_mistyped_address_is_asked_about_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_ordered_stands_directly_above_the_button() {
+async fn order_summary_is_directly_above_button() {
     let sale = Sale::new().await;
     let (mut ann, order) = sale.at_checkout().await;
     let checkout = ann.page.html.clone();

@@ -115,7 +115,7 @@ async fn on_sale(world: &World, plan: Value) -> (String, String) {
 }
 
 #[tokio::test]
-async fn a_house_of_60_000_seats_is_there_after_few_bytes() {
+async fn venue_with_60_000_seats_encodes_compactly() {
     let world = World::new();
     world.cluster.audits.store(false, std::sync::atomic::Ordering::SeqCst);
     let plan: Value = serde_json::from_str(&plan::arena(60_000).unwrap()).unwrap();
@@ -158,7 +158,7 @@ async fn a_house_of_60_000_seats_is_there_after_few_bytes() {
 }
 
 #[tokio::test]
-async fn odd_houses_keep_their_names_and_places() {
+async fn irregular_venues_keep_labels_and_positions() {
     let world = World::new();
     let mut venue = support::venue();
     let rows = &mut venue["plan"]["zones"][0]["rows"];
@@ -176,7 +176,7 @@ async fn odd_houses_keep_their_names_and_places() {
 }
 
 #[tokio::test]
-async fn every_representation_has_its_own_tag_and_nobody_gets_what_was_not_asked_for() {
+async fn representations_are_negotiated_and_have_distinct_etags() {
     let world = World::new();
     let theatre: Value = serde_json::from_str(&plan::theatre()).unwrap();
     let (venue, showtime) = on_sale(&world, theatre).await;

@@ -57,7 +57,7 @@ async fn buy(world: &World, showtime: &str, wanted: Value) -> String {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_evening_is_on_sale_once() {
+async fn duplicate_showtime_is_rejected() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
@@ -91,7 +91,7 @@ async fn an_evening_is_on_sale_once() {
 
 /// What the first sale has sold stays valid, and is sold to nobody else.
 #[tokio::test(start_paused = true)]
-async fn a_sale_that_replaces_another_leaves_its_buyers_their_seats() {
+async fn replacement_sale_preserves_sold_seats() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
@@ -144,7 +144,7 @@ async fn a_sale_that_replaces_another_leaves_its_buyers_their_seats() {
 
 /// A gateway stops after each step in turn, and the next request finishes: no seat is ever on sale in both.
 #[tokio::test(start_paused = true)]
-async fn a_replacement_is_finished_wherever_a_gateway_stopped() {
+async fn replacement_resumes_after_failure_at_any_step() {
     let mut stopped = 0;
     for good in 0.. {
         let world = World::new().with_public_url(ORIGIN);
@@ -171,7 +171,7 @@ async fn a_replacement_is_finished_wherever_a_gateway_stopped() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_review_asks_which_show_takes_place() {
+async fn review_prompts_about_overlapping_showtime() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
@@ -196,7 +196,7 @@ async fn the_review_asks_which_show_takes_place() {
 
 /// The planned opening passes while the review is open.
 #[tokio::test(start_paused = true)]
-async fn a_sale_does_not_open_at_once_unasked() {
+async fn passed_opening_time_needs_confirmation() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
@@ -225,7 +225,7 @@ async fn a_sale_does_not_open_at_once_unasked() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_draw_that_a_program_opens_early_says_from_when_it_was_moved() {
+async fn draw_opened_early_shows_original_time() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let sale = json!({"sale": {"opensAt": "2026-11-21T09:00:00Z", "method": "draw"}});
@@ -240,7 +240,7 @@ async fn a_draw_that_a_program_opens_early_says_from_when_it_was_moved() {
 
 /// Ann postpones the opening. Bob's page is older, and he changes something else.
 #[tokio::test(start_paused = true)]
-async fn an_old_page_does_not_bring_old_settings_back() {
+async fn stale_page_does_not_revert_settings() {
     let world = World::new().with_public_url(ORIGIN);
     let sale = json!({"method": "fifo", "opensAt": "2026-11-21T09:00:00Z"});
     let showtime = world.showtime(sale).await;
@@ -293,7 +293,7 @@ async fn an_old_page_does_not_bring_old_settings_back() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn addresses_and_seats_kept_back_are_not_saved_over() {
+async fn stale_page_does_not_overwrite_emails_or_blocks() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let order = buy(&world, &showtime, json!({"seats": ["Circle-A-1"]})).await;
@@ -328,7 +328,7 @@ async fn addresses_and_seats_kept_back_are_not_saved_over() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_block_over_another_is_asked_about_and_a_copy_keeps_both() {
+async fn overlapping_block_needs_confirmation_and_copy_keeps_both() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = created(&world, &token, &planned(&world, &token).await).await;
@@ -365,7 +365,7 @@ async fn a_block_over_another_is_asked_about_and_a_copy_keeps_both() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_area_shrinks_to_what_is_sold_and_stays_so_after_a_restart() {
+async fn area_shrinks_to_sold_count_and_survives_restart() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = created(&world, &token, &planned(&world, &token).await).await;
@@ -400,7 +400,7 @@ async fn an_area_shrinks_to_what_is_sold_and_stays_so_after_a_restart() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn money_that_goes_back_stands_under_its_own_day() {
+async fn refund_is_reported_on_its_own_day() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = created(&world, &token, &planned(&world, &token).await).await;
@@ -437,7 +437,7 @@ async fn money_that_goes_back_stands_under_its_own_day() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_second_plan_of_one_hall_does_not_sell_the_evening_again_unasked() {
+async fn overlap_on_second_plan_of_hall_needs_confirmation() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let old = created(&world, &token, &planned(&world, &token).await).await;

@@ -24,7 +24,7 @@ fn statistic(browser: &Browser<'_>, name: &str) -> String {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_was_let_in_when_is_counted_and_not_reckoned() {
+async fn admissions_are_counted_not_extrapolated() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"method": "fifo", "admission": {"ratePerMinute": 600}})).await;
     let path = format!("/organiser/showtimes/{showtime}");
@@ -63,7 +63,7 @@ async fn who_was_let_in_when_is_counted_and_not_reckoned() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_sale_that_was_opened_by_hand_waits_for_its_time_again() {
+async fn early_opening_can_be_undone() {
     let world = World::new().with_public_url(ORIGIN);
     let sale = json!({"method": "fifo", "opensAt": "2026-11-21T09:00:00Z"});
     let showtime = world.showtime(sale).await;
@@ -111,7 +111,7 @@ async fn a_sale_that_was_opened_by_hand_waits_for_its_time_again() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_sale_is_changed_on_a_page_as_by_json() {
+async fn settings_form_matches_json_api() {
     let world = World::new().with_public_url(ORIGIN);
     let sale = json!({
         "method": "fifo", "prequeueAt": "2026-11-21T08:30:00Z", "opensAt": "2026-11-21T09:00:00Z",
@@ -179,7 +179,7 @@ async fn a_sale_is_changed_on_a_page_as_by_json() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_house_has_one_name_on_all_its_pages() {
+async fn organisation_name_is_consistent_across_pages() {
     let world = World::new().with_public_url(ORIGIN);
     let mut venue = support::venue();
     venue["name"] = json!("Small Hall");

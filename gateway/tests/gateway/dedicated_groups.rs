@@ -37,7 +37,7 @@ async fn crowded_beside(world: &World, token: &str, body: &Value) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_sale_for_many_gets_a_group_that_others_stay_out_of() {
+async fn hot_sale_gets_dedicated_group() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
@@ -80,7 +80,7 @@ async fn a_hot_draft_is_published_in_the_emptiest_group_and_found_under_its_old_
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_sale_that_nobody_has_come_to_moves_with_all_its_settings() {
+async fn unused_sale_moves_with_its_settings() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
@@ -122,7 +122,7 @@ async fn a_sale_that_nobody_has_come_to_moves_with_all_its_settings() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_live_sale_does_not_move_and_goes_on() {
+async fn live_sale_is_not_moved() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let live = crowded(&world, &token, &planned(&world, &token).await).await;
@@ -136,7 +136,7 @@ async fn a_live_sale_does_not_move_and_goes_on() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_organiser_prepares_a_sale_for_a_rush_on_its_page() {
+async fn organiser_requests_dedicated_group_in_form() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let old = crowded(&world, &token, &planned(&world, &token).await).await;
@@ -150,7 +150,7 @@ async fn an_organiser_prepares_a_sale_for_a_rush_on_its_page() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_sale_whose_move_is_refused_goes_on_as_before() {
+async fn refused_move_leaves_sale_unchanged() {
     for (sale, state) in [
         (json!({"opensAt": "2026-11-20T09:00:00Z"}), "open"),
         (json!({"opensAt": "2026-12-10T09:00:00Z"}), "scheduled"),
@@ -171,7 +171,7 @@ async fn a_sale_whose_move_is_refused_goes_on_as_before() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_show_that_is_called_off_gives_its_group_back() {
+async fn cancellation_releases_dedicated_group() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let hot = created(&world, &token, &with(&planned(&world, &token).await, json!({"ownGroup": true}))).await;

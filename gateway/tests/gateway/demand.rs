@@ -64,7 +64,7 @@ fn steps(stats: &Value) -> Vec<String> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn every_place_in_the_queue_is_counted_once_where_it_ended() {
+async fn funnel_counts_each_ticket_once_at_its_last_step() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(with_queue()).await;
     let seat = |seat: &str| json!({"seats": [seat]});
@@ -108,7 +108,7 @@ async fn every_place_in_the_queue_is_counted_once_where_it_ended() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_missed_a_call_and_came_back_has_not_given_up() {
+async fn rejoining_after_missed_turn_is_not_abandonment() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(with_queue()).await;
     let (guest, _) = join(&world, &showtime).await;
@@ -121,7 +121,7 @@ async fn who_missed_a_call_and_came_back_has_not_given_up() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn choices_that_were_not_recorded_are_not_made_up() {
+async fn funnel_omits_unrecorded_step() {
     let world = World::at_level(2);
     let showtime = world.showtime(with_queue()).await;
     let (access, _, admission) = world.admitted(&showtime).await;

@@ -30,7 +30,7 @@ async fn planned(world: &World, token: &str) -> Value {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_draft_is_there_for_its_own_house_alone() {
+async fn draft_is_private_to_its_organisation() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let other = world.gateway.organizer_token("Opera").await.unwrap().token;
@@ -70,7 +70,7 @@ async fn a_draft_is_there_for_its_own_house_alone() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_missing_is_named_with_its_field() {
+async fn incomplete_draft_names_missing_fields() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = draft(&world, &token, json!({"draft": true})).await;
@@ -148,7 +148,7 @@ async fn several_dates_go_on_sale_together_and_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_draft_can_be_given_up() {
+async fn draft_can_be_discarded() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = draft(&world, &token, json!({"draft": true})).await;
@@ -160,7 +160,7 @@ async fn a_draft_can_be_given_up() {
 
 /// The end of the sale is relative to the first date, whichever was typed first.
 #[tokio::test(start_paused = true)]
-async fn an_earlier_evening_ends_its_sale_earlier() {
+async fn earlier_showtime_ends_its_sale_earlier() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
@@ -176,7 +176,7 @@ async fn an_earlier_evening_ends_its_sale_earlier() {
 
 /// If a draw opens later, it waits for a later round, also if the opening is changed on a page.
 #[tokio::test(start_paused = true)]
-async fn a_round_of_drand_follows_the_opening_on_the_pages() {
+async fn drand_round_follows_opening_changed_in_form() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let mut body = planned(&world, &token).await;
@@ -196,7 +196,7 @@ async fn a_round_of_drand_follows_the_opening_on_the_pages() {
 
 /// "Sell 1,204 seats on Friday at ten, six a person", without scripts.
 #[tokio::test(start_paused = true)]
-async fn a_house_in_rows_goes_on_sale_step_by_step() {
+async fn planner_publishes_sale_with_generated_venue() {
     let world = World::new().with_public_url(ORIGIN);
     world.organizer().await;
     let mut ann = signed_in(&world, ORGANISATION).await;
@@ -327,7 +327,7 @@ async fn accessible_draft(world: &World, token: &str) -> (String, Value) {
 
 /// A gateway stops after each step in turn, and another one finishes.
 #[tokio::test(start_paused = true)]
-async fn all_that_was_planned_is_there_wherever_a_gateway_stopped() {
+async fn publishing_resumes_after_failure_at_any_step() {
     let mut stopped = 0;
     for good in 0.. {
         let world = World::new().with_public_url(ORIGIN);
@@ -355,7 +355,7 @@ async fn all_that_was_planned_is_there_wherever_a_gateway_stopped() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn whoever_saves_second_is_told_what_the_first_changed() {
+async fn concurrent_draft_edit_reports_conflict() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let body = planned(&world, &token).await;
@@ -404,7 +404,7 @@ async fn whoever_saves_second_is_told_what_the_first_changed() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn prices_are_in_the_money_of_the_house() {
+async fn prices_default_to_venue_currency() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let mut ids = Vec::new();
@@ -431,7 +431,7 @@ async fn prices_are_in_the_money_of_the_house() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn whoever_adds_something_learns_that_memory_is_short() {
+async fn creation_reports_low_memory() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let short = || *world.cluster.injected_fault.lock() = Some((0, InjectedFault::ShortOfMemory));
@@ -450,7 +450,7 @@ async fn whoever_adds_something_learns_that_memory_is_short() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn long_lists_come_in_pages() {
+async fn large_lists_are_paginated() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     for _ in 0..3 {
@@ -479,7 +479,7 @@ async fn long_lists_come_in_pages() {
 
 /// The clocks go back from two to one in the night of 31 October 2027.
 #[tokio::test(start_paused = true)]
-async fn a_time_that_comes_twice_is_asked_for() {
+async fn ambiguous_local_time_prompts_for_choice() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let mut test_venue = venue();
@@ -504,7 +504,7 @@ async fn a_time_that_comes_twice_is_asked_for() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_list_is_asked_about_and_a_corrected_one_brings_its_prices() {
+async fn seat_list_prompts_questions_and_reupload_updates_prices() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let id = draft(&world, &token, json!({"draft": true})).await;
@@ -532,7 +532,7 @@ async fn a_list_is_asked_about_and_a_corrected_one_brings_its_prices() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn members_of_a_plan_that_speak_of_seats_are_read_or_asked_about() {
+async fn seat_attributes_in_plan_are_imported_or_prompted() {
     let world = World::new().with_public_url(ORIGIN);
     let token = world.organizer().await;
     let mut plan = venue()["plan"].clone();

@@ -39,7 +39,7 @@ async fn join(world: &World, queue_path: &str) -> (String, String) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_takes_part_is_public_before_the_randomness_exists() {
+async fn entrants_are_published_before_randomness() {
     let world = World::new();
     let showtime = world
         .showtime(json!({
@@ -88,7 +88,7 @@ async fn joined<'a>(world: &'a World, showtime: &str) -> Browser<'a> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_comes_too_late_for_the_draw_is_told_so() {
+async fn late_joiner_sees_that_draw_is_closed() {
     let world = World::new().with_public_url(ORIGIN);
     let sale = json!({
         "method": "draw", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-20T09:01:00Z",
@@ -142,7 +142,7 @@ async fn answer(
 }
 
 #[tokio::test]
-async fn the_round_that_a_line_waits_for_is_fetched_and_verified() {
+async fn planned_round_is_fetched_and_verified() {
     let world = World::at(ELEVEN - 60_000, config());
     let showtime = world.showtime(sale(json!({"source": "drand:quicknet", "round": ROUND}))).await;
     let queue_path = format!("/showtimes/{showtime}/queue");
@@ -185,7 +185,7 @@ async fn the_round_that_a_line_waits_for_is_fetched_and_verified() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_round_that_somebody_gives_is_verified_too() {
+async fn submitted_round_is_verified() {
     let world = World::at(ELEVEN - 60_000, config());
     let showtime = world.showtime(sale(json!({"source": format!("drand:{QUICKNET}"), "round": ROUND}))).await;
     let queue_path = format!("/showtimes/{showtime}/queue");

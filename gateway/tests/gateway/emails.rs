@@ -52,7 +52,7 @@ fn body_text(answer: &TestResponse) -> &str {
 }
 
 #[tokio::test(start_paused = true)]
-async fn tickets_come_in_the_language_of_the_buyer_and_the_words_of_the_house() {
+async fn ticket_email_uses_buyer_language_and_custom_template() {
     let fixture = RelayFixture::open().await;
     assert!(fixture.staff("PATCH", "/seller", json!({"email": "office@theatre.example"})).await.status.is_success());
     fixture.staff("PATCH", "/mails", json!({"colour": "crimson"})).await.expect_problem(422, "out_of_bounds");
@@ -97,7 +97,7 @@ async fn tickets_come_in_the_language_of_the_buyer_and_the_words_of_the_house() 
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_files_of_an_order_are_for_its_buyer_its_house_and_its_link() {
+async fn order_documents_require_buyer_staff_or_link() {
     let fixture = RelayFixture::without_relay().await;
     let (world, order, unpaid) = (&fixture.world, fixture.sold("A-1").await, fixture.order("A-2").await);
     let (staff_token, stranger) = (world.organizer().await, world.guest().await);
@@ -131,7 +131,7 @@ async fn the_files_of_an_order_are_for_its_buyer_its_house_and_its_link() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn money_that_goes_back_is_told_of_but_a_part_of_a_transfer_is_not() {
+async fn refund_sends_email_but_partial_transfer_does_not() {
     let fixture = RelayFixture::open().await;
     let order = fixture.sold("A-1").await;
     let [_] = fixture.expect_emails().await;
@@ -170,7 +170,7 @@ async fn money_that_goes_back_is_told_of_but_a_part_of_a_transfer_is_not() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_has_yet_to_transfer_hears_of_a_move_of_the_end_and_of_a_cancellation() {
+async fn pending_transfer_is_notified_of_reschedule_expiry_and_cancellation() {
     let fixture = RelayFixture::open().await;
     fixture.offer_transfers(7).await;
     fixture.world.advance(SECOND).await;
@@ -196,7 +196,7 @@ async fn who_has_yet_to_transfer_hears_of_a_move_of_the_end_and_of_a_cancellatio
 }
 
 #[tokio::test(start_paused = true)]
-async fn holders_hear_of_a_move_and_are_reminded_a_day_before_the_new_start() {
+async fn rescheduling_notifies_holders_and_moves_reminder() {
     let fixture = RelayFixture::open().await;
     fixture.sold("A-1").await;
     let refunded = fixture.sold("A-2").await;
@@ -227,7 +227,7 @@ async fn holders_hear_of_a_move_and_are_reminded_a_day_before_the_new_start() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_cancellation_is_one_mail_for_each_order_also_a_free_one() {
+async fn cancellation_sends_one_email_per_order_including_free() {
     let fixture = RelayFixture::open().await;
     let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"});
     let showtime = fixture.world.priced_showtime(venue(), sale, json!({"Stalls": eur(5_000), "Circle": eur(0)})).await;
@@ -258,7 +258,7 @@ async fn a_cancellation_is_one_mail_for_each_order_also_a_free_one() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_organiser_is_asked_before_a_message_goes_to_all_holders() {
+async fn announcement_needs_confirmation() {
     let fixture = RelayFixture::open().await;
     buyer(&fixture.world, &fixture.showtime, &["Stalls-A-1", "Stalls-A-2"]).await;
     fixture.order("B-1").await;
@@ -286,7 +286,7 @@ async fn an_organiser_is_asked_before_a_message_goes_to_all_holders() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_organiser_sees_their_words_and_sends_themselves_a_trial() {
+async fn organiser_previews_template_and_sends_test_email() {
     let fixture = RelayFixture::open().await;
     let (mut office, page) = (signed_in(&fixture.world, ORGANISATION).await, "/organiser/mail/refund/en");
     office.open("/organiser/mail").await;
@@ -337,7 +337,7 @@ async fn the_box_office_sees_a_bounce_until_it_sends_the_tickets_again() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_turn_is_told_by_mail_sms_and_push() {
+async fn turn_alert_is_sent_by_email_sms_and_push() {
     const TITLE: &str = r#"A&to=1 "B" \ {link} <i>+%41"#;
     let (mut fixture, service) = (RelayFixture::without_relay().await, Receiver::start().await);
     let (sms, push) = (service.url("/sms"), service.url("/push"));
@@ -405,7 +405,7 @@ async fn a_turn_is_told_by_mail_sms_and_push() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn nothing_is_promised_before_a_relay_has_run() {
+async fn notifications_are_not_offered_without_relay() {
     let mut fixture = RelayFixture::without_relay().await;
     let (order, showtime) = (fixture.sold("B-1").await, queued_sale(&fixture.world).await);
     let (token, contact) = joined(&fixture.world, &showtime).await;
@@ -438,7 +438,7 @@ async fn nothing_is_promised_before_a_relay_has_run() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_mailbox_is_only_for_this_machine() {
+async fn mailbox_is_localhost_only() {
     let fixture = RelayFixture::open().await;
     fixture.sold("A-1").await;
     let [mail] = fixture.expect_emails().await;

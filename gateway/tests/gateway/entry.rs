@@ -13,7 +13,7 @@ async fn sale(fixture: &RelayFixture, method: &str, entry: Value) -> (String, St
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_mailbox_gets_one_place() {
+async fn one_queue_position_per_mailbox() {
     let fixture = RelayFixture::open().await;
     let (world, (_, join)) = (&fixture.world, sale(&fixture, "fifo", json!({"admits": "confirmed"})).await);
     let ann = world.register("", "ann@example.org", PASSWORD).await;
@@ -30,7 +30,7 @@ async fn one_mailbox_gets_one_place() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_sale_without_a_line_asks_at_the_hold() {
+async fn sale_without_queue_checks_gate_on_hold() {
     let fixture = RelayFixture::open().await;
     let (world, (show, _)) = (&fixture.world, sale(&fixture, "passthrough", json!({"admits": "confirmed"})).await);
     let hold =
@@ -40,7 +40,7 @@ async fn a_sale_without_a_line_asks_at_the_hold() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_code_lets_one_person_in() {
+async fn invitation_code_admits_one_buyer() {
     let fixture = RelayFixture::open().await;
     let (world, (show, join)) = (&fixture.world, sale(&fixture, "fifo", json!({"admits": "invited"})).await);
     let (staff, codes) = (world.organizer().await, format!("{show}/invitation-codes"));
@@ -82,7 +82,7 @@ async fn a_shop_vouches_for_its_own_buyers_only() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn work_counts_for_who_was_asked_for_it_and_for_a_while() {
+async fn proof_of_work_is_bound_to_user_and_expires() {
     let fixture = RelayFixture::open().await;
     let (world, (show, join)) = (&fixture.world, sale(&fixture, "fifo", json!({"proofOfWork": true})).await);
     let (ann, bob) = (world.guest().await, world.guest().await);

@@ -102,7 +102,7 @@ async fn a_buyer_registers_confirms_elsewhere_and_finds_the_order_of_a_guest() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn links_by_mail_sign_in_reset_and_move() {
+async fn emailed_links_sign_in_reset_password_and_change_address() {
     let fixture = RelayFixture::open().await;
     let mut first = registered(&fixture, "ann@example.org").await;
     let mut other = Browser::new(&fixture.world);
@@ -136,7 +136,7 @@ async fn links_by_mail_sign_in_reset_and_move() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_second_step_comes_before_the_account_and_leads_only_to_this_site() {
+async fn second_factor_is_required_and_redirects_stay_local() {
     let fixture = RelayFixture::open().await;
     let mut ann = registered(&fixture, "ann@example.org").await;
     let recovery = set_up_app(&fixture, &mut ann).await;
@@ -185,7 +185,7 @@ async fn an_admin_invites_two_colleagues_and_one_leaves() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_operator_makes_a_house_and_invites_somebody_who_has_an_account() {
+async fn operator_creates_organisation_and_invites_existing_user() {
     let fixture = RelayFixture::open().await;
     let mut other = registered(&fixture, "other@example.org").await;
     registered(&fixture, "ann@example.org").await;
@@ -208,7 +208,7 @@ async fn an_operator_makes_a_house_and_invites_somebody_who_has_an_account() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_gate_asks_for_a_code_and_for_work_or_for_an_account() {
+async fn gate_requires_code_and_proof_of_work_or_account() {
     let fixture = RelayFixture::open().await;
     let show = format!(
         "/showtimes/{}",
@@ -246,7 +246,7 @@ async fn a_gate_asks_for_a_code_and_for_work_or_for_an_account() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_key_is_shown_once_vouches_for_a_buyer_and_asks_who_somebody_is() {
+async fn api_key_is_shown_once_and_supports_handover_and_oauth() {
     let fixture = RelayFixture::open().await;
     let mut organisation = signed_in(&fixture.world, ORGANISATION).await;
     organisation.open("/organiser/keys").await;
@@ -280,7 +280,7 @@ async fn a_key_is_shown_once_vouches_for_a_buyer_and_asks_who_somebody_is() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_house_is_asked_before_it_erases_somebody() {
+async fn erasure_needs_confirmation() {
     let fixture = RelayFixture::open().await;
     let order = format!("/organiser/orders/{}", fixture.sold("A-1").await.id);
     let (mut organisation, erase) = (signed_in(&fixture.world, ORGANISATION).await, "/organiser/privacy/erase");
@@ -295,7 +295,7 @@ async fn a_house_is_asked_before_it_erases_somebody() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn signing_out_takes_the_copies_of_tickets_off_the_device() {
+async fn sign_out_clears_offline_tickets() {
     let fixture = RelayFixture::open().await;
     let mut ann = registered(&fixture, "ann@example.org").await;
     assert!(!ann.open("/account").await.headers.contains_key("clear-site-data"));
@@ -304,7 +304,7 @@ async fn signing_out_takes_the_copies_of_tickets_off_the_device() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_registers_for_a_sale_comes_back_to_it_and_a_mailbox_enters_once() {
+async fn registration_returns_to_sale_and_mailbox_enters_once() {
     let fixture = RelayFixture::open().await;
     let (world, sale) = (&fixture.world, format!("/showtimes/{}", fixture.showtime));
     world.ok(&world.organizer().await, &format!("PATCH {sale}/entry"), json!({"admits": "confirmed"})).await;

@@ -31,7 +31,7 @@ fn forged(mut claims: Value) -> String {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_keys_of_gateways_make_no_operator() {
+async fn gateway_keys_cannot_sign_operator_tokens() {
     let fixture = RelayFixture::open().await;
     let (world, list) = (&fixture.world, "GET /admin/organisations");
     assert_eq!(world.result(&forged(json!({"role": "admin"})), list).await, "200", "until operators have a key");
@@ -52,7 +52,7 @@ async fn the_keys_of_gateways_make_no_operator() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_lost_key_spares_places_codes_and_tickets_and_nothing_else() {
+async fn compromised_key_rotation_keeps_only_positions_codes_and_passes() {
     let fixture = RelayFixture::open().await;
     let (world, other) = (&fixture.world, fixture.world.another_gateway());
     let (show, ann) = (world.open_sale("fifo").await, fixture.person("ann@example.org").await);
@@ -110,7 +110,7 @@ async fn a_lost_key_spares_places_codes_and_tickets_and_nothing_else() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn keys_turn_when_they_are_old_and_a_cookie_follows() {
+async fn old_keys_rotate_and_cookies_are_reissued() {
     let fixture = RelayFixture::open().await;
     let world = &fixture.world;
     world.gateway.rotate_keys(OldKeys::Overlap).await.unwrap();

@@ -35,7 +35,7 @@ fn sums(ledger: &Value) -> Vec<String> {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_sums_of_the_ledger_are_those_of_the_reports() {
+async fn ledger_totals_match_reports() {
     for service in SERVICES {
         let (shops, fake) = two_days(service).await;
         let ledger = shops[0].read("/ledger").await;
@@ -53,7 +53,7 @@ async fn the_sums_of_the_ledger_are_those_of_the_reports() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_ledger_is_read_by_days_and_ways_and_only_by_its_house() {
+async fn ledger_filters_by_day_and_method_and_is_private() {
     let ([shop, _], fake) = two_days(Service::Stripe).await;
     for (query, wanted) in [
         ("to=2026-11-20", "null 20000 0 0 20000"),
@@ -75,7 +75,7 @@ async fn the_ledger_is_read_by_days_and_ways_and_only_by_its_house() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_files_of_the_ledger_have_the_same_lines_and_sums() {
+async fn ledger_exports_match_entries_and_totals() {
     let ([shop, _], _) = two_days(Service::Mollie).await;
     let file = async |format: &str| shop.staff("GET", &format!("/ledger?format={format}"), Value::Null).await.body;
     // The columns of what was paid, refunded and withdrawn, and of what is left.

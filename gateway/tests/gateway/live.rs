@@ -178,7 +178,7 @@ impl Listener {
 
 /// Holds, a release and a purchase: the stream leads to the same state as polling, and as that of the group.
 #[tokio::test]
-async fn everything_and_then_what_changes_is_what_polling_gives() {
+async fn snapshot_plus_deltas_matches_polling() {
     let served = served(support::config()).await;
     let ann = served.world.guest().await;
     served.hold(&ann, "0", json!(["Circle-A-4"])).await;
@@ -210,7 +210,7 @@ async fn everything_and_then_what_changes_is_what_polling_gives() {
 }
 
 #[tokio::test]
-async fn who_comes_again_hears_what_was_missed_and_nobody_is_left_with_a_frozen_house() {
+async fn reconnecting_client_gets_missed_changes_or_snapshot() {
     let served = served(support::config()).await;
     let ann = served.world.guest().await;
     let mut first = served.watch("").await;
@@ -249,7 +249,7 @@ async fn who_comes_again_hears_what_was_missed_and_nobody_is_left_with_a_frozen_
 }
 
 #[tokio::test]
-async fn a_gateway_that_stops_says_come_again() {
+async fn shutdown_asks_clients_to_reconnect() {
     let config = GatewayConfig { request_timeout: Duration::from_millis(200), ..support::config() };
     let served = served(config).await;
     let (mut watcher, mut listener) = (served.watch("").await, served.listen("").await);
@@ -310,7 +310,7 @@ async fn streams_are_bounded_and_leave_room_for_requests() {
 }
 
 #[tokio::test]
-async fn the_seats_are_told_to_who_asks_well() {
+async fn streams_reject_invalid_requests_and_client_messages() {
     let served = served(support::config()).await;
     let path = format!("/showtimes/{}/live", served.showtime);
     served.world.get(&path).send().await.expect_problem(426, "upgrade_required");
@@ -329,7 +329,7 @@ async fn the_seats_are_told_to_who_asks_well() {
 }
 
 #[tokio::test]
-async fn the_line_is_told_once_and_then_when_it_changes() {
+async fn queue_stream_sends_status_then_changes() {
     let served = served(support::config()).await;
     let path = format!("/showtimes/{}/queue", served.showtime);
     let mut listener = served.listen("").await;
@@ -372,7 +372,7 @@ impl axum::serve::Listener for Pipes {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_does_not_keep_up_is_cut_off_and_told_why() {
+async fn slow_client_is_disconnected_with_reason() {
     let world = World::new();
     let showtime = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
     let (pipes, listener) = mpsc::unbounded_channel();

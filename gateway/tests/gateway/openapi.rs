@@ -6,7 +6,7 @@ use http::StatusCode;
 use serde_json::Value;
 
 #[tokio::test(start_paused = true)]
-async fn the_document_is_served_with_a_tag() {
+async fn document_is_served_with_etag() {
     let world = World::new();
     let answer = world.plain("GET", "/api/v1/openapi.json").send().await;
     assert_eq!((answer.status, answer.header("content-type")), (StatusCode::OK, "application/json"));

@@ -30,7 +30,7 @@ async fn get_cluster(world: &World) -> Value {
 }
 
 #[tokio::test(start_paused = true)]
-async fn only_those_who_run_the_cluster_touch_it() {
+async fn cluster_routes_require_operator() {
     let world = world(4, true);
     let (guest, organiser) = (world.guest().await, world.organizer().await);
     let admin = world.gateway.admin_token().await.unwrap();
@@ -92,7 +92,7 @@ async fn only_those_who_run_the_cluster_touch_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_silent_node_is_named_first_and_holds_up_nobody() {
+async fn unreachable_node_is_reported_first_without_blocking() {
     let world = world(3, true);
     let mut admin = signed_in(&world).await;
     assert!(admin.page.contains("All systems are healthy") && admin.page.contains("Any one node can fail without loss."));
@@ -124,7 +124,7 @@ async fn a_silent_node_is_named_first_and_holds_up_nobody() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn without_a_majority_nobody_leads() {
+async fn no_leader_without_quorum() {
     let world = world(3, true);
     let mut admin = signed_in(&world).await;
     world.cluster.unreachable_nodes.lock().extend([2, 3]);
@@ -146,7 +146,7 @@ async fn without_a_majority_nobody_leads() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_node_is_drained_and_taken_back() {
+async fn node_is_drained_and_reactivated() {
     let world = world(4, true);
     let mut admin = signed_in(&world).await;
     admin.submit("/cluster", &[("drain", "4")]).await.expect(200, "cluster");
@@ -174,7 +174,7 @@ async fn a_node_is_drained_and_taken_back() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_cannot_be_done_is_refused_with_its_reason() {
+async fn invalid_change_is_refused_with_reason() {
     let world = world(3, true);
     let token = world.gateway.admin_token().await.unwrap();
     let ask = async |method, path: &str, body: Value| {
@@ -200,7 +200,7 @@ async fn what_cannot_be_done_is_refused_with_its_reason() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_gateway_that_may_only_look_names_the_command() {
+async fn read_only_gateway_suggests_cli_command() {
     let world = world(4, false);
     let mut admin = signed_in(&world).await;
     assert!(admin.page.contains("vestibule ctl drain 3") && !admin.page.contains("name=\"drain\""), "{}", admin.page.html);

@@ -14,7 +14,7 @@ use vestibule_gateway::{Right, Who, rights};
 const ORGANISATION: &str = "Theatre Royal";
 
 #[tokio::test(start_paused = true)]
-async fn a_link_signs_in_once() {
+async fn sign_in_link_is_single_use() {
     let world = World::new().with_public_url(ORIGIN);
     world.showtime(json!({"method": "passthrough"})).await;
     let mut browser = Browser::new(&world);
@@ -45,7 +45,7 @@ async fn a_link_signs_in_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn whoever_works_stays_signed_in_for_a_day() {
+async fn active_organiser_stays_signed_in_for_a_day() {
     let world = World::new().with_public_url(ORIGIN);
     let (mut busy, mut idle) = (signed_in(&world, ORGANISATION).await, signed_in(&world, ORGANISATION).await);
     for _ in 0..47 {
@@ -58,7 +58,7 @@ async fn whoever_works_stays_signed_in_for_a_day() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_line_that_waits_for_its_randomness_says_why_it_does_not_open() {
+async fn queue_awaiting_randomness_explains_delay() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world
         .showtime(json!({
@@ -75,7 +75,7 @@ async fn a_line_that_waits_for_its_randomness_says_why_it_does_not_open() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_line_that_is_opened_before_its_time_is_open_to_buyers() {
+async fn queue_opened_early_admits_buyers() {
     let world = World::new().with_public_url(ORIGIN);
     let sale = json!({"method": "fifo", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-21T09:00:00Z"});
     let showtime = world.showtime(sale).await;
@@ -93,7 +93,7 @@ async fn a_line_that_is_opened_before_its_time_is_open_to_buyers() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_done_to_a_line_can_be_undone() {
+async fn queue_actions_can_be_undone() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"method": "fifo"})).await;
     let status = async || world.get(&format!("/showtimes/{showtime}/queue")).send().await.expect(StatusCode::OK);
@@ -175,7 +175,7 @@ fn body_of(right: &Right, event: &str, venue: &str, hook: &str) -> Value {
 }
 
 #[tokio::test(start_paused = true)]
-async fn two_houses_never_see_each_other() {
+async fn organisations_are_isolated() {
     let (fixture, hook) = (RelayFixture::open().await, Receiver::start().await.url("/shop"));
     let (world, showtime) = (&fixture.world, &fixture.showtime);
     let (kept, spare) = (fixture.endpoint(&hook, &["waitlist.*"]).await, fixture.endpoint(&hook, &["waitlist.*"]).await);

@@ -11,7 +11,7 @@ use vestibule_cluster::{Cluster, Consistency};
 use vestibule_engine::{Directory, DirectoryAnswer, DirectoryQuery, GroupId, VenueId};
 
 #[tokio::test(start_paused = true)]
-async fn from_a_plan_to_a_sale() {
+async fn organiser_creates_sale_from_seating_plan() {
     let world = World::new();
     let token = world.organizer().await;
     let mut lines = Vec::new();
@@ -175,7 +175,7 @@ async fn a_sale_that_is_opened_again_ends_when_the_show_begins() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_showtime_is_finished_whoever_retries() {
+async fn any_retry_completes_showtime_creation() {
     let world = World::new();
     let token = world.organizer().await;
     let venue = world.post("/venues").token(&token).json(venue()).send().await.expect(StatusCode::CREATED);
@@ -231,7 +231,7 @@ async fn a_showtime_is_finished_whoever_retries() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_bad_plan_is_refused_with_its_place() {
+async fn invalid_plan_error_has_location() {
     let world = World::new();
     let token = world.organizer().await;
     let send = async |body: String| world.post("/venues").token(&token).body(body).send().await;
@@ -369,7 +369,7 @@ async fn a_draw_takes_the_randomness_that_was_planned_and_no_other() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn organisers_keep_to_their_own() {
+async fn organisers_access_only_own_resources() {
     let world = World::new();
     let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
     let event = world.get("/events").send().await.json()["items"][0]["eventId"].as_str().unwrap().to_owned();
@@ -411,7 +411,7 @@ async fn organisers_keep_to_their_own() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_makes_no_sense_is_refused_where_it_comes_in() {
+async fn invalid_input_is_rejected_at_gateway() {
     let world = World::new();
     let token = world.organizer().await;
     let send = async |path: &str, body: String| world.post(path).token(&token).body(body).send().await;
@@ -467,7 +467,7 @@ async fn what_makes_no_sense_is_refused_where_it_comes_in() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn events_are_found_as_people_type() {
+async fn event_search_accepts_informal_queries() {
     let world = World::new();
     let token = world.organizer().await;
     for (title, city) in [("Händel: Messiah", "Zürich"), ("Bla\u{30a}tur", "Łódź"), ("Aida", "İstanbul")] {
@@ -523,7 +523,7 @@ async fn blocks_are_released_without_a_body_on_delete() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn if_match_is_read_as_http_has_it() {
+async fn if_match_follows_http_semantics() {
     let world = World::new();
     let token = world.organizer().await;
     let made = world.post("/events").token(&token).json(json!({"title": "Lear"})).send().await.json();
@@ -555,7 +555,7 @@ async fn if_match_is_read_as_http_has_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn every_refusal_is_a_problem() {
+async fn every_error_has_problem_details() {
     let world = World::new();
     let showtime = world.showtime(json!({"opensAt": "2026-11-20T12:00:00Z"})).await;
     let ann = world.guest().await;
@@ -628,7 +628,7 @@ async fn a_gateway_without_token_keys_does_not_serve() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn health_and_figures() {
+async fn health_and_metrics_are_served() {
     let world = World::new();
     world.get("/health/ready").send().await.expect(StatusCode::OK);
     let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;

@@ -99,7 +99,7 @@ async fn a_dead_group_stops_only_its_own_shows() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn people_see_how_old_a_status_is() {
+async fn pages_show_age_of_stale_status() {
     let (world, dead, _) = two_shows(400, "fifo").await;
     let page = format!("/showtimes/{dead}");
     let look = || world.plain("GET", &page).header("accept", "text/html").send();
@@ -113,7 +113,7 @@ async fn people_see_how_old_a_status_is() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_crowd_for_a_healthy_show_leaves_others_a_way_in() {
+async fn busy_showtime_leaves_slots_for_others() {
     let (world, hot, other) = two_shows(40, "passthrough").await;
     let guest = world.guest().await;
     // Commands hang, as in a moment of many orders.
@@ -134,7 +134,7 @@ async fn a_crowd_for_a_healthy_show_leaves_others_a_way_in() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_gateway_says_which_nodes_it_does_not_reach_and_that_its_clock_is_off() {
+async fn gateway_reports_unreachable_nodes_and_clock_skew() {
     let world = World::new();
     let ready = || async { world.get("/health/ready").send().await.expect(StatusCode::OK) };
     assert_eq!(ready().await, json!({"status": "ready"}));
@@ -161,7 +161,7 @@ async fn a_gateway_says_which_nodes_it_does_not_reach_and_that_its_clock_is_off(
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_gateway_that_has_shown_a_line_lets_people_join_it_while_the_directory_is_silent() {
+async fn cached_queue_can_be_joined_during_directory_outage() {
     let world = World::new().with_public_url(ORIGIN);
     let page = format!(
         "/showtimes/{}",

@@ -45,7 +45,7 @@ async fn at_checkout<'a>(world: &'a World, showtime: &str) -> (Browser<'a>, Stri
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_whole_way_by_forms() {
+async fn purchase_works_with_forms_alone() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     let path = format!("/showtimes/{showtime}");
@@ -86,7 +86,7 @@ async fn the_whole_way_by_forms() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn only_our_own_pages_send_forms() {
+async fn csrf_check_rejects_cross_site_requests() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(no_queue()).await;
     let path = format!("/showtimes/{showtime}");
@@ -130,7 +130,7 @@ async fn only_our_own_pages_send_forms() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn nobody_touches_what_others_hold() {
+async fn other_buyers_holds_are_inaccessible() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(no_queue()).await;
     let path = format!("/showtimes/{showtime}");
@@ -215,7 +215,7 @@ async fn a_second_tab_shows_what_the_first_one_bought() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_wrong_stands_beside_what_was_typed() {
+async fn field_errors_appear_beside_entered_values() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(no_queue()).await;
     let path = format!("/showtimes/{showtime}");
@@ -282,7 +282,7 @@ async fn a_declined_card_costs_neither_money_nor_seats() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn problems_are_pages_for_people_and_json_for_programs() {
+async fn errors_are_html_for_browsers_and_json_for_api_clients() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     let html = "text/html,application/xhtml+xml;q=0.9,*/*;q=0.8";
@@ -321,7 +321,7 @@ async fn problems_are_pages_for_people_and_json_for_programs() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn text_of_organisers_stays_text() {
+async fn organiser_text_is_escaped() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     let organiser = world.organizer().await;
@@ -346,7 +346,7 @@ async fn text_of_organisers_stays_text() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_place_comes_to_another_device() {
+async fn link_opens_queue_position_on_another_device() {
     let world = World::new().with_public_url(ORIGIN);
     let (here, there) = (world.showtime(slow_queue()).await, world.showtime(no_queue()).await);
     let path = format!("/showtimes/{here}");
@@ -387,7 +387,7 @@ async fn a_place_comes_to_another_device() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_wait_outlives_its_cookie() {
+async fn guest_cookie_is_renewed_while_waiting() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world
         .showtime(json!({"prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2027-12-01T09:00:00Z", "closesAt": null}))
@@ -411,7 +411,7 @@ async fn a_wait_outlives_its_cookie() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn waiting_costs_the_cluster_nothing() {
+async fn queue_page_is_served_from_cache() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     admitted_browser(&world, &showtime).await;
@@ -435,7 +435,7 @@ async fn waiting_costs_the_cluster_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_one_gateway_did_the_next_one_shows() {
+async fn read_your_writes_across_gateways() {
     let world = World::new().with_public_url(ORIGIN);
     let other = world.another_gateway().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
@@ -452,7 +452,7 @@ async fn what_one_gateway_did_the_next_one_shows() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn pages_wait_for_a_new_leader_and_then_say_so() {
+async fn pages_retry_during_election_then_report_outage() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     let path = format!("/showtimes/{showtime}");
@@ -498,7 +498,7 @@ impl PaymentProvider for Slow {
 }
 
 #[tokio::test(start_paused = true)]
-async fn nobody_pays_twice_because_the_bank_is_silent() {
+async fn provider_timeout_causes_no_double_charge() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     let bank = Arc::new(Slow { silent: AtomicU32::new(u32::MAX), charged: Mutex::default() });
@@ -536,7 +536,7 @@ async fn nobody_pays_twice_because_the_bank_is_silent() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn nobody_is_asked_for_a_card_for_nothing() {
+async fn free_checkout_needs_no_card() {
     let world = World::new().with_public_url(ORIGIN);
     let prices = json!({"Stalls": support::eur(0), "Circle": support::eur(0)});
     let showtime = world.priced_showtime(support::venue(), slow_queue(), prices).await;
@@ -548,7 +548,7 @@ async fn nobody_is_asked_for_a_card_for_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn pages_speak_the_language_that_was_chosen() {
+async fn pages_use_selected_language() {
     let world = World::new().with_public_url(ORIGIN);
     let mut ann = Browser::new(&world);
     assert!(ann.open("/").await.contains("lang=\"en\""));
@@ -560,7 +560,7 @@ async fn pages_speak_the_language_that_was_chosen() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_address_of_a_form_leads_to_its_page() {
+async fn get_of_form_url_redirects_to_its_page() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     let path = format!("/showtimes/{showtime}");
@@ -582,7 +582,7 @@ async fn the_address_of_a_form_leads_to_its_page() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_no_form_of_ours_is_refused() {
+async fn malformed_forms_are_rejected() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(no_queue()).await;
     let path = format!("/showtimes/{showtime}/hold");
@@ -602,7 +602,7 @@ async fn what_is_no_form_of_ours_is_refused() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_hold_that_ended_is_told_at_the_checkout() {
+async fn checkout_reports_ended_hold() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     let (mut ann, _) = at_checkout(&world, &showtime).await;
@@ -620,7 +620,7 @@ async fn a_hold_that_ended_is_told_at_the_checkout() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn pages_stand_still_for_who_wants_it() {
+async fn auto_refresh_can_be_disabled() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     admitted_browser(&world, &showtime).await;
@@ -632,7 +632,7 @@ async fn pages_stand_still_for_who_wants_it() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn files_are_kept_for_ever_under_their_hash() {
+async fn hashed_assets_are_cached_as_immutable() {
     let world = World::new().with_public_url(ORIGIN);
     let home = Browser::new(&world).open("/").await.clone();
     let style = home.link("/assets/");
@@ -665,7 +665,7 @@ async fn only_the_long_page_without_secrets_is_compressed() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_hold_is_changed_without_losing_the_rest() {
+async fn changing_hold_keeps_other_seats() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     let path = format!("/showtimes/{showtime}");
@@ -714,7 +714,7 @@ async fn a_hold_is_changed_without_losing_the_rest() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn standing_places_are_given_back_one_by_one() {
+async fn standing_places_are_released_individually() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     let path = format!("/showtimes/{showtime}");
@@ -733,7 +733,7 @@ async fn standing_places_are_given_back_one_by_one() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_slash_at_the_end_leads_to_the_page() {
+async fn trailing_slash_redirects() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(no_queue()).await;
     let mut ann = Browser::new(&world);
@@ -760,7 +760,7 @@ async fn a_paid_order_shows_a_code_for_each_seat() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn times_are_those_of_the_venue() {
+async fn times_use_venue_time_zone() {
     let world = World::new().with_public_url(ORIGIN);
     let mut venue = support::venue();
     venue["timeZone"] = "Asia/Tokyo".into();
@@ -775,7 +775,7 @@ async fn times_are_those_of_the_venue() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_order_whose_money_goes_back_is_still_shown() {
+async fn refunded_order_is_still_shown() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
@@ -789,7 +789,7 @@ async fn an_order_whose_money_goes_back_is_still_shown() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_seat_that_was_given_back_is_still_among_what_was_paid() {
+async fn refunded_seat_stays_in_line_items() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(slow_queue()).await;
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
@@ -809,7 +809,7 @@ async fn a_seat_that_was_given_back_is_still_among_what_was_paid() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_is_on_next_comes_first() {
+async fn events_are_sorted_by_next_showtime() {
     let world = World::new().with_public_url(ORIGIN);
     let organizer = world.organizer().await;
     // An event without a date, made before the other.
@@ -847,7 +847,7 @@ async fn two_tabs_without_script_fill_one_basket_and_pay_for_what_they_show() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_link_from_another_site_is_opened_once_more_for_the_cookie_of_an_organiser() {
+async fn cross_site_link_reloads_to_send_organiser_cookie() {
     let world = World::new().with_public_url(ORIGIN);
     let open =
         |path| world.plain("GET", path).header("accept", "text/html").header("sec-fetch-site", "cross-site").send();

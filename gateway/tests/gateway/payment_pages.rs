@@ -48,7 +48,7 @@ fn assert_text(page: &Page, words: &str) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_buyer_is_sent_away_and_is_back_before_the_notice() {
+async fn redirected_buyer_returns_before_webhook() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         shop.stop_reconciling();
@@ -116,7 +116,7 @@ async fn a_bank_that_answers_too_late_is_explained() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn another_amount_and_a_cancelled_order_are_explained() {
+async fn wrong_amount_and_cancelled_order_are_explained() {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let (mut ann, order) = ordered(&shop, "A-1", "page").await;
     assert!(fake.pay_other(&fake.last_payment(), 4_000, "EUR"));
@@ -169,7 +169,7 @@ async fn with_transfers() -> (Shop, Fake) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn staff_confirm_a_transfer_once_and_pay_it_back_themselves() {
+async fn staff_confirm_transfer_once_and_refund_manually() {
     let (shop, _) = with_transfers().await;
     let (mut ann, order) = ordered(&shop, "A-1", "transfer").await;
     assert_text(&ann.page, "Please transfer €50");
@@ -206,7 +206,7 @@ async fn staff_confirm_a_transfer_once_and_pay_it_back_themselves() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_line_without_a_reference_is_booked_by_its_order_number() {
+async fn unreferenced_statement_line_is_booked_by_order_number() {
     let (shop, _) = with_transfers().await;
     let (mut ann, order) = ordered(&shop, "A-1", "transfer").await;
     let file = "Date;Name;Reference;Amount\n20.11.2026;Ann <b>Byrne;for Hamlet;50,00\n";
@@ -224,7 +224,7 @@ async fn a_line_without_a_reference_is_booked_by_its_order_number() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn money_that_may_be_booked_already_is_left_to_staff() {
+async fn possible_duplicate_payment_needs_manual_review() {
     let (shop, _) = with_transfers().await;
     let (by_hand, by_file) = (shop.order("A-1").await, shop.order("A-2").await);
     let load = async |order: &Order, lines: &[(&str, &str)]| {
@@ -252,7 +252,7 @@ async fn money_that_may_be_booked_already_is_left_to_staff() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn staff_are_told_of_a_refund_that_the_provider_does_not_take() {
+async fn staff_see_refund_not_accepted_by_provider() {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let order = shop.order("A-1").await;
     shop.buy(&fake, &order).await;

@@ -54,7 +54,7 @@ async fn world() -> (World, String) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn whoever_is_gone_leaves_the_room_to_the_next_and_shops_on_later() {
+async fn idle_buyer_frees_capacity_and_can_resume() {
     let (world, showtime) = world().await;
     let queue = TestQueue { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
     let ann = queue.join().await;
@@ -72,7 +72,7 @@ async fn whoever_is_gone_leaves_the_room_to_the_next_and_shops_on_later() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn whoever_asks_or_watches_is_there() {
+async fn requests_and_streams_count_as_presence() {
     let (world, showtime) = world().await;
     let queue = TestQueue { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
     let ann = queue.join().await;
@@ -128,7 +128,7 @@ async fn streams_open_with_an_invalid_token() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn nothing_is_reported_where_nobody_is_inside() {
+async fn no_presence_reports_without_admitted_buyers() {
     let (world, showtime) = world().await;
     let queue = TestQueue { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
     let ann = queue.join().await;
@@ -150,7 +150,7 @@ async fn nothing_is_reported_where_nobody_is_inside() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn whoever_missed_the_call_joins_again_and_is_next() {
+async fn buyer_who_missed_turn_rejoins_at_front() {
     let (world, showtime) = world().await;
     let world = world.with_public_url(ORIGIN);
     let queue = TestQueue { world: &world, entries: format!("/showtimes/{showtime}/queue/entries") };
@@ -179,7 +179,7 @@ async fn whoever_missed_the_call_joins_again_and_is_next() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_line_without_free_seats_stands_still_and_says_so() {
+async fn queue_without_free_seats_reports_stall() {
     let world = World::new().with_public_url(ORIGIN);
     let mut venue = support::venue();
     venue["areas"] = json!([]);

@@ -13,7 +13,7 @@ async fn order_of(fixture: &RelayFixture, order: &Order) -> Value {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_erasure_leaves_the_books_and_is_repeated_after_a_restore() {
+async fn erasure_keeps_ledger_and_is_reapplied_after_restore() {
     let fixture = RelayFixture::open().await;
     let (world, staff) = (&fixture.world, fixture.world.organizer().await);
     let (ann, paid, unpaid) = (fixture.person(ANN).await, fixture.sold("A-1").await, fixture.order("A-2").await);
@@ -51,7 +51,7 @@ async fn an_erasure_leaves_the_books_and_is_repeated_after_a_restore() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn names_leave_past_orders_and_sooner_where_nobody_paid() {
+async fn retention_erases_past_orders_and_unpaid_ones_sooner() {
     let fixture = RelayFixture::without_relay().await;
     let (world, paid, unpaid) = (&fixture.world, fixture.sold("A-1").await, fixture.order("A-2").await);
     let erased = async |days| {

@@ -116,7 +116,7 @@ async fn a_transfer_is_chosen_only_once_the_page_cannot_be_paid() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_pays_in_two_ways_gets_one_payment_back() {
+async fn paying_by_two_methods_refunds_one() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         shop.offer_transfers(7).await;
@@ -132,7 +132,7 @@ async fn who_pays_in_two_ways_gets_one_payment_back() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn money_after_the_deadline_buys_free_seats_or_goes_back() {
+async fn late_payment_buys_free_seats_or_is_refunded() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let (lucky, late) = (shop.order("A-1").await, shop.order("B-1").await);
@@ -181,7 +181,7 @@ async fn mollies_page_outlives_the_order_and_is_watched_until_it_ends() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_cancels_while_paying_gets_the_money_back() {
+async fn cancelling_during_payment_refunds_it() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let order = shop.order("A-1").await;
@@ -204,7 +204,7 @@ async fn who_cancels_while_paying_gets_the_money_back() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn after_the_sale_has_closed_only_money_in_time_buys_seats() {
+async fn closed_sale_accepts_only_timely_payments() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let (prompt, late) = (shop.order("A-1").await, shop.order("B-1").await);
@@ -221,7 +221,7 @@ async fn after_the_sale_has_closed_only_money_in_time_buys_seats() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_buyer_is_back_before_the_notice() {
+async fn buyer_returns_before_webhook() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let order = shop.order("A-1").await;
@@ -234,7 +234,7 @@ async fn a_buyer_is_back_before_the_notice() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_payment_is_found_without_its_buyer_and_without_a_notice() {
+async fn polling_finds_payment_without_return_or_webhook() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let (early, late) = (shop.order("A-1").await, shop.order("B-1").await);
@@ -249,7 +249,7 @@ async fn a_payment_is_found_without_its_buyer_and_without_a_notice() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_gateway_dies_before_it_has_sent_the_buyer_away() {
+async fn recovers_from_gateway_crash_before_redirect() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let (same, fresh) = (shop.order("A-1").await, shop.order("B-1").await);
@@ -301,7 +301,7 @@ async fn a_provider_is_down_for_ten_minutes() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn errors_of_a_provider_pass_unseen_or_leave_the_order_payable() {
+async fn provider_errors_are_retried_or_leave_order_payable() {
     let troubles = [409, 429, 500].map(Trouble::Status).into_iter().chain([Trouble::LosesAnswer]);
     for (service, trouble) in troubles.flat_map(|trouble| SERVICES.map(|service| (service, trouble))) {
         let (shop, fake) = Shop::at(service).await;
@@ -319,7 +319,7 @@ async fn errors_of_a_provider_pass_unseen_or_leave_the_order_payable() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_replayed_500_does_not_spoil_the_next_try() {
+async fn replayed_500_does_not_break_next_attempt() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let order = shop.order("A-1").await;
@@ -331,7 +331,7 @@ async fn a_replayed_500_does_not_spoil_the_next_try() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_slow_provider_has_all_the_time_that_a_request_waits() {
+async fn slow_provider_gets_full_request_timeout() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         shop.run(3 * SECOND, SECOND).await;
@@ -344,7 +344,7 @@ async fn a_slow_provider_has_all_the_time_that_a_request_waits() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn another_amount_or_currency_buys_nothing_and_goes_back() {
+async fn wrong_amount_or_currency_is_refunded() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         for (seat, amount, currency) in [("A-1", 4_999, "EUR"), ("A-2", 5_001, "EUR"), ("A-3", 5_000, "USD")] {
@@ -359,7 +359,7 @@ async fn another_amount_or_currency_buys_nothing_and_goes_back() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_notice_of_stripe_that_is_forged_old_or_for_another_account_is_refused() {
+async fn forged_stale_or_misdirected_stripe_webhook_is_rejected() {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let order = shop.order("A-1").await;
     assert!(fake.pay(&shop.start_hosted_payment(&order).await));
@@ -380,7 +380,7 @@ async fn a_notice_of_stripe_that_is_forged_old_or_for_another_account_is_refused
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_notice_is_not_believed_and_may_be_repeated() {
+async fn provider_webhook_is_untrusted_and_idempotent() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let order = shop.order("A-1").await;
@@ -412,7 +412,7 @@ async fn a_notice_is_not_believed_and_may_be_repeated() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn stripe_is_not_asked_for_less_than_it_takes() {
+async fn amount_below_stripe_minimum_is_not_sent() {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let prices = json!({"prices": {"Stalls": eur(49), "Circle": eur(49)}});
     assert!(shop.staff("PATCH", &format!("/showtimes/{}/prices", shop.showtime), prices).await.status.is_success());
@@ -437,7 +437,7 @@ impl Transport for RoutingTransport {
 }
 
 #[tokio::test(start_paused = true)]
-async fn each_house_has_its_account_and_no_secret_reaches_the_cluster() {
+async fn accounts_are_per_organisation_and_secrets_stay_out_of_cluster() {
     let world = World::new();
     *world.cluster.log.lock() = Some(Vec::new());
     let stripe = world.fake(Service::Stripe, "https://stripe.example");
@@ -482,7 +482,7 @@ async fn a_provider_with_a_page_takes_no_test_card() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_time_limit_that_leaves_a_provider_no_time_is_refused_at_start() {
+async fn timeout_too_short_for_provider_fails_at_startup() {
     let world = World::new();
     let start = |request_timeout| {
         let gateway = world.another_gateway_with(GatewayConfig { request_timeout, ..config() }).gateway;

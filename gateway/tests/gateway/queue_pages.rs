@@ -36,7 +36,7 @@ async fn buy(browser: &mut Browser<'_>, path: &str) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn where_nobody_waits_one_press_leads_to_the_seats() {
+async fn empty_queue_goes_straight_to_seats() {
     let world = World::new().with_public_url(ORIGIN);
     let path = sale(&world, 1).await;
     let mut ann = Browser::new(&world);
@@ -50,7 +50,7 @@ async fn where_nobody_waits_one_press_leads_to_the_seats() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn every_page_says_where_i_stand_and_when_it_is_my_turn() {
+async fn every_page_shows_queue_banner() {
     let world = World::new().with_public_url(ORIGIN);
     let (path, other) = (sale(&world, 1).await, sale(&world, 1).await);
     let mut ann = joined(&world, &path).await;
@@ -82,7 +82,7 @@ async fn every_page_says_where_i_stand_and_when_it_is_my_turn() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_banner_costs_the_cluster_nothing_and_no_page_waits_for_it() {
+async fn banner_is_cached_and_does_not_block_pages() {
     let world = World::new().with_public_url(ORIGIN);
     let path = sale(&world, 1).await;
     joined(&world, &path).await;
@@ -113,7 +113,7 @@ fn minutes(browser: &Browser<'_>) -> (u64, u64) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_wait_counts_the_room_from_the_start_and_then_follows_what_happens() {
+async fn wait_estimate_uses_capacity_then_measured_rate() {
     let world = World::new().with_public_url(ORIGIN);
     let path = sale(&world, 2).await;
     let mut crowd = Vec::new();
@@ -152,7 +152,7 @@ async fn the_wait_counts_the_room_from_the_start_and_then_follows_what_happens()
 }
 
 #[tokio::test(start_paused = true)]
-async fn whoever_was_inside_is_not_told_that_they_missed_their_turn() {
+async fn admitted_buyer_sees_no_missed_turn_message() {
     let world = World::new().with_public_url(ORIGIN);
     let path = sale(&world, 1).await;
     let (mut ann, mut bob) = (joined(&world, &path).await, joined(&world, &path).await);
@@ -165,7 +165,7 @@ async fn whoever_was_inside_is_not_told_that_they_missed_their_turn() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_link_to_a_place_is_short_and_ends_after_the_show() {
+async fn device_link_is_short_and_expires_after_show() {
     let world = World::new().with_public_url(ORIGIN);
     let path = sale(&world, 1).await;
     joined(&world, &path).await;
@@ -189,7 +189,7 @@ async fn the_link_to_a_place_is_short_and_ends_after_the_show() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn before_a_draw_the_time_has_its_zone_and_no_number_looks_like_a_place() {
+async fn page_before_draw_shows_time_zone_and_no_position() {
     let world = World::new().with_public_url(ORIGIN);
     let mut venue = crate::support::venue();
     (venue["timeZone"], venue["city"]) = (json!("Europe/Vienna"), json!("Vienna"));

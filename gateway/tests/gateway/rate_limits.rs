@@ -19,7 +19,7 @@ async fn metrics(world: &World) -> String {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_address_that_asks_too_much_is_refused_and_the_others_are_not() {
+async fn rate_limit_applies_per_ip() {
     let world = World::new().with_rate_limit(60, &[]);
     let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
     let status = format!("/showtimes/{showtime}/queue");
@@ -63,7 +63,7 @@ async fn an_address_that_asks_too_much_is_refused_and_the_others_are_not() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn behind_a_proxy_that_was_named_each_has_a_limit_and_behind_others_all_have_one() {
+async fn forwarded_ip_counts_only_from_trusted_proxies() {
     let world = World::new().with_rate_limit(20, &["10.0.0.0/8", "::1"]);
     let ask = async |peer: &str, header: &str, name: &str| {
         world.post("/auth/guest").header(header, name).from(peer).send().await.status.as_u16()
@@ -86,7 +86,7 @@ async fn behind_a_proxy_that_was_named_each_has_a_limit_and_behind_others_all_ha
 }
 
 #[tokio::test]
-async fn there_is_no_limit_until_proxies_are_named() {
+async fn rate_limit_is_off_until_proxies_are_configured() {
     let world = World::new();
     for _ in 0..100 {
         let guest = world.post("/auth/guest").from(SCHOOL).send().await;
@@ -97,7 +97,7 @@ async fn there_is_no_limit_until_proxies_are_named() {
 }
 
 #[tokio::test]
-async fn the_address_is_that_of_the_connection() {
+async fn client_ip_comes_from_connection() {
     let world = World::new().with_rate_limit(20, &[]);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
@@ -117,7 +117,7 @@ async fn the_address_is_that_of_the_connection() {
 
 /// Without the change every answer said "after a second".
 #[tokio::test(start_paused = true)]
-async fn a_crowd_that_a_gateway_turns_away_comes_back_bit_by_bit() {
+async fn retry_after_staggers_rejected_clients() {
     let world = World::with(GatewayConfig { requests_max: 0, ..support::config() });
     let mut by_second = BTreeMap::<String, u32>::new();
     for _ in 0..5_000 {
@@ -132,7 +132,7 @@ async fn a_crowd_that_a_gateway_turns_away_comes_back_bit_by_bit() {
 
 /// Those who came to the same sale a year ago come to the next one at the same moment, with cookies of the same age.
 #[tokio::test]
-async fn cookies_of_a_crowd_are_not_all_renewed_at_once() {
+async fn cookie_renewals_are_staggered() {
     let pooled = GatewayConfig { heavy_work: HeavyWork::Pool(1), ..support::config() };
     // Below level 3, cookies are signed with RSA in the pool. Ed25519 signatures are cheap, and never wait.
     let world = World::at_level(2).another_gateway_with(pooled).with_public_url(ORIGIN);

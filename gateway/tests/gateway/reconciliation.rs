@@ -176,7 +176,7 @@ async fn a_refund_pays_the_buyer_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn money_goes_back_with_the_seats_kept() {
+async fn refund_can_leave_seats_with_buyer() {
     let bank = Arc::new(Bank::default());
     let fixture = PaymentFixture::new(&bank).await;
     let order = fixture.bought(json!({"area": "Standing", "quantity": 3})).await;
@@ -216,7 +216,7 @@ async fn money_goes_back_with_the_seats_kept() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_charge_that_nobody_told_of_is_found() {
+async fn reconciler_finds_unrecorded_charge() {
     let bank = Arc::new(Bank::default());
     let fixture = PaymentFixture::new(&bank).await;
     let order = fixture.order(json!({"seats": ["Stalls-A-1"]})).await;
@@ -228,7 +228,7 @@ async fn a_charge_that_nobody_told_of_is_found() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_pays_too_late_gets_the_money_back() {
+async fn late_payment_is_refunded() {
     let bank = Arc::new(Bank::default());
     let fixture = PaymentFixture::new(&bank).await;
     let order = fixture.order(json!({"seats": ["Stalls-A-1"]})).await;
@@ -254,7 +254,7 @@ async fn who_pays_too_late_gets_the_money_back() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_the_provider_does_not_give_back_stays_due() {
+async fn refund_stays_due_if_provider_does_not_pay_it() {
     let bank = Arc::new(Bank { gives_nothing_back: true, ..Bank::default() });
     let fixture = PaymentFixture::new(&bank).await;
     let order = fixture.bought(json!({"seats": ["Stalls-A-1"]})).await;
@@ -268,7 +268,7 @@ async fn what_the_provider_does_not_give_back_stays_due() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_a_cluster_of_two_versions_owes_goes_back_once_it_is_upgraded() {
+async fn refund_due_in_mixed_version_cluster_is_paid_after_upgrade() {
     let bank = Arc::new(Bank::default());
     let fixture = PaymentFixture::of(World::at_level(1), &bank).await;
     let order = fixture.bought(json!({"seats": ["Stalls-A-1"]})).await;
@@ -283,7 +283,7 @@ async fn what_a_cluster_of_two_versions_owes_goes_back_once_it_is_upgraded() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_buyer_whose_charge_takes_longer_than_a_request_reads_not_to_pay_again() {
+async fn charge_timeout_warns_buyer_not_to_pay_again() {
     let bank = Arc::new(Bank::default());
     let PaymentFixture { world, showtime, .. } = PaymentFixture::of(World::new(), &bank).await;
     let (world, path) = (world.with_public_url(support::browser::ORIGIN), format!("/showtimes/{showtime}"));
@@ -297,7 +297,7 @@ async fn a_buyer_whose_charge_takes_longer_than_a_request_reads_not_to_pay_again
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_charge_that_takes_longer_than_a_request_is_told_as_unknown_and_recorded() {
+async fn timed_out_charge_is_reported_unknown_then_recorded() {
     for level in [2, LEVEL_MAX] {
         let bank = Arc::new(Bank::default());
         let fixture = PaymentFixture::of(World::at_level(level), &bank).await;

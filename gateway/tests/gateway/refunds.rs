@@ -40,7 +40,7 @@ async fn refunds_of_every_kind_arrive() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_cancelled_date_pays_everybody_back_once() {
+async fn cancelled_showtime_refunds_each_order_once() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let _other = shop.through(shop.world.another_gateway_with_account(&fake));
@@ -67,7 +67,7 @@ async fn a_cancelled_date_pays_everybody_back_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_pending_refund_is_shown_and_seldom_asked_for() {
+async fn pending_refund_is_shown_and_polled_rarely() {
     for (service, is_told) in SERVICES.into_iter().flat_map(|service| [(service, true), (service, false)]) {
         let (shop, fake, order) = sold(service).await;
         let _other = shop.through(shop.world.another_gateway_with_account(&fake));
@@ -92,7 +92,7 @@ async fn a_pending_refund_is_shown_and_seldom_asked_for() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_refund_that_fails_or_bounces_is_made_again() {
+async fn failed_or_bounced_refund_is_retried() {
     for service in SERVICES {
         let (shop, fake, order) = sold(service).await;
         fake.next_refunds(RefundFate::Hangs);
@@ -116,7 +116,7 @@ async fn a_refund_that_fails_or_bounces_is_made_again() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_refund_that_is_tried_again_after_a_day_is_looked_up_first() {
+async fn refund_retry_after_a_day_checks_status_first() {
     for service in SERVICES {
         let (shop, fake, order) = sold(service).await;
         fake.trouble_of_refunds(Trouble::LosesAnswer, 1);
@@ -132,7 +132,7 @@ async fn a_refund_that_is_tried_again_after_a_day_is_looked_up_first() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_refund_whose_500_is_replayed_is_paid_once_the_key_is_forgotten() {
+async fn refund_with_replayed_500_succeeds_after_idempotency_key_expires() {
     for service in SERVICES {
         let (shop, fake, order) = sold(service).await;
         fake.trouble_of_refunds(Trouble::Stored500, 1);
@@ -161,7 +161,7 @@ async fn at_mollie_a_second_refund_of_the_same_amount_waits_and_is_no_outage() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_refund_that_the_house_has_paid_is_not_tried_again() {
+async fn manually_paid_refund_is_not_retried() {
     for service in SERVICES {
         let (shop, fake, order) = sold(service).await;
         shop.run(2 * DAY, DAY).await;
@@ -185,7 +185,7 @@ async fn a_refund_that_the_house_has_paid_is_not_tried_again() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_dispute_stands_in_the_books_and_leaves_the_order_as_it_is() {
+async fn dispute_is_recorded_without_changing_order() {
     for (service, is_won) in SERVICES.into_iter().flat_map(|service| [(service, true), (service, false)]) {
         let (shop, fake, order) = sold(service).await;
         fake.dispute(&fake.last_payment());
@@ -202,7 +202,7 @@ async fn a_dispute_stands_in_the_books_and_leaves_the_order_as_it_is() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_refund_in_the_providers_own_pages_is_not_sent_a_second_time() {
+async fn refund_from_provider_dashboard_is_not_duplicated() {
     for service in SERVICES {
         let (shop, fake, order) = sold(service).await;
         fake.refund_outside(&fake.last_payment(), 2_000);
@@ -239,7 +239,7 @@ async fn a_refund_waits_for_the_end_of_a_dispute() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_dispute_that_is_told_before_its_payment_is_not_lost() {
+async fn dispute_reported_before_its_payment_is_not_lost() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let order = shop.order("A-1").await;

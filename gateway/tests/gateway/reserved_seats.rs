@@ -26,7 +26,7 @@ async fn code_for(world: &World, token: &str, showtime: &str, channel: &str) -> 
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_name_of_a_channel_opens_nothing_to_buyers() {
+async fn channel_name_alone_grants_no_access() {
     let world = World::new();
     let (token, showtime) = with_press(&world, no_queue()).await;
     let holds = format!("/showtimes/{showtime}/holds");
@@ -58,7 +58,7 @@ async fn the_name_of_a_channel_opens_nothing_to_buyers() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn who_works_for_the_house_stays_so_in_line() {
+async fn staff_keep_privileges_through_queue() {
     let world = World::new();
     let (token, showtime) = with_press(&world, json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
     let entries = format!("/showtimes/{showtime}/queue/entries");
@@ -73,7 +73,7 @@ async fn who_works_for_the_house_stays_so_in_line() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn codes_are_made_by_the_house_and_end() {
+async fn access_codes_are_created_by_staff_and_expire() {
     let world = World::new();
     let (token, showtime) = with_press(&world, no_queue()).await;
     let codes = format!("/showtimes/{showtime}/channels/press/codes");
@@ -164,7 +164,7 @@ fn accessible_venue() -> Value {
 }
 
 #[tokio::test(start_paused = true)]
-async fn places_for_wheelchairs_ask_for_a_need_until_a_day_before() {
+async fn wheelchair_spaces_need_confirmation_until_day_before() {
     let world = World::new();
     let showtime = world.showtime_in(accessible_venue(), no_queue()).await;
     let (path, holds) = (format!("/showtimes/{showtime}"), format!("/showtimes/{showtime}/holds"));
@@ -222,7 +222,7 @@ async fn places_for_wheelchairs_ask_for_a_need_until_a_day_before() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_sale_begins_without_them_while_the_cluster_is_upgraded() {
+async fn sale_starts_without_accessible_hours_during_upgrade() {
     // The showtime is scheduled and created, but the accessible hours need level 2.
     let world = World::at_level(1);
     let showtime = world.showtime_in(accessible_venue(), no_queue()).await;
@@ -232,7 +232,7 @@ async fn a_sale_begins_without_them_while_the_cluster_is_upgraded() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_page_asks_for_the_need_in_plain_words() {
+async fn page_asks_to_confirm_accessibility_need() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime_in(accessible_venue(), no_queue()).await;
     let path = format!("/showtimes/{showtime}");

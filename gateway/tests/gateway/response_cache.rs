@@ -12,7 +12,7 @@ use std::time::Duration;
 const OPEN: &str = "2026-11-20T09:00:00Z";
 
 #[tokio::test(start_paused = true)]
-async fn a_status_that_is_at_hand_is_answered_and_counted_like_one_that_had_to_be_read() {
+async fn cached_status_has_same_response_and_metrics_as_uncached() {
     let world = World::new();
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
     let (world, path) = (world.another_gateway(), format!("/showtimes/{showtime}/queue"));
@@ -38,7 +38,7 @@ async fn a_status_that_is_at_hand_is_answered_and_counted_like_one_that_had_to_b
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_status_that_is_at_hand_counts_against_the_limit_of_an_address() {
+async fn cached_status_counts_against_ip_rate_limit() {
     let world = World::new().with_rate_limit(60, &[]);
     let path = format!("/showtimes/{}/queue", world.showtime(json!({"opensAt": OPEN})).await);
     for left in (0..60).rev() {
@@ -51,7 +51,7 @@ async fn a_status_that_is_at_hand_counts_against_the_limit_of_an_address() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn all_who_come_get_the_same_bytes_until_something_changes() {
+async fn shared_response_is_identical_until_data_changes() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
     let event =
@@ -94,7 +94,7 @@ async fn a_shared_list_hides_an_event_while_it_has_only_a_draft() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn two_who_got_the_same_page_are_two_people() {
+async fn shared_page_creates_distinct_guests() {
     let world = World::new().with_public_url(ORIGIN);
     let showtime = world.showtime(json!({"opensAt": OPEN})).await;
     let (path, join) = (format!("/showtimes/{showtime}"), format!("/showtimes/{showtime}/join"));

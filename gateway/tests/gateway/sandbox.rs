@@ -49,7 +49,7 @@ async fn the_test_cards_pay_and_decline_at_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_payment_is_booked_once_however_its_notices_come() {
+async fn payment_is_booked_once_regardless_of_webhook_delivery() {
     for (notices, seconds) in [("atOnce", 0), ("twice", 0), ("outOfOrder", 0), ("late", 7), ("never", 55)] {
         let (one, _other, order) = pay_with_choice(json!({"action": "pay", "notices": notices})).await;
         if seconds > 0 {
@@ -125,7 +125,7 @@ async fn test_cards_sell_while_the_cluster_is_upgraded() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn after_a_switch_to_stripe_no_real_money_pays_back_a_test_payment() {
+async fn test_payment_is_not_refunded_through_stripe_after_switch() {
     let (one, other, test) = pay_with_choice(json!({"action": "pay"})).await;
     one.until(&test, "state", "completed").await;
     let fake = one.world.fake(Service::Stripe, "https://pay.example");

@@ -117,7 +117,7 @@ fn assert_text(page: &Page, text: &str) {
 const WHEELCHAIR: (&str, &str) = ("accessible", "true");
 
 #[tokio::test(start_paused = true)]
-async fn one_switch_gives_one_space_and_the_companion_seat_by_name() {
+async fn wheelchair_option_holds_labelled_space_and_companion_seat() {
     let sale = Sale::new(&["Stalls A: oooooooo", "Stalls B: ooWWCooo"]).await;
     let mut ann = sale.buyer().await;
     assert_eq!(ann.page.html.matches("name=\"accessible\"").count(), 1);
@@ -156,7 +156,7 @@ async fn a_family_that_does_not_fit_beside_the_space_sits_in_the_next_row() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn one_more_seat_is_beside_mine() {
+async fn added_seat_is_adjacent() {
     let sale = Sale::new(&["Stalls A: oooo|oooo", "Stalls B: oooo|oooo"]).await;
     let mut ann = sale.buyer_of("Stalls-B-3 Stalls-B-4").await;
     let (action, twice) = filled(&ann, "beside", &[]);
@@ -179,7 +179,7 @@ async fn one_more_seat_is_beside_mine() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn other_seats_are_a_swap_that_loses_nothing() {
+async fn new_search_offers_swap_and_keeps_hold() {
     let sale = Sale::new(&["Stalls A: ooooo", "Circle A: ooooo", "Circle B: ooooo"]).await;
     let row = |row: &str| (1..=5).map(|seat| format!("{row}-{seat}")).collect::<Vec<_>>().join(" ");
     let mut ann = sale.buyer().await;
@@ -211,7 +211,7 @@ async fn other_seats_are_a_swap_that_loses_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn if_no_row_fits_the_nearest_split_is_offered_and_sold_out_is_said() {
+async fn search_falls_back_to_nearest_split_then_sold_out() {
     let sale = Sale::new(&["Stalls A: oo", "Stalls B: oo", "Stalls C: oo", "Circle A: oo"]).await;
     let (mut ann, mut bob, mut cem) = (sale.buyer().await, sale.buyer().await, sale.buyer().await);
     let six = "Stalls-A-1 Stalls-A-2 Stalls-B-1 Stalls-B-2 Stalls-C-1 Stalls-C-2";
@@ -232,7 +232,7 @@ async fn if_no_row_fits_the_nearest_split_is_offered_and_sold_out_is_said() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_split_leaves_nobody_alone_and_no_seat_that_the_sale_would_refuse() {
+async fn split_leaves_no_lone_buyer_or_orphan_seat() {
     let rows = ["Stalls A: ooooo", "Stalls B: ooooo"];
     let sale = Sale::new(&rows).await;
     let page = press(&mut sale.buyer().await, "find", &[("quantity", "6")]).await.clone();
@@ -245,7 +245,7 @@ async fn a_split_leaves_nobody_alone_and_no_seat_that_the_sale_would_refuse() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_code_leads_to_its_seats() {
+async fn access_code_selects_its_seats() {
     let sale = Sale::new(&["Stalls A: oooo", "Circle A: oooo", "Circle B: oooo"]).await;
     let link = sale.for_press(&["Circle-B-1", "Circle-B-2", "Circle-B-3", "Circle-B-4"]).await;
     let mut ann = Browser::new(&sale.world);
@@ -265,7 +265,7 @@ async fn a_code_leads_to_its_seats() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_code_passes_the_queue_once_nothing_else_is_left() {
+async fn access_code_bypasses_queue_when_otherwise_sold_out() {
     let sale = Sale::with(&["Stalls A: oo", "Circle A: ooo"], json!({"method": "fifo"})).await;
     let link = sale.for_press(&["Circle-A-1", "Circle-A-2", "Circle-A-3"]).await;
     let (mut ann, mut critic) = (Browser::new(&sale.world), Browser::new(&sale.world));
@@ -286,7 +286,7 @@ async fn a_code_passes_the_queue_once_nothing_else_is_left() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_limit_is_said_with_its_reason() {
+async fn seat_limit_is_explained() {
     let sale = Sale::new(&["Stalls A: oooooooo"]).await;
     let mut ann = sale.buyer().await;
     let pay = async |ann: &mut Browser<'_>| {
@@ -310,7 +310,7 @@ async fn the_limit_is_said_with_its_reason() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn seats_have_their_prices_and_are_listed_by_number_and_the_clock_is_explained() {
+async fn page_shows_prices_sorted_seats_and_timer_help() {
     let world = World::new().with_public_url(ORIGIN);
     let list = "Section;Row;Seat;Category\nStalls;A;11, 9;Circle\nStalls;A;7, 5, 3, 1;Stalls\n";
     let sale = sale_from_seat_list(world, list).await;

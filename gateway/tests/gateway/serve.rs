@@ -77,7 +77,7 @@ fn expect_problem(answer: &str, status: u16, code: &str) {
 const GUEST: &str = "POST /api/v1/auth/guest HTTP/1.1\r\nhost: x\r\nconnection: close\r\ncontent-length: 0\r\n\r\n";
 
 #[tokio::test]
-async fn heads_are_bounded_in_time_and_size() {
+async fn request_headers_have_time_and_size_limits() {
     let served = served(GatewayConfig { head_timeout: Duration::from_millis(100), ..support::config() }).await;
     assert!(read_all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
     // A head that stops in the middle is given up.
@@ -105,7 +105,7 @@ async fn heads_are_bounded_in_time_and_size() {
 /// Found by `vestibule-sim run --seed 17`: clients that sent nothing, or only the beginning of HTTP/2's preface, kept
 /// their connection.
 #[tokio::test]
-async fn a_connection_that_does_not_begin_is_not_waited_for() {
+async fn connection_without_request_times_out() {
     let served = served(GatewayConfig { head_timeout: Duration::from_millis(100), ..support::config() }).await;
     for begin in ["", "P", "PRI * HTTP/2.0\r\n"] {
         let silent = send(served.address, begin).await;
@@ -118,7 +118,7 @@ async fn a_connection_that_does_not_begin_is_not_waited_for() {
 }
 
 #[tokio::test]
-async fn what_is_under_way_ends_well() {
+async fn graceful_shutdown_completes_in_flight_requests() {
     let served = served(GatewayConfig { first_token_keys: None, ..support::config() }).await;
     // The token keys cannot be loaded yet, so the request waits.
     served.world.cluster.stalled.send_replace(true);
@@ -140,7 +140,7 @@ async fn what_is_under_way_ends_well() {
 }
 
 #[tokio::test]
-async fn nobody_waits_for_ever() {
+async fn shutdown_is_bounded_by_drain_timeout() {
     let config = GatewayConfig { drain_timeout: Duration::from_millis(50), ..support::config() };
     let served = served(config).await;
     let silent = TcpStream::connect(served.address).await.unwrap();
@@ -154,7 +154,7 @@ async fn nobody_waits_for_ever() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_request_that_hangs_is_given_up() {
+async fn stalled_request_times_out() {
     let world = World::new();
     let guest = world.guest().await;
     let showtime = world.showtime(serde_json::json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
@@ -164,7 +164,7 @@ async fn a_request_that_hangs_is_given_up() {
 }
 
 #[tokio::test]
-async fn half_a_body_is_not_waited_for() {
+async fn incomplete_body_times_out() {
     let served = served(GatewayConfig { body_timeout: Duration::from_millis(50), ..support::config() }).await;
     let head = "POST /api/v1/auth/guest HTTP/1.1\r\nhost: x\r\nconnection: close\r\ncontent-length: 9\r\n\r\n{";
     let answer = read_all(send(served.address, head).await).await;
@@ -174,7 +174,7 @@ async fn half_a_body_is_not_waited_for() {
 }
 
 #[tokio::test]
-async fn whoever_still_sends_learns_that_it_is_too_much() {
+async fn client_still_sending_oversized_body_gets_error() {
     let served = served(support::config()).await;
     let body = vec![b'x'; 16 << 20];
     for how in [format!("content-length: {}", body.len()), "transfer-encoding: chunked".to_owned()] {
@@ -196,7 +196,7 @@ async fn whoever_still_sends_learns_that_it_is_too_much() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn whoever_does_not_read_loses_the_place() {
+async fn client_that_does_not_read_loses_its_slot() {
     let config = GatewayConfig { connections_max: 1, ..support::config() };
     let write_timeout = config.write_timeout;
     let world = World::with(config);

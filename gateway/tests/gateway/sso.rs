@@ -113,7 +113,7 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
 }
 
 #[tokio::test]
-async fn github_says_by_its_api_who_somebody_is() {
+async fn github_login_reads_identity_from_api() {
     // The fake's code is the challenge of PKCE, so that it need not remember one.
     let token = async |body: String| {
         let form = parameters(&body);
@@ -149,7 +149,7 @@ async fn github_says_by_its_api_who_somebody_is() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_program_learns_who_somebody_is_once_and_can_check_it() {
+async fn client_redeems_code_once_for_verifiable_identity() {
     const BACK: &str = "https://shop.example/back";
     let fixture = RelayFixture::open().await;
     let (world, ann) = (&fixture.world, fixture.person("ann@example.org").await);

@@ -10,7 +10,7 @@ use vestibule_engine::{GroupId, MemberRole};
 use vestibule_gateway::{Scopes, Who, route_permissions, rights};
 
 #[tokio::test(start_paused = true)]
-async fn each_role_opens_the_routes_of_its_scopes_and_none_of_the_cluster() {
+async fn roles_grant_their_scopes_and_no_cluster_routes() {
     let fixture = RelayFixture::open().await;
     let mut table = String::new();
     for rank in MemberRole::ALL {
@@ -40,7 +40,7 @@ async fn each_role_opens_the_routes_of_its_scopes_and_none_of_the_cluster() {
 }
 
 #[test]
-fn every_change_for_a_house_has_a_name_in_the_log() {
+fn every_staff_change_has_audit_log_action() {
     use vestibule_gateway::Scope::{Privacy, Team};
     // The engine logs changes of the team and of its retention by itself.
     let unlogged = route_permissions()
@@ -51,7 +51,7 @@ fn every_change_for_a_house_has_a_name_in_the_log() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_removed_member_is_out_on_both_gateways_within_five_seconds() {
+async fn removed_member_loses_access_everywhere_within_five_seconds() {
     let fixture = RelayFixture::open().await;
     let (one, other) = (&fixture.world, fixture.world.another_gateway());
     let (admin, staff) =
@@ -132,7 +132,7 @@ async fn staff_need_an_invitation_to_their_address_and_two_factors() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_log_says_who_did_what_and_only_what_was_done() {
+async fn audit_log_records_actor_and_only_completed_actions() {
     let fixture = RelayFixture::open().await;
     let (world, show) = (&fixture.world, &fixture.showtime);
     let ann = fixture.member("ann@theatre.example", "admin").await;
@@ -191,7 +191,7 @@ async fn the_log_says_who_did_what_and_only_what_was_done() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn operators_make_rename_and_close_organisations() {
+async fn operators_create_rename_and_close_organisations() {
     let fixture = RelayFixture::open().await;
     let (world, operator) = (&fixture.world, fixture.world.gateway.admin_token().await.unwrap());
     let path = format!(

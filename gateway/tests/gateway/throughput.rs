@@ -16,7 +16,7 @@ fn print_result(what: &str, count: u32, took: Duration) {
 
 #[tokio::test(flavor = "current_thread")]
 #[ignore = "prints measurements: just nightly"]
-async fn nightly_figures() {
+async fn nightly_throughput() {
     let world = World::with(GatewayConfig { heavy_work: HeavyWork::Pool(2), ..support::config() });
     let token = world.organizer().await;
     let plan: Value = serde_json::from_str(&vestibule_engine::plan::arena(20_000).unwrap()).unwrap();

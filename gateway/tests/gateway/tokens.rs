@@ -74,7 +74,7 @@ fn with(mut value: Value, name: &str, member: Option<Value>) -> Value {
 }
 
 #[tokio::test(start_paused = true)]
-async fn tokens_that_must_be_refused() {
+async fn invalid_tokens_are_rejected() {
     let world = World::new();
     let showtime = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
     let path = format!("/showtimes/{showtime}/queue/entries");
@@ -237,7 +237,7 @@ async fn tokens_that_must_be_refused() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn tickets_and_admissions_open_their_own_door_only() {
+async fn ticket_and_admission_tokens_are_scoped() {
     let world = World::new();
     let sale = json!({"opensAt": "2026-11-20T09:00:00Z"});
     let (here, there) = (world.showtime(sale.clone()).await, world.showtime(sale).await);
@@ -284,7 +284,7 @@ async fn tickets_and_admissions_open_their_own_door_only() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_admission_opens_nothing_of_its_owner_elsewhere() {
+async fn admission_token_is_limited_to_its_showtime() {
     let world = World::new();
     let here = world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await;
     let there = world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await;
@@ -333,7 +333,7 @@ async fn an_admission_opens_nothing_of_its_owner_elsewhere() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn every_gateway_has_the_same_keys_and_outsiders_can_check() {
+async fn gateways_share_keys_and_publish_jwks() {
     // These gateways have no configured keys: the first one that needs them makes them for all.
     let world = World::with(GatewayConfig { first_token_keys: None, ..support::config() });
     let token = world.guest().await;
@@ -382,7 +382,7 @@ async fn every_gateway_has_the_same_keys_and_outsiders_can_check() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn guests_only_where_they_are_wanted() {
+async fn guests_can_be_disabled_per_gateway() {
     let world = World::with(GatewayConfig { guests: false, ..support::config() });
     world.post("/auth/guest").send().await.expect_problem(403, "guests_not_allowed");
 
@@ -441,7 +441,7 @@ async fn a_guest_stays_the_same_through_a_retry_and_a_renewal() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_token_that_was_believed_ends_with_its_time_and_with_its_key() {
+async fn cached_token_is_rejected_after_expiry_or_key_removal() {
     let world = World::new();
     let path = format!("/showtimes/{}/queue/entries", world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z"})).await);
     let (short, long) = (access(&header().to_string(), &claims().to_string()), world.guest().await);

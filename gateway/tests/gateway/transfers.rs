@@ -74,7 +74,7 @@ async fn a_sale_takes_transfers_on_its_terms() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_buyer_is_told_what_to_send_and_staff_confirm_it() {
+async fn buyer_gets_instructions_and_staff_confirm_transfer() {
     let shop = shop().await;
     let order = shop.order("A-1").await;
     shop.pay(&order, "card").await.expect_problem(403, "no_payment_provider");
@@ -139,7 +139,7 @@ async fn every_line_of_a_statement_is_booked_once() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn staff_give_an_unknown_line_to_one_order() {
+async fn staff_assign_unmatched_line_to_one_order() {
     let shop = shop().await;
     let (order, other) = (shop.order("A-1").await, shop.order("B-1").await);
     shop.choose_transfer(&order).await;
@@ -163,7 +163,7 @@ async fn a_transfer_that_staff_have_confirmed_is_not_booked_again_from_a_stateme
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_statement_of_another_house_or_a_bad_file_books_nothing() {
+async fn a_statement_of_another_organisation_or_a_bad_file_books_nothing() {
     let shop = shop().await;
     let (order, opera) = (shop.order("A-1").await, shop_without_provider(&shop.world, "Opera").await);
     let [file, ..] = statements(&[(50, &text(&shop.choose_transfer(&order).await["reference"]))]);

@@ -16,7 +16,7 @@ fn with_plan(plan: &str) -> String {
 /// directory `VESTIBULE_SHARED`, or else in `../shared` next to the repository.
 #[tokio::test(start_paused = true)]
 #[ignore = "needs the shared test data: just integration"]
-async fn plans_that_others_brought() {
+async fn third_party_plans_import_as_expected() {
     let beside = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../../shared");
     let cases = std::env::var_os("VESTIBULE_SHARED").map_or_else(beside, PathBuf::from).join("data/cases");
     if !cases.is_dir() {
@@ -59,7 +59,7 @@ async fn plans_that_others_brought() {
 
 /// Seats that the plan keeps back are blocked from the beginning, and can be released like any others.
 #[tokio::test(start_paused = true)]
-async fn what_a_plan_keeps_back_is_not_sold() {
+async fn seats_blocked_by_plan_are_not_sold() {
     let world = World::new();
     let token = world.organizer().await;
     let mut test_venue = venue();
@@ -92,7 +92,7 @@ async fn what_a_plan_keeps_back_is_not_sold() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn all_problems_of_a_plan_come_at_once() {
+async fn all_plan_errors_are_reported_together() {
     let world = World::new();
     let token = world.organizer().await;
     let mut test_venue = venue();
@@ -131,7 +131,7 @@ const LIST: &str = "Stadttheater, Saalplan\n\nBlock;Reihe;Platz;Kategorie;Preis 
 
 /// A seat list becomes a venue with two calls.
 #[tokio::test(start_paused = true)]
-async fn a_seat_list_becomes_a_house() {
+async fn seat_list_imports_as_venue() {
     let world = World::new();
     let token = world.organizer().await;
     let preview = world.post("/venues/preview").token(&token).header("content-type", "text/csv").body(LIST.to_owned());

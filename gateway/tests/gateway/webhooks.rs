@@ -43,7 +43,7 @@ async fn parked(fixture: &RelayFixture) -> Value {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_endpoint_gets_the_events_of_its_house_signed_and_in_order() {
+async fn endpoint_gets_own_events_signed_and_in_order() {
     let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
     let opera = Shop::open(fixture.world.another_gateway().with_public_url(SITE), "Opera").await;
     fixture.sold("B-1").await;
@@ -94,7 +94,7 @@ async fn an_endpoint_gets_the_events_of_its_house_signed_and_in_order() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_secret_is_shown_once_and_changes_without_a_gap() {
+async fn secret_is_shown_once_and_rotates_with_overlap() {
     let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
     let endpoint = fixture.endpoint(&server.url("/shop"), &["showtimes.canceled"]).await;
     for path in [&*endpoint.path, "/webhook-endpoints"] {
@@ -123,7 +123,7 @@ async fn a_secret_is_shown_once_and_changes_without_a_gap() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_organiser_sets_an_endpoint_up_by_pages() {
+async fn organiser_configures_endpoint_in_browser() {
     let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
     let (mut office, all, url) = (signed_in(&fixture.world, ORGANISATION).await, "/organiser/webhooks", server.url("/shop"));
     office.open(all).await;
@@ -157,7 +157,7 @@ async fn an_organiser_sets_an_endpoint_up_by_pages() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_endpoint_that_is_gone_is_switched_off_and_its_house_is_told() {
+async fn gone_endpoint_is_disabled_and_organisation_notified() {
     let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
     assert!(fixture.staff("PATCH", "/seller", json!({"email": "office@theatre.example"})).await.status.is_success());
     let endpoint = fixture.endpoint(&server.url("/hush"), &["orders.created"]).await;
@@ -181,7 +181,7 @@ async fn an_endpoint_that_is_gone_is_switched_off_and_its_house_is_told() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_fails_is_parked_in_order_and_holds_up_nobody() {
+async fn failures_are_dead_lettered_in_order_without_blocking_others() {
     let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
     let broken = fixture.endpoint(&server.url("/broken"), &["orders.completed"]).await;
     fixture.endpoint(&server.url("/well"), &["orders.completed"]).await;
@@ -251,7 +251,7 @@ async fn operators_retry_skip_and_drop_dead_letters() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn private_addresses_need_the_word_of_the_operator() {
+async fn private_addresses_require_operator_allowlist() {
     let (mut fixture, server) = (RelayFixture::without_relay().await, Receiver::start().await);
     let (url, strict) = (server.url("/shop"), fixture.through(fixture.world.another_gateway()));
     let endpoint = fixture.endpoint(&url, &["*"]).await;

@@ -126,7 +126,7 @@ mod tests {
     use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair};
 
     #[test]
-    fn a_passkey_counts_only_for_our_page_and_challenge_and_a_verified_user() {
+    fn passkey_requires_origin_challenge_and_user_verification() {
         let (pair, text) = (Ed25519KeyPair::generate().unwrap(), |bytes: &[u8]| BASE64_URL_SAFE_NO_PAD.encode(bytes));
         let key = [&[0xa4, 1, 1, 3, 0x27, 0x20, 6, 0x21, 0x58, 32], pair.public_key().as_ref()].concat();
         let ceremony = Ceremony { origin: "https://tickets.example", challenge: "abc" };

@@ -174,7 +174,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_password_is_long_and_hard_to_guess() {
+    fn weak_passwords_are_rejected() {
         let names = ["ann@example.org", "Theatre Royal"];
         assert!(LEAKED.len() / 5 >= 3_000);
         for good in ["plums ripen in october", "日本語のとても長いパスワードです", &"any length goes ".repeat(60)]

@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_codes_are_those_of_the_standard() {
+    fn codes_match_rfc_6238_vectors() {
         let secret = b"12345678901234567890";
         for (secs, code) in [(59, "287082"), (1_111_111_109, "081804"), (20_000_000_000, "353 130")] {
             assert_eq!(

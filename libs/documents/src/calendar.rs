@@ -139,13 +139,13 @@ mod tests {
     }
 
     #[test]
-    fn a_canceled_show_without_an_end_and_beyond_all_years() {
+    fn renders_cancellation_missing_end_and_clamped_year() {
         let file = calendar(&Appointment { is_canceled: true, minutes: None, starts_millis: u64::MAX, ..tempest() });
         assert!(file.contains("STATUS:CANCELLED") && file.contains("DTSTART:9999") && !file.contains("DTEND"));
     }
 
     #[test]
-    fn no_value_starts_a_line() {
+    fn values_cannot_inject_lines() {
         let bad = || "a\r\nX:1\rb\nc\0\u{b};\\\u{2028}".to_owned();
         let file = calendar(&Appointment { uid: bad(), title: bad(), location: bad(), url: bad(), ..tempest() });
         assert!(file.contains("SUMMARY:a\\nX:1\\nb\\nc\\;\\\\\\n\r\n"));

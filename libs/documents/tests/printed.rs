@@ -9,7 +9,7 @@ use std::process::Command;
 use vestibule_documents::{DocumentError, TicketDocument, Ticket, code_png, pdf};
 
 #[test]
-fn two_tickets_are_small_tagged_and_always_the_same() {
+fn pdf_is_small_tagged_and_deterministic() {
     let file = print("usual", &sample_document());
     assert!(file.len() < 60_000, "{} bytes", file.len());
     assert_eq!(file, pdf(&sample_document()).unwrap());
@@ -33,7 +33,7 @@ fn a_pdf_reader_finds_title_pages_and_tags() {
 
 #[test]
 #[ignore = "needs poppler and zbar: just integration"]
-fn names_come_back_as_text() {
+fn names_can_be_extracted_as_text() {
     let names = [
         "Zoë Þórsdóttir",
         "Nguyễn Thị Hằng",
@@ -72,7 +72,7 @@ fn a_poor_print_scans() {
 
 #[test]
 #[ignore = "needs poppler and zbar: just integration"]
-fn the_picture_is_small_and_scans() {
+fn qr_png_is_small_and_scans() {
     let file = code_png(&code(7)).unwrap();
     assert!(file.len() < 1_500, "{} bytes", file.len());
     assert_eq!(file[16..25], [0, 0, 1, 232, 0, 0, 1, 232, 1], "488 by 488 pixels of one bit");
@@ -81,7 +81,7 @@ fn the_picture_is_small_and_scans() {
 
 #[test]
 #[ignore = "needs poppler and zbar: just integration"]
-fn lengthy_texts_keep_off_the_code_and_the_margins() {
+fn oversized_text_does_not_overlap_code_or_margins() {
     let Some(plain) = Picture::of(&pdf(&sample_document()).unwrap(), 72) else { return };
     for (name, word) in [("long", "Wolfgang Amadeus "), ("wide", "W"), ("arabic", "محمد حسن ")] {
         let long: String = word.chars().cycle().take(200).collect();
@@ -101,7 +101,7 @@ fn lengthy_texts_keep_off_the_code_and_the_margins() {
 
 #[test]
 #[ignore = "needs poppler and zbar: just integration"]
-fn a_name_and_a_title_of_200_letters_are_whole() {
+fn name_and_title_of_200_characters_are_not_truncated() {
     let mut sheets = TicketDocument { show: "Q".repeat(200), notes: Vec::new(), ..sample_document() };
     sheets.tickets.truncate(1);
     sheets.tickets[0].facts[0].1 = "W".repeat(200);
@@ -110,7 +110,7 @@ fn a_name_and_a_title_of_200_letters_are_whole() {
 }
 
 #[test]
-fn no_text_fails_the_document() {
+fn unusual_text_never_causes_an_error() {
     let piled = format!("a{}", "\u{301}".repeat(500));
     let invisible =
         ["", " ", "\u{a0}", "\0\r\n\t\u{7f}\u{85}", "\u{feff}", "\u{fffe}\u{ffff}", "\u{200d}", "\u{202e}\u{2067}"];

@@ -119,7 +119,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn values_stay_text_and_a_missing_name_leaves_no_gap() {
+    fn values_are_not_expanded_and_empty_name_leaves_no_gap() {
         let values = [("name", ""), ("show", "{date} }{"), ("date", "today")];
         assert_eq!(
             fill("Hello {name}, {show} is {date} {x} {1} :-} {", &values),

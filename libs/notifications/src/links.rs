@@ -102,7 +102,7 @@ mod tests {
     use vestibule_engine::Timestamp;
 
     #[test]
-    fn a_code_opens_its_order_and_no_letter_can_be_changed() {
+    fn code_round_trips_and_tampering_is_rejected() {
         let [key, other] =
             [7, 8].map(|seed| LinkKey::new(&PassKey { number: 1, seed: [seed; 32], created_at: Timestamp(0) }));
         for (group, counter, generation) in [(1, 1, 0), (1_024, (1 << 25) - 1, 31), (8, (1 << 48) - 1, 3)] {

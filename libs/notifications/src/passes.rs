@@ -153,13 +153,13 @@ mod tests {
 
     /// The examples of RFC 9285, and one that ends in a zero byte.
     #[test]
-    fn base45_is_that_of_the_rfc() {
+    fn base45_matches_rfc_examples() {
         let texts = ["AB", "Hello!!", "base-45", "ietf!", "", "a\0"].map(|text| base45(text.as_bytes()));
         assert_eq!(texts, ["BB8", "%69 VD92EX0", "UJCLQE7W581", "QED8WEX0", "", "$BC"]);
     }
 
     #[test]
-    fn every_place_has_a_number_of_its_own() {
+    fn spot_numbers_are_distinct() {
         let places = [
             (Spot::Seat(SeatId(7)), 7),
             (Spot::InArea(AreaId(0), 0), 0x8000_0000),

@@ -144,7 +144,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_hosts_that_the_operator_has_named_may_be_private() {
+    fn private_hosts_must_be_allowlisted() {
         let own = PrivateHostAllowlist(vec!["127.0.0.1".to_owned()]);
         let urls = ["http://127.0.0.1:9/a", "https://127.0.0.2/", "http://localhost/", "https://shop.example/"];
         assert_eq!(urls.map(|url| own.address(url).is_ok()), [true, false, false, true]);
@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn an_event_is_judged_by_its_own_time_however_late_it_is_read() {
+    fn delivery_depends_on_endpoint_state_at_event_time() {
         let (url, events, secret) = (String::new(), vec!["*".to_owned()], Secret(String::new()));
         let (created_at, switched) = (Timestamp(10), Vec::new());
         let mut endpoint = Endpoint {
@@ -181,7 +181,7 @@ mod tests {
     }
 
     #[test]
-    fn a_star_stands_for_whole_words() {
+    fn wildcard_matches_whole_segments() {
         let patterns = ["*", "orders.*", "orders.completed", "orders", "ord*", "orders.completed.*"];
         assert_eq!(patterns.map(|it| matches_event_type("orders.completed", it)), [true, true, true, false, false, false]);
     }

@@ -94,7 +94,7 @@ mod tests {
     use BadAddress::{Malformed, NotHttps, NotPublic};
 
     #[test]
-    fn operators_may_name_their_own_machines_and_organisers_may_not() {
+    fn only_operators_may_use_private_hosts() {
         for (url, operator, organiser) in [
             ("https://shop.example/hook?key=1", None, None),
             ("https://shop.example:8443/@house", None, None),

@@ -36,7 +36,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn money_is_written_and_read_with_the_decimals_of_its_currency() {
+    fn amounts_round_trip_with_currency_decimals() {
         for (amount, code, text) in
             [(1_005, "EUR", "10.05"), (7, "EUR", "0.07"), (500, "JPY", "500"), (1_230, "KWD", "1.230")]
         {

@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_crowd_stays_within_the_limits_and_the_rest_is_refused() {
+    async fn burst_is_rate_limited_and_excess_is_rejected() {
         let one = turns(1, std::iter::repeat_n("begin", 10_000)).await;
         assert_eq!((busiest_second(&one), one.len()), (23, 113));
         let all = turns(1, ["a", "b", "c", "d", "e", "f"].into_iter().cycle().take(600)).await;
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn refunds_of_a_whole_date_hold_up_no_buyer() {
+    async fn bulk_refunds_do_not_delay_payments() {
         let turns = turns(1, std::iter::repeat_n("refund", 100).chain(["begin"])).await;
         assert!(turns[100] < 50, "{}", turns[100]);
     }

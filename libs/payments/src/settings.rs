@@ -166,7 +166,7 @@ mod tests {
     }
 
     #[test]
-    fn a_house_has_its_own_account_or_that_of_all() {
+    fn organisation_uses_its_own_or_the_default_account() {
         let mollie = |name: &str, organisations: &str| {
             format!("[accounts.{name}]\nprovider = 'mollie'\nkey = 'test_SECRET'\norganisations = [{organisations}]\n")
         };
@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn a_mistake_is_named_and_no_secret_with_it() {
+    fn errors_name_the_problem_without_leaking_secrets() {
         let cases = [
             (String::new(), "no account"),
             (STRIPE.replace("['whsec_SECRET']", "'whsec_SECRET'"), "line 4: the value has to be a sequence"),

@@ -134,7 +134,7 @@ mod tests {
     }
 
     #[test]
-    fn even_noise_comes_out_small() {
+    fn noise_fits_the_size_limits() {
         let hash = |x: u32, y: u32| (x ^ y << 11).wrapping_mul(0x9e37_79b1).rotate_left(15).wrapping_mul(0x85eb_ca6b);
         let noise = GrayImage::from_fn(1_400, 1_000, |x, y| [(hash(x, y) >> 24) as u8].into());
         let made = prepare(&file(noise, ImageFormat::Png)).unwrap();
@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_transparent_becomes_white() {
+    fn transparency_becomes_white() {
         for format in [ImageFormat::Png, ImageFormat::WebP] {
             let made = opened(&prepare(&file(RgbaImage::new(120, 100), format)).unwrap().large);
             assert_eq!((made.dimensions(), made.get_pixel(5, 5).0), ((120, 100), [255; 4]));
@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn a_photo_is_turned_upright_and_tells_nothing_else() {
+    fn exif_orientation_is_applied_and_metadata_stripped() {
         let plain = file(RgbImage::new(200, 100), ImageFormat::Jpeg);
         // Exif with one entry: turn by 90 degrees.
         let exif = b"\xff\xe1\0\x22Exif\0\0MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0";
@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_picture_says_why() {
+    fn invalid_images_report_the_reason() {
         let png = file(GrayImage::new(100, 100), ImageFormat::Png);
         let mut giant = file(GrayImage::new(100, 100), ImageFormat::Jpeg);
         let frame = giant.windows(2).position(|bytes| bytes == [0xff, 0xc0]).unwrap();

@@ -41,7 +41,7 @@ fn check(list: &str, expect: Expect) {
 }
 
 #[test]
-fn a_list_as_a_box_office_keeps_it() {
+fn parses_typical_box_office_list() {
     check(
         "Stadttheater Musterstadt;;;;;\nStand 1.9.2026;;;;;\n;;;;;\nBlock;Reihe;Platz-Nr.;Kategorie;Preis in €;Bemerkung\n\
          Parkett;1;1;A;45,50;\n;;2;;;Rollstuhl\n;2;1-3;Loge;1.045,50 €;\n\n\
@@ -86,7 +86,7 @@ fn a_list_as_a_box_office_keeps_it() {
 
 /// What may mean two things is reported, never guessed.
 #[test]
-fn what_is_doubtful_is_named_with_its_place() {
+fn ambiguous_input_is_reported_with_its_location() {
     check(
         "Block;Reihe;Platz;Kategorie;Preis\nP;1;1;A;1.234\nP;1;2;A;45,5O\nP;01. Dez;3;A;45\nP;1;2026-12-01;A;45\nP;1;1;A;45\n\
          P;1;;A;45\nP;1;4;A;50\nP;1;5;;45\nP;1;1-5000;A;45\n;2.0;6.0;;45\n",
@@ -145,7 +145,7 @@ fn what_is_doubtful_is_named_with_its_place() {
 /// Several seats in a cell are read as several only if that is certain. If it is read as one and may be more, there is
 /// a warning.
 #[test]
-fn a_cell_with_several_seats() {
+fn expands_seat_ranges_and_lists() {
     check(
         "Block;Reihe;Platz\nP;1;1-9 ungerade\nP;2;10-2 (even), 1\nP;3;A1-A4\nP;4;Plätze 1-2\nP;5;Tisch 4\n",
         expect![[r#"
@@ -189,7 +189,7 @@ fn a_cell_with_several_seats() {
 }
 
 #[test]
-fn notes_that_are_not_understood_are_named() {
+fn unrecognised_remarks_are_reported() {
     check(
         "Block;Reihe;Platz;Hinweis\nP;1;1;Rollstuhl, Klavier, Säule\n",
         expect![[r#"
@@ -219,7 +219,7 @@ fn problems_name_the_line() {
 
 /// Nothing is computed.
 #[test]
-fn what_looks_like_a_formula_stays_text() {
+fn formula_like_text_is_not_evaluated() {
     check(
         "Block;Reihe;Platz;Kategorie\n=1+1;+49;=A1&B1;@x\n=1+1;+49;+50;-1\n",
         expect![[r#"
@@ -230,7 +230,7 @@ fn what_looks_like_a_formula_stays_text() {
 }
 
 #[test]
-fn a_list_in_any_usual_encoding() {
+fn detects_common_encodings() {
     let list = "Block;Reihe;Platz;Kategorie\nBalkon Süd;1;1-2;Große Loge\n";
     let usual = transcript(&read(list.as_bytes()));
     let utf16 = |unit: fn(u16) -> [u8; 2], text: String| text.encode_utf16().flat_map(unit).collect::<Vec<u8>>();
@@ -306,7 +306,7 @@ fn row(number: u32, cells: &str) -> String {
 }
 
 #[test]
-fn a_workbook() {
+fn parses_xlsx_workbook() {
     let rows = [
         row(1, "B1=Theater"),
         row(3, "A3=Block B3=Reihe C3=Platz D3=Preis"),
@@ -329,7 +329,7 @@ fn a_workbook() {
 
 /// A small file can unpack to any size. It is refused before anything of it is kept.
 #[test]
-fn a_workbook_that_unpacks_to_too_much_is_refused() {
+fn zip_bomb_is_rejected() {
     let spaces = " ".repeat(65 << 20);
     let huge = workbook(&spaces, "");
     assert!(huge.len() < 1 << 20);

@@ -55,7 +55,7 @@ mod tests {
     const OWNER: Owner = Owner { cluster: 7, node: 1, incarnation: 77 };
 
     #[tokio::test]
-    async fn what_a_snapshot_superseded_is_dropped_and_nothing_else() {
+    async fn only_superseded_entries_are_dropped() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let config = WalConfig { segment_len: 1 << 20, ..WalConfig::default() };
         let disk = Arc::new(StdDisk::open(directory.path()).expect("a disk"));

@@ -176,7 +176,7 @@ impl World {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_snapshot_leaves_no_faster_than_it_may() {
+async fn snapshot_sending_is_rate_limited() {
     let world = World::new().await;
     world.apply(0..500);
     world.checkpoints.save(GROUP).await.expect("it is saved");
@@ -242,7 +242,7 @@ async fn a_reader_that_is_too_slow_is_disconnected() {
 }
 
 #[tokio::test]
-async fn a_checkpoint_that_is_taken_from_its_readers_goes_on() {
+async fn unpinned_checkpoint_resumes_writing() {
     let world = World::new().await;
     world.apply(0..50);
     world.checkpoints.save(GROUP).await.expect("it is saved");
@@ -260,7 +260,7 @@ async fn a_checkpoint_that_is_taken_from_its_readers_goes_on() {
 }
 
 #[tokio::test]
-async fn damage_in_the_slot_that_nothing_is_read_from_is_noted_and_no_damage() {
+async fn corruption_in_inactive_slot_is_only_a_note() {
     let store = MemoryStore::default();
     // The catalog names no slot, so slot 0 is the current one.
     for slot in [0, 1] {
@@ -276,7 +276,7 @@ async fn damage_in_the_slot_that_nothing_is_read_from_is_noted_and_no_damage() {
 }
 
 #[tokio::test]
-async fn what_changed_is_up_to_date_once_it_was_handed_out() {
+async fn group_is_up_to_date_once_changes_are_taken() {
     let world = World::new().await;
     let state = Arc::new(GroupState::open(GROUP, &world.checkpoints).await.expect("it is empty"));
     let mut attached = Attached::new(state.clone(), world.log.clone(), 0);
@@ -352,7 +352,7 @@ async fn a_replica_is_not_removed_while_its_checkpoint_cannot_be_written() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn it_can_be_seen_whether_checkpoints_can_be_written() {
+async fn store_outage_is_observable() {
     let world = World::new().await;
     world.until_out(false).await;
     world.store.is_full.store(true, Ordering::Relaxed);
@@ -363,7 +363,7 @@ async fn it_can_be_seen_whether_checkpoints_can_be_written() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_row_that_is_found_damaged_is_made_good_from_memory() {
+async fn corrupt_row_is_rebuilt_from_memory() {
     let world = World::new().await;
     world.apply(0..50);
     world.checkpoints.save(GROUP).await.expect("it is saved");
@@ -384,7 +384,7 @@ async fn a_row_that_is_found_damaged_is_made_good_from_memory() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_row_that_is_missing_is_found_when_the_checkpoint_is_read_and_made_good_from_memory() {
+async fn missing_row_is_detected_on_read_and_rebuilt() {
     let world = World::new().await;
     world.apply(0..50);
     world.checkpoints.save(GROUP).await.expect("it is saved");
@@ -402,7 +402,7 @@ async fn a_row_that_is_missing_is_found_when_the_checkpoint_is_read_and_made_goo
 }
 
 #[tokio::test(start_paused = true)]
-async fn damage_that_is_met_while_a_checkpoint_is_written_is_made_good_from_memory() {
+async fn corruption_found_on_write_triggers_rebuild() {
     let world = World::new().await;
     world.apply(0..20);
     world.checkpoints.save(GROUP).await.expect("it is saved");
@@ -415,7 +415,7 @@ async fn damage_that_is_met_while_a_checkpoint_is_written_is_made_good_from_memo
 }
 
 #[tokio::test(start_paused = true)]
-async fn nothing_is_made_anew_before_memory_has_every_group() {
+async fn rebuild_waits_until_all_groups_are_attached() {
     let damaged = World::writing_every(INTERVAL, false).await;
     damaged.store.rots.store(true, Ordering::Relaxed);
     damaged.apply(0..20);
@@ -434,7 +434,7 @@ async fn nothing_is_made_anew_before_memory_has_every_group() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn damage_that_comes_again_and_again_ends_the_node() {
+async fn repeated_corruption_stops_the_node() {
     let world = World::new().await;
     for round in 0..3 {
         world.store.rots.store(true, Ordering::Relaxed);
@@ -461,7 +461,7 @@ async fn a_replica_is_removed_even_while_its_checkpoint_is_read() {
 }
 
 #[tokio::test]
-async fn rows_that_are_as_they_were_written_are_no_damage_whatever_the_loader_says() {
+async fn loader_error_on_intact_rows_is_not_corruption() {
     // The version of the row, the level, and the histories.
     let level_0 = codec::encode(&(1_u8, 0_u32, vec![(1_u64, 1_u64)]));
     for (table, value, says) in

@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[tokio::test(start_paused = true)]
-    async fn all_senders_together_keep_the_pace() {
+    async fn rate_limit_is_shared_by_all_senders() {
         let pace = Throttle::default();
         pace.set(1_000);
         let begun = Instant::now();

@@ -51,7 +51,7 @@ mod tests {
     use vestibule_engine::GroupId;
 
     #[test]
-    fn showtimes_take_turns_and_those_of_a_group_without_a_leader_none() {
+    fn showtimes_are_retried_in_turn_skipping_leaderless_groups() {
         let timeout = Duration::from_secs(10);
         let begun = Instant::now();
         let at = |seconds| begun + Duration::from_secs(seconds);

@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_calm_from_some_minutes_before_an_opening_until_as_many_after() {
+    fn freeze_covers_both_sides_of_an_opening() {
         let left = |minute: u64| {
             let (membership, opening) = (Some(v1::LogId::default()), Some(600_000));
             let groups = vec![v1::GroupStatus { group: 1, leader: 1, membership, opening, ..Default::default() }];
@@ -284,7 +284,7 @@ mod tests {
     }
 
     #[test]
-    fn a_disk_is_slow_beside_others_only() {
+    fn disk_is_slow_only_relative_to_others() {
         let slow = |syncs: &[u64]| {
             let report = |log_sync_micros| v1::StatusResponse { log_sync_micros, ..v1::StatusResponse::default() };
             slow_nodes(&(1..).zip(syncs.iter().map(|micros| report(*micros))).collect())

@@ -428,7 +428,7 @@ mod tests {
     }
 
     #[test]
-    fn checkpoints_that_fail_are_kept_up_to_a_number() {
+    fn quarantined_stores_are_limited() {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let data = open(dir.path(), "north", 1).expect("a new directory opens");
         for round in 0..ASIDE_MAX {
@@ -472,7 +472,7 @@ mod tests {
     }
 
     #[test]
-    fn a_directory_with_raised_groups_stays_its_nodes_and_says_so() {
+    fn raising_the_level_updates_format_and_keeps_identity() {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let incarnation = open(dir.path(), "north", 1).expect("a new directory opens").incarnation();
         let first_line = || {
@@ -513,7 +513,7 @@ mod tests {
     }
 
     #[test]
-    fn a_log_that_cannot_be_looked_at_is_not_taken_for_lost() {
+    fn inaccessible_log_is_not_reported_as_lost() {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let path = dir.path().join("node1");
         drop(open(&path, "north", 1).expect("a new directory opens"));

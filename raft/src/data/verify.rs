@@ -319,7 +319,7 @@ mod tests {
     }
 
     #[test]
-    fn checkpoints_may_take_as_long_as_they_need_while_they_are_read() {
+    fn verification_times_out_only_without_progress() {
         const TIMEOUT: Duration = Duration::from_secs(1);
         let slow = read_watched(TIMEOUT, Report::default(), |report, tell| {
             for _ in 0..15 {

@@ -65,7 +65,7 @@ mod tests {
     use vestibule_engine::GroupId;
 
     #[tokio::test]
-    async fn only_a_leader_that_is_followed_and_has_something_else_in_a_committed_place_contradicts() {
+    async fn only_current_leader_with_conflicting_committed_entry_contradicts() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let data = DataDir::open(directory.path(), "north", 1, &SystemIds).expect("a data directory");
         let config = WalConfig { segment_len: 1 << 20, ballast_len: 0, ..WalConfig::default() };

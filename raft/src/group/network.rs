@@ -271,7 +271,7 @@ mod tests {
     use crate::wal::LogPosition;
 
     #[test]
-    fn a_stream_that_says_the_same_again_without_entries_is_stuck() {
+    fn repeated_empty_append_is_stuck() {
         let at = |index| Some(to_log_id(LogPosition { term: 1, node: 1, index }));
         let request = |prev_log_id, leader_commit| AppendEntriesRequest {
             vote: Vote::new_committed(1, 1),

@@ -253,7 +253,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_crowd_pauses_only_beside_others_and_never_waits_for_them() {
+    async fn busy_group_yields_to_others_without_blocking_on_them() {
         let crowds = BusyGroups::default();
         let millis = async |entry: u64, is_urgent: bool| {
             let begun = Instant::now();

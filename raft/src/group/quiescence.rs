@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_leader_that_offered_its_place_does_not_keep_elections_from_coming() {
+    async fn leadership_transfer_ends_quiescence() {
         let (quiescence, now) = start();
         quiescence.heartbeat(now, &sight(true));
         agree(&quiescence, now);
@@ -247,7 +247,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_leaders_clock_stands_still_only_while_all_agree() {
+    async fn leader_timer_stops_only_while_all_agree() {
         let (quiescence, now) = start();
         let may_stop = |at: Instant| quiescence.may_stop_clock(at, &sight(true), || 0);
         quiescence.note_agreement(2, Some(now));
@@ -291,7 +291,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_member_agrees_with_what_it_knows_and_with_nothing_else() {
+    async fn member_agrees_only_with_matching_heartbeat() {
         let (quiescence, now) = start();
         let candidate = RaftView { vote: Vote::new(TERM, LEADER), ..sight(false) };
         let behind = RaftView { applied: Some(to_log_id(LogPosition { term: 3, node: 2, index: 9 })), ..sight(false) };
@@ -321,7 +321,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn members_lose_patience_one_after_another_and_only_when_the_lease_is_over() {
+    async fn timeouts_are_staggered_and_outlast_the_lease() {
         let timing = Timing::default();
         let (quiescence, now) = start();
         assert!(quiescence.receive(now, LEADER, TERM, 10, &sight(false)));

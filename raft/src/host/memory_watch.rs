@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_node_runs_short_in_steps_and_recovers_late() {
+    async fn memory_states_have_hysteresis() {
         use MemoryState::{Enough, Scarce, Short, Spent};
         let meter = Arc::new(Percent::default());
         let watch = MemoryWatch::new(1, meter.clone());
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn one_node_that_runs_short_is_enough() {
+    async fn one_low_memory_node_blocks_growth() {
         let watch = MemoryWatch::new(1, Arc::new(Percent::default()));
         watch.note(2, MemoryState::Scarce);
         assert!(watch.lacking(Growth::Catalogue).is_empty());

@@ -468,7 +468,7 @@ mod tests {
     }
 
     #[test]
-    fn a_start_is_one_line_that_says_how_much_is_there() {
+    fn startup_logs_one_summary_line() {
         let (_, _, news) = begun(&sight(1_000));
         let all = "the node is up: it hears 2 of 2 other nodes, and 1000 of 1000 groups here have a leader";
         assert_eq!(news, [LogLine::Good(all.to_owned())]);
@@ -497,7 +497,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_outside_a_cluster_says_how_it_gets_in() {
+    fn unjoined_node_logs_how_it_joins() {
         let joins = JoinMode::Joins("host-1:1, host-2:1".to_owned());
         for (way_in, says) in [(JoinMode::Waits, "ctl add-node"), (joins.clone(), "it asks at host-1:1, host-2:1")] {
             let mut now = Instant::now();
@@ -571,7 +571,7 @@ mod tests {
     }
 
     #[test]
-    fn memory_that_runs_short_is_logged_rarely_and_with_numbers() {
+    fn low_memory_logs_are_throttled_and_show_usage() {
         use MemoryState::{Enough, Scarce, Short, Spent};
         let with = |percent: u64, state| {
             let measured = MemoryUse { used_bytes: percent << 22, limit_bytes: 100 << 22 };
@@ -594,7 +594,7 @@ mod tests {
     }
 
     #[test]
-    fn a_disk_that_stays_slow_is_named_once() {
+    fn slow_disk_is_logged_once() {
         let (mut reporter, mut now, _) = begun(&sight(3));
         let mut syncs = (0, Duration::ZERO);
         // Looks for so many seconds, with ten syncs in each.

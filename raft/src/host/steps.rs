@@ -232,7 +232,7 @@ mod tests {
     use crate::wal::LogPosition;
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    async fn a_step_that_was_made_for_something_else_is_not_taken() {
+    async fn stale_step_is_rejected() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (node, _data) = lone_node(directory.path()).await;
         let directory = node.replicas.groups.get(GroupId::DIRECTORY).expect("every node has it");

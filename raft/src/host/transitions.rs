@@ -61,7 +61,7 @@ mod tests {
     const GROUP: GroupId = GroupId(3);
 
     #[test]
-    fn a_group_is_marked_before_it_is_asked_whether_it_may_go() {
+    fn group_is_marked_before_removal_check() {
         let groups = Transitions::default();
         let asked = groups.begin_if(GROUP, || {
             // From now on, other tasks see the mark.

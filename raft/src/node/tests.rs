@@ -9,7 +9,7 @@ use tokio::net::TcpListener;
 use tokio_stream::wrappers::TcpListenerStream;
 
 #[test]
-fn a_queue_takes_whatever_the_log_takes() {
+fn proposal_queue_must_fit_largest_entry() {
     let node = NodeConfig::new(1, "test", BTreeMap::from([(1, "a:1".to_owned())]), 1);
     assert!(node.check().is_ok());
     let with = |proposals: Bounds| NodeConfig { proposals, ..node.clone() }.check();

@@ -371,7 +371,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_clock_that_has_stepped_stamps_nothing_until_it_is_judged_anew() {
+    async fn stepped_clock_is_unusable_until_rechecked() {
         let (watch, clock) = (ClockWatch::new(), Wall(Instant::now(), AtomicI64::new(0)));
         assert_eq!(watch.stamp(&clock), Err(Distrust::Unchecked));
         assert!(!close(&watch, &clock, false), "there are no samples");
@@ -432,7 +432,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_clock_that_steps_while_it_is_read_says_nothing() {
+    async fn sample_is_discarded_if_clock_steps() {
         let clock = Wall(Instant::now(), AtomicI64::new(0));
         let reading = Reading::begin(&clock);
         clock.1.store(3_600_000, Ordering::SeqCst);
@@ -441,7 +441,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn only_nodes_that_said_no_time_lately_are_asked_for_it() {
+    async fn only_nodes_without_recent_sample_are_polled() {
         let watch = ClockWatch::new();
         watch.note(2, Some(7));
         watch.note(3, None);

@@ -51,7 +51,7 @@ mod tests {
     use super::*;
 
     #[tokio::test(start_paused = true)]
-    async fn silence_begins_a_while_after_the_last_word_and_has_its_reason() {
+    async fn node_becomes_unreachable_after_timeout_with_reason() {
         let (contacts, span) = (Contacts::default(), Duration::from_secs(3));
         assert_eq!(contacts.silence(2, span), Some(Unreached::Silent));
         contacts.note_heard(2);

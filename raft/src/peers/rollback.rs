@@ -247,7 +247,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_peer_that_starts_with_less_than_it_had_is_refused_also_after_a_restart() {
+    async fn rolled_back_peer_is_rejected_across_restarts() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (ages, data) = open(directory.path(), 1).await;
         assert_eq!(ages.note(3, 30, age(7, 100, 150)), Ok(()));
@@ -267,7 +267,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_node_that_has_nothing_to_write_goes_on_counting() {
+    async fn idle_node_keeps_writing_frames() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (ages, _data) = open(directory.path(), 1).await;
         let (ages, begun, (_running, stop)) = (Arc::new(ages), 1, crate::stop::switch());
@@ -285,7 +285,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_node_that_hears_of_frames_that_it_never_had_shuts_itself_out() {
+    async fn node_stops_on_detecting_its_own_rollback() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (ages, data) = open(directory.path(), 5).await;
         let own = ages.own();

@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_is_held_to_the_incarnation_met_first_and_then_to_the_registered_one() {
+    fn first_incarnation_is_pinned_until_registration() {
         let roster = Roster::new(1, 10, &BTreeMap::from([(1, "a:1".to_owned()), (2, "b:1".to_owned())]));
         assert_eq!(roster.registered(2), None);
         assert!(roster.check_caller(2, 20).is_ok(), "the first is believed");
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn a_caller_is_believed_where_it_listens_until_the_directory_says_so() {
+    fn reported_address_is_used_until_registration() {
         let roster = Roster::new(1, 10, &BTreeMap::from([(2, "b:1".to_owned())]));
         roster.record_address(2, "c:1");
         roster.record_address(3, "d:1");
@@ -211,7 +211,7 @@ mod tests {
     }
 
     #[test]
-    fn a_removed_node_is_refused_and_a_lost_one_shuts_itself_out() {
+    fn removed_node_is_rejected_and_wiped_node_stops() {
         let roster = Roster::new(1, 10, &BTreeMap::new());
         roster.update(&[record(1, 10, NodeState::Active), record(3, 30, NodeState::Removed)]);
         assert!(roster.check_caller(3, 30).is_err());

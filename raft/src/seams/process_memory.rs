@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn a_machine_that_says_nothing_has_no_limit() {
+    fn missing_files_mean_no_limit() {
         assert_eq!(read(None, &[]), MemoryUse::default());
     }
 

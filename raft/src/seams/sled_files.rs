@@ -333,7 +333,7 @@ mod tests {
     }
 
     #[test]
-    fn good_files_are_good_and_damage_is_seen_without_waiting() {
+    fn intact_files_pass_and_corruption_fails_fast() {
         let root = tempfile::tempdir().expect("a temporary directory");
         let directory = root.path().join("checkpoint");
         check(&directory).expect("there is none yet");
@@ -388,7 +388,7 @@ mod tests {
     }
 
     #[test]
-    fn a_write_that_was_not_finished_is_no_damage_and_a_changed_one_is() {
+    fn torn_write_passes_but_corrupt_frame_fails() {
         let root = tempfile::tempdir().expect("a temporary directory");
         fill(root.path(), 2);
         let logs = files(&root.path().join("metadata"));

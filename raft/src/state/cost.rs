@@ -38,7 +38,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_steady_load_is_told_as_it_is_and_fades_when_it_ends() {
+    fn cost_tracks_steady_load_and_decays() {
         let mut cost = Cost::default();
         // A hundred entries a second, each of 2.4 ms.
         (0..10_000).for_each(|entry| cost.add_entry(Timestamp(10 * entry), 100));

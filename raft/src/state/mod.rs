@@ -404,7 +404,7 @@ mod tests {
     }
 
     #[test]
-    fn little_is_left_to_be_taken_at_a_time() {
+    fn changes_are_drained_in_small_slices() {
         let state = empty();
         state.count_dirt(Arc::default());
         (0..103).for_each(|index| drop(state.apply(&entry(index)).expect("it applies")));
@@ -455,7 +455,7 @@ mod tests {
     }
 
     #[test]
-    fn events_are_given_in_order_however_many_are_wanted() {
+    fn events_are_ordered_for_any_page_size() {
         let state = empty();
         (0..5).for_each(|index| drop(state.apply(&entry(index)).expect("it applies")));
         let last = state.progress().last_sequence;

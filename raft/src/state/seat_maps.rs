@@ -39,7 +39,7 @@ mod tests {
     use vestibule_engine::*;
 
     #[test]
-    fn all_groups_share_a_map_also_after_a_restart_and_drop_it_with_the_last() {
+    fn seat_map_is_shared_across_restarts_and_freed_with_last_user() {
         let category = Category { name: "Floor".into(), color: String::new() };
         let area = Area { name: "Floor".into(), capacity: 10, category: CategoryId(0) };
         let map = SeatMap::new("A house of this test alone".into(), vec![category], Vec::new(), vec![area]);

@@ -187,7 +187,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn what_one_frame_does_not_take_stays_where_it_is() {
+    async fn entries_exceeding_one_frame_are_not_moved() {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let wal = open(dir.path()).await.expect("an empty log").0;
         let log = wal.group(GROUP);
@@ -198,7 +198,7 @@ mod tests {
         wal.close().await;
     }
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    async fn a_node_whose_log_is_far_too_long_moves_up_what_keeps_it() {
+    async fn oversized_log_relocates_entries_that_pin_segments() {
         let directory = tempfile::tempdir().expect("a temporary directory");
         let (node, _data) = lone_node_with(directory.path(), |config| {
             (config.wal.segment_len, config.wal.ballast_len, config.segments_max) = (64 << 10, 64 << 10, 1);

@@ -168,7 +168,7 @@ mod tests {
     const OWNER: Owner = Owner { cluster: 1, node: 2, incarnation: 3 };
 
     #[test]
-    fn the_newer_good_slot_counts() {
+    fn newest_valid_slot_wins() {
         let sighting = |frames| Sighting { incarnation: 1 << 90 | 7, run: 5, frames };
         let (older, newer) = (Seen::from([(1, sighting(10))]), Seen::from([(1, sighting(11)), (3, sighting(4))]));
         let mut bytes = vec![0; 2 * SLOT_LEN as usize];
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn so_many_nodes_fit_into_a_slot() {
+    fn maximum_node_count_fits_a_slot() {
         let all: Seen = (0..1_000).map(|node| (node, Sighting { incarnation: 1, run: 2, frames: 3 })).collect();
         let slot = encode(OWNER, 1, &all);
         assert!(slot.len() <= SLOT_LEN as usize, "{} bytes", slot.len());

@@ -168,7 +168,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_disk_is_looked_at_often_when_it_may_soon_be_full_and_seldom_when_not() {
+    fn disk_is_polled_more_often_when_space_is_low() {
         const BALLAST: u64 = 32 << 20;
         assert_eq!(pause(0, BALLAST), INTERVAL);
         assert_eq!(pause(3 * BALLAST, BALLAST), INTERVAL);

@@ -119,7 +119,7 @@ mod tests {
     const MAGIC: [u8; 8] = *b"VSTBTEST";
 
     #[test]
-    fn a_stamp_tells_who_wrote_it_and_every_flipped_bit() {
+    fn stamp_identifies_owner_and_detects_bit_flips() {
         let stamp = encode(MAGIC, OWNER, &[3, 4]);
         assert_eq!(decode(MAGIC, OWNER, &stamp), Ok([3, 4]));
         for bit in 0..stamp.len() * 8 {
@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[test]
-    fn the_bytes_of_a_stamp_stay_what_they_are() {
+    fn stamp_encoding_is_stable() {
         let hex: String = encode(MAGIC, OWNER, &[3]).iter().map(|byte| format!("{byte:02x}")).collect();
         let parts = [
             "5653544254455354", // magic

@@ -97,7 +97,7 @@ pub(super) fn end_of_frames(path: &Path, number: u64) -> usize {
 }
 
 #[tokio::test]
-async fn what_was_written_is_found_again_over_many_segments() {
+async fn entries_round_trip_across_segments() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let (wal, report) = open(dir.path()).await.expect("an empty directory is a log");
     assert_eq!(report, RecoveryReport::default());
@@ -150,7 +150,7 @@ async fn truncated_and_purged_entries_stay_gone_and_segments_are_reused() {
 }
 
 #[tokio::test]
-async fn a_frame_cut_short_is_trimmed_and_the_log_goes_on() {
+async fn torn_frame_is_truncated() {
     for cut in [1, 30, 100, 500] {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let (wal, _) = open(dir.path()).await.expect("an empty directory is a log");
@@ -201,7 +201,7 @@ async fn a_flipped_bit_in_the_header_of_the_last_frame_is_reported() {
 }
 
 #[tokio::test]
-async fn a_flipped_bit_stops_the_node_and_is_named() {
+async fn bit_flip_prevents_startup_and_is_located() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let (wal, _) = open(dir.path()).await.expect("an empty directory is a log");
     for start in (0..300).step_by(10) {
@@ -275,7 +275,7 @@ async fn missing_segments_are_noticed_wherever_they_were() {
 }
 
 #[tokio::test]
-async fn files_of_others_are_refused() {
+async fn foreign_files_are_rejected() {
     let fill = async |owner| {
         let dir = tempfile::tempdir().expect("a temporary directory");
         let (wal, _) = open_as(dir.path(), owner).await.expect("an empty directory is a log");
@@ -307,7 +307,7 @@ async fn files_of_others_are_refused() {
 }
 
 #[tokio::test]
-async fn the_manifest_outlives_damage_to_its_older_half() {
+async fn manifest_survives_corrupt_older_slot() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let (wal, _) = open(dir.path()).await.expect("an empty directory is a log");
     for start in (0..200).step_by(10) {
@@ -336,7 +336,7 @@ async fn the_manifest_outlives_damage_to_its_older_half() {
 }
 
 #[tokio::test]
-async fn segments_that_are_dropped_together_all_become_segments_again() {
+async fn dropped_segments_are_recycled() {
     use std::os::unix::fs::MetadataExt;
     let dir = tempfile::tempdir().expect("a temporary directory");
     let (wal, _) = open(dir.path()).await.expect("it opens");
@@ -422,7 +422,7 @@ impl Disk for SwappingDisk {
 }
 
 #[tokio::test]
-async fn a_segment_is_written_where_its_name_points() {
+async fn segment_survives_concurrent_spare_replacement() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let disk = SwappingDisk(StdDisk::open(dir.path()).expect("opens"));
     segment::keep_file(&disk, segment::SPARE_NAME, small().segment_len).await.expect("a spare is made");
@@ -447,7 +447,7 @@ async fn an_error_of_the_disk_is_final() {
 }
 
 #[test]
-fn records_survive_their_encoding() {
+fn records_round_trip() {
     let position = LogPosition { term: 3, node: 2, index: 77 };
     let bodies = [
         RecordBody::Entry(position, EntryBody::Blank),
@@ -601,7 +601,7 @@ impl DiskFile for WatchedFile {
 }
 
 #[tokio::test]
-async fn what_is_on_disk_only_is_read_by_a_thread_of_its_own() {
+async fn cold_reads_use_a_dedicated_thread() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let readers = Arc::<Mutex<Vec<String>>>::default();
     let disk = Arc::new(StdDisk::open(dir.path()).expect("a temporary directory can be opened"));
@@ -628,7 +628,7 @@ fn resident_len(wal: &Wal, group: u32) -> usize {
 }
 
 #[tokio::test]
-async fn all_groups_together_keep_what_the_node_may_and_the_newest_of_it() {
+async fn groups_share_memory_budget_and_keep_newest_entries() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let wal = open(dir.path()).await.expect("an empty log").0;
     // 20 groups with 1,000 bytes each, one after the other: the node may keep 4 KiB.
@@ -654,7 +654,7 @@ async fn all_groups_together_keep_what_the_node_may_and_the_newest_of_it() {
 }
 
 #[tokio::test]
-async fn nothing_is_made_any_more_once_the_log_is_closed() {
+async fn closed_log_creates_no_files() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let disk = Arc::new(StdDisk::open(dir.path()).expect("opens"));
     let in_making = Arc::<AtomicUsize>::default();

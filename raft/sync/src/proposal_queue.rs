@@ -261,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn who_floods_is_refused_and_gives_way_to_others() {
+    fn flooding_session_is_shed_first() {
         let queue = ProposalQueue::new(BOUNDS);
         for number in 0..100 {
             assert_eq!(push(&queue, item(1, number)), []);
@@ -304,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn what_nobody_waits_for_is_not_proposed() {
+    fn abandoned_commands_are_skipped() {
         let queue = ProposalQueue::new(BOUNDS);
         for number in 0..10 {
             assert_eq!(push(&queue, Item { is_abandoned: number % 2 == 0, ..item(1, number) }), []);
@@ -314,7 +314,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn an_arrival_wakes_the_proposer_and_so_does_the_end() {
+    async fn push_and_close_wake_the_proposer() {
         let queue = std::sync::Arc::new(ProposalQueue::new(BOUNDS));
         let waiter = tokio::spawn({
             let queue = queue.clone();

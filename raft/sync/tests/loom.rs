@@ -16,7 +16,7 @@ fn everything<T>(items: &mut std::collections::VecDeque<T>, _is_last: bool) -> O
 }
 
 #[test]
-fn no_change_falls_between_a_look_and_a_wait() {
+fn monitor_loses_no_wake_up() {
     loom::model(|| {
         let monitor = Arc::new(Monitor::new(0));
         let changers: Vec<_> = (0..2)
@@ -32,7 +32,7 @@ fn no_change_falls_between_a_look_and_a_wait() {
 }
 
 #[test]
-fn what_was_handed_over_before_the_end_is_taken_in_order() {
+fn accepted_work_is_taken_in_order() {
     loom::model(|| {
         let desk = Arc::new(HandOff::default());
         let pusher = thread::spawn({
@@ -58,7 +58,7 @@ fn what_was_handed_over_before_the_end_is_taken_in_order() {
 }
 
 #[test]
-fn what_a_failing_worker_leaves_is_given_back() {
+fn close_returns_untaken_work() {
     loom::model(|| {
         let desk = Arc::new(HandOff::default());
         let pushers: Vec<_> = (0..2)
@@ -85,7 +85,7 @@ fn what_a_failing_worker_leaves_is_given_back() {
 }
 
 #[test]
-fn what_waits_for_company_goes_at_the_end() {
+fn deferred_items_are_taken_on_finish() {
     loom::model(|| {
         let desk = Arc::new(HandOff::<u8>::default());
         let amender = thread::spawn({

@@ -164,7 +164,7 @@ async fn restore(root: &Path, file: &[u8], verified: &Verified, nodes: &Nodes) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn what_is_restored_is_what_was_there() {
+async fn restored_cluster_matches_backup() {
     let root = tempfile::tempdir().expect("a temporary directory");
     let mut old = Nodes::prepare("old").await;
     for id in 1..=3 {

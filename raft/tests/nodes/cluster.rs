@@ -82,7 +82,7 @@ async fn three_nodes_agree_survive_one_and_remember_across_a_restart() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn what_finds_a_full_queue_is_refused_at_once_and_nothing_of_it_is_done() {
+async fn full_queue_rejects_immediately_without_effect() {
     let world = World::tuned(3, |config| {
         (config.proposals.len_max, config.proposals.batch_len_max) = (4, 2);
     })

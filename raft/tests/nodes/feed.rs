@@ -81,7 +81,7 @@ async fn a_reader_that_stops_reading_slows_nobody_and_resumes() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_reader_is_told_that_the_replica_was_removed_and_does_not_keep_it() {
+async fn replica_removal_ends_watch_and_frees_replica() {
     let mut world = World::of(3).await;
     let mut readers = Vec::new();
     for (id, running) in &world.nodes {
@@ -137,7 +137,7 @@ async fn organisations(cluster: &dyn Cluster, consistency: Consistency) -> BTree
 const ALL: usize = 2_590;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_reader_that_comes_too_late_begins_with_the_state_and_misses_nothing() {
+async fn late_reader_resyncs_from_state_without_gaps() {
     let world = World::of(3).await;
     let leader = world.leader(GROUP).await;
     let all = world.client_of_all();

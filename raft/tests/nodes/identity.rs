@@ -23,7 +23,7 @@ async fn open(path: &Path, owner: Owner) -> Result<(), Option<ForeignCheckpoints
 }
 
 #[tokio::test]
-async fn checkpoints_of_another_node_or_another_life_are_refused() {
+async fn checkpoints_of_another_node_or_incarnation_are_rejected() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     assert_eq!(open(dir.path(), OWNER).await, Ok(()));
     for other in [Owner { cluster: 2, ..OWNER }, Owner { node: 2, ..OWNER }, Owner { incarnation: 101, ..OWNER }] {

@@ -42,7 +42,7 @@ async fn a_follower_catches_up_from_entries_that_are_on_disk_only() {
 
 /// Seed 412 of the simulator.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn no_replica_answers_from_before_an_answer_of_the_leader() {
+async fn replica_reads_are_not_older_than_leader_reads() {
     let world = World::of(3).await;
     let writer = world.client_of_all();
     assert!(create(&*writer, 1).await.result.is_ok());
@@ -74,7 +74,7 @@ async fn no_replica_answers_from_before_an_answer_of_the_leader() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_replica_that_hears_of_no_leader_soon_answers_nothing() {
+async fn leaderless_replica_stops_serving_reads() {
     let mut world = World::of(3).await;
     let cluster = world.client_of_all();
     assert!(create(&*cluster, 1).await.result.is_ok());

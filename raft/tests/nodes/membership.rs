@@ -95,7 +95,7 @@ async fn a_node_joins_takes_its_share_and_replaces_one_that_leaves() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
-async fn long_a_founder_that_never_comes_keeps_nothing_from_being_formed() {
+async fn long_absent_founder_does_not_block_formation() {
     let world = World::without(5, &[2]).await;
     settled(&world).await;
     assert_eq!(voters(&world, GroupId::DIRECTORY).await.expect("it is led").len(), 3);
@@ -105,7 +105,7 @@ async fn long_a_founder_that_never_comes_keeps_nothing_from_being_formed() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "long: just long"]
-async fn long_a_node_that_is_added_takes_the_place_of_a_founder_that_never_comes() {
+async fn long_added_node_replaces_absent_founder() {
     let mut world = World::without(3, &[2]).await;
     settled(&world).await;
     world.join(4).await;
@@ -188,7 +188,7 @@ async fn a_dead_node_is_replaced_under_a_new_number_and_cannot_come_back_without
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_node_with_a_wild_clock_hands_over_and_stamps_nothing() {
+async fn node_with_clock_skew_steps_down_and_timestamps_nothing() {
     let world = World::of(3).await;
     settled(&world).await;
     let cluster = world.client_of_all();

@@ -79,7 +79,7 @@ async fn join(cluster: &GrpcCluster, showtime: ShowtimeId, user: u128) -> Result
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn one_node_that_runs_short_stops_what_is_new_and_no_sale() {
+async fn low_memory_node_blocks_growth_but_not_sales() {
     let world = World::of(3).await;
     let cluster = world.client_of_all();
     let accepted = schedule(&cluster).await;

@@ -85,7 +85,7 @@ fn count(store: &SledStore) -> usize {
 
 #[test]
 #[ignore = "needs root: just integration"]
-fn a_full_disk_costs_a_database_and_nothing_else() {
+fn database_is_replaced_after_full_disk() {
     let Some(disk) = Tmpfs::mount(64) else {
         vestibule_servers::skip_test("no tmpfs can be mounted; run as root");
         return;

@@ -100,7 +100,7 @@ async fn a_node_that_may_have_forgotten_a_vote_elects_nobody_while_another_is_de
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_cluster_that_was_cut_off_everywhere_at_once_comes_back_by_itself() {
+async fn cluster_recovers_from_torn_tails_on_all_nodes() {
     let mut world = idle_cluster().await;
     cut_off(&mut world, &[1, 2, 3]).await;
     for id in 1..=3 {

@@ -106,7 +106,7 @@ fn with_flip(path: &Path, file: &Path, bytes: &[u8], offset: usize) -> Report {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn damage_is_named_or_harms_nothing() {
+async fn corruption_is_reported_or_harmless() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let path = dir.path().join("node1");
     fill(&path, 5_000, 150).await;
@@ -192,7 +192,7 @@ async fn damage_is_named_or_harms_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn all_of_several_damages_are_named_with_group_and_entry() {
+async fn every_corruption_is_reported_with_group_and_entry() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     fill(dir.path(), 5_000, 150).await;
     let first = dir.path().join("wal/0000000000000001.wal");
@@ -216,7 +216,7 @@ async fn all_of_several_damages_are_named_with_group_and_entry() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_checkpoint_that_the_log_does_not_reach_back_to_is_named() {
+async fn gap_between_checkpoint_and_log_is_reported() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     fill(dir.path(), 20, 600).await;
     let report = verify_with_retry(dir.path()).expect("it can be looked through");
@@ -231,7 +231,7 @@ async fn a_checkpoint_that_the_log_does_not_reach_back_to_is_named() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_log_that_ends_before_the_checkpoint_is_named() {
+async fn log_ending_before_checkpoint_is_reported() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let path = dir.path().join("node1");
     fill(&path, 5_000, 20).await;

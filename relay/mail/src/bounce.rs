@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn a_report_names_its_tag_in_the_recipient_or_in_the_returned_headers() {
+    fn tag_is_read_from_recipient_or_returned_headers() {
         let found = Some("o-1 | ann@mail.example | 550 5.1.1 no such user".to_owned());
         assert_eq!(parse(&report("<back+O-1@house.example>", "failed", "\n--b--\n")), found);
         for kind in ["message/rfc822", "text/rfc822-headers"] {
@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn other_mail_is_no_bounce() {
+    fn non_bounces_are_ignored() {
         assert_eq!(parse(&report("back+o-1@house.example", "delayed", "\n--b--\n")), None);
         assert_eq!(parse(&report("back@house.example", "failed", "\n--b--\n")), None);
         assert_eq!(parse("To: back+o-1@house.example\nAuto-Submitted: auto-replied\n\nAction: failed\n"), None);

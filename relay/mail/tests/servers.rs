@@ -67,7 +67,7 @@ async fn read(inbox: &Inbox, is_noted: bool) -> (usize, Vec<Bounce>) {
 
 #[tokio::test]
 #[ignore = "needs mail servers: just integration"]
-async fn a_mail_arrives_as_it_was_written() {
+async fn email_arrives_intact() {
     let Some(server) = SmtpServer::start().await else { return };
     let mail = mail("ann@bücher.example");
     smtp(server.port(), &format!("{PLAIN}\nbounces_to = 'back@house.example'")).send(&mail).boxed().await.unwrap();
@@ -94,7 +94,7 @@ async fn a_mail_arrives_as_it_was_written() {
 
 #[tokio::test]
 #[ignore = "needs mail servers: just integration"]
-async fn typed_text_makes_no_header_and_no_recipient() {
+async fn user_input_cannot_inject_headers_or_recipients() {
     let Some(server) = SmtpServer::start().await else { return };
     let smtp = smtp(server.port(), PLAIN);
     let long = ["\"".repeat(3000), "🎭".repeat(3000)];
@@ -124,7 +124,7 @@ async fn typed_text_makes_no_header_and_no_recipient() {
 
 #[tokio::test]
 #[ignore = "needs mail servers: just integration"]
-async fn a_refusal_says_what_to_do_next() {
+async fn smtp_rejections_are_classified() {
     let Some(server) = SmtpServer::start().await else { return };
     let smtp = smtp(server.port(), PLAIN);
     let unsent = async |to| smtp.send(&mail(to)).await.unwrap_err();
@@ -180,7 +180,7 @@ fn settings_are_checked_before_anything_is_sent() {
 }
 
 #[tokio::test]
-async fn every_trouble_is_for_later() {
+async fn server_failures_are_retryable() {
     let server = FakeSmtp::start().await;
     let (smtp, mail) = (smtp(server.port(), PLAIN), mail("ann@mail.example"));
     for trouble in [Trouble::Killed, Trouble::Full, Trouble::Wrong, Trouble::Wrong, Trouble::Wrong] {
@@ -198,7 +198,7 @@ async fn every_trouble_is_for_later() {
 }
 
 #[tokio::test]
-async fn a_connection_that_was_cut_while_idle_is_no_failure() {
+async fn closed_idle_connection_is_replaced() {
     let server = FakeSmtp::start().await;
     let (smtp, mail) = (smtp(server.port(), PLAIN), mail("ann@mail.example"));
     smtp.send(&mail).await.unwrap();
@@ -216,7 +216,7 @@ async fn a_connection_that_was_cut_while_idle_is_no_failure() {
 }
 
 #[tokio::test]
-async fn the_reply_to_a_dropped_send_is_not_taken_for_the_next() {
+async fn reply_to_cancelled_send_is_not_reused() {
     let server = FakeSmtp::start().await;
     let (smtp, first) = (smtp(server.port(), PLAIN), mail("ann@mail.example"));
     smtp.send(&first).await.unwrap();
@@ -229,7 +229,7 @@ async fn the_reply_to_a_dropped_send_is_not_taken_for_the_next() {
 
 #[tokio::test]
 #[ignore = "needs mail servers: just integration"]
-async fn a_bounce_is_read_until_it_is_noted_and_other_mail_stays_unread() {
+async fn bounce_is_retried_until_recorded_and_other_email_stays_unread() {
     let (Some(sent), Some(server)) = (SmtpServer::start().await, ImapServer::start().await) else { return };
     let mut mail = mail("ann@mail.example");
     mail.attachments[0].bytes = vec![7; 300_000];

@@ -42,7 +42,7 @@ mod tests {
     use super::*;
 
     #[tokio::test(start_paused = true)]
-    async fn an_inbox_gets_its_share_of_an_hour_however_it_is_spelt() {
+    async fn hourly_limit_applies_across_address_variants() {
         let quota = Quota::new(2);
         let asked = [
             ("ann@a.example", "1"),

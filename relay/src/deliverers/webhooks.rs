@@ -164,7 +164,7 @@ impl Deliverer for WebhookDeliverer {
 mod tests {
     /// The example of the specification.
     #[test]
-    fn the_signature_is_that_of_standard_webhooks() {
+    fn signature_matches_standard_webhooks_example() {
         let secrets = ["whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"].into_iter();
         let made = super::signature(secrets, "msg_p5jXN8AQM9LWM0D4loKWxJek", 1_614_265_330, br#"{"test": 2432232314}"#);
         assert_eq!(made, "v1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");

@@ -156,7 +156,7 @@ mod tests {
     /// A piece that is no whole expression applies, and then the copy cannot be built.
     #[test]
     #[ignore = "needs rustfmt: just integration"]
-    fn what_bugs_make_of_a_file_is_rust() {
+    fn mutated_files_parse() {
         use std::io::Write;
         use std::process::{Command, Stdio};
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");

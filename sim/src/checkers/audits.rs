@@ -55,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn books_that_do_not_come_out_are_noticed() {
+    fn detects_failed_audit() {
         let mut stage = Stage::without_line();
         let wrong = StubReplica { audit: Err("one seat too many".to_owned()), ..StubReplica::default() };
         let good = Look { replicas: stage.replicas(&[1, 2]), ..stage.tick(1) };

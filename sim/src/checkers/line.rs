@@ -638,7 +638,7 @@ pub(super) mod tests {
     }
 
     #[test]
-    fn who_misses_the_call_and_loses_the_place_is_noticed() {
+    fn detects_position_lost_after_missed_call() {
         let (claim_ttl, session_ttl) = (Millis(5_000), Millis(600_000));
         let admission = Admission { rate_per_minute: 6_000, active_max: 1, claim_ttl, session_ttl };
         let look = run_sale(true, admission, missed_call);

@@ -603,7 +603,7 @@ mod tests {
     }
 
     #[test]
-    fn who_heard_nothing_may_stand_in_the_way_once() {
+    fn unanswered_call_explains_one_refusal() {
         let refused = |called| operation(Effect::SeeTaken, called, called + 1);
         let one = operation(Effect::Take(HoldId(1)), 6, 7);
         let explain = |operations: &[Operation], strangers: &[usize]| search(operations, strangers, 1_000);
@@ -618,7 +618,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_nobodys_is_sold_only_where_a_time_was_over() {
+    fn free_seat_is_sold_only_by_late_payment() {
         let (take, free) = (operation(Effect::Take(HoldId(1)), 0, 1), operation(Effect::Free(HoldId(1)), 2, 3));
         let sold = |effect| operation(effect, 4, 5);
         explain(&[take, free, sold(Effect::Sell(HoldId(1)))]).expect_err("it had been released");

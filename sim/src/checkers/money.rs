@@ -275,7 +275,7 @@ mod tests {
     }
 
     #[test]
-    fn money_that_does_not_come_out_is_noticed() {
+    fn detects_unbalanced_accounts() {
         let (_, look) = sale(0);
         MoneyAtRest::default().observe(&look).expect("as it was");
         let kinds = ["payments.succeeded", "payments.refund.due", "orders.completed"];

@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_that_does_for_two_things_is_noticed() {
+    fn detects_key_accepted_for_two_requests() {
         check(&[(1, "k", "A", held(1)), (1, "k", "B", refused(422)), (1, "k", "A", held(1))]).expect("it was refused");
         check(&[(1, "k", "A", held(1)), (1, "k", "B", held(2))]).expect_err("both were done");
         check(&[(1, "k", "A", held(1)), (1, "k", "B", held(1))]).expect_err("something else was asked");

@@ -356,7 +356,7 @@ mod tests {
     }
 
     #[test]
-    fn what_buyers_beside_a_gateway_tell_is_their_own_affair() {
+    fn rpc_client_payments_need_no_provider_charge() {
         let (mut stage, begun) = ordered();
         let paid = stage.pay(1, 44, 2_500);
         check(&stage, &[begun.clone(), by("buyer-101", paid.clone())]).expect("no provider took part in it");

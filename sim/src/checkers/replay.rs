@@ -220,7 +220,7 @@ mod tests {
     }
 
     #[test]
-    fn books_that_do_not_come_out_are_noticed() {
+    fn detects_failed_audit() {
         let (mut checker, mut look) = asked();
         look.played[0].audit = Err("one seat too many".to_owned());
         checker.observe(&look).expect_err("the audit failed");

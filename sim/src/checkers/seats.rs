@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn what_may_have_been_released_is_nobodys() {
+    fn possibly_released_seat_has_no_owner() {
         let release = |hold| called(ShardCommand::ReleaseHold(ReleaseHold { hold, user: UserId(1) }));
         let (own, other) = (HoldId::new(GROUP, 1), HoldId::new(GROUP, 9));
         check(vec![held(1, 1, 10, 0), release(own), held(2, 2, 12, 100)]).expect("it may have been released");

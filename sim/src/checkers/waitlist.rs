@@ -302,7 +302,7 @@ mod tests {
     /// Two wait for six seats each. The first buys a single one that comes free, and then the sale lets nobody have
     /// more than six: of six that come free the second is offered all.
     #[test]
-    fn whoever_has_too_many_already_may_be_passed_over() {
+    fn buyer_over_seat_limit_may_be_skipped() {
         let sale = Sale { method: Method::Passthrough, waitlist: true, seats_per_buyer_max: 8, ..Sale::default() };
         let mut stage = Stage::new(sale);
         let (showtime, group) = (stage.showtime(), stage.group());
@@ -340,7 +340,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_is_forgotten_is_noticed() {
+    fn detects_lost_waitlist_entry() {
         let (stage, look) = full();
         let mut checker = Waitlist::default();
         checker.observe(&look).expect("as it was");

@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[test]
-    fn deeds_and_expectations_stay_with_their_times() {
+    fn actions_and_expectations_keep_their_times() {
         let (script, plan) = read("at 2 s: node 1 hangs\nat 5 s: ann buys 1 seat\nby 9 s: expect ann has tickets");
         let all = candidates(&script, &plan);
         assert!(

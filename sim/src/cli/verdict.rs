@@ -103,7 +103,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_way_to_fail_is_the_same_whatever_the_numbers() {
+    fn failure_signature_ignores_numbers() {
         let fall = |what: &str| FailureReport::of(&format!("FAILED {what}\ntime: 9.5 s, 7.25 s into the sale"));
         let way = |what: &str| fall(what).map(|fall| fall.signature);
         let stale = "violation: reads: call #7 was read as of 1.4, and had to show 5";
@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_was_seen_counts_as_seen() {
+    fn verdict_is_parsed_from_output() {
         let violation = Verdict::of(false, "seed 7\nFAILED violation: money: it does not come out\nreplay: …");
         assert_eq!(violation, Verdict::Violation { checker: "money".to_owned() });
         let panic = "FAILED panic: panicked at /work/engine/src/shard/seating/mod.rs:7:9:\nheld A1, which was not free";

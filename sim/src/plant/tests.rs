@@ -48,7 +48,7 @@ fn a_node_that_is_asked_to_may_stop_and_its_devices_may_fail_it() {
 }
 
 #[test]
-fn who_is_shut_out_is_not_to_be_there() {
+fn only_non_members_may_be_rejected() {
     for words in MEMBERSHIP_EXIT_REASONS {
         let reason = format!("node 1 {words}");
         assert!(is_found_fault_with(&reason, |_, _| ()), "it belongs to the cluster");
@@ -62,7 +62,7 @@ fn who_is_shut_out_is_not_to_be_there() {
 }
 
 #[test]
-fn damage_is_found_fault_with_unless_somebody_did_it() {
+fn damage_is_reported_unless_injected() {
     let reason = "it cannot start: the log is damaged in 0000000000000003.wal at byte 4096: there is no frame";
     let is_loss =
         |(loss, _): (Option<String>, bool)| loss.is_some_and(|what| what.contains("damage that no fault explains"));

@@ -236,7 +236,7 @@ mod tests {
     }
 
     #[test]
-    fn it_is_whom_the_last_fault_named() {
+    fn it_refers_to_last_fault_target() {
         let kind = |it: Option<Who>| Sentence::read("it is killed", it.as_ref(), |_| true).map(|it| it.kind());
         assert_eq!(kind(Some(Who::AnyLeader)), Ok(Some(Kind::Kill)));
         assert_eq!(kind(Some(Who::Gateway(1))), Ok(Some(Kind::GatewayDeath)));

@@ -114,7 +114,7 @@ mod tests {
     }
 
     #[test]
-    fn a_checkers_word_stands_at_what_it_names() {
+    fn violation_is_placed_at_the_line_it_names() {
         let places = ["call #1 was read", "visit @1: no", "Order(g1.2) is wrong", "all is wrong"]
             .map(|word| telling().place_of(word));
         assert_eq!(places, [2, 4, 6, 7]);

@@ -267,7 +267,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn money_goes_back_once_whichever_gateway_asks() {
+    async fn refund_is_idempotent_across_gateways() {
         let shop = shop();
         let bounced = ProviderOptions { bounced: 100, ..Default::default() };
         let (one, other) = (provider(&shop, bounced, "1"), provider(&shop, Default::default(), "2"));

@@ -249,7 +249,7 @@ async fn a_power_cut_while_the_store_is_made_anew_leaves_a_checkpoint() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn what_changed_is_written_at_once_when_it_is_much() {
+async fn large_change_triggers_immediate_checkpoint() {
     let here = World::open(&SimStore::new(5), Duration::from_secs(1_000_000)).await;
     here.checkpoints.limit_dirt(2_000);
     here.apply(0..10).await;

@@ -81,7 +81,7 @@ fn long_a_failure_tells_its_time_and_faults_and_shrinks_to_its_cause() {
 }
 
 #[test]
-fn what_is_expected_behind_a_fault_that_waits_does_not_come_true_late() {
+fn delayed_fault_does_not_extend_expectation_deadline() {
     let folder = with_scenario(
         "at 0 s: all nodes lose power for 2 s
          at 0 s: the leader hangs for 100 ms

@@ -51,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn amounts_and_times_are_written() {
+    fn amounts_and_times_are_formatted() {
         assert_eq!([decimal(-7, "EUR"), decimal(500, "JPY"), decimal(1_230, "KWD")], ["-0.07", "500", "1.230"]);
         assert_eq!([time(1_700_000_000_000), time(1_709_164_800_000)], ["2023-11-14 22:13:20", "2024-02-29 00:00:00"]);
     }

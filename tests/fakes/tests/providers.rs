@@ -144,7 +144,7 @@ async fn a_buyer_pays() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_card_is_declined_or_a_bank_answers_later() {
+async fn declined_and_delayed_payments_are_reported() {
     for rig in both() {
         let payment = rig.open(1).await;
         assert!(rig.fake.decline(&payment.reference));
@@ -185,7 +185,7 @@ async fn a_payment_is_cancelled_or_expires() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn amounts_arrive_as_they_are_meant() {
+async fn amounts_round_trip_across_currencies() {
     for rig in both() {
         for (id, code) in [(1, b"JPY"), (2, b"ISK"), (3, b"CHF")] {
             let money = Money { amount: 700, currency: Currency(*code) };
@@ -203,7 +203,7 @@ async fn amounts_arrive_as_they_are_meant() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn an_address_that_the_engine_takes_does_not_keep_the_buyer_from_paying() {
+async fn email_accepted_by_the_engine_never_blocks_payment() {
     for rig in both() {
         for (id, email) in (1..).zip(["ada@example", "a@b@c", "zoë@bühne.example", "ada@example.org"]) {
             rig.begin(&BeginRequest { email: email.to_owned(), ..rig.wish(id) }).await;
@@ -223,7 +223,7 @@ async fn a_wrong_key_or_version_is_refused() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_notice_of_stripe_that_is_old_changed_or_of_another_account_is_refused() {
+async fn stale_tampered_or_foreign_stripe_webhook_is_rejected() {
     let rig = Rig::new(Service::Stripe);
     rig.fake.pay(&rig.open(1).await.reference);
     let sent = rig.fake.take_notices().remove(0);
@@ -235,7 +235,7 @@ async fn a_notice_of_stripe_that_is_old_changed_or_of_another_account_is_refused
 }
 
 #[tokio::test(start_paused = true)]
-async fn keys_are_replayed_compared_and_forgotten() {
+async fn idempotency_keys_replay_detect_mismatches_and_expire() {
     for rig in both() {
         let wish = rig.wish(1);
         let first = rig.begin(&wish).await;
@@ -253,7 +253,7 @@ async fn keys_are_replayed_compared_and_forgotten() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn short_trouble_is_not_noticed_and_nothing_is_done_twice() {
+async fn transient_faults_are_retried_without_duplicates() {
     let statuses = [409, 429, 500, 503].map(Trouble::Status);
     for trouble in [Trouble::Down, Trouble::LosesAnswer, Trouble::Slow(MINUTE)].into_iter().chain(statuses) {
         for rig in both() {
@@ -267,7 +267,7 @@ async fn short_trouble_is_not_noticed_and_nothing_is_done_twice() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn long_trouble_is_an_error_and_the_same_call_works_afterwards() {
+async fn persistent_fault_fails_and_a_later_retry_succeeds() {
     for (trouble, made) in [(Trouble::Down, 0), (Trouble::LosesAnswer, 1), (Trouble::Status(429), 0)] {
         for rig in both() {
             let wish = rig.wish(1);
@@ -284,7 +284,7 @@ async fn long_trouble_is_an_error_and_the_same_call_works_afterwards() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_stored_500_is_replayed_until_the_key_is_forgotten() {
+async fn stored_500_is_replayed_until_the_idempotency_key_expires() {
     for rig in both() {
         let payment = rig.paid(1).await;
         rig.fake.trouble_of_refunds(Trouble::Stored500, 1);
@@ -298,7 +298,7 @@ async fn a_stored_500_is_replayed_until_the_key_is_forgotten() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_key_is_in_use_while_its_answer_is_late() {
+async fn idempotency_key_is_locked_during_a_slow_request() {
     for rig in both() {
         let wish = rig.wish(1);
         rig.fake.trouble(Trouble::Slow(MINUTE), 1);
@@ -312,7 +312,7 @@ async fn a_key_is_in_use_while_its_answer_is_late() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn refunds_hang_arrive_bounce_and_fail() {
+async fn pending_successful_bounced_and_failed_refunds_are_reported() {
     for rig in both() {
         let payment = rig.paid(1).await;
         let ours = |state| [(1_000, Cause::Refund(repay(1, 0, &payment).id), state)];
@@ -370,7 +370,7 @@ async fn all_pages_of_a_list_are_read() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_payout_list_has_every_movement_and_the_fees() {
+async fn payout_report_lists_all_transactions_and_fees() {
     for rig in both() {
         let payment = rig.paid(1).await;
         rig.refund(1, 1_000, &payment).await.unwrap();
@@ -390,7 +390,7 @@ async fn the_payout_list_has_every_movement_and_the_fees() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_crowd_meets_no_limit_if_two_gateways_know_of_each_other() {
+async fn two_gateways_sharing_a_quota_stay_within_the_rate_limit() {
     for rig in both() {
         let wishes: Vec<_> = (0..200).map(|id| rig.wish(id)).collect();
         let crowd = async |gateways: [Arc<dyn Provider>; 2]| {
@@ -409,7 +409,7 @@ async fn a_crowd_meets_no_limit_if_two_gateways_know_of_each_other() {
 
 /// Together the calls are more than the account allows, so they queue. Buyers still come when the others have ended.
 #[tokio::test(start_paused = true)]
-async fn a_crowd_at_all_endpoints_meets_no_limit() {
+async fn load_on_all_endpoints_stays_within_the_rate_limit() {
     for rig in both() {
         let (payment, refunded) = (rig.paid(0).await, rig.paid(1).await);
         sleep(MINUTE).await;

@@ -55,7 +55,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_fit_where_they_go() {
+    fn filters_format_excerpts_and_contact_links() {
         assert_eq!(excerpt("One\n\ntwo"), "One two");
         assert!(excerpt(&"word ".repeat(99)).ends_with("word…"));
         assert_eq!(excerpt(&"字".repeat(999)).chars().count(), EXCERPT_LEN_MAX + 1);

@@ -139,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn a_sale_is_drawn_up_to_the_full_house() {
+    fn chart_extends_to_projected_sell_out() {
         let chart = SalesChart::draw(&at(0), 60_000, &[0, 100, 300], 900, Some(at(8))).unwrap();
         assert_eq!(chart.curve, "M36 200L84 180L132 140");
         assert_eq!((chart.now, chart.ahead.as_deref()), ((132, 140), Some("M132 140L420 20")));
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn who_was_let_in_is_drawn_over_the_same_time() {
+    fn admissions_share_the_time_axis() {
         let mut chart = SalesChart::draw(&at(0), 60_000, &[0, 100, 300], 900, Some(at(8))).unwrap();
         // Ten before the drawing begins, 40 in a minute, nobody, and 10 in the one that has just begun.
         chart.draw_let_in(-60_000, 60_000, &[10, 40, 0, 10], 40);
@@ -165,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_sold_in_no_time_is_drawn_too() {
+    fn chart_handles_zero_sales_and_duration() {
         let chart = SalesChart::draw(&at(0), 0, &[0], 0, None).unwrap();
         assert_eq!((chart.curve.as_str(), chart.ahead), ("M36 200", None));
         assert_eq!(SalesChart::draw(&at(0), 1, &[], 9, None), None);

@@ -57,7 +57,7 @@ fn openapi_document() -> Value {
 }
 
 #[tokio::test]
-async fn the_client_and_the_document_say_the_same() {
+async fn client_matches_openapi_document() {
     let (found, excepted) = (differences(&openapi_document()).await, excepted());
     let new: Vec<_> = found.difference(&excepted).collect();
     let needless: Vec<_> = excepted.difference(&found).collect();

@@ -4,7 +4,7 @@ use super::script::check;
 use expect_test::expect;
 
 #[test]
-fn a_showtime_moves_to_where_its_venue_is_free() {
+fn rescheduling_requires_a_free_venue() {
     check(expect![[r#"
         0s raise 3                                       => done
         0s found Opera                                   => org1
@@ -26,7 +26,7 @@ fn a_showtime_moves_to_where_its_venue_is_free() {
 }
 
 #[test]
-fn a_profile_is_bounded_and_ends_with_its_event() {
+fn profile_is_bounded_and_deleted_with_its_event() {
     check(expect![[r#"
         0s raise 3                     => done
         0s found Opera                 => org1

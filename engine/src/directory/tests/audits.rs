@@ -18,7 +18,7 @@ fn full() -> Directory {
 }
 
 #[test]
-fn what_is_named_exists_and_fits() {
+fn audit_detects_corrupt_records() {
     type Bend = fn(&mut Directory);
     const SHOWTIME: ShowtimeId = ShowtimeId::new(GroupId(1), 1);
     fn showtime(directory: &mut Directory) -> &mut ShowtimeRecord {

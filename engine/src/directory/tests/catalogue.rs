@@ -4,7 +4,7 @@ use super::script::{check, check_bounds};
 use expect_test::expect;
 
 #[test]
-fn organisations_are_founded_and_renamed() {
+fn organisations_are_created_and_renamed() {
     check_bounds(expect![[r#"
         0s found Opera                      => org1
         0s found x*0                        => refused: name is out of bounds: 0 bytes are not between 1 and 200
@@ -23,7 +23,7 @@ fn organisations_are_founded_and_renamed() {
 }
 
 #[test]
-fn layouts_have_versions_and_showtimes_keep_theirs() {
+fn showtimes_keep_their_layout_version() {
     check_bounds(expect![[r#"
         0s groups 1                                  => done
         0s build org1                                => refused: there is no such organisation
@@ -62,7 +62,7 @@ fn layouts_have_versions_and_showtimes_keep_theirs() {
 }
 
 #[test]
-fn a_venue_has_a_time_zone_once_somebody_says_which() {
+fn venue_has_no_time_zone_until_set() {
     check(expect![[r#"
         0s found Opera                               => org1
         0s build org1 name=Hall city=Linz country=AT => venue1 map 1
@@ -83,7 +83,7 @@ fn a_venue_has_a_time_zone_once_somebody_says_which() {
 }
 
 #[test]
-fn events_are_found_changed_and_removed() {
+fn events_are_searched_updated_and_deleted() {
     check_bounds(expect![[r#"
         0s announce org1 title=Aida                                        => refused: there is no such organisation
         0s found Opera                                                     => org1
@@ -128,7 +128,7 @@ fn events_are_found_changed_and_removed() {
 }
 
 #[test]
-fn showtimes_go_to_the_group_with_the_fewest() {
+fn showtimes_go_to_the_least_loaded_group() {
     check_bounds(expect![[r#"
         0s found Opera                                => org1
         0s announce org1 title=Aida                   => event1 v1
@@ -171,7 +171,7 @@ fn showtimes_go_to_the_group_with_the_fewest() {
 }
 
 #[test]
-fn the_first_secret_stays() {
+fn retried_scheduling_keeps_the_first_secret() {
     check(expect![[r#"
         0s groups 2                                              => done
         0s found Opera                                           => org1
@@ -185,7 +185,7 @@ fn the_first_secret_stays() {
 }
 
 #[test]
-fn a_group_that_has_had_its_showtimes_gets_no_more() {
+fn showtimes_are_limited_per_group() {
     check_bounds(expect![[r#"
         0s found Theatre                             => org1
         0s build org1 seats=2                        => venue1 map 1

@@ -4,7 +4,7 @@ use super::script::{check, check_bounds};
 use expect_test::expect;
 
 #[test]
-fn groups_only_grow() {
+fn group_count_never_decreases() {
     check(expect![[r#"
         0s tick               => done
         0s groups 0           => refused: count is out of bounds: 0 is not between 1 and 1024
@@ -21,7 +21,7 @@ fn groups_only_grow() {
 }
 
 #[test]
-fn nodes_come_drain_and_never_come_back() {
+fn nodes_register_drain_and_cannot_rejoin_after_removal() {
     check_bounds(expect![[r#"
         0s groups 2                     => done
         0s register n1                  => v1
@@ -65,7 +65,7 @@ fn nodes_come_drain_and_never_come_back() {
 }
 
 #[test]
-fn of_two_nodes_that_are_taken_out_at_once_the_second_stays_when_it_is_needed() {
+fn concurrent_removal_keeps_a_required_node() {
     check(expect![[r#"
         0s register n1                        => v1
         0s register n2                        => v1
@@ -87,7 +87,7 @@ fn of_two_nodes_that_are_taken_out_at_once_the_second_stays_when_it_is_needed() 
 }
 
 #[test]
-fn a_directory_that_is_restored_knows_no_nodes_and_makes_no_id_twice() {
+fn restore_clears_nodes_and_never_reuses_ids() {
     check(expect![[r#"
         0s groups 1                         => done
         0s found Opera                      => org1
@@ -109,7 +109,7 @@ fn a_directory_that_is_restored_knows_no_nodes_and_makes_no_id_twice() {
 }
 
 #[test]
-fn pass_keys_stay_for_ever() {
+fn pass_keys_are_permanent() {
     check(expect![[r#"
         0s stamp           => refused: keys is out of bounds: 0 is not between 1 and 16
         0s stamp 0/a       => refused: number is out of bounds: keys are numbered from 1, each number once
@@ -125,7 +125,7 @@ fn pass_keys_stay_for_ever() {
 }
 
 #[test]
-fn the_first_keys_stay_and_keys_turn_over() {
+fn keys_are_initialised_once_and_rotate() {
     check(expect![[r#"
         0s install                                   => refused: keys is out of bounds: 0 is not between 1 and 16
         0s install r1/rs256 r1/ed25519               => refused: kid is out of bounds: two keys of one name

@@ -39,14 +39,14 @@ fn answers(verb: &str) -> Vec<&'static str> {
 }
 
 #[test]
-fn every_command_is_granted_in_a_transcript() {
+fn every_command_succeeds_in_a_transcript() {
     let is_granted = |verb: &str| answers(verb).iter().any(|answer| !answer.starts_with("refused"));
     let missing: Vec<_> = verbs().into_values().filter(|verb| !is_granted(verb)).collect();
     assert!(missing.is_empty(), "no transcript does: {missing:?}");
 }
 
 #[test]
-fn every_reason_to_refuse_a_command_is_in_a_transcript() {
+fn every_refusal_of_each_command_is_in_a_transcript() {
     let verbs = verbs();
     let texts: BTreeMap<String, String> = refusals().map(|refusal| (name_of(&refusal), refusal.to_string())).collect();
     let reasons = precedence::reasons();

@@ -4,7 +4,7 @@ use super::commands;
 use crate::*;
 
 #[test]
-fn neither_seeds_nor_cuts_show() {
+fn state_is_independent_of_hash_seeds_and_batching() {
     // Every command, and then every command again.
     let log = || (1..).map(RequestId).zip(commands::samples());
     let log: Vec<_> =

@@ -4,7 +4,7 @@ use super::script::check_bounds;
 use expect_test::expect;
 
 #[test]
-fn a_draft_is_nobody_elses_business() {
+fn drafts_are_private() {
     check_bounds(expect![[r#"
         0s draft org1                       => refused: there is no such organisation
         0s found Opera                      => org1
@@ -48,7 +48,7 @@ fn a_draft_is_nobody_elses_business() {
 }
 
 #[test]
-fn what_was_planned_is_put_on_sale_at_once_or_not_at_all() {
+fn publishing_is_atomic() {
     check_bounds(expect![[r#"
         0s found Opera                                                             => org1
         0s found Circus                                                            => org2
@@ -84,7 +84,7 @@ fn what_was_planned_is_put_on_sale_at_once_or_not_at_all() {
 
 /// A gateway that finishes a half-made showtime finds the hours for its group.
 #[test]
-fn hours_for_those_who_need_a_place_wait_until_the_showtime_is_active() {
+fn accessible_hours_are_stored_until_activation() {
     check_bounds(expect![[r#"
         0s found Opera                                      => org1
         0s found Circus                                     => org2

@@ -18,7 +18,7 @@ fn full() -> Directory {
 }
 
 #[test]
-fn rows_are_written_as_version_1_was() {
+fn row_encoding_matches_version_1() {
     let directory = full();
     let tables: BTreeSet<u8> = directory.rows().iter().map(|row| row.key[0]).collect();
     let wanted = [0x01, 0x02, 0x10, 0x11, 0x12, 0x13, 0x14, 0x15, 0x16, 0x17, 0x70, 0x71];
@@ -27,7 +27,7 @@ fn rows_are_written_as_version_1_was() {
 }
 
 #[test]
-fn rows_of_version_1_are_read() {
+fn version_1_rows_load() {
     let directory = Directory::load(GroupId::DIRECTORY, rows_of(ROWS).into_iter()).unwrap();
     directory.audit().unwrap();
     assert_eq!(directory.digest(), full().digest());
@@ -45,13 +45,13 @@ fn later_rows(with_level_3: bool) -> Vec<String> {
 }
 
 #[test]
-fn rows_are_written_as_level_2_was() {
+fn row_encoding_matches_level_2() {
     let fixture = include_str!("../../../tests/fixtures/directory-rows-v2.txt");
     golden::check("directory-rows-v2.txt", fixture, &later_rows(false));
 }
 
 #[test]
-fn rows_are_written_as_level_3_is() {
+fn row_encoding_matches_level_3() {
     let mut rows = later_rows(true);
     rows.retain(|row| !later_rows(false).contains(row));
     let fixture = include_str!("../../../tests/fixtures/directory-rows-v3.txt");
@@ -60,7 +60,7 @@ fn rows_are_written_as_level_3_is() {
 
 /// Version 1 has the first 26.
 #[test]
-fn a_command_names_the_level_that_it_came_with() {
+fn commands_report_their_minimum_level() {
     for command in samples() {
         let (number, needs) = (codec::encode(&command)[0], Directory::needs(&command));
         assert_eq!(number >= 26, needs.program >= 2, "{command:?} needs {needs:?}");
@@ -68,7 +68,7 @@ fn a_command_names_the_level_that_it_came_with() {
 }
 
 #[test]
-fn commands_are_written_as_version_1_was() {
+fn command_encoding_matches_version_1() {
     let lines: Vec<String> = samples().into_iter().map(command_line).collect();
     golden::check_complete::<DirectoryCommand>("directory-commands-v1.txt", &lines);
     let fixture = include_str!("../../../tests/fixtures/directory-commands-v1.txt");

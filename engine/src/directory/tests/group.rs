@@ -5,7 +5,7 @@ use crate::*;
 use expect_test::expect;
 
 #[test]
-fn a_request_is_answered_once() {
+fn requests_are_idempotent() {
     check(expect![[r#"
         0s found Opera key=a  => org1
         0s found Opera key=a  => org1 (replayed)
@@ -22,7 +22,7 @@ fn a_request_is_answered_once() {
 }
 
 #[test]
-fn bounds_are_bounded() {
+fn out_of_range_limits_are_refused() {
     check(expect![[r#"
         0s limits requests=999                                            => refused: requestsMax is out of bounds: 999 is not between 1000 and 100000000
         0s limits age=999                                                 => refused: requestAgeMax is out of bounds: 999 is not between 1000 and 2592000000
@@ -36,7 +36,7 @@ fn bounds_are_bounded() {
 }
 
 #[test]
-fn a_level_only_rises() {
+fn level_never_decreases() {
     check(expect![[r#"
         0s raise 1           => done
         0s raise 2           => done
@@ -48,7 +48,7 @@ fn a_level_only_rises() {
 }
 
 #[test]
-fn sinks_follow_until_they_fall_behind() {
+fn lagging_sinks_lapse() {
     check(expect![[r#"
         0s follow x*0               => refused: sink is out of bounds: 0 bytes are not between 1 and 100
         0s follow x*101             => refused: sink is out of bounds: 101 bytes are not between 1 and 100
@@ -81,7 +81,7 @@ fn sinks_follow_until_they_fall_behind() {
 
 /// A sink that lapses may have been the last to need older events: they are dropped at once, not with the next command.
 #[test]
-fn no_cut_of_a_batch_shows_in_what_goes_with_a_lapse() {
+fn event_pruning_after_a_lapse_is_independent_of_batching() {
     let limits = SetLimits { events_max: Some(1_000), event_age_min: Some(Millis(0)), ..SetLimits::default() };
     let register = |sink: &str| DirectoryCommand::RegisterSink(RegisterSink { sink: sink.into() });
     let mut commands = vec![DirectoryCommand::SetLimits(limits), register("lazy")];

@@ -4,7 +4,7 @@ use super::{create_event, create_venue, schedule};
 use crate::*;
 
 #[test]
-fn what_is_new_adds_to_the_catalogue_until_it_is_there() {
+fn only_new_records_grow_the_catalogue() {
     let mut directory = Directory::new(GroupId::DIRECTORY);
     let organisation = OrganisationId(1);
     let found = CreateOrganisation { by: UserId(1), name: "Opera".into() };

@@ -4,7 +4,7 @@ use super::script::check_bounds;
 use expect_test::expect;
 
 #[test]
-fn users_are_one_an_address() {
+fn user_emails_are_unique() {
     check_bounds(expect![[r#"
         0s enrol ann email=Ann@example.org hash=salt1 key=a => ann
         0s enrol eve email=Ann@example.org hash=salt2 key=a => ann (replayed)
@@ -36,7 +36,7 @@ fn users_are_one_an_address() {
 }
 
 #[test]
-fn a_user_has_one_role_an_organisation() {
+fn user_has_one_role_per_organisation() {
     check_bounds(expect![[r#"
         0s repeat 3 found {}                  => org3
         0s enrol ann                          => ann
@@ -64,7 +64,7 @@ fn a_user_has_one_role_an_organisation() {
 }
 
 #[test]
-fn somebody_signs_in_once_and_in_time() {
+fn sign_in_link_is_single_use_and_expires() {
     check_bounds(expect![[r#"
         0s invite ann org=1                  => refused: there is no such organisation
         0s found Opera                       => org1

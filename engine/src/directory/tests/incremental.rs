@@ -25,7 +25,7 @@ fn search(text: &str) -> DirectoryQuery {
 }
 
 #[test]
-fn a_search_takes_many_short_looks() {
+fn search_runs_in_short_steps() {
     let directory = large();
     for (text, found) in [("nowhere", 0), ("EVENING 2000", 1), (&*format!("{}nowhere", "e ".repeat(400)), 0)] {
         let (mut look, mut looks) = (directory.look(&search(text)), 1);

@@ -4,7 +4,7 @@ use super::script::{check, check_bounds};
 use expect_test::expect;
 
 #[test]
-fn an_evening_is_on_sale_once() {
+fn duplicate_showtime_is_refused() {
     check(expect![[r#"
         0s found Opera                                       => org1
         0s groups 2                                          => done
@@ -34,7 +34,7 @@ fn an_evening_is_on_sale_once() {
 }
 
 #[test]
-fn an_organiser_says_which_show_takes_place() {
+fn overlap_or_replacement_must_be_declared() {
     check(expect![[r#"
         0s found Opera                                                                                 => org1
         0s groups 2                                                                                    => done
@@ -75,7 +75,7 @@ fn an_organiser_says_which_show_takes_place() {
 }
 
 #[test]
-fn what_overlaps_is_refused_like_any_other() {
+fn overlapping_showtime_is_validated_as_usual() {
     check_bounds(expect![[r#"
         0s found Opera                             => org1
         0s build org1                              => venue1 map 1

@@ -10,7 +10,7 @@ pub(crate) fn reasons() -> Vec<(String, String)> {
 }
 
 #[test]
-fn every_two_reasons_yield_the_one_listed_first() {
+fn refusal_precedence_holds_for_every_pair() {
     let sink = RemoveSink { sink: "nobody".into() };
     let harmless = [DirectoryCommand::Tick, DirectoryCommand::RemoveSink(sink)];
     check(cases(), harmless, base, ask);

@@ -4,7 +4,7 @@ use super::script::{check, check_bounds};
 use expect_test::expect;
 
 #[test]
-fn a_planned_group_is_placed_and_gets_no_showtime_until_it_is_counted_in() {
+fn planned_group_is_placed_but_unused_until_activated() {
     check(expect![[r#"
         0s found Opera                             => org1
         0s groups 1                                => done
@@ -28,7 +28,7 @@ fn a_planned_group_is_placed_and_gets_no_showtime_until_it_is_counted_in() {
 }
 
 #[test]
-fn a_hot_showtime_gets_a_group_that_was_left_free_and_others_stay_out() {
+fn hot_showtime_reserves_a_spare_group() {
     // Small bounds leave a quarter of the groups free.
     check_bounds(expect![[r#"
         0s raise 3                                                => done
@@ -50,7 +50,7 @@ fn a_hot_showtime_gets_a_group_that_was_left_free_and_others_stay_out() {
 }
 
 #[test]
-fn a_group_is_kept_for_one_showtime_and_half_of_all_stay_for_the_rest() {
+fn reservations_are_exclusive_and_limited_to_half_the_groups() {
     check(expect![[r#"
         0s found Opera                                         => org1
         0s groups 2                                            => done

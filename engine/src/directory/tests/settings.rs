@@ -4,7 +4,7 @@ use super::script::{check, check_bounds};
 use expect_test::expect;
 
 #[test]
-fn a_setting_has_a_version_until_it_is_removed() {
+fn setting_is_versioned_until_removed() {
     check(expect![[r#"
         0s raise 3                             => done
         0s found Opera                         => org1
@@ -22,7 +22,7 @@ fn a_setting_has_a_version_until_it_is_removed() {
 }
 
 #[test]
-fn the_settings_of_a_house_are_bounded_in_number_and_in_bytes() {
+fn settings_are_limited_in_count_and_bytes() {
     check(expect![[r#"
         0s raise 3                          => done
         0s found Opera                      => org1
@@ -39,7 +39,7 @@ fn the_settings_of_a_house_are_bounded_in_number_and_in_bytes() {
 }
 
 #[test]
-fn starts_come_in_pages_without_what_is_past_or_not_on_sale_yet() {
+fn start_times_are_paginated_and_omit_past_or_inactive_showtimes() {
     check_bounds(expect![[r#"
         0s raise 3                                                 => done
         0s found Opera                                             => org1

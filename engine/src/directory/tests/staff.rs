@@ -4,7 +4,7 @@ use super::script::check;
 use expect_test::expect;
 
 #[test]
-fn a_team_needs_a_house_and_accounts_stay_in_the_first_groups() {
+fn team_needs_an_organisation_and_accounts_stay_in_the_first_groups() {
     check(expect![[r#"
         0s raise 3             => done
         0s staff fix           => refused: there is no group to take the showtime

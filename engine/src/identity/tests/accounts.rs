@@ -68,7 +68,7 @@ impl Bench<Shard> {
 }
 
 #[test]
-fn a_refresh_token_works_once_but_for_a_retry() {
+fn refresh_token_is_single_use_except_for_retries() {
     let mut bench = Bench::confirmed();
     bench.sign_in(2, None).unwrap();
     let mut refresh = |session, used, next| bench.change(Refresh { session, used, next });
@@ -83,7 +83,7 @@ fn a_refresh_token_works_once_but_for_a_retry() {
 }
 
 #[test]
-fn only_a_true_repetition_is_done_without_a_check() {
+fn only_an_exact_retry_skips_validation() {
     let mut bench = Bench::confirmed();
     assert_eq!(bench.people(PeopleCommand::Register(registration(1, ANN))), DONE);
     let stranger = NewSession { secret: 5, ..session(1) };
@@ -94,7 +94,7 @@ fn only_a_true_repetition_is_done_without_a_check() {
 }
 
 #[test]
-fn a_link_works_once_in_time_and_for_its_purpose() {
+fn link_is_single_use_expiring_and_bound_to_its_purpose() {
     let mut bench = Bench::registered();
     assert_eq!(bench.link(1, Purpose::SignIn, 7), denied(Denial::OtherAddress), "the address is not confirmed");
     let mut bench = Bench::confirmed();
@@ -114,7 +114,7 @@ fn a_link_works_once_in_time_and_for_its_purpose() {
 }
 
 #[test]
-fn an_account_that_is_not_confirmed_gets_no_other_way_in_and_ends() {
+fn unconfirmed_account_is_restricted_and_expires() {
     let mut bench = Bench::registered();
     let login = Login { key: AddressKey(1), provider: "uni".into() };
     let app = Some(Authenticator { secret: [1; 20], step: 0 });
@@ -132,7 +132,7 @@ fn an_account_that_is_not_confirmed_gets_no_other_way_in_and_ends() {
 }
 
 #[test]
-fn of_two_who_register_with_one_address_one_gets_it() {
+fn only_one_registration_gets_an_email_address() {
     let mut bench = Bench::registered();
     assert_eq!(bench.people(PeopleCommand::Register(registration(2, "Ann+x@example.org"))), DONE);
     bench
@@ -149,7 +149,7 @@ fn of_two_who_register_with_one_address_one_gets_it() {
 }
 
 #[test]
-fn ten_tries_at_once_then_one_in_six_minutes_and_a_hundred_in_a_row() {
+fn login_attempts_are_throttled() {
     for mut bench in [Bench::of(HOME), Bench::confirmed()] {
         (0..10).for_each(|_| assert_eq!(bench.step(AddressStep::Try), stored(1)));
         bench.wait(6 * MINUTE - 1);
@@ -166,7 +166,7 @@ fn ten_tries_at_once_then_one_in_six_minutes_and_a_hundred_in_a_row() {
 }
 
 #[test]
-fn an_address_gets_three_mails_and_then_one_in_twenty_minutes() {
+fn emails_are_rate_limited_per_address() {
     for (mut bench, mails) in [(Bench::of(HOME), 0), (Bench::confirmed(), 5)] {
         bench.wait(20 * MINUTE);
         (0..3).for_each(|_| assert_eq!(bench.step(AddressStep::Mail(Purpose::Reset)), DONE));
@@ -179,7 +179,7 @@ fn an_address_gets_three_mails_and_then_one_in_twenty_minutes() {
 }
 
 #[test]
-fn a_code_works_once_and_a_password_alone_opens_nothing() {
+fn second_factor_is_required_and_codes_are_single_use() {
     let mut bench = Bench::confirmed();
     let (app, wrong) = (Some(Authenticator { secret: [1; 20], step: 5 }), denied(Denial::Credentials));
     let passkey = Passkey { id: 1, key: vec![1], count: 3, device: String::new(), added_at: Timestamp(0) };
@@ -203,7 +203,7 @@ fn a_code_works_once_and_a_password_alone_opens_nothing() {
 }
 
 #[test]
-fn a_claim_keeps_an_address_for_one_account_and_is_used_in_time() {
+fn email_address_claim_is_exclusive_and_expires() {
     let mut bench = Bench::confirmed();
     let (new, now) = ("new@example.org", Timestamp(MINUTE));
     let key = AddressKey::of_mail(new);

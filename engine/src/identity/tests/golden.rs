@@ -16,7 +16,7 @@ fn all<T: Serialize + DeserializeOwned + std::fmt::Debug + PartialEq>(
 
 #[test]
 #[rustfmt::skip]
-fn people_are_written_as_level_3_is() {
+fn identity_encoding_matches_level_3() {
     let (user, key, at, show, organisation) = (UserId(1), AddressKey(2), Timestamp(3), ShowtimeId(4), OrganisationId(5));
     let (text, exact, why, rank) = (|| "t".to_owned(), ExactAddress(6), Purpose::Reset, MemberRole::Staff);
     let (login, hash) = (|| Login { key, provider: text() }, || password(1));

@@ -70,7 +70,7 @@ impl Bench<Directory> {
 }
 
 #[test]
-fn the_last_admin_stays_until_the_house_is_closed() {
+fn last_admin_cannot_leave_an_open_organisation() {
     let mut bench = Bench::organisation();
     assert_eq!(bench.team(1, Remove(UserId(1))), denied(Denial::LastAdmin));
     assert_eq!(bench.team(OPERATOR, SetRank(UserId(1), MemberRole::Door)), denied(Denial::LastAdmin));
@@ -86,7 +86,7 @@ fn the_last_admin_stays_until_the_house_is_closed() {
 }
 
 #[test]
-fn an_invitation_is_for_one_address_once_and_seven_days() {
+fn invitation_is_single_use_for_one_address_and_expires() {
     let mut bench = Bench::organisation();
     (2..=3).for_each(|number| bench.offer(1, number, MemberRole::Door));
     assert_eq!(bench.team(9, Accept(2, 7, mail(9))), denied(Denial::OtherAddress));
@@ -99,7 +99,7 @@ fn an_invitation_is_for_one_address_once_and_seven_days() {
 }
 
 #[test]
-fn who_was_removed_makes_no_way_back() {
+fn removed_member_cannot_regain_access() {
     let mut bench = Bench::organisation();
     bench.employ(2, MemberRole::Admin);
     bench.employ(3, MemberRole::Door);
@@ -116,7 +116,7 @@ fn who_was_removed_makes_no_way_back() {
 }
 
 #[test]
-fn an_entry_that_is_done_never_changes() {
+fn completed_audit_entry_is_immutable() {
     let mut bench = Bench::organisation();
     let begin = || Begin("refund".into(), vec!["o1".into()]);
     assert_eq!([bench.team(1, begin()), bench.team(1, begin())], [stored(3), stored(4)]);
@@ -130,7 +130,7 @@ fn an_entry_that_is_done_never_changes() {
 }
 
 #[test]
-fn the_oldest_entries_of_a_house_make_room() {
+fn oldest_audit_entries_are_evicted() {
     let (mut audit_entries, other) = (AuditLog::default(), OrganisationId(2));
     let subjects: Vec<String> = (0..499).map(|number| number.to_string()).collect();
     let audit_entry =
@@ -146,7 +146,7 @@ fn the_oldest_entries_of_a_house_make_room() {
 }
 
 #[test]
-fn an_erasure_is_remembered_for_400_days() {
+fn erasure_tombstone_is_retained_for_400_days() {
     let mut bench = Bench::organisation();
     let [first, second] = [1, 2].map(|user| (Timestamp(user), Erasure::Account(UserId(user.into()))));
     let note = |(at, erasure), is_done| StaffCommand::NoteErasure(erasure, at, is_done);
@@ -159,7 +159,7 @@ fn an_erasure_is_remembered_for_400_days() {
 }
 
 #[test]
-fn keys_turn_with_an_overlap_that_only_gets_shorter() {
+fn key_rotation_overlap_only_shrinks() {
     let mut bench = Bench::organisation();
     let mut turn_to = |ask| bench.staff(StaffCommand::TurnKeys(ask)).map(|_| bench.trusted());
     let minutes = |count| Some(Millis(count * MINUTE));

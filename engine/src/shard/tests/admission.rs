@@ -4,7 +4,7 @@ use super::check;
 use expect_test::expect;
 
 #[test]
-fn buyers_are_called_in_join_order_within_the_room() {
+fn buyers_are_called_in_join_order_up_to_capacity() {
     check(expect![[r#"
         0s org sale fifo rate=6000 room=2 => created 1
         0s ann join                       => #1 called, place 1, 0 ahead, claim by 120s
@@ -29,7 +29,7 @@ fn buyers_are_called_in_join_order_within_the_room() {
 }
 
 #[test]
-fn the_rate_is_kept_exactly() {
+fn admission_rate_is_exact() {
     check(expect![[r#"
         0s org sale fifo rate=60 room=100 opens=10s prequeue=0s => created 1
         1s ann join                                             => #1 prequeue
@@ -48,7 +48,7 @@ fn the_rate_is_kept_exactly() {
 }
 
 #[test]
-fn credit_does_not_pile_up_while_nobody_waits() {
+fn credit_does_not_accumulate_while_the_queue_is_empty() {
     check(expect![[r#"
         0s org sale fifo rate=120 room=100 => created 1
         600s ann join                      => #1 called, place 1, 0 ahead, claim by 720s
@@ -61,7 +61,7 @@ fn credit_does_not_pile_up_while_nobody_waits() {
 }
 
 #[test]
-fn a_session_ends_by_time_and_its_holds_live_on() {
+fn holds_survive_session_expiry() {
     check(expect![[r#"
         0s org sale fifo room=1 session=60s => created 1
         0s ann join                         => #1 called, place 1, 0 ahead, claim by 120s
@@ -80,7 +80,7 @@ fn a_session_ends_by_time_and_its_holds_live_on() {
 }
 
 #[test]
-fn a_session_with_a_purchase_that_runs_out_is_done() {
+fn expired_session_with_a_purchase_is_marked_done() {
     check(expect![[r#"
         0s org sale fifo room=1 session=60s => created 1
         0s ann join                         => #1 called, place 1, 0 ahead, claim by 120s
@@ -103,7 +103,7 @@ fn a_session_with_a_purchase_that_runs_out_is_done() {
 }
 
 #[test]
-fn a_purchase_ends_the_admission_unless_something_is_left_to_pay() {
+fn purchase_ends_admission_unless_unpaid_holds_remain() {
     check(expect![[r#"
         0s org sale fifo room=1  => created 1
         0s ann join              => #1 called, place 1, 0 ahead, claim by 120s
@@ -123,7 +123,7 @@ fn a_purchase_ends_the_admission_unless_something_is_left_to_pay() {
 }
 
 #[test]
-fn an_offer_is_nothing_left_to_pay_of_the_admission() {
+fn unpaid_offer_does_not_keep_admission_open() {
     check(expect![[r#"
         0s org sale fifo room=2 waitlist=yes perhold=8 perbuyer=10 => created 1
         0s ann join                                                => #1 called, place 1, 0 ahead, claim by 120s
@@ -144,7 +144,7 @@ fn an_offer_is_nothing_left_to_pay_of_the_admission() {
 }
 
 #[test]
-fn an_offer_that_was_bought_does_not_end_the_admission() {
+fn buying_an_offer_does_not_end_admission() {
     check(expect![[r#"
         0s org sale fifo room=2 waitlist=yes perhold=8 perbuyer=10 => created 1
         0s ann join                                                => #1 called, place 1, 0 ahead, claim by 120s
@@ -164,7 +164,7 @@ fn an_offer_that_was_bought_does_not_end_the_admission() {
 
 /// A late payment that books the seats of an expired order again is a purchase like any other.
 #[test]
-fn a_late_payment_that_books_again_ends_the_admission() {
+fn late_payment_that_rebooks_ends_admission() {
     check(expect![[r#"
         0s org sale fifo room=1 payment=10s => created 1
         1s ann join                         => #1 called, place 1, 0 ahead, claim by 121s
@@ -218,7 +218,7 @@ fn a_late_payment_that_books_again_ends_the_admission() {
 }
 
 #[test]
-fn after_a_purchase_the_last_hold_to_go_ends_the_admission() {
+fn admission_ends_with_the_last_hold_after_a_purchase() {
     check(expect![[r#"
         0s org sale fifo room=1 session=2000s => created 1
         0s ann join                           => #1 called, place 1, 0 ahead, claim by 120s
@@ -336,7 +336,7 @@ fn pausing_stops_calls_but_not_shoppers() {
 }
 
 #[test]
-fn the_schedule_is_kept_by_log_time() {
+fn schedule_follows_log_time() {
     check(expect![[r#"
         0s org sale fifo prequeue=10s opens=20s closes=30s => created 1
         5s ann join                                        => refused: the line is scheduled
@@ -355,7 +355,7 @@ fn the_schedule_is_kept_by_log_time() {
 }
 
 #[test]
-fn opening_by_command_forgets_the_schedule() {
+fn manual_opening_overrides_the_schedule() {
     check(expect![[r#"
         0s org sale fifo opens=never  => created 1
         0s ann join                   => refused: the line is scheduled
@@ -374,7 +374,7 @@ fn opening_by_command_forgets_the_schedule() {
 }
 
 #[test]
-fn a_clock_behind_never_runs_time_backwards() {
+fn log_time_is_monotonic_under_clock_skew() {
     check(expect![[r#"
         10s org sale passthrough hold=5s => created 1
         10s ann hold A1                  => h1 of ann: A1, 5000 until 15s
@@ -384,7 +384,7 @@ fn a_clock_behind_never_runs_time_backwards() {
 }
 
 #[test]
-fn admission_steps_have_a_floor_between_them() {
+fn admission_steps_have_a_minimum_interval() {
     check(expect![[r#"
         0s org sale fifo rate=60000 room=1 => created 1
         0s ann join                        => #1 called, place 1, 0 ahead, claim by 120s
@@ -402,7 +402,7 @@ fn admission_steps_have_a_floor_between_them() {
 
 /// The limits that [`Admission`](crate::Admission) documents, checked on the calls that were made.
 #[test]
-fn rate_and_room_are_never_exceeded() {
+fn rate_and_capacity_are_never_exceeded() {
     use super::commands::created;
     use super::*;
     for (rate, room) in [(1, 5), (59, 3), (60, 1_000), (601, 50), (6_000, 7), (60_000, 400), (6_000_000, 100_000)] {
@@ -450,7 +450,7 @@ fn rate_and_room_are_never_exceeded() {
 }
 
 #[test]
-fn changing_the_room_takes_effect_exactly() {
+fn changing_the_capacity_takes_effect_exactly() {
     check(expect![[r#"
         0s org sale fifo rate=60000 room=2 => created 1
         0s a join                          => #1 called, place 1, 0 ahead, claim by 120s
@@ -498,7 +498,7 @@ fn changing_the_rate_takes_effect_exactly() {
 }
 
 #[test]
-fn the_wait_is_told_by_the_rate_really_achieved() {
+fn wait_estimate_uses_the_achieved_rate() {
     check(expect![[r#"
         0s org sale fifo rate=60 room=2 opens=10s prequeue=0s claim=1000s => created 1
         1s a join                                                         => #1 prequeue
@@ -548,7 +548,7 @@ fn the_wait_is_told_by_the_rate_really_achieved() {
 }
 
 #[test]
-fn the_time_told_is_measured_anew_when_the_line_is_steered() {
+fn wait_estimate_resets_on_queue_control() {
     check(expect![[r#"
         0s org sale fifo rate=600 room=2 session=3600s => created 1
         0s ann join                                    => #1 called, place 1, 0 ahead, claim by 120s
@@ -575,7 +575,7 @@ fn the_time_told_is_measured_anew_when_the_line_is_steered() {
 }
 
 #[test]
-fn the_time_that_is_told_grows_while_nobody_is_called() {
+fn wait_estimate_grows_while_nobody_is_called() {
     check(expect![[r#"
         0s org sale fifo rate=60 room=2 session=3600s opens=10s prequeue=0s => created 1
         1s ann join                                                         => #1 prequeue
@@ -592,7 +592,7 @@ fn the_time_that_is_told_grows_while_nobody_is_called() {
 
 /// Below level 2 the old ticket is returned for ever.
 #[test]
-fn whoever_is_out_of_the_line_joins_again_behind_all_others() {
+fn rejoining_buyer_goes_to_the_back() {
     check(expect![[r#"
         0s org sale fifo rate=6000 room=2 claim=20s perbuyer=2 => created 1
         0s ann join                                            => #1 called, place 1, 0 ahead, claim by 20s
@@ -626,7 +626,7 @@ fn whoever_is_out_of_the_line_joins_again_behind_all_others() {
 }
 
 #[test]
-fn who_has_left_is_not_ahead() {
+fn departed_buyers_do_not_count_as_ahead() {
     check(expect![[r#"
         0s  org sale fifo rate=600 room=1 claim=600s session=600s => created 1
         0s  ann join                                              => #1 called, place 1, 0 ahead, claim by 600s
@@ -651,7 +651,7 @@ fn who_has_left_is_not_ahead() {
 }
 
 #[test]
-fn a_closed_line_can_be_opened_again() {
+fn closed_queue_can_be_reopened() {
     check(expect![[r#"
         0s  org sale fifo room=1 closes=10s => created 1
         0s  ann join                        => #1 called, place 1, 0 ahead, claim by 120s
@@ -675,7 +675,7 @@ fn a_closed_line_can_be_opened_again() {
 }
 
 #[test]
-fn a_line_that_was_opened_by_hand_waits_for_its_time_again() {
+fn manually_opened_queue_can_return_to_its_schedule() {
     check(expect![[r#"
         0s org raise 2                             => done
         0s org sale fifo opens=100s room=2 rate=60 => created 1
@@ -710,7 +710,7 @@ fn a_line_that_was_opened_by_hand_waits_for_its_time_again() {
 }
 
 #[test]
-fn what_was_drawn_is_final() {
+fn draw_is_final() {
     check(expect![[r#"
         0s org raise 2                                => done
         0s org sale draw opens=100s                   => created 1

@@ -30,7 +30,7 @@ fn holds_and_orders_keep_their_prices() {
 }
 
 #[test]
-fn a_show_that_is_called_off_pays_everybody_back_across_restarts() {
+fn cancellation_refunds_all_orders_across_restarts() {
     check_bounds(expect![[r#"
         0s org raise 3                   => done
         0s org sale passthrough          => created 1
@@ -65,7 +65,7 @@ fn a_show_that_is_called_off_pays_everybody_back_across_restarts() {
 }
 
 #[test]
-fn a_link_is_replaced_a_limited_number_of_times() {
+fn order_link_renewals_are_limited() {
     check(expect![[r#"
         0s org sale passthrough    => created 1
         1s ann hold A1             => h1 of ann: A1, 5000 until 301s
@@ -79,7 +79,7 @@ fn a_link_is_replaced_a_limited_number_of_times() {
 }
 
 #[test]
-fn no_organisation_takes_the_room_for_pictures_of_all() {
+fn picture_storage_is_limited_per_organisation() {
     check_bounds(expect![[r#"
         0s org picture 1 1 163841 => refused: picture is out of bounds: 163841 bytes are more than 163840
         0s org picture 1 1 3000   => done

@@ -59,7 +59,7 @@ fn assert_audit_detects(shard: &Shard, bends: &[(&str, Bend)]) {
 }
 
 #[test]
-fn what_the_line_counts_and_what_was_drawn_is_recounted() {
+fn audit_checks_queue_and_draw() {
     let world = busy();
     let report = world.shard.showtimes[&showtime_id()].queue.head.report;
     let QueueReport { joined, called, claimed, done, left, missed, expired } = report;
@@ -122,7 +122,7 @@ pub(super) fn sold() -> World {
 }
 
 #[test]
-fn who_has_what_and_what_was_paid_is_recounted() {
+fn audit_checks_holdings_and_payments() {
     fn order(shard: &mut Shard) -> &mut OrderView {
         shard.orders.get_mut(1).unwrap()
     }
@@ -171,7 +171,7 @@ fn who_has_what_and_what_was_paid_is_recounted() {
 }
 
 #[test]
-fn what_orders_cost_and_when_things_happened_is_recounted() {
+fn audit_checks_totals_and_timestamps() {
     fn order(shard: &mut Shard, counter: u64) -> &mut OrderView {
         shard.orders.get_mut(counter).unwrap()
     }
@@ -243,7 +243,7 @@ fn what_orders_cost_and_when_things_happened_is_recounted() {
 }
 
 #[test]
-fn refunds_that_are_planned_for_nothing_or_not_at_all_are_noticed() {
+fn spurious_or_missing_planned_refunds_are_detected() {
     let mut world = World::with_bounds(Bounds::SMALL);
     for line in [
         "0s org sale passthrough",
@@ -273,7 +273,7 @@ fn refunds_that_are_planned_for_nothing_or_not_at_all_are_noticed() {
 }
 
 #[test]
-fn offers_before_the_line_opens_are_not_due() {
+fn offers_cannot_be_due_before_the_queue_opens() {
     let mut world = World::with_bounds(Bounds::SMALL);
     world.run("0s org sale fifo opens=60s waitlist=yes");
     let (at, due) = (Some(Timestamp(10)), crate::shard::Due::Offers(showtime_id()));
@@ -283,7 +283,7 @@ fn offers_before_the_line_opens_are_not_due() {
 }
 
 #[test]
-fn an_entry_of_the_waitlist_that_contradicts_a_hold_is_not_loaded() {
+fn waitlist_entry_inconsistent_with_a_hold_fails_to_load() {
     let mut world = sold();
     world.shard.entries.get_mut(1).unwrap().hold = Some(HoldId::new(GROUP, 1));
     let error = load(Bounds::SMALL, world.shard.rows()).unwrap_err();
@@ -291,7 +291,7 @@ fn an_entry_of_the_waitlist_that_contradicts_a_hold_is_not_loaded() {
 }
 
 #[test]
-fn two_holds_of_one_order_are_not_loaded() {
+fn order_with_two_holds_fails_to_load() {
     let mut world = World::with_bounds(Bounds::SMALL);
     for line in ["0s org sale passthrough", "1s ann hold A1", "1s ann order h1", "1s ann hold A3"] {
         assert!(!world.run(line).starts_with("refused"), "{line}");
@@ -305,7 +305,7 @@ fn two_holds_of_one_order_are_not_loaded() {
 }
 
 #[test]
-fn a_hold_of_a_number_that_no_id_has_is_not_loaded() {
+fn out_of_range_hold_number_fails_to_load() {
     let mut shard = sold().shard;
     let hold = shard.holds.iter().next().unwrap().1.clone();
     shard.holds.insert(1 << 48 | 1, hold);
@@ -314,7 +314,7 @@ fn a_hold_of_a_number_that_no_id_has_is_not_loaded() {
 }
 
 #[test]
-fn an_entry_of_the_waitlist_for_what_cannot_be_waited_for_is_not_loaded() {
+fn invalid_waitlist_request_fails_to_load() {
     let world = sold();
     type Wish = (u32, Option<u16>);
     let wishes: [Wish; 6] = [(0, None), (0, Some(2)), (101, None), (u32::MAX, None), (5, Some(3)), (0, Some(60_000))];
@@ -330,7 +330,7 @@ fn an_entry_of_the_waitlist_for_what_cannot_be_waited_for_is_not_loaded() {
 }
 
 #[test]
-fn more_entrants_than_tickets_are_not_loaded() {
+fn draw_with_more_entrants_than_tickets_fails_to_load() {
     let mut world = busy();
     world.shard.showtimes.get_mut(&showtime_id()).unwrap().queue.head.entrants = 1 << 41;
     let error = load(Bounds::SMALL, world.shard.rows()).unwrap_err();
@@ -338,7 +338,7 @@ fn more_entrants_than_tickets_are_not_loaded() {
 }
 
 #[test]
-fn a_bent_head_of_a_line_never_panics() {
+fn corrupt_queue_header_never_panics() {
     let mut world = busy();
     // Once all claims are over no segment is left, and only the count of segments shows the damage.
     world.run("200s org tick");
@@ -356,7 +356,7 @@ fn a_bent_head_of_a_line_never_panics() {
 }
 
 #[test]
-fn what_relays_and_the_post_keep_is_not_loaded_without_what_it_belongs_to() {
+fn orphaned_relay_and_notification_rows_fail_to_load() {
     let mut world = World::with_bounds(Bounds::SMALL);
     commands::script(&mut world, "0s one lease mail 30s; 0s one park mail r1:1,2; 0s one reached mail 0 tried=r1:1");
     let rows = world.shard.rows();

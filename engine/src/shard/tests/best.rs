@@ -4,7 +4,7 @@ use super::check;
 use expect_test::expect;
 
 #[test]
-fn the_best_are_nearest_to_the_middle_of_the_front() {
+fn best_seats_are_nearest_the_front_centre() {
     check(expect![[r#"
         0s org sale passthrough perbuyer=100            => created 1
         0s ann hold best 2                              => h1 of ann: A3 A4, 10000 until 300s
@@ -21,7 +21,7 @@ fn the_best_are_nearest_to_the_middle_of_the_front() {
 }
 
 #[test]
-fn no_free_seat_is_left_alone_while_that_can_be() {
+fn best_seats_avoid_orphans() {
     check(expect![[r#"
         0s org sale passthrough perbuyer=100       => created 1
         0s ann hold B4 B5                          => h1 of ann: B4 B5, 6000 until 300s
@@ -36,7 +36,7 @@ fn no_free_seat_is_left_alone_while_that_can_be() {
 }
 
 #[test]
-fn a_wish_is_split_only_where_it_allows() {
+fn seats_are_split_only_if_the_request_allows() {
     check(expect![[r#"
         0s org sale passthrough perbuyer=100 => created 1
         0s ann hold A1 A3 A6 A7              => h1 of ann: A1 A3 A6 A7, 20000 until 300s
@@ -52,7 +52,7 @@ fn a_wish_is_split_only_where_it_allows() {
 }
 
 #[test]
-fn a_pick_that_leaves_a_seat_alone_is_refused() {
+fn selection_that_orphans_a_seat_is_refused() {
     check(expect![[r#"
         0s org sale passthrough orphans=refused perbuyer=100 => created 1
         0s ann hold A2                                       => refused: would leave A1 alone
@@ -72,7 +72,7 @@ fn a_pick_that_leaves_a_seat_alone_is_refused() {
 
 /// Seats that are blocked for all but one channel are free for buyers with that channel, and for nobody else.
 #[test]
-fn seats_of_a_channel_are_left_alone_by_its_own_buyers_only() {
+fn channel_seats_count_as_orphans_only_within_the_channel() {
     check(expect![[r#"
         0s org sale passthrough orphans=refused perbuyer=100 => created 1
         0s org block A1 A2 A3 A4 via=press                   => done
@@ -88,7 +88,7 @@ fn seats_of_a_channel_are_left_alone_by_its_own_buyers_only() {
 }
 
 #[test]
-fn a_channel_that_cannot_avoid_it_may_leave_a_seat_alone() {
+fn unavoidable_orphan_is_allowed_in_a_channel() {
     check(expect![[r#"
         0s org sale passthrough orphans=refused perbuyer=100 => created 1
         0s org block A1 A2 A3 via=press                      => done
@@ -104,7 +104,7 @@ fn a_channel_that_cannot_avoid_it_may_leave_a_seat_alone() {
 }
 
 #[test]
-fn where_no_pick_can_avoid_it_it_is_allowed() {
+fn unavoidable_orphan_is_allowed() {
     check(expect![[r#"
         0s org sale passthrough orphans=refused perbuyer=100 => created 1
         0s ann hold A1 A2 A3 A4                              => h1 of ann: A1 A2 A3 A4, 20000 until 300s
@@ -117,7 +117,7 @@ fn where_no_pick_can_avoid_it_it_is_allowed() {
 }
 
 #[test]
-fn the_best_through_a_channel_include_its_seats() {
+fn best_seats_include_the_channel_allocation() {
     check(expect![[r#"
         0s org sale passthrough perbuyer=100  => created 1
         0s org block A4 A5 A3 via=press       => done

@@ -254,7 +254,7 @@ fn sale_of(map: &SeatMap, places: &mut [Place], by_place: bool, dice: &mut Dice<
 }
 
 #[test]
-fn the_best_seats_are_those_that_looking_at_all_of_them_finds() {
+fn best_seats_match_exhaustive_search() {
     let mut random = ChaCha8Rng::seed_from_u64(0x6265_7374);
     let mut dice = |bound: u64| random.next_u64() % bound;
     let (mut found, mut refused, mut scattered, mut reserved) = (0, 0, 0, 0);
@@ -324,7 +324,7 @@ fn accessible_venue() -> SeatMap {
 }
 
 #[test]
-fn reserved_seats_are_for_those_who_ask_or_pick_them() {
+fn accessible_seats_must_be_requested_or_selected() {
     let mut shard = Shard::new(GROUP);
     let showtime = showtime_id();
     let mut ask = |command| shard.apply(Timestamp(1), &[Envelope { request: None, command }]).remove(0).result;

@@ -78,7 +78,7 @@ fn first(count: u32) -> Vec<SeatId> {
 }
 
 #[test]
-fn replies_are_remembered_up_to_so_many_bytes() {
+fn idempotency_records_are_limited_in_bytes() {
     let mut pair = Pair::new();
     for user in 0..5_u32 {
         let choice = SeatChoice::Named((user * 100..(user + 1) * 100).map(SeatId).collect());
@@ -105,7 +105,7 @@ fn replies_are_remembered_up_to_so_many_bytes() {
 }
 
 #[test]
-fn events_are_kept_up_to_so_many_bytes() {
+fn retained_events_are_limited_in_bytes() {
     let mut pair = Pair::new();
     pair.done(ShardCommand::RegisterSink(RegisterSink { sink: "broker".into() }));
     let mut dropped_at = Vec::new();
@@ -132,7 +132,7 @@ fn events_are_kept_up_to_so_many_bytes() {
 }
 
 #[test]
-fn a_page_of_events_that_is_not_full_stays() {
+fn partial_event_page_is_not_pruned() {
     let mut pair = Pair::new();
     pair.done(ShardCommand::RegisterSink(RegisterSink { sink: "broker".into() }));
     // A block of 1,200 seats takes 3 kB: a page exceeds the limit when two thirds of it are written.
@@ -151,7 +151,7 @@ fn a_page_of_events_that_is_not_full_stays() {
 }
 
 #[test]
-fn one_command_names_so_many_seats() {
+fn seats_per_command_are_limited() {
     let mut pair = Pair::new();
     for count in [0, 10_001] {
         let seats = vec![SeatId(0); count];

@@ -76,7 +76,7 @@ fn unpacked(shard: &Shard) -> (usize, usize) {
 }
 
 #[test]
-fn only_what_is_old_is_packed_and_only_what_is_needed_is_unpacked() {
+fn old_data_is_compressed_and_decompressed_on_demand() {
     let mut shard = old_show();
     tidy(&mut shard, Timestamp(9));
     assert_eq!(unpacked(&shard), (1, 3));
@@ -100,7 +100,7 @@ fn only_what_is_old_is_packed_and_only_what_is_needed_is_unpacked() {
 }
 
 #[test]
-fn a_late_payment_is_applied_alike_whether_or_not_a_replica_has_packed() {
+fn late_payment_is_independent_of_compression() {
     let (mut packed, mut plain) = (old_show(), old_show());
     compress_all(&mut packed);
     let replies = [&mut packed, &mut plain].map(|shard| send(shard, 400 * DAY, pay(1)).unwrap());
@@ -127,7 +127,7 @@ fn raising_the_level_from_3_decompresses_nothing() {
 }
 
 #[test]
-fn packing_shows_in_no_reply_and_no_row() {
+fn compression_changes_no_reply_or_row() {
     let mut rested = 0;
     for seed in 0..30 {
         let [mut packed, mut plain] = [(); 2].map(|()| Shard::with_bounds(GROUP, Bounds::SMALL));
@@ -146,7 +146,7 @@ fn packing_shows_in_no_reply_and_no_row() {
 }
 
 #[test]
-fn an_idle_group_says_when_a_tick_would_forget_something() {
+fn idle_group_reports_when_pruning_is_due() {
     let mut shard = old_show();
     assert!(!shard.has_expired(Timestamp(DAY - 1)) && shard.has_expired(Timestamp(2 * DAY)));
     shard.apply(Timestamp(2 * DAY), &[Envelope { request: None, command: ShardCommand::Tick }]);
@@ -154,7 +154,7 @@ fn an_idle_group_says_when_a_tick_would_forget_something() {
 }
 
 #[test]
-fn the_nearest_opening_is_that_of_a_sale_that_has_not_ended() {
+fn nearest_opening_ignores_ended_sales() {
     let (mut shard, showtime) = (old_show(), ShowtimeId::new(GROUP, 2));
     assert_eq!(shard.opening_near(Timestamp(DAY)), None);
     let create = CreateShowtime {

@@ -48,7 +48,7 @@ fn assert_equal(got: &Given, wanted: &Given, what: &str) {
 }
 
 #[test]
-fn neither_seeds_nor_cuts_show() {
+fn state_is_independent_of_hash_seeds_and_batching() {
     let (mut reordered, mut replayed, mut kinds) = (0, 0, BTreeMap::<&str, u32>::new());
     for number in 0..60 {
         let steps = log(10_000 + number, 500);

@@ -33,7 +33,7 @@ fn entrants_are_drawn_and_late_joiners_follow() {
 }
 
 #[test]
-fn those_who_left_before_the_draw_are_passed_over() {
+fn entrants_who_left_before_the_draw_are_skipped() {
     check(expect![[r#"
         0s org sale draw prequeue=0s opens=10s rate=6000 room=2 => created 1
         1s ann join                                             => #1 prequeue
@@ -58,7 +58,7 @@ fn those_who_left_before_the_draw_are_passed_over() {
 }
 
 #[test]
-fn a_planned_beacon_is_waited_for() {
+fn draw_waits_for_its_planned_beacon() {
     check(expect![[r#"
         0s org sale draw opens=10s beacon=77       => created 1
         0s org beacon 77 tooearlyisfine showtime=2 => refused: there is no such showtime
@@ -97,7 +97,7 @@ fn a_beacon_is_refused_while_entrants_may_join() {
 }
 
 #[test]
-fn who_joins_while_the_beacon_is_awaited_is_not_drawn() {
+fn joining_while_awaiting_the_beacon_misses_the_draw() {
     check(expect![[r#"
         0s org sale draw opens=10s prequeue=0s beacon=77 rate=1 room=100 => created 1
         1s ann join                                                      => #1 prequeue
@@ -127,7 +127,7 @@ fn who_joins_while_the_beacon_is_awaited_is_not_drawn() {
 }
 
 #[test]
-fn who_is_drawn_is_public_before_the_randomness_exists() {
+fn entrants_are_published_before_the_beacon() {
     check(expect![[r#"
         0s org raise 2                       => done
         0s org sale draw opens=10s beacon=77 => created 1
@@ -157,7 +157,7 @@ fn who_is_drawn_is_public_before_the_randomness_exists() {
 }
 
 #[test]
-fn planned_randomness_is_told_to_those_who_fetch_it() {
+fn planned_beacons_can_be_queried() {
     let mut world = World::new();
     for line in [
         "0s org sale draw opens=20s beacon=7",
@@ -179,7 +179,7 @@ fn planned_randomness_is_told_to_those_who_fetch_it() {
 }
 
 #[test]
-fn opening_early_fixes_the_entrants() {
+fn opening_early_freezes_the_entrant_list() {
     check(expect![[r#"
         0s org sale draw opens=100s prequeue=50s beacon=77 => created 1
         1s org open                                        => done
@@ -198,7 +198,7 @@ fn opening_early_fixes_the_entrants() {
 }
 
 #[test]
-fn a_line_closed_before_its_draw_has_no_places() {
+fn queue_closed_before_its_draw_has_no_positions() {
     check(expect![[r#"
         0s org sale draw opens=10s prequeue=0s => created 1
         1s ann join                            => #1 prequeue
@@ -222,7 +222,7 @@ fn a_line_closed_before_its_draw_has_no_places() {
 }
 
 #[test]
-fn what_the_line_waits_for_cannot_be_dropped() {
+fn awaited_beacon_cannot_be_changed_or_removed() {
     check(expect![[r#"
         0s org sale draw opens=10s beacon=7 => created 1
         10s ann join                        => #1 prequeue
@@ -241,7 +241,7 @@ fn what_the_line_waits_for_cannot_be_dropped() {
 }
 
 #[test]
-fn without_entrants_the_line_is_in_join_order() {
+fn queue_without_entrants_is_fifo() {
     check(expect![[r#"
         0s org sale draw    => created 1
         0s org show draw    => 0 entrants, seed 05bf521b…
@@ -282,7 +282,7 @@ fn opened(count: u64, leaver: u64, bounds: Bounds) -> Shard {
 }
 
 #[test]
-fn proofs_reach_over_pages() {
+fn inclusion_proofs_span_pages() {
     let mut shard = opened(3_000, 3_000, Bounds::PRODUCTION);
     shard.apply(Timestamp(10_000), &[]);
     shard.audit().unwrap();
@@ -343,7 +343,7 @@ fn a_receipt_hashes_no_more_than_the_leaves_of_its_page() {
 /// With small bounds a step computes four places: two by looking up the next places, as long as more than four are
 /// missing.
 #[test]
-fn many_who_left_are_found_in_steps() {
+fn departed_entrants_are_located_incrementally() {
     let mut shard = opened(300, 2, Bounds::SMALL);
     shard.apply(Timestamp(10_000), &[]);
     let active = |shard: &Shard| {
@@ -369,7 +369,7 @@ fn many_who_left_are_found_in_steps() {
 }
 
 #[test]
-fn the_ticket_of_a_place_is_known_once_the_line_is_open() {
+fn ticket_lookup_by_position_needs_an_open_queue() {
     check(expect![[r#"
         0s org show place1                            => no ticket
         0s org sale draw opens=10s prequeue=0s rate=1 => created 1
@@ -409,7 +409,7 @@ fn the_ticket_of_a_place_is_known_once_the_line_is_open() {
 }
 
 #[test]
-fn in_a_long_line_places_and_tickets_belong_together() {
+fn positions_and_tickets_agree_in_a_large_queue() {
     let mut shard = opened(3_000, 700, Bounds::PRODUCTION);
     let showtime = showtime_id();
     shard.apply(Timestamp(10_000), &[]);
@@ -431,7 +431,7 @@ fn in_a_long_line_places_and_tickets_belong_together() {
 }
 
 #[test]
-fn a_draw_that_names_no_time_to_join_is_joined_at_once() {
+fn draw_without_a_prequeue_time_accepts_joins_immediately() {
     check(expect![[r#"
         0s  org sale draw opens=10s            => created 1
         0s  ann join                           => refused: the line is scheduled
@@ -448,7 +448,7 @@ fn a_draw_that_names_no_time_to_join_is_joined_at_once() {
 }
 
 #[test]
-fn a_line_closed_before_its_draw_is_drawn_when_it_is_opened() {
+fn queue_closed_before_its_draw_is_drawn_on_reopening() {
     check(expect![[r#"
         0s  org raise 2                      => done
         0s  org sale draw opens=never room=1 => created 1

@@ -140,7 +140,7 @@ fn offering() -> Shard {
 }
 
 #[test]
-fn rows_are_written_as_version_1_was() {
+fn row_encoding_matches_version_1() {
     let tables = |shard: &Shard| -> BTreeSet<u8> { shard.rows().iter().map(|row| row.key[0]).collect() };
     let (full, small, offering) = (full(), small(), offering());
     let wanted =
@@ -155,7 +155,7 @@ fn rows_are_written_as_version_1_was() {
 }
 
 #[test]
-fn rows_of_version_1_are_read() {
+fn version_1_rows_load() {
     for (rows, written) in [(STATE, small()), (OFFERS, offering())] {
         let shard = load(Bounds::SMALL, rows_of(rows)).unwrap();
         shard.audit().unwrap();
@@ -165,7 +165,7 @@ fn rows_of_version_1_are_read() {
 
 /// Version 1 has the first 28.
 #[test]
-fn a_command_names_the_level_that_it_came_with() {
+fn commands_report_their_minimum_level() {
     for command in samples() {
         let (number, needs) = (codec::encode(&command)[0], Shard::needs(&command));
         assert_eq!(number >= 28, needs.program >= 2, "{command:?} needs {needs:?}");
@@ -173,7 +173,7 @@ fn a_command_names_the_level_that_it_came_with() {
 }
 
 #[test]
-fn the_level_is_written_as_level_2_was() {
+fn level_encoding_matches_level_2() {
     let mut world = World { is_checked: false, ..World::new() };
     assert!(world.shard.rows().iter().all(|row| row.key != [0x03]));
     world.run("1s org raise 2 300");
@@ -185,7 +185,7 @@ fn the_level_is_written_as_level_2_was() {
 }
 
 #[test]
-fn what_was_refunded_is_written_as_level_2_was() {
+fn refund_encoding_matches_level_2() {
     let mut world = World::new();
     for line in [
         "0s org sale passthrough",
@@ -210,7 +210,7 @@ fn what_was_refunded_is_written_as_level_2_was() {
 }
 
 #[test]
-fn the_name_of_a_buyer_is_written_as_level_2_was() {
+fn buyer_name_encoding_matches_level_2() {
     let mut world = World::new();
     for line in ["0s org sale passthrough", "1s org raise 2", "2s ann hold A1", "2s ann buy h1 Ann"] {
         let answer = world.run(line);
@@ -221,7 +221,7 @@ fn the_name_of_a_buyer_is_written_as_level_2_was() {
 }
 
 #[test]
-fn what_is_kept_for_wheelchairs_is_written_as_level_2_was() {
+fn accessible_hours_encoding_matches_level_2() {
     let mut world = World::new();
     for line in ["0s org sale passthrough", "1s org raise 2", "2s org accessible 24"] {
         let answer = world.run(line);
@@ -232,7 +232,7 @@ fn what_is_kept_for_wheelchairs_is_written_as_level_2_was() {
 }
 
 #[test]
-fn a_payment_under_way_is_written_as_level_2_was() {
+fn pending_payment_encoding_matches_level_2() {
     let mut world = World::new();
     for line in ["0s org sale passthrough", "1s ann hold A1", "1s ann order h1", "2s org raise 2", "3s ann begin o1 p9"]
     {
@@ -244,7 +244,7 @@ fn a_payment_under_way_is_written_as_level_2_was() {
 }
 
 #[test]
-fn a_planned_refund_is_written_as_level_2_was() {
+fn planned_refund_encoding_matches_level_2() {
     let mut world = World::new();
     for line in
         ["0s org sale passthrough", "1s ann hold A1", "1s ann order h1", "2s org raise 2", "3s ann pay o1 p9 ok 7"]
@@ -258,7 +258,7 @@ fn a_planned_refund_is_written_as_level_2_was() {
 }
 
 #[test]
-fn what_people_were_told_is_written_as_level_3_was() {
+fn on_sale_encoding_matches_level_3() {
     let mut world = World::new();
     for line in [
         "0s org raise 3",
@@ -287,7 +287,7 @@ fn what_people_were_told_is_written_as_level_3_was() {
 }
 
 #[test]
-fn who_is_there_and_who_came_back_is_written_as_level_3_was() {
+fn presence_encoding_matches_level_3() {
     let mut world = World::new();
     for line in [
         "0s org sale fifo rate=6000 room=1 claim=20s",
@@ -319,7 +319,7 @@ fn who_is_there_and_who_came_back_is_written_as_level_3_was() {
 }
 
 #[test]
-fn relays_and_post_are_written_as_level_3_is() {
+fn relay_and_notification_encoding_matches_level_3() {
     let mut world = World::with_bounds(Bounds::SMALL);
     commands::script(
         &mut world,
@@ -337,7 +337,7 @@ fn relays_and_post_are_written_as_level_3_is() {
 }
 
 #[test]
-fn people_are_written_as_level_3_is() {
+fn identity_encoding_matches_level_3() {
     let mut world = World::new();
     commands::script(
         &mut world,
@@ -355,7 +355,7 @@ fn people_are_written_as_level_3_is() {
 }
 
 #[test]
-fn commands_are_written_as_version_1_was() {
+fn command_encoding_matches_version_1() {
     let lines: Vec<String> = samples().into_iter().map(command_line).collect();
     golden::check_complete::<ShardCommand>("shard-commands-v1.txt", &lines);
     golden::check("shard-commands-v1.txt", include_str!("../../../tests/fixtures/shard-commands-v1.txt"), &lines);

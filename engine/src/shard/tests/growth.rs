@@ -4,7 +4,7 @@ use super::{GROUP, eur, showtime_id, small_venue, user_id};
 use crate::*;
 
 #[test]
-fn only_who_has_no_ticket_adds_to_the_line() {
+fn only_buyers_without_a_ticket_grow_the_queue() {
     let mut shard = Shard::new(GROUP);
     let showtime = showtime_id();
     let create = ShardCommand::CreateShowtime(CreateShowtime {

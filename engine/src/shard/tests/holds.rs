@@ -17,7 +17,7 @@ fn expired_hold_returns_the_seat() {
 }
 
 #[test]
-fn a_refusal_lists_exactly_the_seats_in_the_way() {
+fn refusal_lists_exactly_the_unavailable_seats() {
     check(expect![[r#"
         0s org sale passthrough    => created 1
         0s ann hold A2 A4          => h1 of ann: A2 A4, 10000 until 300s
@@ -29,7 +29,7 @@ fn a_refusal_lists_exactly_the_seats_in_the_way() {
 }
 
 #[test]
-fn holds_are_extended_up_to_their_total() {
+fn holds_are_extended_up_to_their_maximum_lifetime() {
     check(expect![[r#"
         0s org sale passthrough hold=100s total=150s => created 1
         0s ann hold A1                               => h1 of ann: A1, 5000 until 100s
@@ -47,7 +47,7 @@ fn holds_are_extended_up_to_their_total() {
 
 /// A buyer who needs more time extends the hold when its end is near. The session in the line ends long before.
 #[test]
-fn a_total_of_eleven_times_gives_more_time_ten_times() {
+fn lifetime_of_eleven_ttls_allows_ten_extensions() {
     check(expect![[r#"
         0s org sale fifo session=30s hold=20s total=220s room=2 rate=6000 => created 1
         0s ann join                                                       => #1 called, place 1, 0 ahead, claim by 120s
@@ -83,7 +83,7 @@ fn a_released_hold_is_gone() {
 }
 
 #[test]
-fn places_of_an_area_are_counted() {
+fn standing_places_are_counted() {
     check(expect![[r#"
         0s org sale passthrough => created 1
         0s ann hold floor x6    => h1 of ann: floor x6, 6000 until 300s
@@ -98,7 +98,7 @@ fn places_of_an_area_are_counted() {
 }
 
 #[test]
-fn limits_hold_per_hold_and_per_buyer() {
+fn seat_limits_apply_per_hold_and_per_buyer() {
     check(expect![[r#"
         0s org sale passthrough perhold=3 perbuyer=4 => created 1
         0s ann hold A1 A2 A3 A4                      => refused: one hold takes 3 at most
@@ -114,7 +114,7 @@ fn limits_hold_per_hold_and_per_buyer() {
 }
 
 #[test]
-fn an_unblocked_seat_that_is_held_does_not_fall_under_its_block_again() {
+fn seat_unblocked_while_held_stays_unblocked() {
     check(expect![[r#"
         0s org sale passthrough         => created 1
         0s org block A1 A2 A3 via=press => done
@@ -134,7 +134,7 @@ fn an_unblocked_seat_that_is_held_does_not_fall_under_its_block_again() {
 }
 
 #[test]
-fn blocked_seats_are_for_their_channel_alone() {
+fn blocked_seats_are_available_only_to_their_channel() {
     check(expect![[r#"
         0s org sale passthrough      => created 1
         0s org block A1 A2 via=press => done
@@ -159,7 +159,7 @@ fn blocked_seats_are_for_their_channel_alone() {
 }
 
 #[test]
-fn a_hold_is_changed_all_or_nothing() {
+fn hold_change_is_atomic() {
     check(expect![[r#"
         0s org sale passthrough perhold=4 perbuyer=6  => created 1
         0s ann hold A1 A2                             => h1 of ann: A1 A2, 10000 until 300s
@@ -197,7 +197,7 @@ fn a_hold_is_changed_all_or_nothing() {
 }
 
 #[test]
-fn a_changed_hold_keeps_its_end_and_needs_an_open_sale_for_more() {
+fn hold_change_keeps_the_expiry_and_adding_needs_an_open_sale() {
     check(expect![[r#"
         0s org sale fifo session=60s hold=100s total=300s room=2 rate=6000 perhold=4 => created 1
         0s ann join                                                                  => #1 called, place 1, 0 ahead, claim by 120s
@@ -220,7 +220,7 @@ fn a_changed_hold_keeps_its_end_and_needs_an_open_sale_for_more() {
 }
 
 #[test]
-fn a_changed_hold_leaves_no_seat_alone() {
+fn hold_change_cannot_orphan_a_seat() {
     check(expect![[r#"
         0s org sale passthrough orphans=refused perhold=8 perbuyer=16 => created 1
         0s ann hold A1 A2 A3 A4                                       => h1 of ann: A1 A2 A3 A4, 20000 until 300s
@@ -238,7 +238,7 @@ fn a_changed_hold_leaves_no_seat_alone() {
 
 /// The sale allowed it when the hold was made.
 #[test]
-fn what_was_alone_before_is_no_reason_to_refuse_a_change() {
+fn existing_orphan_does_not_prevent_a_hold_change() {
     check(expect![[r#"
         0s org sale passthrough perhold=8 => created 1
         0s ann hold A1 A3                 => h1 of ann: A1 A3, 10000 until 300s
@@ -252,7 +252,7 @@ fn what_was_alone_before_is_no_reason_to_refuse_a_change() {
 
 /// Places given back count as free in the search for the best seats. If that finds none, the hold stays as it is.
 #[test]
-fn the_best_may_be_what_a_hold_gives_back() {
+fn best_seats_may_include_those_removed_from_the_hold() {
     check(expect![[r#"
         0s org sale passthrough perhold=8 perbuyer=16           => created 1
         0s org block B1 B2 B3 B4 B5 B6 B7 B8                    => done
@@ -267,7 +267,7 @@ fn the_best_may_be_what_a_hold_gives_back() {
 }
 
 #[test]
-fn a_hold_is_changed_through_its_allocation() {
+fn hold_change_uses_the_original_channel() {
     check(expect![[r#"
         0s org sale passthrough         => created 1
         0s org block A1 A2 A3 via=press => done
@@ -283,7 +283,7 @@ fn a_hold_is_changed_through_its_allocation() {
 
 /// The group only stores the hours. The gateway applies them when buyers pick seats by hand.
 #[test]
-fn until_when_places_for_wheelchairs_are_kept_is_remembered() {
+fn accessible_hours_are_stored() {
     check(expect![[r#"
         0s org sale passthrough => created 1
         0s org accessible 24    => done
@@ -294,7 +294,7 @@ fn until_when_places_for_wheelchairs_are_kept_is_remembered() {
 }
 
 #[test]
-fn a_code_needs_no_ticket_while_nothing_else_is_free() {
+fn channel_code_bypasses_the_queue_while_no_public_seat_is_free() {
     check(expect![[r#"
         0s org raise 3                                      => done
         0s org sale fifo                                    => created 1

@@ -11,7 +11,7 @@ fn shard(method: Method) -> Shard {
 }
 
 #[test]
-fn bent_commands_are_answered() {
+fn mutated_commands_never_panic() {
     let (samples, mut decoded) = (samples(), 0);
     for (method, stride) in [(Method::Fifo, 1), (Method::Passthrough, 3), (Method::Draw, 7)] {
         // Every sample with one byte changed, after the samples before it.
@@ -37,7 +37,7 @@ fn bent_commands_are_answered() {
 }
 
 #[test]
-fn a_wild_clock_stops_at_the_end_of_time() {
+fn extreme_log_time_is_clamped() {
     for method in [Method::Fifo, Method::Draw, Method::Passthrough] {
         for end in [u64::MAX, u64::MAX - 1, 1 << 60, 1 << 53] {
             let mut shard = shard(method);
@@ -55,7 +55,7 @@ fn a_wild_clock_stops_at_the_end_of_time() {
 }
 
 #[test]
-fn far_times_and_great_numbers_are_bounded() {
+fn extreme_times_and_numbers_are_bounded() {
     let sale = Sale {
         prequeue_at: Some(Timestamp(u64::MAX - 2)),
         opens_at: Some(Timestamp(u64::MAX - 1)),

@@ -4,7 +4,7 @@ use super::check;
 use expect_test::expect;
 
 #[test]
-fn a_repeated_request_gets_the_same_answer() {
+fn retried_request_gets_the_same_reply() {
     check(expect![[r#"
         0s org sale passthrough  => created 1
         0s ann hold A1 key=k1    => h1 of ann: A1, 5000 until 300s
@@ -21,7 +21,7 @@ fn a_repeated_request_gets_the_same_answer() {
 }
 
 #[test]
-fn a_request_is_forgotten_after_a_while() {
+fn idempotency_record_expires() {
     check(expect![[r#"
         0s org sale passthrough      => created 1
         0s org limits age=10s        => done
@@ -44,7 +44,7 @@ fn a_showtime_is_created_once() {
 }
 
 #[test]
-fn the_oldest_request_is_forgotten_beyond_the_bound() {
+fn oldest_idempotency_record_is_evicted_at_the_limit() {
     check(expect![[r#"
         0s org sale passthrough       => created 1
         0s org limits requests=999    => refused: requestsMax is out of bounds: 999 is not between 1000 and 100000000
@@ -66,7 +66,7 @@ fn the_oldest_request_is_forgotten_beyond_the_bound() {
 }
 
 #[test]
-fn a_request_is_remembered_for_a_day() {
+fn idempotency_record_is_retained_for_a_day() {
     check(expect![[r#"
         0s org sale passthrough       => created 1
         1s ann hold A1 key=k1         => h1 of ann: A1, 5000 until 301s
@@ -85,7 +85,7 @@ fn a_request_is_remembered_for_a_day() {
 
 /// In tests one command forgets four requests. An expired request is ignored at once.
 #[test]
-fn requests_are_forgotten_a_few_at_a_time() {
+fn idempotency_records_are_evicted_in_batches() {
     check(expect![[r#"
         0s org sale passthrough      => created 1
         0s org limits age=100s       => done

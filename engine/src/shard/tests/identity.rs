@@ -21,7 +21,7 @@ impl World {
 }
 
 #[test]
-fn a_code_or_mailbox_lets_one_person_in() {
+fn code_or_mailbox_qualifies_only_one_user() {
     check(expect![[r#"
         0s org raise 3                                  => done
         0s org sale fifo prequeue=0s opens=99s          => created 1
@@ -49,7 +49,7 @@ fn a_code_or_mailbox_lets_one_person_in() {
 }
 
 #[test]
-fn a_family_keeps_its_best_place() {
+fn merged_account_keeps_its_best_queue_position() {
     check(expect![[r#"
         0s org raise 3          => done
         0s org sale fifo room=1 => created 1
@@ -69,7 +69,7 @@ fn a_family_keeps_its_best_place() {
 }
 
 #[test]
-fn a_family_has_one_limit_also_for_money_that_comes_late() {
+fn merged_account_limit_covers_late_payments() {
     check(expect![[r#"
         0s org raise 3                                          => done
         0s org sale passthrough perhold=3 perbuyer=3 payment=2s => created 1
@@ -85,7 +85,7 @@ fn a_family_has_one_limit_also_for_money_that_comes_late() {
 }
 
 #[test]
-fn the_waitlist_leads_past_no_gate_and_no_limit() {
+fn waitlist_enforces_eligibility_and_limits() {
     check(expect![[r#"
         0s org raise 3                                            => done
         0s org sale passthrough waitlist=yes perhold=2 perbuyer=2 => created 1
@@ -106,7 +106,7 @@ fn the_waitlist_leads_past_no_gate_and_no_limit() {
 }
 
 #[test]
-fn an_order_keeps_its_address_while_money_has_to_move() {
+fn order_keeps_its_email_while_a_payment_or_refund_is_outstanding() {
     check(expect![[r#"
         0s org raise 3                               => done
         0s org sale passthrough                      => created 1
@@ -139,7 +139,7 @@ fn an_order_keeps_its_address_while_money_has_to_move() {
 }
 
 #[test]
-fn much_is_done_in_steps() {
+fn bulk_identity_changes_run_in_batches() {
     let mut world = World::new();
     commands::script(&mut world, "0s org raise 3; 0s org sale passthrough");
     world.is_repeating = true;

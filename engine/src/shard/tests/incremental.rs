@@ -73,7 +73,7 @@ fn no_query_reads_many_orders_at_once() {
 }
 
 #[test]
-fn orders_that_come_during_a_query_are_counted_once() {
+fn orders_placed_during_a_query_are_counted_once() {
     let mut shard = busy();
     let QueryStep::More(rest) = shard.look(&ShardQuery::Report(showtime_id())) else { panic!("it is short") };
     let (user, choice) = (UserId(1), SeatChoice::Area { area: AreaId(0), quantity: 1 });
@@ -88,7 +88,7 @@ fn orders_that_come_during_a_query_are_counted_once() {
 }
 
 #[test]
-fn a_line_of_a_million_is_counted_in_short_looks_while_more_join() {
+fn growing_queue_of_a_million_is_counted_incrementally() {
     let mut world = World::with_bounds(Bounds::PRODUCTION);
     world.is_checked = false;
     assert!(!world.run("0s box sale fifo").starts_with("refused"));

@@ -41,7 +41,7 @@ fn an_unpaid_order_expires_with_its_hold() {
 }
 
 #[test]
-fn a_late_success_books_again_if_the_seats_are_free() {
+fn late_payment_rebooks_free_seats() {
     check(expect![[r#"
         0s org sale passthrough payment=60s => created 1
         0s ann hold A1                      => h1 of ann: A1, 5000 until 300s
@@ -53,7 +53,7 @@ fn a_late_success_books_again_if_the_seats_are_free() {
 }
 
 #[test]
-fn a_late_success_is_owed_if_the_seats_are_gone() {
+fn late_payment_is_due_for_refund_if_seats_are_taken() {
     check(expect![[r#"
         0s org sale passthrough payment=60s => created 1
         0s ann hold A1 A2                   => h1 of ann: A1 A2, 10000 until 300s
@@ -74,7 +74,7 @@ fn a_late_success_is_owed_if_the_seats_are_gone() {
 }
 
 #[test]
-fn double_wrong_and_foreign_payments_are_owed() {
+fn duplicate_or_mismatched_payments_are_due_for_refund() {
     check(expect![[r#"
         0s org sale passthrough        => created 1
         0s ann hold A1                 => h1 of ann: A1, 5000 until 300s
@@ -93,7 +93,7 @@ fn double_wrong_and_foreign_payments_are_owed() {
 }
 
 #[test]
-fn refunds_are_whole_or_by_the_seat() {
+fn refunds_are_full_or_per_seat() {
     check(expect![[r#"
         0s org sale passthrough      => created 1
         0s ann hold A1 A2 A3         => h1 of ann: A1 A2 A3, 15000 until 300s
@@ -115,7 +115,7 @@ fn refunds_are_whole_or_by_the_seat() {
 
 /// Even if the order no longer lists the refund, and even after a restart.
 #[test]
-fn a_refund_that_bounces_is_owed_again() {
+fn bounced_refund_is_due_again() {
     check(expect![[r#"
         0s org sale passthrough       => created 1
         0s ann hold A1                => h1 of ann: A1, 5000 until 300s
@@ -154,7 +154,7 @@ fn a_refund_that_bounces_is_owed_again() {
 
 /// However many failures an order lists, a bounced refund is booked and known for good.
 #[test]
-fn a_refund_bounces_also_after_any_number_of_failures() {
+fn bounced_refund_is_recorded_after_any_number_of_failures() {
     check_bounds(expect![[r#"
         0s org sale passthrough                  => created 1
         0s ann hold A1                           => h1 of ann: A1, 5000 until 300s
@@ -172,7 +172,7 @@ fn a_refund_bounces_also_after_any_number_of_failures() {
 }
 
 #[test]
-fn an_order_of_places_is_refunded_whole() {
+fn standing_places_are_refunded_in_full() {
     check(expect![[r#"
         0s org sale passthrough  => created 1
         0s ann hold floor x3     => h1 of ann: floor x3, 3000 until 300s
@@ -185,7 +185,7 @@ fn an_order_of_places_is_refunded_whole() {
 }
 
 #[test]
-fn a_late_success_books_again_through_the_channel_of_the_order() {
+fn late_payment_rebooks_through_the_original_channel() {
     check(expect![[r#"
         0s org sale passthrough payment=60s perbuyer=20 => created 1
         0s org block A1 A2 A3 via=press                 => done
@@ -216,7 +216,7 @@ fn a_late_success_books_again_through_the_channel_of_the_order() {
 
 /// Failures are limited. Money that has moved is not: it is always booked.
 #[test]
-fn money_is_booked_after_any_number_of_failures() {
+fn payment_is_recorded_after_any_number_of_failures() {
     check(expect![[r#"
         0s org sale passthrough                    => created 1
         0s ann hold A1                             => h1 of ann: A1, 5000 until 300s
@@ -238,7 +238,7 @@ fn money_is_booked_after_any_number_of_failures() {
 }
 
 #[test]
-fn a_late_success_books_again_when_wrong_money_is_owed() {
+fn late_payment_rebooks_despite_earlier_mismatched_payments() {
     check(expect![[r#"
         0s org sale passthrough payment=60s => created 1
         0s ann hold A1 A2                   => h1 of ann: A1 A2, 10000 until 300s
@@ -263,7 +263,7 @@ fn a_late_success_books_again_when_wrong_money_is_owed() {
 
 /// The reason for a refund is the one that applied at that time.
 #[test]
-fn money_that_has_to_go_back_says_why() {
+fn refund_records_its_reason() {
     let mut world = World::with_bounds(Bounds::SMALL);
     let mut told = Vec::new();
     for (line, reason) in [
@@ -304,7 +304,7 @@ fn money_that_has_to_go_back_says_why() {
 
 /// An order lists few of its payments. The others are known as well, up to a number that no provider reaches.
 #[test]
-fn an_order_that_is_paid_without_end_stays_small() {
+fn order_size_is_bounded_under_repeated_payments() {
     check_bounds(expect![[r#"
         0s org sale passthrough                    => created 1
         0s ann hold A1                             => h1 of ann: A1, 5000 until 300s
@@ -347,7 +347,7 @@ fn an_order_that_is_paid_without_end_stays_small() {
 }
 
 #[test]
-fn an_order_is_paid_in_so_many_currencies_and_no_more() {
+fn currencies_per_order_are_limited() {
     let mut world = World::with_bounds(Bounds::SMALL);
     for line in ["0s org sale passthrough", "0s ann hold A1", "0s ann order h1"] {
         world.run(line);
@@ -365,7 +365,7 @@ fn an_order_is_paid_in_so_many_currencies_and_no_more() {
 }
 
 #[test]
-fn a_buyer_makes_so_many_orders_and_no_more() {
+fn orders_per_buyer_are_limited() {
     let mut world = World::with_bounds(Bounds::SMALL);
     world.run("0s org sale passthrough perbuyer=2");
     for number in 1..=12 {
@@ -386,7 +386,7 @@ fn a_buyer_makes_so_many_orders_and_no_more() {
 
 /// A refund of 0 could never be recorded, and there could be any number of them.
 #[test]
-fn nothing_is_owed_when_nothing_was_taken() {
+fn no_refund_is_due_if_nothing_was_captured() {
     check(expect![[r#"
         0s org sale passthrough   => created 1
         0s ann hold A1            => h1 of ann: A1, 5000 until 300s
@@ -425,7 +425,7 @@ fn nothing_is_owed_when_nothing_was_taken() {
 
 /// A success under the id of a failure is new: it is listed as the newest, and outlasts the payments before it.
 #[test]
-fn a_success_after_a_failure_is_named_as_the_newest() {
+fn payment_that_succeeds_after_failing_is_listed_as_newest() {
     let mut world = World::with_bounds(Bounds::SMALL);
     for line in [
         "0s org sale passthrough",
@@ -452,7 +452,7 @@ fn a_success_after_a_failure_is_named_as_the_newest() {
 }
 
 #[test]
-fn an_order_is_charged_once_however_many_ask_at_once() {
+fn concurrent_attempts_charge_an_order_once() {
     check(expect![[r#"
         0s   org sale passthrough payment=100s => created 1
         1s   ann hold A1                       => h1 of ann: A1, 5000 until 301s
@@ -486,7 +486,7 @@ fn an_order_is_charged_once_however_many_ask_at_once() {
 
 /// An order that owes money has one planned refund at a time, which stays the same until its result is known.
 #[test]
-fn what_is_owed_goes_back_refund_by_refund() {
+fn refunds_are_paid_one_at_a_time() {
     check(expect![[r#"
         0s org sale passthrough payment=60s => created 1
         0s ann hold A1 A2                   => h1 of ann: A1 A2, 10000 until 300s
@@ -513,7 +513,7 @@ fn what_is_owed_goes_back_refund_by_refund() {
 }
 
 #[test]
-fn a_payment_that_was_begun_outlives_its_order() {
+fn pending_payment_outlives_its_order() {
     check(expect![[r#"
         0s org sale passthrough payment=60s => created 1
         0s org raise 2                      => done
@@ -535,7 +535,7 @@ fn a_payment_that_was_begun_outlives_its_order() {
 }
 
 #[test]
-fn money_is_given_back_with_the_seats_kept() {
+fn refund_can_leave_seats_with_the_buyer() {
     check(expect![[r#"
         0s org sale passthrough       => created 1
         0s org raise 2                => done
@@ -560,7 +560,7 @@ fn money_is_given_back_with_the_seats_kept() {
 }
 
 #[test]
-fn the_box_office_finds_orders_and_gives_them_another_address() {
+fn box_office_searches_orders_and_changes_their_email() {
     check(expect![[r#"
         0s org sale passthrough perbuyer=8   => created 1
         1s ann hold A1 A2                    => h1 of ann: A1 A2, 10000 until 301s
@@ -582,7 +582,7 @@ fn the_box_office_finds_orders_and_gives_them_another_address() {
 }
 
 #[test]
-fn an_order_has_the_name_of_whoever_buys() {
+fn order_stores_the_buyer_name() {
     check(expect![[r#"
         0s org sale passthrough      => created 1
         0s org raise 2               => done
@@ -605,7 +605,7 @@ fn an_order_has_the_name_of_whoever_buys() {
 }
 
 #[test]
-fn what_is_sold_is_told_by_day_channel_and_category() {
+fn sales_are_reported_by_day_channel_and_category() {
     check(expect![[r#"
         0s org sale passthrough perbuyer=8 => created 1
         0s org block A7 A8 via=press       => done

@@ -51,7 +51,7 @@ fn check_sold(expect: Expect) {
 }
 
 #[test]
-fn holders_are_reminded_a_day_before_and_again_after_a_move() {
+fn reminder_is_sent_a_day_ahead_and_again_after_rescheduling() {
     check_sold(expect![[r#"
         1s org start 86410s v2  => done
         9s org show news        => nothing
@@ -70,7 +70,7 @@ fn holders_are_reminded_a_day_before_and_again_after_a_move() {
 }
 
 #[test]
-fn nobody_is_reminded_of_a_start_that_no_longer_holds() {
+fn no_reminder_is_sent_for_an_outdated_start() {
     check_sold(expect![[r#"
         1s org start 86402s v1   => done
         2s org show news         => begins at 86402s, o5 Reminder, o4 Reminder
@@ -85,7 +85,7 @@ fn nobody_is_reminded_of_a_start_that_no_longer_holds() {
 }
 
 #[test]
-fn a_reminder_that_comes_after_the_start_is_left_out() {
+fn reminder_is_skipped_after_the_start() {
     check_sold(expect![[r#"
         1s org start 86402s v1 => done
         86402s org show news   => nothing
@@ -93,7 +93,7 @@ fn a_reminder_that_comes_after_the_start_is_left_out() {
 }
 
 #[test]
-fn a_circular_survives_a_reload_half_way() {
+fn announcement_resumes_after_reload() {
     check_sold(expect![[r#"
         1s org write Doors                   => refused: text is out of bounds: 0 characters are not between 1 and 5000
         1s org write Doors They open at six. => done
@@ -116,7 +116,7 @@ fn a_circular_survives_a_reload_half_way() {
 }
 
 #[test]
-fn contacts_end_a_day_after_the_start() {
+fn contacts_expire_a_day_after_the_start() {
     check_bounds(expect![[r#"
         0s org sale fifo room=1          => created 1
         0s u1 contact phone=1            => refused: there is no such ticket
@@ -139,7 +139,7 @@ fn contacts_end_a_day_after_the_start() {
 }
 
 #[test]
-fn an_order_knows_its_language_and_what_became_of_its_mails() {
+fn order_stores_its_language_and_email_status() {
     check_sold(expect![[r#"
         1s org show mails                           => in en: nothing
         1s u1 language o1 DE                        => refused: language is out of bounds: it is not two small letters
@@ -156,7 +156,7 @@ fn an_order_knows_its_language_and_what_became_of_its_mails() {
 }
 
 #[test]
-fn an_errand_is_known_by_the_number_of_its_event() {
+fn job_is_identified_by_its_event_sequence() {
     check(expect![[r#"
         0s org errand tickets nobody       => refused: email is out of bounds: it is no address
         0s org errand tickets a@b.example  => Stored { version: 1 }
@@ -166,7 +166,7 @@ fn an_errand_is_known_by_the_number_of_its_event() {
 }
 
 #[test]
-fn the_places_of_a_drawn_line_are_searched_in_short_looks_and_in_pages() {
+fn drawn_queue_search_is_incremental_and_paginated() {
     let mut world = World { is_checked: false, ..World::new() };
     commands::script(
         &mut world,
@@ -185,7 +185,7 @@ fn the_places_of_a_drawn_line_are_searched_in_short_looks_and_in_pages() {
 }
 
 #[test]
-fn a_message_after_a_cancellation_reaches_those_who_had_paid() {
+fn announcement_after_cancellation_reaches_buyers_who_paid() {
     check_sold(expect![[r#"
         1s org calloff Storm           => done
         2s org tick                    => done

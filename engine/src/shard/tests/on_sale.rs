@@ -4,7 +4,7 @@ use super::*;
 use expect_test::expect;
 
 #[test]
-fn seats_put_on_sale_by_a_slip_are_kept_back_again_as_far_as_they_are_free() {
+fn seats_released_by_mistake_are_reblocked_if_free() {
     check(expect![[r#"
         0s org raise 3                      => done
         0s org sale passthrough             => created 1
@@ -20,7 +20,7 @@ fn seats_put_on_sale_by_a_slip_are_kept_back_again_as_far_as_they_are_free() {
 }
 
 #[test]
-fn whoever_needs_long_to_choose_gets_more_time() {
+fn session_can_be_extended() {
     check(expect![[r#"
         0s org raise 3                                 => done
         0s org sale fifo session=10s hold=5s total=15s => created 1
@@ -46,7 +46,7 @@ fn whoever_needs_long_to_choose_gets_more_time() {
 }
 
 #[test]
-fn who_holds_a_seat_can_add_the_next() {
+fn hold_extends_the_session_so_seats_can_be_added() {
     check(expect![[r#"
         0s org raise 3                                 => done
         0s org sale fifo session=10s hold=8s total=16s => created 1
@@ -63,7 +63,7 @@ fn who_holds_a_seat_can_add_the_next() {
 }
 
 #[test]
-fn a_draw_does_not_close_before_its_time() {
+fn draw_does_not_close_early() {
     check(expect![[r#"
         0s org raise 3              => done
         0s org sale draw opens=100s => created 1
@@ -82,7 +82,7 @@ fn a_draw_does_not_close_before_its_time() {
 }
 
 #[test]
-fn an_end_before_the_opening_is_undone_by_waiting() {
+fn reopening_before_the_opening_time_restores_the_schedule() {
     check(expect![[r#"
         0s org raise 3                          => done
         0s org sale draw prequeue=10s opens=20s => created 1
@@ -99,7 +99,7 @@ fn an_end_before_the_opening_is_undone_by_waiting() {
 }
 
 #[test]
-fn those_who_join_first_get_their_places_by_lot() {
+fn earliest_joiners_get_random_positions() {
     check(expect![[r#"
         0s org raise 3                                   => done
         0s org sale fifo prequeue=10s opens=100s rate=60 => created 1
@@ -123,7 +123,7 @@ fn those_who_join_first_get_their_places_by_lot() {
 }
 
 #[test]
-fn lots_are_drawn_at_the_opening_at_the_latest() {
+fn earliest_joiners_are_drawn_by_the_opening_time() {
     check(expect![[r#"
         0s org raise 3                          => done
         0s org sale fifo prequeue=10s opens=20s => created 1
@@ -139,7 +139,7 @@ fn lots_are_drawn_at_the_opening_at_the_latest() {
 }
 
 #[test]
-fn the_first_who_comes_late_needs_no_lot() {
+fn first_joiner_after_the_draw_window_is_the_only_entrant() {
     check(expect![[r#"
         0s org raise 3                           => done
         0s org sale fifo prequeue=10s opens=200s => created 1
@@ -150,7 +150,7 @@ fn the_first_who_comes_late_needs_no_lot() {
 }
 
 #[test]
-fn a_line_without_time_before_its_opening_is_in_join_order() {
+fn queue_without_a_prequeue_is_fifo() {
     check(expect![[r#"
         0s org raise 3             => done
         0s org sale fifo opens=10s => created 1
@@ -161,7 +161,7 @@ fn a_line_without_time_before_its_opening_is_in_join_order() {
 }
 
 #[test]
-fn one_address_has_as_many_seats_as_one_buyer() {
+fn buyer_limit_applies_per_email_address() {
     check(expect![[r#"
         0s org raise 3                     => done
         0s org sale passthrough perbuyer=3 => created 1
@@ -191,7 +191,7 @@ fn one_address_has_as_many_seats_as_one_buyer() {
 }
 
 #[test]
-fn an_end_by_mistake_costs_nobody_the_turn() {
+fn accidental_close_preserves_admissions() {
     check(expect![[r#"
         0s org raise 3                                        => done
         0s org sale fifo rate=60 room=2 claim=20s session=60s => created 1
@@ -217,7 +217,7 @@ fn an_end_by_mistake_costs_nobody_the_turn() {
 }
 
 #[test]
-fn an_early_opening_that_is_undone_takes_back_what_it_gave() {
+fn undoing_an_early_opening_revokes_admissions_and_holds() {
     check(expect![[r#"
         0s org raise 3                                           => done
         0s org sale fifo prequeue=100s opens=200s rate=60 room=3 => created 1
@@ -246,7 +246,7 @@ fn an_early_opening_that_is_undone_takes_back_what_it_gave() {
 }
 
 #[test]
-fn an_area_changes_its_size_while_it_sells_and_keeps_it_over_a_restart() {
+fn area_resize_during_a_sale_survives_restart() {
     check(expect![[r#"
         0s org raise 3                 => done
         0s org sale passthrough        => created 1
@@ -267,7 +267,7 @@ fn an_area_changes_its_size_while_it_sells_and_keeps_it_over_a_restart() {
 }
 
 #[test]
-fn seats_stay_held_while_a_sale_is_ended_by_mistake() {
+fn accidental_close_preserves_holds() {
     check(expect![[r#"
         0s org raise 3                 => done
         0s org sale fifo hold=5s       => created 1
@@ -283,7 +283,7 @@ fn seats_stay_held_while_a_sale_is_ended_by_mistake() {
 }
 
 #[test]
-fn the_estimate_grows_with_a_line_that_stands_still() {
+fn wait_estimate_grows_while_the_queue_is_stalled() {
     check(expect![[r#"
         0s org raise 3                      => done
         0s org sale fifo room=3 claim=3000s => created 1
@@ -297,7 +297,7 @@ fn the_estimate_grows_with_a_line_that_stands_still() {
 }
 
 #[test]
-fn a_sale_is_closed_for_a_move_only_while_nobody_has_anything_to_lose() {
+fn closing_as_unused_is_refused_while_the_sale_is_in_use() {
     check(expect![[r#"
         0s org raise 3              => done
         0s org sale passthrough     => created 1

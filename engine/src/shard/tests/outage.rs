@@ -4,7 +4,7 @@ use super::*;
 use expect_test::expect;
 
 #[test]
-fn an_outage_costs_nobody_the_seat() {
+fn holds_survive_an_outage() {
     check(expect![[r#"
         0s   org sale fifo rate=60 room=5 claim=120s session=600s => created 1
         0s   org raise 3                                          => done
@@ -31,7 +31,7 @@ fn an_outage_costs_nobody_the_seat() {
 }
 
 #[test]
-fn a_leader_that_is_a_little_late_moves_nothing() {
+fn short_leader_delay_extends_no_deadline() {
     check(expect![[r#"
         0s       org sale passthrough hold=60s => created 1
         0s       org raise 3                   => done
@@ -45,7 +45,7 @@ fn a_leader_that_is_a_little_late_moves_nothing() {
 
 /// What is read during an outage says what will be true after it.
 #[test]
-fn a_read_during_an_outage_knows_that_time_stands_still() {
+fn read_during_an_outage_shows_extended_deadlines() {
     let mut world = World::new();
     for line in ["0s org sale passthrough hold=60s", "0s org raise 3", "0s ann hold A1", "1s org tick"] {
         assert!(!world.run(line).starts_with("refused"), "{line}");

@@ -471,25 +471,25 @@ fn play_all(beginning: &[News], news: &[News], len_max: u32, channel: Option<&'s
 }
 
 #[test]
-fn every_sequence_up_to_four_ends_as_the_table_says() {
+fn sequences_of_up_to_four_match_the_state_table() {
     play_all(&[], &ALL, 4, None);
     play_all(&[News::Success(1)], &REFUNDS, 4, None);
 }
 
 #[test]
 #[ignore = "long: just long"]
-fn long_every_sequence_up_to_five_ends_as_the_table_says() {
+fn long_sequences_of_up_to_five_match_the_state_table() {
     play_all(&[], &ALL, 5, None);
 }
 
 /// Seats that are blocked for all but one channel are free for the orders that were held through it.
 #[test]
-fn every_sequence_up_to_four_through_a_channel_ends_as_the_table_says() {
+fn channel_sequences_of_up_to_four_match_the_state_table() {
     play_all(&[], &ALL, 4, Some("press"));
 }
 
 #[test]
 #[ignore = "long: just long"]
-fn long_every_sequence_of_refunds_up_to_five_ends_as_the_table_says() {
+fn long_refund_sequences_of_up_to_five_match_the_state_table() {
     play_all(&[News::Success(1)], &REFUNDS, 5, None);
 }

@@ -5,7 +5,7 @@ use expect_test::expect;
 
 /// Gus is called and never heard of; Ann claims and falls silent; Bob falls silent with a seat.
 #[test]
-fn whoever_is_silent_leaves_the_room_to_others() {
+fn idle_buyer_stops_counting_against_capacity() {
     check(expect![[r#"
         0s  org sale fifo rate=6000 room=3 session=600s claim=300s => created 1
         0s  org raise 3                                            => done
@@ -39,7 +39,7 @@ fn whoever_is_silent_leaves_the_room_to_others() {
 }
 
 #[test]
-fn nobody_counts_as_gone_while_no_gateway_reports() {
+fn no_buyer_is_marked_idle_without_presence_reports() {
     check(expect![[r#"
         0s   org sale fifo rate=6000 room=1 session=900s claim=300s => created 1
         0s   org raise 3                                            => done
@@ -61,7 +61,7 @@ fn nobody_counts_as_gone_while_no_gateway_reports() {
 }
 
 #[test]
-fn a_missed_call_costs_no_place() {
+fn missed_call_keeps_the_queue_position() {
     check(expect![[r#"
         0s  org sale fifo rate=6000 room=1 claim=20s session=60s => created 1
         0s  org raise 3                                          => done
@@ -97,7 +97,7 @@ fn a_missed_call_costs_no_place() {
 }
 
 #[test]
-fn nobody_is_called_while_nothing_is_free() {
+fn admission_pauses_while_no_seat_is_free() {
     check(expect![[r#"
         0s org sale fifo rate=6000 room=50 perhold=20 perbuyer=20 => created 1
         0s org raise 3                                            => done
@@ -126,7 +126,7 @@ fn nobody_is_called_while_nothing_is_free() {
 /// In a sale for members everything is behind a code. What a few seats behind a code are in other sales, it is all there
 /// is in this one.
 #[test]
-fn a_sale_behind_codes_calls_those_who_may_have_one() {
+fn code_only_sale_still_calls_buyers() {
     let mut world = World::new();
     let mut venue = (*small_venue()).clone();
     venue.areas.clear();

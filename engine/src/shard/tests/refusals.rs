@@ -26,7 +26,7 @@ fn holds_are_refused_in_the_documented_order() {
 }
 
 #[test]
-fn a_sale_without_a_line_has_no_tickets() {
+fn sale_without_a_queue_has_no_queue_tickets() {
     check(expect![[r#"
         0s org sale passthrough => created 1
         0s ann join             => refused: the sale has no line
@@ -38,7 +38,7 @@ fn a_sale_without_a_line_has_no_tickets() {
 }
 
 #[test]
-fn a_sale_may_let_nobody_in() {
+fn reject_method_refuses_all_buyers() {
     check(expect![[r#"
         0s org sale reject        => created 1
         0s ann join               => refused: the sale lets nobody in
@@ -63,7 +63,7 @@ fn tickets_belong_to_their_owners() {
 }
 
 #[test]
-fn bounds_are_refused_by_name() {
+fn out_of_bounds_refusal_names_the_field() {
     check(expect![[r#"
         0s org sale fifo rate=0      => refused: admission.ratePerMinute is out of bounds: 0 is not between 1 and 60000000
         0s org sale fifo hold=0s     => refused: holdSeconds is out of bounds: 0 is not between 1000 and 86400000
@@ -87,7 +87,7 @@ fn bounds_are_refused_by_name() {
 
 /// Every reason to refuse a hold, while all reasons that come after it apply as well.
 #[test]
-fn reasons_for_refusing_a_hold_yield_to_those_before() {
+fn hold_refusals_follow_precedence() {
     check(expect![[r#"
         0s org sale fifo perhold=2 perbuyer=3 orphans=refused opens=100s prequeue=100s rate=6000 => created 1
         0s ann hold floor x0 showtime=2                                                          => refused: quantity is out of bounds: 0 is not between 1 and 100
@@ -113,7 +113,7 @@ fn reasons_for_refusing_a_hold_yield_to_those_before() {
 }
 
 #[test]
-fn nobody_let_in_comes_before_the_state_of_the_line() {
+fn reject_method_takes_precedence_over_queue_state() {
     check(expect![[r#"
         0s org sale reject opens=100s => created 1
         0s ann hold C1                => refused: there is no seat number 16
@@ -123,7 +123,7 @@ fn nobody_let_in_comes_before_the_state_of_the_line() {
 }
 
 #[test]
-fn reasons_for_refusing_the_rest_yield_to_those_before() {
+fn other_refusals_follow_precedence() {
     check(expect![[r#"
         0s org sale fifo room=1 hold=10s total=10s payment=10s opens=10s prequeue=0s => created 1
         0s ann claim showtime=2                                                      => refused: there is no such showtime
@@ -160,7 +160,7 @@ fn reasons_for_refusing_the_rest_yield_to_those_before() {
 }
 
 #[test]
-fn a_full_line_takes_no_more() {
+fn full_queue_refuses_joins() {
     check(expect![[r#"
         0s org sale fifo                => created 1
         0s org limits tickets=0         => refused: ticketsMax is out of bounds: 0 is not between 1 and 100000000
@@ -184,7 +184,7 @@ fn a_full_line_takes_no_more() {
 }
 
 #[test]
-fn there_is_an_end_to_amounts_and_sinks() {
+fn amounts_and_sinks_are_limited() {
     check(expect![[r#"
         0s org sale passthrough                          => created 1
         0s ann hold A1                                   => h1 of ann: A1, 5000 until 300s
@@ -203,7 +203,7 @@ fn there_is_an_end_to_amounts_and_sinks() {
 }
 
 #[test]
-fn an_area_must_be_there_and_have_room() {
+fn area_must_exist_and_have_capacity() {
     check(expect![[r#"
         0s org sale passthrough perbuyer=20 => created 1
         0s ann hold floor x1 area=1         => refused: there is no area number 1

@@ -49,7 +49,7 @@ pub(super) fn lease_text(lease: &Lease) -> String {
 }
 
 #[test]
-fn a_lease_ends_and_the_next_relay_goes_on() {
+fn next_relay_takes_over_an_expired_lease() {
     check(expect![[r#"
         0s org sale passthrough       => created 1
         1s one lease mail 301s        => refused: seconds is out of bounds: 301 are more than 300
@@ -98,7 +98,7 @@ fn a_new_sink_begins_with_the_last_hour() {
 }
 
 #[test]
-fn a_sink_that_has_lapsed_has_a_gap_until_a_relay_closes_it() {
+fn lapsed_sink_has_a_gap_until_a_relay_closes_it() {
     check(expect![[r#"
         0s org sale passthrough          => created 1
         0s org limits eventsmax=1000     => done
@@ -121,7 +121,7 @@ fn a_sink_that_has_lapsed_has_a_gap_until_a_relay_closes_it() {
 }
 
 #[test]
-fn a_parked_lane_keeps_its_order_and_ignores_repeats() {
+fn dead_lettered_lane_preserves_order_and_ignores_duplicates() {
     check(expect![[r#"
         0s one lease mail 300s                     => leased until 300s, at 0
         1s one park mail r1                        => refused: lanes is out of bounds: one has no parcels, or an impossible showtime
@@ -144,7 +144,7 @@ fn a_parked_lane_keeps_its_order_and_ignores_repeats() {
 }
 
 #[test]
-fn no_receiver_takes_the_room_for_parcels_of_all() {
+fn dead_letter_bytes_are_limited_per_receiver() {
     check_bounds(expect![[r#"
         0s one lease mail 300s                   => leased until 300s, at 0
         1s one park mail r1:1,2,3,4,5,6,7,8,9    => no room
@@ -158,7 +158,7 @@ fn no_receiver_takes_the_room_for_parcels_of_all() {
 }
 
 #[test]
-fn no_receiver_takes_the_lanes_of_all() {
+fn lanes_are_limited_per_receiver() {
     check_bounds(expect![[r#"
         0s one lease mail 300s                => leased until 300s, at 0
         1s one park mail r1/1:1 r1/2:1 r1/3:1 => parked, parked, no room
@@ -169,7 +169,7 @@ fn no_receiver_takes_the_lanes_of_all() {
 }
 
 #[test]
-fn people_retry_skip_and_drop_some_at_a_time() {
+fn dead_letter_actions_run_in_batches() {
     check_bounds(expect![[r#"
         0s org mend mail all retry                  => refused: there is no such sink
         0s one lease mail 300s                      => leased until 300s, at 0
@@ -190,7 +190,7 @@ fn people_retry_skip_and_drop_some_at_a_time() {
 }
 
 #[test]
-fn what_is_in_the_log_of_a_receiver_is_delivered_again() {
+fn logged_message_can_be_redelivered() {
     check_bounds(expect![[r#"
         0s one lease mail 300s                 => leased until 300s, at 0
         1s one reached mail 0 tried=r1:1,2,3,4 => done

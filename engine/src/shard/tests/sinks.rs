@@ -37,7 +37,7 @@ fn events_are_kept_until_every_sink_has_acknowledged_them() {
 }
 
 #[test]
-fn events_are_kept_for_a_while() {
+fn events_are_retained_for_the_minimum_age() {
     check(expect![[r#"
         0s org sale passthrough         => created 1
         0s org limits events=60s        => done
@@ -48,7 +48,7 @@ fn events_are_kept_for_a_while() {
 }
 
 #[test]
-fn a_sink_that_falls_too_far_behind_lapses_and_is_told() {
+fn lagging_sink_lapses_and_is_notified() {
     check(expect![[r#"
         0s org sale passthrough          => created 1
         0s org limits eventsmax=999      => refused: eventsMax is out of bounds: 999 is not between 1000 and 100000000
@@ -83,7 +83,7 @@ fn a_sink_that_falls_too_far_behind_lapses_and_is_told() {
 /// A lapse is an event like any other: which sinks lapse, and when, must not depend on how commands are cut into
 /// batches.
 #[test]
-fn no_cut_of_a_batch_shows_in_what_lapses() {
+fn sink_lapses_are_independent_of_batching() {
     let showtime = showtime_id();
     let mut commands = vec![
         created(Sale { method: Method::Passthrough, opens_at: Some(Timestamp(0)), ..Sale::default() }),
@@ -128,7 +128,7 @@ fn no_cut_of_a_batch_shows_in_what_lapses() {
 
 /// A sink that lapses may have been the last to need older events: they are dropped at once, not with the next command.
 #[test]
-fn no_cut_of_a_batch_shows_in_what_goes_with_a_lapse() {
+fn event_pruning_after_a_lapse_is_independent_of_batching() {
     let showtime = showtime_id();
     let limits = SetLimits { events_max: Some(1_000), event_age_min: Some(Millis(0)), ..SetLimits::default() };
     let register = |sink: &str| ShardCommand::RegisterSink(RegisterSink { sink: sink.into() });

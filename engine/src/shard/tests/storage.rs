@@ -33,7 +33,7 @@ fn mixed() -> Vec<(Timestamp, Envelope<ShardCommand>)> {
 }
 
 #[test]
-fn batches_cut_differently_give_the_same_state() {
+fn state_is_independent_of_batching() {
     let script = mixed();
     let mut one_by_one = Shard::new(GROUP);
     let mut replies = Vec::new();
@@ -52,7 +52,7 @@ fn batches_cut_differently_give_the_same_state() {
 }
 
 #[test]
-fn rows_drained_now_and_then_add_up() {
+fn incremental_drains_reproduce_all_rows() {
     let mut shard = Shard::new(GROUP);
     let mut stored = DirtyRows::default();
     for (number, (at, envelope)) in mixed().iter().enumerate() {
@@ -68,7 +68,7 @@ fn rows_drained_now_and_then_add_up() {
 }
 
 #[test]
-fn damaged_rows_are_found() {
+fn corrupt_rows_are_detected() {
     let mut shard = Shard::new(GROUP);
     for (at, envelope) in mixed() {
         shard.apply(at, &[envelope]);
@@ -90,7 +90,7 @@ fn damaged_rows_are_found() {
 
 /// Every table has keys of one form: a table with one row per showtime has no pages, and a page belongs to a showtime.
 #[test]
-fn keys_of_another_form_are_found() {
+fn malformed_row_keys_are_detected() {
     let mut shard = Shard::with_bounds(GROUP, Bounds::SMALL);
     for (at, envelope) in mixed() {
         shard.apply(at, &[envelope]);
@@ -145,7 +145,7 @@ fn the_empty_machine_has_no_rows() {
 }
 
 #[test]
-fn the_event_chain_can_be_followed() {
+fn event_hash_chain_is_verifiable() {
     let mut shard = Shard::new(GROUP);
     for (at, envelope) in mixed() {
         shard.apply(at, &[envelope]);
@@ -162,7 +162,7 @@ fn the_event_chain_can_be_followed() {
 }
 
 #[test]
-fn events_are_kept_for_sinks_and_for_a_while_and_never_without_end() {
+fn event_retention_respects_sinks_age_and_limits() {
     let ask = |shard: &mut Shard, at: u64, command: ShardCommand| {
         let reply = shard.apply(Timestamp(at), &[Envelope { request: None, command }]).remove(0);
         shard.audit().unwrap();
@@ -217,7 +217,7 @@ fn events_are_kept_for_sinks_and_for_a_while_and_never_without_end() {
 }
 
 #[test]
-fn rows_far_apart_load() {
+fn rows_with_sparse_ids_load() {
     // An order may wait a week for its payment, while a thousand holds a second come and go.
     let mut world = World::new();
     world.run("0s org sale passthrough payment=604800s");

@@ -53,7 +53,7 @@ fn a_payment_keeps_its_start_and_its_first_reference() {
 }
 
 #[test]
-fn only_a_payment_that_nobody_could_reach_is_opened_anew() {
+fn only_a_payment_without_a_provider_reference_can_be_reopened() {
     check(expect![[r#"
         0s org raise 3                     => done
         0s org sale passthrough            => created 1
@@ -72,7 +72,7 @@ fn only_a_payment_that_nobody_could_reach_is_opened_anew() {
 }
 
 #[test]
-fn one_gateway_asks_at_a_time() {
+fn one_gateway_polls_at_a_time() {
     check(expect![[r#"
         0s org raise 3               => done
         0s org sale passthrough      => created 1
@@ -95,7 +95,7 @@ fn one_gateway_asks_at_a_time() {
 }
 
 #[test]
-fn money_goes_back_if_the_order_was_cancelled_or_the_sale_has_closed() {
+fn payment_for_a_cancelled_order_or_closed_sale_is_refunded() {
     check(expect![[r#"
         0s org raise 3             => done
         0s org sale passthrough    => created 1
@@ -116,7 +116,7 @@ fn money_goes_back_if_the_order_was_cancelled_or_the_sale_has_closed() {
 }
 
 #[test]
-fn transfers_add_up_and_each_line_counts_once() {
+fn transfers_accumulate_and_statement_lines_are_deduplicated() {
     check(expect![[r#"
         0s org raise 3                         => done
         0s org sale passthrough                => created 1
@@ -140,7 +140,7 @@ fn transfers_add_up_and_each_line_counts_once() {
 }
 
 #[test]
-fn who_waits_for_a_transfer_leaves_the_room_and_parts_go_back_at_the_end() {
+fn transfer_order_frees_capacity_and_refunds_partial_payment_on_expiry() {
     check(expect![[r#"
         0s org raise 3                        => done
         0s org sale fifo room=1               => created 1
@@ -161,7 +161,7 @@ fn who_waits_for_a_transfer_leaves_the_room_and_parts_go_back_at_the_end() {
 }
 
 #[test]
-fn the_house_does_not_pay_what_a_provider_may_be_paying() {
+fn manual_refund_is_refused_while_a_provider_refund_is_pending() {
     check(expect![[r#"
         0s org raise 3                         => done
         0s org sale passthrough                => created 1
@@ -185,7 +185,7 @@ fn the_house_does_not_pay_what_a_provider_may_be_paying() {
 }
 
 #[test]
-fn what_comes_back_has_a_line_of_its_own() {
+fn returned_money_has_its_own_ledger_entry() {
     check(expect![[r#"
         0s org raise 3                 => done
         0s org sale passthrough        => created 1
@@ -207,7 +207,7 @@ fn what_comes_back_has_a_line_of_its_own() {
 }
 
 #[test]
-fn a_refund_that_has_failed_at_its_provider_is_not_done_by_an_older_report() {
+fn stale_report_does_not_complete_a_failed_refund() {
     let mut world = World::new();
     let lines = "0s org raise 3; 0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 2s gw pay o1 p1 ok 7; \
                  3s gw askback o1 planned 7";
@@ -218,7 +218,7 @@ fn a_refund_that_has_failed_at_its_provider_is_not_done_by_an_older_report() {
 }
 
 #[test]
-fn a_refund_stays_in_the_ledger_when_its_id_is_opened_in_another_currency() {
+fn refund_stays_in_the_ledger_when_its_id_is_reused_in_another_currency() {
     let (mut world, order) = (World::new(), OrderId::new(GROUP, 1));
     let lines = "0s org sale passthrough; 1s ann hold A1; 1s ann order h1; 2s ann pay o1 p1 ok 5000 USD; \
                  3s ann pay o1 p2 ok 5000; 4s ann pay o1 p3 ok 5000; 4s org raise 3";

@@ -35,7 +35,7 @@ fn freed_seats_go_to_the_first_entry_they_satisfy() {
 /// In tests a step makes three offers. Seats that are still to be offered are for nobody else: neither for buyers in
 /// the line nor for an order that is paid late.
 #[test]
-fn much_that_comes_free_is_offered_in_steps() {
+fn freed_seats_are_offered_in_batches() {
     check_bounds(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=8 perbuyer=8 hold=100s total=100s => created 1
         0s ann hold A1 A2 A3 A4 A5 A6 A7 A8                                            => h1 of ann: A1 A2 A3 A4 A5 A6 A7 A8, 40000 until 100s
@@ -65,7 +65,7 @@ fn much_that_comes_free_is_offered_in_steps() {
 }
 
 #[test]
-fn declined_and_expired_offers_go_on() {
+fn declined_and_expired_offers_pass_to_the_next_entry() {
     check(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=8 perbuyer=8 hold=100s total=100s => created 1
         0s ann hold A1 A2 A3 A4 A5 A6 A7 A8                                            => h1 of ann: A1 A2 A3 A4 A5 A6 A7 A8, 40000 until 100s
@@ -92,7 +92,7 @@ fn declined_and_expired_offers_go_on() {
 }
 
 #[test]
-fn the_waitlist_is_for_what_cannot_be_had() {
+fn waitlist_is_only_for_unavailable_seats() {
     check(expect![[r#"
         0s org sale passthrough          => created 1
         0s ann waitlist 2                => refused: the sale has no waitlist
@@ -109,7 +109,7 @@ fn the_waitlist_is_for_what_cannot_be_had() {
 }
 
 #[test]
-fn a_refund_frees_seats_for_those_who_wait() {
+fn refunded_seats_go_to_the_waitlist() {
     check(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=8 perbuyer=8 => created 1
         0s ann hold A1 A2 A3 A4 A5 A6 A7 A8                       => h1 of ann: A1 A2 A3 A4 A5 A6 A7 A8, 40000 until 300s
@@ -134,7 +134,7 @@ fn a_refund_frees_seats_for_those_who_wait() {
 }
 
 #[test]
-fn a_buyer_at_the_limit_is_passed_over() {
+fn buyer_at_the_limit_is_skipped() {
     check(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=8 perbuyer=8 => created 1
         0s ann hold A1 A2 A3 A4 A5 A6 A7 A8                       => h1 of ann: A1 A2 A3 A4 A5 A6 A7 A8, 40000 until 300s
@@ -151,7 +151,7 @@ fn a_buyer_at_the_limit_is_passed_over() {
 }
 
 #[test]
-fn who_waits_longest_is_served_first_and_everybody_knows_where_they_stand() {
+fn waitlist_is_fifo_and_reports_positions() {
     check(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=8 perbuyer=8 hold=100s => created 1
         0s org block A1 A2 A3 A4 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8        => done
@@ -190,7 +190,7 @@ fn who_waits_longest_is_served_first_and_everybody_knows_where_they_stand() {
 }
 
 #[test]
-fn an_entry_is_passed_over_only_while_the_free_seats_do_not_satisfy_it() {
+fn entry_is_skipped_only_while_unsatisfiable() {
     check(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=8 perbuyer=8    => created 1
         0s org block A1 A2 A3 A4 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8 => done
@@ -221,7 +221,7 @@ fn an_entry_is_passed_over_only_while_the_free_seats_do_not_satisfy_it() {
 }
 
 #[test]
-fn walk_ins_take_nothing_that_somebody_waits_for() {
+fn waitlist_has_priority_over_other_buyers() {
     check(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=8 perbuyer=8 hold=100s total=100s => created 1
         0s ann hold A1 A2 A3 A4 A5 A6 A7 A8                                            => h1 of ann: A1 A2 A3 A4 A5 A6 A7 A8, 40000 until 100s
@@ -247,7 +247,7 @@ fn walk_ins_take_nothing_that_somebody_waits_for() {
 }
 
 #[test]
-fn nothing_is_kept_for_an_entry_that_wants_more_than_came_free() {
+fn no_seats_are_reserved_for_an_unsatisfiable_entry() {
     check(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=8 perbuyer=8    => created 1
         0s org block A1 A2 A3 A4 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8 => done
@@ -267,7 +267,7 @@ fn nothing_is_kept_for_an_entry_that_wants_more_than_came_free() {
 }
 
 #[test]
-fn no_offer_is_made_while_the_line_is_not_open_and_pausing_does_not_matter() {
+fn offers_need_an_open_queue_but_ignore_pausing() {
     check(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=8 perbuyer=8    => created 1
         0s org block A1 A2 A3 A4 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7 B8 => done
@@ -288,7 +288,7 @@ fn no_offer_is_made_while_the_line_is_not_open_and_pausing_does_not_matter() {
 }
 
 #[test]
-fn seats_and_places_together_satisfy_nobody_and_places_alone_do() {
+fn offer_never_mixes_seats_and_standing_places() {
     check(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=10 perbuyer=20 => created 1
         0s org block A1 A2 A3 A4 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6      => done
@@ -305,7 +305,7 @@ fn seats_and_places_together_satisfy_nobody_and_places_alone_do() {
 
 /// In tests a step ends three entries.
 #[test]
-fn closing_ends_what_still_waits_in_steps() {
+fn closing_removes_waiting_entries_in_batches() {
     check_bounds(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=10 perbuyer=10 hold=100s => created 1
         0s ann hold floor x9                                                  => h1 of ann: floor x9, 9000 until 100s
@@ -354,7 +354,7 @@ fn closing_ends_what_still_waits_in_steps() {
 }
 
 #[test]
-fn who_may_have_nothing_is_passed_over_and_keeps_the_place() {
+fn buyer_over_the_limit_is_skipped_but_keeps_the_position() {
     // The organiser lowers the limit below what some wait for, and raises it again later.
     check(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=10 perbuyer=10 => created 1
@@ -391,7 +391,7 @@ fn who_may_have_nothing_is_passed_over_and_keeps_the_place() {
 
 /// Places that a hold gives back go to the waitlist. An offer cannot be changed, only accepted or declined.
 #[test]
-fn a_changed_hold_gives_back_to_those_who_wait() {
+fn places_removed_from_a_hold_go_to_the_waitlist() {
     check(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=10 perbuyer=16 => created 1
         0s org block B1 B2 B3 B4 B5 B6 B7 B8                        => done

@@ -233,7 +233,7 @@ mod tests {
     use super::is_local_path;
 
     #[test]
-    fn a_step_leads_only_to_this_site() {
+    fn redirect_target_must_be_local() {
         assert!(is_local_path("/") && is_local_path("/showtimes/showtime_1/entry?invitation=a%20b"));
         for path in ["", "https://example.org", "//example.org", "/\\example.org", "/\t/example.org", "/ä", "a"] {
             assert!(!is_local_path(path), "{path}");

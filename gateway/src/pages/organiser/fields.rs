@@ -30,7 +30,7 @@ mod tests {
     use super::whole;
 
     #[test]
-    fn numbers_are_read_as_people_write_them() {
+    fn numbers_accept_thousands_separators() {
         for text in ["1204", "1,204", "1.204", "1 204", "1\u{202f}204", "1’204"] {
             assert_eq!(whole(text), Some(1_204), "{text}");
         }

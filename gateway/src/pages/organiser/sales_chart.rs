@@ -103,7 +103,7 @@ mod tests {
     use vestibule_web::views::Money;
 
     #[test]
-    fn the_pace_of_late_tells_when_all_is_sold() {
+    fn recent_rate_predicts_sell_out_time() {
         let figures = |state, sold| SaleStatsView {
             state,
             opens_at: None,

@@ -84,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_connection_has_begun_once_its_protocol_is_known() {
+    fn flag_is_set_once_protocol_is_known() {
         let begun = |parts: &[&[u8]]| {
             let mut connection = FirstBytes::new(());
             parts.iter().for_each(|part| connection.record(part));

@@ -37,7 +37,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_write_that_nobody_reads_fails() {
+    async fn stalled_write_times_out() {
         let (mut near, _far) = duplex(16);
         near.write_all(&[0; 16]).await.expect("there is room");
         let mut connection = with_write_timeout(near, LIMIT);
@@ -47,7 +47,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_flush_or_an_end_that_nobody_reads_fails() {
+    async fn stalled_flush_or_shutdown_times_out() {
         let full = || {
             let (near, far) = duplex(16);
             (with_write_timeout(BufWriter::new(near), LIMIT), far)
@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn whoever_takes_a_little_now_and_then_is_waited_for() {
+    async fn slow_reader_does_not_time_out() {
         let (near, mut far) = duplex(16);
         let mut connection = with_write_timeout(near, LIMIT);
         let reader = async {

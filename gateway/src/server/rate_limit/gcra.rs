@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_quota_comes_back_bit_by_bit() {
+    async fn quota_refills_gradually() {
         let spent = RateLimiter::new(60, 7);
         assert_eq!(spent.take(at("203.0.113.9"), 50), Ok(10));
         assert_eq!(spent.take(at("203.0.113.9"), 10), Ok(0));
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn what_came_at_once_beyond_the_quota_is_paid_for_afterwards() {
+    async fn overdrawn_quota_delays_later_requests() {
         let spent = RateLimiter::new(60, 7);
         (0..100).for_each(|_| spent.charge(1));
         assert_eq!(spent.check(1), Err(QuotaExceeded { left: 0, wait: Duration::from_secs(41) }));
@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn a_network_of_64_bits_is_one_address() {
+    fn ipv6_64_prefix_shares_one_key() {
         assert_eq!(at("2001:db8:1:2::1"), at("2001:db8:1:2:ffff::9"));
         assert_ne!(at("2001:db8:1:2::1"), at("2001:db8:1:3::1"));
         assert_ne!(at("203.0.113.9"), at("203.0.113.8"));
@@ -137,7 +137,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_million_who_come_once_do_not_make_it_forget_who_came_often() {
+    async fn one_time_clients_do_not_evict_a_heavy_client() {
         let spent = RateLimiter::new(30_000, 7);
         let often = at("203.0.113.9");
         assert_eq!(spent.take(often, 30_000), Ok(0));

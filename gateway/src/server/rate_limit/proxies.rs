@@ -84,7 +84,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_named_proxies_have_written_is_believed() {
+    fn only_entries_from_trusted_proxies_are_used() {
         let named = ["10.0.0.0/8", "2001:db8::7"];
         let of = |peer, lines: &[(&'static str, &str)]| sender(&named, peer, lines);
         let (ours, theirs) = (Some("203.0.113.9".to_owned()), Some("198.51.100.4".to_owned()));

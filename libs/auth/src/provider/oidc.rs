@@ -159,7 +159,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn an_id_token_counts_only_from_the_issuer_for_us_and_this_attempt() {
+    fn id_token_claims_and_signature_are_validated() {
         let settings = "[providers.id]\nissuer = 'https://id.example'\nclient_id = 'us'\nclient_secret = 's'";
         let provider = crate::provider::read(settings).unwrap().remove(0);
         let good = json!({"iss": "https://id.example", "aud": "us", "nonce": "n", "exp": 1_000, "sub": "ann"});

@@ -11,7 +11,7 @@ fn facts(language: Language) -> BookingDetails {
 }
 
 #[test]
-fn every_kind_has_all_its_words_in_every_language() {
+fn every_kind_is_fully_translated() {
     for (kind, language) in EmailKind::ALL.into_iter().flat_map(|kind| Language::OFFERED.map(|language| (kind, language))) {
         let letter = Email::sample(kind, facts(language), None, "ann@example.org".to_owned()).unwrap();
         for part in [&letter.subject, &letter.text, &letter.html] {
@@ -28,7 +28,7 @@ fn every_kind_has_all_its_words_in_every_language() {
 }
 
 #[test]
-fn what_people_have_typed_stays_text() {
+fn user_input_is_escaped() {
     let wording =
         EmailTemplate { subject: "{name} & co".to_owned(), text: "<b>Hi</b> {name}\n\nhttps://a.example".to_owned() };
     let facts = BookingDetails { name: Some("<img src=\"cid:ticket-1.png\">{show}".to_owned()), ..facts(Language::English) };
@@ -41,7 +41,7 @@ fn what_people_have_typed_stays_text() {
 }
 
 #[test]
-fn a_mail_of_many_tickets_stays_small() {
+fn email_with_many_tickets_stays_small() {
     let sizes = [10, 11, 51].map(|count| {
         let mut facts = facts(Language::English);
         facts.tickets = vec![facts.tickets[0].clone(); count];

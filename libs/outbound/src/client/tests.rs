@@ -77,7 +77,7 @@ async fn a_request_arrives_with_its_headers_and_its_body() {
 }
 
 #[tokio::test]
-async fn an_organiser_does_not_reach_this_machine_by_any_name() {
+async fn organiser_urls_cannot_reach_loopback() {
     let mut server = server(ok(0)).await;
     let client = Outbound::with_roots(server.roots.clone(), is_public);
     // Its connection stays open.
@@ -91,26 +91,26 @@ async fn an_organiser_does_not_reach_this_machine_by_any_name() {
 }
 
 #[tokio::test]
-async fn a_certificate_of_nobody_known_is_refused() {
+async fn untrusted_certificate_is_rejected() {
     let server = server(ok(0)).await;
     let error = Outbound::new().get(&Address::of_operator(&server.url).unwrap()).await.unwrap_err();
     assert!(error.to_string().contains("certificate"), "{error}");
 }
 
 #[tokio::test]
-async fn a_redirect_is_an_answer() {
+async fn redirects_are_not_followed() {
     let server = server("HTTP/1.1 307 Temporary Redirect\r\nlocation: /other\r\ncontent-length: 0\r\n\r\n").await;
     assert_eq!(server.get().await.unwrap().status, 307);
 }
 
 #[tokio::test]
-async fn no_more_is_read_than_the_bound() {
+async fn response_size_is_limited() {
     assert_eq!(server(ok(ANSWER_LEN_MAX)).await.get().await.unwrap().body.len(), ANSWER_LEN_MAX);
     assert_eq!(server(ok(ANSWER_LEN_MAX + 1)).await.get().await.err(), Some(OutboundError::TooLong { status: 200 }));
 }
 
 #[tokio::test]
-async fn an_answer_that_does_not_end_is_given_up() {
+async fn unfinished_response_times_out() {
     let mut server = server("HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\na").await;
     let (client, address) =
         (Outbound::with_roots(server.roots.clone(), is_public), Address::of_operator(&server.url).unwrap());

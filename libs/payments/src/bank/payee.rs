@@ -54,7 +54,7 @@ mod tests {
     use vestibule_engine::Currency;
 
     #[test]
-    fn a_code_has_each_fact_on_its_line() {
+    fn epc_code_has_one_field_per_line() {
         let iban = iban(" de89 3704 0044 0532 0130 00").unwrap();
         let payee = Payee { holder: "Theater Müller".into(), iban, bic: bic("cobadeff").unwrap() };
         let euros = Money { amount: 9_550, currency: Currency(*b"EUR") };
@@ -65,7 +65,7 @@ mod tests {
     }
 
     #[test]
-    fn a_mistyped_account_is_noticed() {
+    fn invalid_iban_and_bic_are_rejected() {
         assert_eq!(
             [iban("DE89370400440532013001"), iban("DE8937"), bic("COBADEF"), bic("COBA12FF")],
             [None, None, None, None]

@@ -44,14 +44,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_check_is_that_of_the_standard() {
+    fn check_digits_follow_iso_11649() {
         assert_eq!(remainder("539007547034", "18"), 1);
         let ours = of(OrderId::new(GroupId(1), 42));
         assert_eq!((&ours[4..], remainder(&ours[4..], &ours[2..4])), ("200010000042", 1));
     }
 
     #[test]
-    fn a_reference_is_found_however_it_is_written_but_not_with_a_wrong_digit() {
+    fn parsing_tolerates_formatting_but_not_wrong_digits() {
         for order in [(1, 42), (1_024, 9_999_999), (7, 10_000_000), (3, 4_096 << 26)]
             .map(|(group, number)| OrderId::new(GroupId(group), number))
         {

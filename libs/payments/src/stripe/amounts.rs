@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn amounts_are_sent_as_stripe_counts_them() {
+    fn amounts_use_stripe_minor_units() {
         let money = |amount, code| Money { amount, currency: Currency::new(code).unwrap() };
         for (ours, code, theirs) in
             [(50, "EUR", 50), (500, "JPY", 500), (500, "ISK", 50_000), (1_230, "KWD", 1_230), (700, "MGA", 7)]

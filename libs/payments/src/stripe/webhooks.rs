@@ -52,7 +52,7 @@ mod tests {
     }
 
     #[test]
-    fn the_vector_is_accepted_for_five_minutes() {
+    fn valid_signature_is_accepted_for_five_minutes() {
         let header = format!("t=1700000000,v1={SIGNATURE}");
         for (secs, wanted) in
             [(1_700_000_300, Ok(())), (1_700_000_301, Err(InvalidWebhook::Old)), (1_699_999_699, Err(InvalidWebhook::Old))]
@@ -64,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn anything_else_is_forged() {
+    fn invalid_signatures_are_rejected() {
         let others = [
             format!("t=1700000001,v1={SIGNATURE}"),
             format!("t=1700000000,v0={SIGNATURE}"),

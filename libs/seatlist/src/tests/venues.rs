@@ -4,7 +4,7 @@ use super::*;
 use vestibule_engine::plan::Answer;
 
 #[test]
-fn whatever_a_list_says_of_a_seat_counts() {
+fn all_seat_remarks_are_considered() {
     check(
         "Section;Row;Seat;Notes\nH;1;1;reserved for sponsor\nH;1;2;SOLD - season ticket\nH;1;3;Rollstuhlplatz (R1)\n\
          H;1;4;silla de ruedas\nH;1;5;not sold\nH;1;6-8;House\nH;2;1;house\nH;2;2;available\nH;2;3;;Miller\nH;2;4*;\n",
@@ -100,7 +100,7 @@ fn the_column_that_fits_best_is_read() {
 }
 
 #[test]
-fn one_chair_has_one_name() {
+fn spelling_variants_identify_the_same_seat() {
     check(
         "Block;Row;Seat\nP;A;01-03\nP;A;01\nP;A;2\nP;a;3\np;A;A1\n",
         expect![[r#"
@@ -118,7 +118,7 @@ fn one_chair_has_one_name() {
 }
 
 #[test]
-fn spans_of_letters_and_of_rows() {
+fn expands_letter_and_row_ranges() {
     check(
         "Row\tSeat\n5\tA-C\nA-B\t1-2\nC, D\t1\n1\t1,3,5,...,11\n2\t1,3,...,8\nH-J\t1\nA-CC\t1\n",
         expect![[r#"
@@ -147,7 +147,7 @@ fn spans_of_letters_and_of_rows() {
 }
 
 #[test]
-fn seats_and_rows_stand_in_the_order_of_the_house() {
+fn seats_and_rows_follow_venue_order() {
     check(
         "Row;Seat\nA;1,3,5,7,2,4,6,8\nAA;1\nB;1,3,5,6,4,2\nBB;1\nC;1,10,11,2,3,4,5,6,7,8,9\n",
         expect![[r#"
@@ -174,7 +174,7 @@ fn seats_and_rows_stand_in_the_order_of_the_house() {
 }
 
 #[test]
-fn areas_for_standing() {
+fn parses_standing_areas() {
     check(
         "Block;Reihe;Platz;Preis\nInnenraum;;3.000 Stehplätze;39\nRang;1;1-2;59\nInnenraum;;5 Stehplätze;39\nHof;;Stehplätze;9\n",
         expect![[r#"
@@ -198,7 +198,7 @@ fn areas_for_standing() {
 }
 
 #[test]
-fn a_formula_without_a_result_is_not_the_row_above() {
+fn formula_without_result_does_not_inherit_previous_row() {
     let rows = [row(1, "A1=Row B1=Seat C1=Price"), row(2, "A2:1 B2:1 C2:37.985"), row(3, "A3@=A2+1 B3:2 C3:37.985")];
     let list = read(&workbook(&rows.concat(), ""));
     assert_eq!(list.problems.named[0].place, "line 3, column Row");
@@ -234,7 +234,7 @@ fn prices_are_read_as_people_write_them() {
 }
 
 #[test]
-fn a_house_that_is_mostly_sold_does_not_come_out_reversed() {
+fn mostly_sold_venue_is_not_inverted() {
     check(
         "Row,Seat,paid\nA,1-3,Y\nA,4,N\n",
         expect![[r#"
@@ -255,7 +255,7 @@ fn a_house_that_is_mostly_sold_does_not_come_out_reversed() {
 }
 
 #[test]
-fn a_remark_in_the_place_of_a_name_makes_no_new_seat_or_section() {
+fn remark_in_name_column_creates_no_seat_or_section() {
     check(
         "Row,Seat\nA,1-3\nA,2 (Rollstuhl)\nA,4-6 gesperrt\nA,7a*\nA,A-1\n",
         expect![[r#"
@@ -296,7 +296,7 @@ fn a_remark_in_the_place_of_a_name_makes_no_new_seat_or_section() {
 }
 
 #[test]
-fn reduced_prices_keep_no_seat_back_and_staff_seats_are_not_sold() {
+fn reduced_prices_block_no_seats_and_staff_seats_are_not_sold() {
     check(
         "Block;Reihe;Platz;Preis;Ermäßigt;Bemerkung\nP;1;1-2;39,00;19,50;\nP;1;3;39,00;19,50;Intendanz\n\
          P;1;4;39,00;;Feuerwehr\nP;2;1-4;29,00;14,50;\nP;2;5;29,00;;Arzt\nP;2;6;29,00;;Regie\nP;2;7;29,00;;press\n",
@@ -316,7 +316,7 @@ fn reduced_prices_keep_no_seat_back_and_staff_seats_are_not_sold() {
 }
 
 #[test]
-fn a_span_without_a_row_is_an_area_if_it_is_called_standing() {
+fn standing_range_without_row_becomes_an_area() {
     check(
         "Block;Reihe;Platz;Kategorie;Preis\nRang;1;1-2;A;89,00\nWiese;;1-3000;Stehplatz;65,00\nLoge;;1-2;A;89,00\n",
         expect![[r#"

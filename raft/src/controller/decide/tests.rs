@@ -116,7 +116,7 @@ fn a_new_cluster_is_placed_and_then_formed() {
 }
 
 #[test]
-fn a_founder_that_never_came_is_done_without() {
+fn absent_founder_is_skipped() {
     let states = |ids: &[NodeId]| ids.iter().map(|id| (*id, ACTIVE)).collect::<Vec<_>>();
     let place = |group, voters: &[NodeId]| Step::Place {
         group: GroupId(group),
@@ -136,7 +136,7 @@ fn a_founder_that_never_came_is_done_without() {
 
 /// If a group may have been placed anew before it was formed, a silent node may have formed it for the old placement.
 #[test]
-fn what_is_placed_anew_is_formed_once_all_nodes_know_it() {
+fn reassigned_group_forms_once_all_nodes_have_its_placement() {
     let states = [(1, ACTIVE), (2, NodeState::Leaving), (3, ACTIVE), (4, ACTIVE)];
     let wanted = nodes([1, 3, 4]);
     let unformed = |version| SeenGroup {
@@ -263,7 +263,7 @@ fn leaders_are_spread_and_leave_nodes_that_are_not_fit() {
 }
 
 #[test]
-fn nothing_more_is_put_on_a_full_disk() {
+fn full_disk_gets_no_new_replicas() {
     let four = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (4, ACTIVE)];
     let mut directory = group(&[1, 2, 3], 1, &[1, 2, 3]);
     directory.led.as_mut().expect("led").learners.insert(4);
@@ -376,7 +376,7 @@ fn obstacles_are_reported() {
 }
 
 #[test]
-fn groups_are_raised_once_everybody_can_follow_the_directory_first() {
+fn level_is_raised_directory_first_once_all_support_it() {
     let all = || group(&[1, 2, 3], 1, &[1, 2, 3]);
     let mut view = view(&THREE, vec![all(), all(), all()]);
     let raised = |view: &View| {

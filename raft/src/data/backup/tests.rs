@@ -45,7 +45,7 @@ fn written() -> Vec<u8> {
 }
 
 #[test]
-fn what_is_written_is_read() {
+fn backup_round_trips() {
     let verified = verify(&*written()).expect("it is whole");
     assert_eq!(verified.head, head());
     assert_eq!(verified.groups.len(), 2);
@@ -97,7 +97,7 @@ fn frames(whole: &[u8]) -> Vec<usize> {
 }
 
 #[test]
-fn frames_that_are_whole_but_out_of_place_are_noticed() {
+fn misplaced_frames_are_detected() {
     let whole = written();
     let frames = frames(&whole);
     for pair in frames.windows(2) {
@@ -110,7 +110,7 @@ fn frames_that_are_whole_but_out_of_place_are_noticed() {
 }
 
 #[test]
-fn rows_that_make_no_state_are_refused() {
+fn invalid_state_is_rejected() {
     let mut writer = BackupWriter::new(Vec::new(), &head()).expect("memory takes all");
     put(&mut writer, 0, &directory().rows());
     // All checksums are right, but these are not the rows of a shard.

@@ -83,7 +83,7 @@ async fn rabbitmq() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_silent_broker_is_given_up() {
+async fn unresponsive_broker_times_out() {
     let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = silent.local_addr().unwrap();
     for table in [

@@ -14,7 +14,7 @@ fn settings_error(table: &str) -> Option<String> {
 }
 
 #[test]
-fn a_kind_works_or_names_its_feature() {
+fn disabled_broker_kind_names_its_cargo_feature() {
     for (table, feature, is_built_in) in [
         (NATS, "nats", cfg!(feature = "nats")),
         (KAFKA, "kafka", cfg!(feature = "kafka")),
@@ -27,7 +27,7 @@ fn a_kind_works_or_names_its_feature() {
 
 #[cfg(all(feature = "nats", feature = "kafka", feature = "rabbitmq"))]
 #[test]
-fn a_mistake_is_named_and_no_secret_is() {
+fn errors_name_the_problem_without_leaking_secrets() {
     for (table, expected) in [
         (format!("{NATS}topic = 'events'"), "unknown field `topic`"),
         (format!("{NATS}subject = 'events.>'"), "`subject` must be words"),

@@ -50,7 +50,7 @@ impl Pair {
 }
 
 #[test]
-fn machine_and_model_agree_on_people() {
+fn machine_and_model_agree_on_identity() {
     let mut tally = Tally::default();
     // The seeds that are left out begin with long lists of other commands.
     for seed in

@@ -82,7 +82,7 @@ mod tests {
     use vestibule_api::money::currencies;
 
     #[test]
-    fn a_venue_takes_the_money_of_its_country() {
+    fn currency_follows_country_then_time_zone() {
         let (organisation, venue) = (vestibule_engine::OrganisationId(1), vestibule_engine::VenueId(1));
         let of = |country: &str, zone: &str| {
             let (name, city, country) = (String::new(), String::new(), country.to_owned());

@@ -115,7 +115,7 @@ mod tests {
     use vestibule_engine::plan;
 
     #[test]
-    fn a_venue_is_drawn_and_what_is_wrong_with_it_is_marked() {
+    fn drawing_has_all_seats_and_marks_errors() {
         let theatre = plan::theatre();
         let map = plan::import(theatre.as_bytes()).unwrap();
         let drawing = draw_seat_map(&map).unwrap();

@@ -78,7 +78,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_time_is_by_the_clock_of_the_venue() {
+    fn times_use_venue_time_zone() {
         let (vienna, utc) = (VenueTimeZone::of(Some("Europe/Vienna")), VenueTimeZone::of(None));
         let read = |text| vienna.parse(text, "", &[]);
         let at = read("2027-07-13T19:30").unwrap();

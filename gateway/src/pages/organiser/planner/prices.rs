@@ -117,7 +117,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn prices_are_read_as_people_write_them() {
+    fn prices_accept_common_formats() {
         for (text, code, wanted) in [
             ("72", "EUR", Ok(7_200)),
             ("72.5", "EUR", Ok(7_250)),

@@ -38,7 +38,7 @@ fn verdicts(rows: &str, ledger: &[LedgerLine]) -> Vec<Verdict> {
 }
 
 #[test]
-fn a_report_of_stripe_is_matched_and_what_it_lacks_is_told() {
+fn stripe_report_is_matched_and_missing_lines_are_reported() {
     let rows = read(REPORT.as_bytes()).unwrap();
     assert_eq!((rows[0].line, rows[0].day, &*rows[0].label), (2, Some(jiff::civil::date(2027, 1, 2)), "charge ch_1"));
     assert_eq!(rows[0].names, ["txn_1", "ch_1", "pi_0"]);
@@ -64,7 +64,7 @@ fn a_fee_stays_in_the_currency_of_the_payout() {
 }
 
 #[test]
-fn a_settlement_of_mollie_has_its_fees_in_rows_of_their_own() {
+fn mollie_settlement_has_separate_fee_rows() {
     let file = "Date,Payment method,Currency,Amount,Status,ID,Description,Settlement currency,Settlement amount\n\
                 2027-01-02,banktransfer,EUR,50.00,paidout,tr_1,Tickets,EUR,50.00\n\
                 2027-01-03,banktransfer,EUR,-10.00,refunded,tr_1,Tickets,EUR,-10.00\n\
@@ -76,14 +76,14 @@ fn a_settlement_of_mollie_has_its_fees_in_rows_of_their_own() {
 }
 
 #[test]
-fn equal_amounts_are_paired_first_and_no_line_twice() {
+fn equal_amounts_match_first_and_each_line_once() {
     let ledger = ledger(&[(Payment, 5_000, "cs_1"), (Refund, -1_000, "re_1"), (Refund, -2_000, "re_2")]);
     let rows = "Refund,txn_1,-9,eur,pi_0\nRefund,txn_2,-10,eur,pi_0\nRefund,txn_3,-10,eur,pi_0";
     assert_eq!(verdicts(rows, &ledger), [Differs(2), Same(1), Unknown]);
 }
 
 #[test]
-fn a_row_does_not_pass_for_another_line_of_its_order() {
+fn row_does_not_match_another_line_of_its_order() {
     let ledger =
         ledger(&[(Payment, 5_000, "cs_1"), (Dispute, 5_000, "du_1"), (Refund, -100, "re_1"), (Refund, -200, "re_2")]);
     let second_payment = format!("Charge,ch_2,50,eur,{} pay_0000000000009", ledger[0].order);

@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn the_column_decides_and_nothing_is_guessed() {
+    fn separator_is_inferred_per_column_and_ambiguity_is_rejected() {
         assert_eq!(column("EUR", &["1.234", "-5,5", "1.234,56 €"]), [123_400, -550, 123_456].map(Some));
         assert_eq!(column("EUR", &["1,234", "(7.00)", "1'000.10 DR"]), [123_400, -700, -100_010].map(Some));
         assert_eq!(column("EUR", &["1.230", "12"]), [None, Some(1_200)]);

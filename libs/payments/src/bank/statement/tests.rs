@@ -63,7 +63,7 @@ fn a_payment_has_one_checksum_in_all_formats_and_encodings() {
 }
 
 #[test]
-fn equal_lines_have_different_checksums_and_long_texts_are_searched_whole() {
+fn identical_lines_get_distinct_checksums_and_full_text_is_searched() {
     let line = filled(&format!("2027-01-02,5,a\u{7}{}<1><2>\n", "b".repeat(400)));
     let credits = read(format!("Date,Amount,Reference\n{line}{line}").as_bytes(), EUR).unwrap().credits;
     assert_ne!(credits[0].checksum, credits[1].checksum);
@@ -87,7 +87,7 @@ fn each_statement_of_a_file_has_its_currency() {
 }
 
 #[test]
-fn money_that_has_left_is_no_credit_however_a_table_says_so() {
+fn debits_are_recognised_in_every_csv_notation() {
     for file in [
         "Datum,Naam / Omschrijving,Af Bij,Bedrag (EUR),Mededelingen\n20270102,Bob,Bij,\"7,00\",<1><2>\n20270102,X,Af,\"1,00\",",
         "Date,Type,Name,Text,Amount\n2.1.27,Transfer,Bob,<1><2>,7\n2.1.27,Debit,X,,1",
@@ -121,7 +121,7 @@ fn a_bad_file_is_refused_with_the_reason() {
 }
 
 #[test]
-fn a_cut_or_garbled_file_never_panics() {
+fn truncated_or_corrupt_file_never_panics() {
     for sample in samples().map(String::into_bytes) {
         for at in 0..sample.len() {
             let _ = read(&sample[..at], EUR);

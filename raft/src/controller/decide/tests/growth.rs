@@ -29,7 +29,7 @@ fn silence(view: &mut View, node: NodeId) {
 }
 
 #[test]
-fn planned_groups_get_showtimes_in_order_once_they_are_formed_and_follow_the_rules() {
+fn planned_groups_activate_in_order_once_formed_and_upgraded() {
     let mut grown = view(&THREE, [1, 2, 1, 2, 1].map(|leader| costing(leader, 0)).into());
     grown.group_count = 1;
     for id in [0, 1, 2, 4] {
@@ -42,7 +42,7 @@ fn planned_groups_get_showtimes_in_order_once_they_are_formed_and_follow_the_rul
 }
 
 #[test]
-fn a_planned_group_is_formed_where_it_was_placed_although_a_node_is_lost_for_good() {
+fn planned_group_forms_despite_dead_node() {
     let mut directory = group(&[1, 2, 4], 1, &[1, 2, 4]);
     directory.led.iter_mut().for_each(|led| led.learners = nodes([3]));
     let planned =
@@ -56,7 +56,7 @@ fn a_planned_group_is_formed_where_it_was_placed_although_a_node_is_lost_for_goo
 }
 
 #[test]
-fn busy_groups_part_whatever_the_numbers_and_the_hottest_stays() {
+fn busy_groups_are_separated_and_busiest_stays() {
     let led =
         |costs: &[(NodeId, u64)]| view(&THREE, costs.iter().map(|&(leader, cost)| costing(leader, cost)).collect());
     let crowded = led(&[(2, 0), (2, 0), (3, 30), (3, 0), (1, 90), (1, 20)]);
@@ -98,7 +98,7 @@ fn nothing_moves_around_an_opening_unless_a_node_is_lost() {
 }
 
 #[test]
-fn a_group_with_two_copies_in_one_zone_moves_one_and_says_so() {
+fn second_replica_in_a_zone_is_moved_with_reason() {
     let report = |(node, zone): (u64, &str)| v1::StatusResponse { node, zone: zone.to_owned(), ..Default::default() };
     let mut zoned = view(&FOUR, vec![costing(1, 0)]);
     zoned.zones = Zones::of(&[(1, "a"), (2, "a"), (3, "b"), (4, "c")].map(report));
