@@ -1,4 +1,5 @@
-//! `vestibule ctl backup`, `verify-backup` and `restore`: a whole cluster in one file, and a new cluster from it.
+//! `vestibule ctl backup`, `verify-backup` and `restore`: back up a cluster to one file, and create a new cluster from
+//! it.
 
 use crate::cli::{BackupArgs, RestoreArgs};
 use crate::security;
@@ -17,11 +18,10 @@ use vestibule_raft::data::backup::{self, BackupHead, BackupWriter, GroupHead, Ve
 use vestibule_raft::node::{NodeConfig, NodeSeams};
 use vestibule_raft::seams::{Clock, SystemClock, SystemIds, TcpConnector, ThreadSpawner};
 
-/// How long the cluster may give no answer before the backup is abandoned.
+/// How long the cluster may be unresponsive before the backup fails.
 const TIMEOUT: Duration = Duration::from_secs(60);
-/// The pause before a group is asked again.
 const RETRY_DELAY: Duration = Duration::from_millis(500);
-/// How often the rows of a group may be interrupted before the backup is abandoned.
+/// How often a group's transfer may be interrupted before the backup fails.
 const ATTEMPTS_MAX: u32 = 20;
 
 /// Takes a backup.
@@ -32,7 +32,7 @@ pub(crate) async fn take(args: &BackupArgs) -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Has a backup written. The file gets its name only after it is complete, synced and verified.
+/// Runs `write` on a temporary file, which is renamed to `out` only once it is complete, synced and verified.
 pub(crate) async fn write_atomically(
     out: &Path,
     write: impl AsyncFnOnce(&Path) -> anyhow::Result<()>,
@@ -42,7 +42,7 @@ pub(crate) async fn write_atomically(
     let verified = match write(&draft).await.and_then(|()| read(&draft)) {
         Ok(verified) => verified,
         Err(error) => {
-            // The rest is useless, and may be large.
+            // The partial file is useless, and may be large.
             let _ = std::fs::remove_file(&draft);
             return Err(error);
         }
@@ -124,7 +124,7 @@ async fn write(cluster: &GrpcCluster, draft: &Path) -> anyhow::Result<()> {
         let mut deadline = Instant::now() + TIMEOUT;
         let (mut attempts, mut has_rows) = (0, false);
         while let Err(error) = write_group(cluster, group, &mut writer, &mut has_rows).await {
-            // The group may have changed its leader in the middle.
+            // The group's leader may have changed during the transfer.
             if std::mem::take(&mut has_rows) {
                 attempts += 1;
                 deadline = Instant::now() + TIMEOUT;
@@ -148,7 +148,7 @@ async fn write(cluster: &GrpcCluster, draft: &Path) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Writes a group, and notes whether any of its rows came.
+/// Writes one group. Sets `has_rows` once any rows arrive.
 async fn write_group(
     cluster: &GrpcCluster,
     group: GroupId,
@@ -169,7 +169,7 @@ async fn write_group(
 /// Makes a file that only its owner can read: a backup contains the keys with which tokens are signed.
 pub(crate) fn create_private_file(draft: &Path) -> anyhow::Result<File> {
     let file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(draft);
-    // An old draft keeps its permissions, so they are set again.
+    // A leftover temporary file keeps its old permissions, so set them again.
     let file = file.and_then(|file| file.set_permissions(Permissions::from_mode(0o600)).map(|()| file));
     file.with_context(|| format!("cannot write {}", draft.display()))
 }

@@ -1,4 +1,4 @@
-//! `vestibule capacity`: what an on-sale needs, from the costs that `just bench-scale` has measured.
+//! `vestibule capacity`: capacity planning for an on-sale, based on the costs measured by `just bench-scale`.
 
 use clap::Args;
 use serde::Serialize;
@@ -6,7 +6,7 @@ use std::process::ExitCode;
 
 #[derive(Debug, Clone, Copy, Args)]
 pub(crate) struct CapacityArgs {
-    /// People who join a line, in all shows together.
+    /// Buyers who join a queue, across all shows.
     #[arg(long, value_parser = clap::value_parser!(u64).range(1..=1_000_000_000))]
     buyers: u64,
     /// Seats on sale, in all shows together.
@@ -15,16 +15,16 @@ pub(crate) struct CapacityArgs {
     /// Shows that open at the same moment, each with an equal share of buyers and seats.
     #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..=512))]
     shows: u64,
-    /// Minutes within which all of them join.
+    /// Minutes within which all buyers join.
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=43_200))]
     minutes: u64,
     /// Cores of each machine.
     #[arg(long, default_value_t = 8, value_parser = clap::value_parser!(u64).range(1..=1_024))]
     cores: u64,
-    /// Mbit/s that the network of each machine carries.
+    /// Network bandwidth of each machine, in Mbit/s.
     #[arg(long, default_value_t = 1_000, value_parser = clap::value_parser!(u64).range(10..=1_000_000))]
     megabits: u64,
-    /// Connections that each gateway takes: its `--connections`.
+    /// Connection limit of each gateway (its `--connections`).
     #[arg(long, default_value_t = 20_000, value_parser = clap::value_parser!(u64).range(100..=10_000_000))]
     connections: u64,
     /// Print JSON.
@@ -32,7 +32,7 @@ pub(crate) struct CapacityArgs {
     json: bool,
 }
 
-/// What a request takes: microseconds on all nodes together and on a gateway, and bytes on all its ways.
+/// The cost of one request: CPU microseconds across all nodes and on a gateway, and total network bytes.
 #[derive(Debug, Clone, Copy)]
 struct Cost {
     nodes: f64,
@@ -40,19 +40,19 @@ struct Cost {
     bytes: f64,
 }
 
-// `docs/performance.md`, "More nodes": of each figure the highest at any size.
+// The highest value at any cluster size in `docs/performance.md`, "More nodes".
 const HOLD: Cost = Cost { nodes: 50.0, gateway: 70.0, bytes: 1_500.0 };
 const JOIN: Cost = Cost { nodes: 58.0, gateway: 110.0, bytes: 1_390.0 };
 const STATUS: Cost = Cost { nodes: 0.4, gateway: 22.0, bytes: 1_210.0 };
 
-/// Machines are planned to be half busy and half full, since people do not come evenly.
+/// Plan for 50% utilisation, since load is uneven.
 const HEADROOM: f64 = 2.0;
-/// The most commands a second that one group takes, such as holds of one seat.
+/// The maximum commands per second for one group, such as single-seat holds.
 const GROUP_COMMANDS_MAX: f64 = 83_000.0;
-/// Whoever waits asks this often, in seconds: the larger the crowd, the less often.
+/// The range of the status polling interval. Larger queues poll less often.
 const POLL_INTERVAL_SECS: (f64, f64) = (5.0, 60.0);
 const POLLS_PER_SECOND: f64 = 10_000.0;
-/// An order has two seats, takes so many requests that cost as much as a hold, and all are placed within so many seconds.
+/// The model assumes two seats per order, this many hold-sized requests per order, and all orders within `SALE_SECS`.
 const ORDER_REQUESTS: f64 = 10.0;
 const SALE_SECS: f64 = 30.0 * 60.0;
 
@@ -60,7 +60,7 @@ const SALE_SECS: f64 = 30.0 * 60.0;
 const NODE_BYTES: f64 = 100e6;
 const SEAT_BYTES: f64 = 79.0 + 168.0 + (600.0 + 1_200.0) / 2.0;
 const QUEUE_TICKET_BYTES: f64 = 47.0;
-/// The reply and the event of a join. A group keeps those of a million at most, and events of four million.
+/// The stored reply and event of one join. A group retains at most a million replies and four million events.
 const RETAINED_BYTES: f64 = 300.0;
 const RETAINED_MAX: f64 = 4e6;
 /// The log of a node, with its spare files.
@@ -71,7 +71,7 @@ const DISK_PER_MEMORY: f64 = 4.0;
 const GATEWAY_BYTES: f64 = 500e6;
 const CONNECTION_BYTES: f64 = 16e3;
 
-/// What an on-sale needs.
+/// The resources that an on-sale needs.
 #[derive(Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Estimate {
@@ -83,9 +83,9 @@ struct Estimate {
     megabits_per_second: u64,
     joins_per_second: u64,
     statuses_per_second: u64,
-    /// How many who wait can have a live stream. The others ask from time to time.
+    /// How many waiting buyers can have a live stream. The others poll.
     streams: u64,
-    /// The fewest minutes in which the group of a show takes its crowd.
+    /// The minimum time for one group to process all joins of its show.
     minutes_min: u64,
 }
 
@@ -101,12 +101,12 @@ fn estimate(args: CapacityArgs) -> Estimate {
     let a_second = |of: fn(Cost) -> f64| HEADROOM * (joins * of(JOIN) + statuses * of(STATUS) + holds * of(HOLD));
     let machines = |micros: f64| round_up(micros / 1e6 / args.cores as f64);
 
-    // A show is on three nodes, so further ones would not help it.
+    // A show has three replicas, so it cannot use more nodes.
     let nodes = machines(a_second(|cost| cost.nodes)).clamp(3, 3 * args.shows);
     let show_bytes =
         (seats * SEAT_BYTES + buyers * QUEUE_TICKET_BYTES) / shows + (buyers / shows).min(RETAINED_MAX) * RETAINED_BYTES;
     let state_bytes = show_bytes * (3 * args.shows).div_ceil(nodes) as f64;
-    // One of them may be lost.
+    // One spare gateway is added below, to tolerate a failure.
     let megabits = round_up(a_second(|cost| cost.bytes) * 8.0 / 1e6);
     let working = machines(a_second(|cost| cost.gateway)).max(megabits.div_ceil(args.megabits));
     Estimate {

@@ -1,5 +1,4 @@
-//! The certificate files of a process. They are read again while it runs, and the log says in time when they have to be
-//! renewed.
+//! Loads and hot-reloads a process's TLS certificates, and logs warnings before they expire.
 
 use crate::cli::SecurityArgs;
 use anyhow::Context;
@@ -22,7 +21,7 @@ pub(crate) struct CertificateFiles {
 }
 
 impl CertificateFiles {
-    /// The files named on the command line; `None` unless all three are.
+    /// The files from the command line, or `None` unless all three are given.
     pub(crate) fn from_args(args: &SecurityArgs) -> Option<Self> {
         let (authority, certificate, key) = (args.tls_ca.clone()?, args.tls_cert.clone()?, args.tls_key.clone()?);
         Some(Self { authority, certificate, key })
@@ -43,7 +42,7 @@ impl CertificateFiles {
         Ok(tls)
     }
 
-    /// Takes over the certificates in the files if they are new.
+    /// Reloads the certificates. Returns whether they changed.
     fn reload(&self, tls: &Tls, now: Timestamp) -> anyhow::Result<bool> {
         let [authority, certificate, key] = self.read()?;
         let renewed = tls.renew(&authority, &certificate, &key, now);
@@ -123,8 +122,8 @@ impl Reminders {
     }
 }
 
-/// Logs certificates that have to be renewed, at once and then daily, and takes renewed ones from their files. Runs as
-/// long as the process.
+/// Spawns a task that reloads renewed certificates for the life of the process. Expiry warnings are logged at startup
+/// and then daily.
 pub(crate) fn spawn_reloader(files: CertificateFiles, tls: Tls) {
     let mut reminders = Reminders::default();
     reminders.log_expiry(&files, &tls, SystemClock.now());
@@ -143,7 +142,7 @@ pub(crate) fn spawn_reloader(files: CertificateFiles, tls: Tls) {
     });
 }
 
-/// The day and the minute, in UTC.
+/// Formats a time in UTC, to the minute.
 fn format_utc(time: Timestamp) -> String {
     let seconds = i64::try_from(time.0 / 1_000).unwrap_or(i64::MAX);
     let Ok(time) = OffsetDateTime::from_unix_timestamp(seconds) else { return "never".to_owned() };

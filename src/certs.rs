@@ -1,7 +1,7 @@
-//! `vestibule ctl certs`: certificates for a cluster, signed by an authority of its own.
+//! `vestibule ctl certs`: issues mTLS certificates from the cluster's own certificate authority (CA).
 //!
 //! ```text
-//! ca.pem  ca.key            the authority; its key is needed only to sign more
+//! ca.pem  ca.key            the CA; its key is needed only to sign certificates
 //! node-1.pem  node-1.key    node 1
 //! gateway.pem  gateway.key  gateways
 //! operator.pem  …           vestibule ctl
@@ -22,13 +22,13 @@ use vestibule_cluster::tls::{GATEWAY, NODE, OPERATOR, certificate_expiry, node_n
 
 const CA_NAME: &str = "Vestibule cluster authority";
 const CA_VALIDITY_DAYS: i64 = 3_650;
-/// Certificates become valid a little earlier, for machines whose clocks are slow.
+/// Certificates are backdated to allow for clock skew.
 const CLOCK_LEEWAY: Duration = Duration::hours(1);
 
-/// How often `--keep-renewing` looks at the certificates.
+/// How often `--keep-renewing` checks the certificates.
 const CHECK_INTERVAL: std::time::Duration = std::time::Duration::from_secs(3_600);
 
-/// Renews the requested certificates in good time, until the process is asked to stop.
+/// Renews the requested certificates before they expire, until shutdown.
 pub(crate) async fn keep_renewing(args: &CertsArgs) -> anyhow::Result<ExitCode> {
     let mut stop = std::pin::pin!(crate::shutdown_signal()?);
     loop {
@@ -39,7 +39,7 @@ pub(crate) async fn keep_renewing(args: &CertsArgs) -> anyhow::Result<ExitCode> 
     }
 }
 
-/// Makes the requested certificates, and prints which.
+/// Issues the requested certificates and prints their paths.
 pub(crate) fn issue(args: &CertsArgs) -> anyhow::Result<ExitCode> {
     let directory = &args.directory;
     std::fs::create_dir_all(directory).with_context(|| format!("cannot make {}", directory.display()))?;
@@ -57,7 +57,7 @@ pub(crate) fn issue(args: &CertsArgs) -> anyhow::Result<ExitCode> {
     for (name, role) in bearers.chain(args.operators.iter().map(|name| (name, OPERATOR))) {
         let is_plain = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
         ensure!(is_plain, "{name:?} is not made of letters, digits and '-'");
-        // With a server certificate it could pose as a node to clients that do not check names.
+        // With a server certificate, the holder could impersonate a node to clients that do not check names.
         let usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
         authority.sign(directory, name, vec![role.to_owned()], usages, validity)?;
     }
@@ -69,7 +69,7 @@ pub(crate) fn issue(args: &CertsArgs) -> anyhow::Result<ExitCode> {
 struct Validity {
     days: u32,
     renew: bool,
-    /// Whether those that have more than a third of their days left stay as they are.
+    /// Skip certificates with more than a third of their validity left.
     only_due: bool,
 }
 
@@ -82,8 +82,8 @@ impl Validity {
 struct CertificateAuthority(Issuer<'static, KeyPair>);
 
 impl CertificateAuthority {
-    /// The authority in the directory, or a new one. If renewed certificates would outlive the authority's own, that is
-    /// renewed first, with the same key, so that everything it has signed stays valid.
+    /// Loads or creates the CA. If renewed certificates would outlive the CA certificate, it is renewed first with the
+    /// same key, so that existing certificates stay valid.
     fn open(directory: &Path, validity: Validity) -> anyhow::Result<Self> {
         let (certificate, key) = (directory.join("ca.pem"), directory.join("ca.key"));
         if certificate.exists() {
@@ -100,13 +100,13 @@ impl CertificateAuthority {
         let pair = KeyPair::generate()?;
         let params = Self::params()?;
         let pem = params.self_signed(&pair)?.pem();
-        // The key first: a certificate without a key would look complete the next time.
+        // Write the key first: a certificate without a key would look complete on the next run.
         write(&key, &pair.serialize_pem(), true)?;
         write(&certificate, &pem, false)?;
         Ok(Self(Issuer::new(params, pair)))
     }
 
-    /// Always the same except for the dates, so that the key alone is enough to renew an authority.
+    /// Constant except for the dates, so that the key alone is enough to renew the CA.
     fn params() -> anyhow::Result<CertificateParams> {
         let mut params = CertificateParams::new(Vec::new())?;
         params.distinguished_name.push(DnType::CommonName, CA_NAME);
@@ -163,12 +163,12 @@ fn expires_before(certificate: &Path, then: OffsetDateTime) -> anyhow::Result<bo
     Ok(i128::from(end.0) < then.unix_timestamp_nanos() / 1_000_000)
 }
 
-/// Writes a file completely or not at all. A secret one is readable only by its owner, from the first byte on.
+/// Writes a file atomically. A secret file is owner-only from the moment it is created.
 fn write(path: &Path, text: &str, is_secret: bool) -> anyhow::Result<()> {
     let written = || -> io::Result<()> {
         let draft = path.with_extension("draft");
         let mode = if is_secret { 0o600 } else { 0o644 };
-        // An old draft may be readable by others.
+        // A leftover temporary file may be readable by others.
         match std::fs::remove_file(&draft) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
             _ => {}

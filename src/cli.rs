@@ -39,7 +39,7 @@ impl Cli {
     pub(crate) fn log(&self) -> &str {
         let usual = match self.command {
             None | Some(Command::Demo(_)) => "warn,openraft=off",
-            // The clients of brokers say something of every try. A relay says once a minute why a receiver fails.
+            // Broker clients log every attempt. The relay already logs a failing receiver once a minute.
             Some(Command::Relay(_)) => "warn,vestibule=info,async_nats=off,rskafka=off,amqprs=off",
             Some(_) => "warn,vestibule=info,openraft=off",
         };
@@ -49,15 +49,15 @@ impl Cli {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// A cluster, a gateway and a relay in one process, with a showtime on sale.
+    /// Runs a cluster, a gateway and a relay in one process, with a showtime on sale.
     Demo(DemoArgs),
-    /// One node of a cluster.
+    /// Runs one node of a cluster.
     Node(NodeArgs),
-    /// A gateway: the HTTP edge of a cluster.
+    /// Runs a gateway, which serves the HTTP API and pages.
     Gateway(GatewayArgs),
-    /// A relay: sends mail, webhooks, and events for brokers.
+    /// Runs a relay, the outbox worker that delivers emails, webhooks and broker events.
     Relay(crate::relay::RelayArgs),
-    /// Sends a crowd of buyers to a showtime, and checks afterwards that what was sold and paid adds up.
+    /// Runs a load test against a showtime, then checks that sales and payments are consistent.
     Rush {
         #[command(flatten)]
         crowd: RushArgs,
@@ -66,12 +66,12 @@ pub(crate) enum Command {
         #[command(flatten)]
         redirects: RedirectArgs,
     },
-    /// Says how many nodes and gateways, and how much memory, disk and network an on-sale needs.
+    /// Estimates the nodes, gateways, memory, disk and bandwidth that an on-sale needs.
     Capacity(crate::capacity::CapacityArgs),
-    /// Prints venue plans, and checks them.
+    /// Generates and validates seating plans.
     #[command(subcommand)]
     Plan(PlanCommand),
-    /// Checks whether a line was drawn fairly.
+    /// Verifies that a queue's draw was fair.
     #[command(subcommand)]
     Draw(DrawCommand),
     /// Manages a cluster.
@@ -94,7 +94,7 @@ pub(crate) struct DemoArgs {
     pub(crate) http: SocketAddr,
     #[command(flatten)]
     pub(crate) public_url: PublicUrl,
-    /// Directory for the data of the nodes. Started again with the same directory, the demo continues where it stopped.
+    /// Data directory of the nodes. Restarting with the same directory resumes the demo.
     #[arg(long, env = "VESTIBULE_DATA", default_value = "vestibule-data", conflicts_with = "ephemeral")]
     pub(crate) data: PathBuf,
     /// Keep the data in a temporary directory that is removed when the demo ends.
@@ -117,12 +117,12 @@ pub(crate) struct DemoArgs {
 /// The accounts at payment providers.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct PaymentsFile {
-    /// A file (TOML) with the accounts at Stripe or Mollie that take the money. See `docs/operations/payments.md`.
+    /// TOML file with the Stripe or Mollie payment accounts. See `docs/operations/payments.md`.
     #[arg(long, env = "VESTIBULE_PAYMENTS", value_name = "FILE")]
     pub(crate) payments: Option<PathBuf>,
 }
 
-/// The most MiB that can be counted in bytes.
+/// The largest number of MiB whose size in bytes fits a `u64`.
 const MEMORY_MIB_MAX: u64 = u64::MAX >> 20;
 
 /// The showtime that is put on sale.
@@ -131,10 +131,10 @@ pub(crate) struct SaleArgs {
     /// A venue plan (seating-plan JSON); by default a theatre of about 1,200 seats.
     #[arg(long)]
     pub(crate) plan: Option<PathBuf>,
-    /// How the line is ordered: fifo, draw, passthrough or reject.
+    /// Queue method: fifo, draw, passthrough or reject.
     #[arg(long, default_value = "fifo")]
     pub(crate) method: String,
-    /// Buyers called from the line per minute.
+    /// Buyers called from the queue per minute.
     #[arg(long, default_value_t = 60_000)]
     pub(crate) rate_per_minute: u32,
     /// Buyers who may shop at the same time.
@@ -147,10 +147,10 @@ pub(crate) struct SaleArgs {
 
 #[derive(Debug, Args)]
 pub(crate) struct NodeArgs {
-    /// The node's number, from 1, unique in the cluster.
+    /// Node id, starting at 1 and unique in the cluster.
     #[arg(long, env = "VESTIBULE_NODE_ID", value_parser = clap::value_parser!(u64).range(1..))]
     pub(crate) id: u64,
-    /// The keys of tokens are replaced when they are so many days old; 0 for never.
+    /// Rotate the token signing keys after this many days; 0 disables rotation.
     #[arg(long, env = "VESTIBULE_KEY_DAYS", default_value_t = 60, value_name = "DAYS")]
     pub(crate) key_days: u16,
     /// Address on which the node listens for peers and gateways.
@@ -170,15 +170,15 @@ pub(crate) struct NodeArgs {
     /// Address at which others reach this node, if it is neither in `--peers` nor the one on which it listens.
     #[arg(long, env = "VESTIBULE_ADVERTISE", value_parser = address)]
     pub(crate) advertise: Option<String>,
-    /// Number of shard groups of a new cluster. A running one gets more with `ctl groups`.
+    /// Number of shard groups in a new cluster. Use `ctl groups` to add groups later.
     #[arg(long, env = "VESTIBULE_GROUPS", default_value_t = 64, value_parser = clap::value_parser!(u32).range(1..=1024))]
     pub(crate) groups: u32,
-    /// Name of what fails together with this node: a rack, a room, a region. With nodes in three zones, the loss of one
-    /// zone costs no group its majority.
+    /// Failure domain of this node, such as a rack, room or region. With nodes in three zones, every group keeps its
+    /// quorum if one zone fails.
     #[arg(long, env = "VESTIBULE_ZONE")]
     pub(crate) zone: Option<String>,
-    /// Minutes before and after the announced opening of a sale in which no leader and no group moves, unless a node is
-    /// lost. Use the same on all nodes.
+    /// Rebalancing freeze, in minutes before and after a sale's announced opening. Leaders and replicas then move only
+    /// if a node is unreachable. Use the same value on all nodes.
     #[arg(long, env = "VESTIBULE_CALM_MINUTES", default_value_t = 5, value_parser = clap::value_parser!(u64).range(0..=1440))]
     pub(crate) calm_minutes: u64,
     /// Hours after which shows and orders that have not changed are compressed in memory.
@@ -187,14 +187,14 @@ pub(crate) struct NodeArgs {
     /// Name of the cluster: nodes and data of a cluster with another name are refused.
     #[arg(long, env = "VESTIBULE_CLUSTER", default_value = "vestibule")]
     pub(crate) cluster: String,
-    /// Memory that the node may use, in MiB; by default what its container or the machine has. With too little left, the
-    /// cluster takes no new venues, drafts and shows, and sells on. Set it where several nodes share a machine.
+    /// Memory limit of the node, in MiB; by default that of its container or machine. When memory is low, the cluster
+    /// rejects new venues, drafts and showtimes but keeps selling. Set this if several nodes share a machine.
     #[arg(long, env = "VESTIBULE_MEMORY_MIB", value_parser = clap::value_parser!(u64).range(1..=MEMORY_MIB_MAX))]
     pub(crate) memory_mib: Option<u64>,
     /// Address on which to serve `/metrics`, `/health/live` and `/health/ready` over HTTP. Not served by default.
     #[arg(long, env = "VESTIBULE_METRICS")]
     pub(crate) metrics: Option<SocketAddr>,
-    /// Allow `--metrics` to listen beyond this machine, in plain text: anybody who reaches the port can read them.
+    /// Allow `--metrics` on a non-loopback address, without TLS. Anyone who can reach the port can read the metrics.
     #[arg(long, env = "VESTIBULE_INSECURE_METRICS", requires = "metrics")]
     pub(crate) insecure_metrics: bool,
     #[command(flatten)]
@@ -203,19 +203,19 @@ pub(crate) struct NodeArgs {
     pub(crate) security: SecurityArgs,
 }
 
-/// Certificates for connections between nodes, gateways and operators.
+/// Mutual TLS (mTLS) between nodes, gateways and operators.
 #[derive(Debug, Clone, Default, Args)]
 pub(crate) struct SecurityArgs {
-    /// Certificate of the cluster's authority, in PEM form. `ctl certs` makes one for trials.
+    /// CA certificate of the cluster (PEM). `ctl certs` creates one for trials.
     #[arg(long, env = "VESTIBULE_TLS_CA", requires_all = ["tls_cert", "tls_key"])]
     pub(crate) tls_ca: Option<PathBuf>,
-    /// Own certificate, in PEM form.
+    /// Certificate of this process (PEM).
     #[arg(long, env = "VESTIBULE_TLS_CERT", requires_all = ["tls_ca", "tls_key"])]
     pub(crate) tls_cert: Option<PathBuf>,
-    /// Key of the own certificate, in PEM form.
+    /// Private key for `--tls-cert` (PEM).
     #[arg(long, env = "VESTIBULE_TLS_KEY", requires_all = ["tls_ca", "tls_cert"])]
     pub(crate) tls_key: Option<PathBuf>,
-    /// Allow plain text beyond this machine: anybody who reaches a node can then do anything with the cluster.
+    /// Allow non-loopback connections without TLS. Anyone who can reach a node then has full control of the cluster.
     #[arg(long, env = "VESTIBULE_INSECURE_PLAINTEXT", conflicts_with = "tls_ca")]
     pub(crate) insecure_plaintext: bool,
 }
@@ -223,11 +223,12 @@ pub(crate) struct SecurityArgs {
 /// Sizes of a node's files, and its bandwidth for snapshots.
 #[derive(Debug, Clone, Copy, Args)]
 pub(crate) struct Sizes {
-    /// Size of a segment of the log, in MiB. A command can have at most half of it, so a venue's plan has to fit there.
+    /// Size of a write-ahead log segment, in MiB. A command, including a venue's seating plan, must fit in half a
+    /// segment.
     #[arg(long, env = "VESTIBULE_SEGMENT_MIB", default_value_t = 16, value_parser = clap::value_parser!(u64).range(1..=64))]
     pub(crate) segment_mib: u64,
-    /// Space reserved for the case that the disk is full, in MiB. With less free space, a node takes no new commands; 0
-    /// reserves nothing.
+    /// Disk space reserved for a full disk, in MiB. With less free space, the node rejects new commands; 0 reserves
+    /// nothing.
     #[arg(long, env = "VESTIBULE_BALLAST_MIB", default_value_t = 32)]
     pub(crate) ballast_mib: u64,
     /// Bandwidth for all snapshots that the node sends, in MiB per second.
@@ -250,23 +251,22 @@ pub(crate) struct GatewayArgs {
     pub(crate) http: SocketAddr,
     #[command(flatten)]
     pub(crate) nodes: Nodes,
-    /// Refuse guests, also those of other gateways: only registered users can buy.
+    /// Reject guests, including those from other gateways, so that only registered users can buy.
     #[arg(long, env = "VESTIBULE_NO_GUESTS")]
     pub(crate) no_guests: bool,
     #[command(flatten)]
     pub(crate) accounts: PaymentsFile,
-    /// Use the payment sandbox, which moves no money, even if other machines can reach the gateway or it has accounts.
-    /// It sells for every organisation without an account. Without this option, their orders that cost something are
-    /// refused.
+    /// Enable the payment sandbox, which moves no money, even if the gateway is reachable from other machines or has
+    /// payment accounts. The sandbox serves every organisation without an account. Without the sandbox, those
+    /// organisations can take only free orders.
     #[arg(long, env = "VESTIBULE_SANDBOX_PAYMENTS")]
     pub(crate) sandbox_payments: bool,
     #[command(flatten)]
     pub(crate) public_url: PublicUrl,
     #[command(flatten)]
     pub(crate) admin: AdminArgs,
-    /// Address from which to fetch the rounds of drand for which draws wait, such as `https://api.drand.sh`.
-    /// Repeatable: if one does not have a round, the next is tried. Without any, each round has to be given by `ctl
-    /// beacon`.
+    /// URL for fetching the drand rounds that draws need, such as `https://api.drand.sh`. Repeatable; URLs are tried in
+    /// order. Without a URL, submit each round with `ctl beacon`.
     #[arg(long = "drand-url", env = "VESTIBULE_DRAND_URLS", value_name = "URL", value_delimiter = ',')]
     pub(crate) drand_urls: Vec<String>,
     #[command(flatten)]
@@ -280,12 +280,11 @@ pub(crate) struct GatewayArgs {
 /// How a gateway proves to nodes that it may change the cluster.
 #[derive(Debug, Clone, Default, Args)]
 pub(crate) struct AdminArgs {
-    /// An operator's certificate, in PEM form, in addition to the gateway's own. With it, people who sign in by `ctl
-    /// sign-in --admin` can change the cluster on this gateway, not only view it. Use it only on gateways that nobody
-    /// but operators can reach.
+    /// Operator certificate (PEM), in addition to the gateway's own. It lets users of `ctl sign-in --admin` change the
+    /// cluster through this gateway as well as view it. Use it only on gateways restricted to operators.
     #[arg(long, env = "VESTIBULE_ADMIN_CERT", requires_all = ["admin_key", "tls_ca"])]
     pub(crate) admin_cert: Option<PathBuf>,
-    /// The key of that certificate, in PEM form.
+    /// Private key for `--admin-cert` (PEM).
     #[arg(long, env = "VESTIBULE_ADMIN_KEY", requires = "admin_cert")]
     pub(crate) admin_key: Option<PathBuf>,
 }
@@ -293,8 +292,8 @@ pub(crate) struct AdminArgs {
 /// The public address of the pages.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct PublicUrl {
-    /// Public address of the pages, such as `https://tickets.example`: links begin with it. By default the address on
-    /// which the gateway listens.
+    /// Public base URL for links, such as `https://tickets.example`. By default the address on which the gateway
+    /// listens.
     #[arg(long = "public-url", env = "VESTIBULE_PUBLIC_URL", value_name = "URL")]
     pub(crate) given: Option<String>,
 }
@@ -319,7 +318,7 @@ pub(crate) enum PlanCommand {
         #[arg(long, default_value_t = 20_000)]
         seats: usize,
     },
-    /// Reads a plan and prints what is in it, or what is wrong with it and where.
+    /// Validates a seating plan, and prints a summary or its errors.
     Check {
         /// The plan's file.
         file: PathBuf,
@@ -328,7 +327,7 @@ pub(crate) enum PlanCommand {
     FromList {
         /// The list's file.
         file: PathBuf,
-        /// Answers to the questions that the list raises, like `1:sell,2:wheelchair`. Others are `keepBack`, `companion`
+        /// Answers to the import's questions, such as `1:sell,2:wheelchair`. Other answers are `keepBack`, `companion`
         /// and `restrictedView`.
         #[arg(long, value_parser = vestibule_engine::plan::Answer::list)]
         answers: Option<vestibule_engine::plan::Answers>,
@@ -337,8 +336,8 @@ pub(crate) enum PlanCommand {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum DrawCommand {
-    /// Checks a published draw offline: whether the order follows from what was public before, and which place a ticket
-    /// has. Fails if anything that can be checked is wrong.
+    /// Verifies a published draw offline: checks that the order follows from the published commitments, and computes a
+    /// ticket's queue position. Fails if any check fails.
     #[command(after_help = VERIFY_EXAMPLE)]
     Verify {
         /// The draw, as saved from its page or from `GET /api/v1/showtimes/…/queue/draw`.
@@ -360,7 +359,7 @@ pub(crate) enum CtlCommand {
     Status {
         #[command(flatten)]
         nodes: Nodes,
-        /// Wait until all is well, at most so many seconds [default with no number: 300].
+        /// Wait up to this many seconds for the cluster to become healthy [default with no number: 300].
         #[arg(long, value_name = "SECONDS", num_args = 0..=1, default_missing_value = "300")]
         wait: Option<u32>,
         /// Print JSON.
@@ -371,7 +370,7 @@ pub(crate) enum CtlCommand {
     AddNode {
         #[command(flatten)]
         nodes: Nodes,
-        /// The node's number.
+        /// Node id.
         #[arg(value_parser = clap::value_parser!(u64).range(1..))]
         id: u64,
         /// Address at which the node is reached: host:port, the same as in its `--advertise` or `--listen`.
@@ -387,24 +386,24 @@ pub(crate) enum CtlCommand {
     Drain {
         #[command(flatten)]
         nodes: Nodes,
-        /// The node's number.
+        /// Node id.
         id: u64,
         /// Let the node take groups again. Its former groups come back with the next `ctl rebalance`.
         #[arg(long)]
         undo: bool,
-        /// Proceed even if fewer active nodes are left than each group has replicas.
+        /// Proceed even if fewer active nodes remain than the replication factor.
         #[arg(long, conflicts_with = "undo")]
         force: bool,
         #[command(flatten)]
         until: WaitArgs,
     },
-    /// Replaces a node, running or dead, in all its groups, and removes it. Its number cannot be used again.
+    /// Decommissions a running or dead node: replaces its replicas and removes it. Its id cannot be reused.
     RemoveNode {
         #[command(flatten)]
         nodes: Nodes,
-        /// The node's number.
+        /// Node id.
         id: u64,
-        /// Proceed even if fewer active nodes are left than each group has replicas.
+        /// Proceed even if fewer active nodes remain than the replication factor.
         #[arg(long)]
         force: bool,
         #[command(flatten)]
@@ -417,17 +416,17 @@ pub(crate) enum CtlCommand {
         /// The group: 3 or g3.
         #[arg(value_parser = parse_group)]
         group: u32,
-        /// Number of the new leader.
+        /// Node id of the new leader.
         to: u64,
         /// Print JSON.
         #[arg(long)]
         json: bool,
     },
-    /// Shows how many shard groups there are and which are kept for hot sales, or adds groups.
+    /// Shows the number of shard groups and those dedicated to high-demand sales, or adds groups.
     Groups {
         #[command(flatten)]
         nodes: Nodes,
-        /// How many there are to be in all. Groups cannot be taken away.
+        /// The new total number of groups. Groups cannot be removed.
         #[arg(value_parser = clap::value_parser!(u32).range(1..=1024))]
         count: Option<u32>,
         #[command(flatten)]
@@ -452,8 +451,8 @@ pub(crate) enum CtlCommand {
         #[arg(long, conflicts_with = "organisation")]
         admin: bool,
     },
-    /// Prints a link with which an organiser signs in to the pages. It works once, within 15 minutes. Anybody who
-    /// reaches the nodes as an operator can do this.
+    /// Prints a single-use sign-in link for an organiser, valid for 15 minutes. Anyone with operator access to the
+    /// nodes can do this.
     SignIn {
         #[command(flatten)]
         nodes: Nodes,
@@ -463,8 +462,8 @@ pub(crate) enum CtlCommand {
         /// Print a link for operators instead, to the page of the cluster.
         #[arg(long, conflicts_with = "organisation")]
         admin: bool,
-        /// Public address of a gateway, such as `https://tickets.example`. Nodes do not know it: without it the link leads to
-        /// `http://127.0.0.1:8080`, and a warning says so.
+        /// Public URL of a gateway, such as `https://tickets.example`. Nodes cannot supply it, so without this option
+        /// the link uses `http://127.0.0.1:8080` and a warning is printed.
         #[arg(long, env = "VESTIBULE_PUBLIC_URL")]
         public_url: Option<String>,
     },
@@ -478,9 +477,9 @@ pub(crate) enum CtlCommand {
     },
     /// Takes a backup of the whole cluster while it runs, and verifies it.
     Backup(BackupArgs),
-    /// Replaces the keys that sign tokens. It needs the certificate of an operator.
+    /// Rotates the token signing keys. Requires an operator certificate.
     RotateKeys(crate::identity::RotateArgs),
-    /// Lists who was erased in the last 400 days, as words that name nobody. Keep them apart from the backups.
+    /// Lists the erasures of the last 400 days, as tombstones that name no person. Store them separately from backups.
     Erasures(crate::identity::ErasuresArgs),
     /// Reads a whole backup, and checks everything in it.
     VerifyBackup {
@@ -492,32 +491,33 @@ pub(crate) enum CtlCommand {
     },
     /// Prepares the data directory of one node of a new cluster from a backup.
     Restore(RestoreArgs),
-    /// Writes a backup from the data of stopped nodes, when the other nodes are lost for good. Changes nothing in it.
+    /// Writes a backup from the data of stopped nodes, after the other nodes are permanently lost. The data is not
+    /// modified.
     Recover(RecoverArgs),
-    /// Makes certificates for a cluster: an authority, unless the directory has one, and the requested ones.
+    /// Issues mTLS certificates for a cluster, creating a CA if the directory has none.
     Certs(CertsArgs),
     /// Checks the data of a stopped node, and lists everything that is damaged or cannot be checked.
     VerifyData {
         /// The node's data directory. Nothing in it is changed.
         directory: PathBuf,
-        /// Seconds without progress after which reading the checkpoints is abandoned. They then count as not checked.
-        /// The whole reading may take longer.
+        /// Timeout for reading checkpoints, in seconds without progress. On timeout they are reported as not checked.
+        /// The whole read may take longer.
         #[arg(long, default_value_t = 120)]
         patience_seconds: u64,
-        /// Directory for a temporary copy of the checkpoints; by default that for temporary files.
+        /// Directory for a temporary copy of the checkpoints; by default the system's temporary directory.
         #[arg(long)]
         scratch: Option<PathBuf>,
         /// Print JSON.
         #[arg(long)]
         json: bool,
     },
-    /// Accepts the data of a stopped node as it is. For a node that waits for the logs of nodes that are gone for good,
-    /// or after all nodes were put back to an older state together. Data that only other nodes have may be lost.
+    /// Accepts a stopped node's data as it is. Use this if the node is waiting for logs from permanently lost nodes, or
+    /// after all nodes were rolled back together. Data that exists only on other nodes may be lost.
     AcceptData {
         /// The node's data directory.
         directory: PathBuf,
     },
-    /// Gives a line the round of drand for which it waits, if no gateway can fetch it. The round is verified first.
+    /// Verifies and submits the drand round that a queue is waiting for, if no gateway can fetch it.
     Beacon {
         /// The gateway's URL.
         #[arg(long, env = "VESTIBULE_URL")]
@@ -525,13 +525,13 @@ pub(crate) enum CtlCommand {
         /// The organiser's token, as `ctl token` prints it.
         #[arg(long, env = "VESTIBULE_TOKEN")]
         token: String,
-        /// The showtime whose line waits.
+        /// The showtime whose queue is waiting.
         showtime: String,
         /// File with the round, as served by `https://api.drand.sh/CHAIN/public/ROUND`. Without it, the command only
         /// prints which round is needed.
         round: Option<PathBuf>,
     },
-    /// Puts a showtime on sale through a gateway: venue, event, showtime, line opened.
+    /// Puts a showtime on sale through a gateway: creates the venue, event and showtime, and opens the queue.
     Sell {
         /// The gateway's URL.
         #[arg(long, env = "VESTIBULE_URL")]
@@ -579,19 +579,19 @@ pub(crate) struct BackupArgs {
 
 #[derive(Debug, Args)]
 pub(crate) struct RecoverArgs {
-    /// The data directory of a node that is left. Repeat it for each: the newest copy of every group is taken.
+    /// Data directory of a surviving node. Repeat for each node; the newest replica of every group is used.
     #[arg(long, required = true)]
     pub(crate) data: Vec<PathBuf>,
     /// The backup to write, for `vestibule ctl restore`.
     #[arg(long)]
     pub(crate) out: PathBuf,
-    /// Where there is room for a copy of the data [default: the directory for temporary files].
+    /// Directory for a temporary copy of the data [default: the directory for temporary files].
     #[arg(long)]
     pub(crate) scratch: Option<PathBuf>,
-    /// Give up the shows and orders of groups that none of these nodes has.
+    /// Discard the showtimes and orders of groups with no replica on these nodes.
     #[arg(long)]
     pub(crate) without_lost_groups: bool,
-    /// Go on although something answers at the address of a lost node.
+    /// Proceed even if a lost node's address accepts connections.
     #[arg(long)]
     pub(crate) force: bool,
 }
@@ -601,7 +601,7 @@ pub(crate) struct RestoreArgs {
     /// The backup.
     #[arg(long)]
     pub(crate) from: PathBuf,
-    /// The node's number in the new cluster.
+    /// Node id in the new cluster.
     #[arg(long, env = "VESTIBULE_NODE_ID", value_parser = clap::value_parser!(u64).range(1..))]
     pub(crate) id: u64,
     /// Data directory for the node. It must be empty, or not exist.
@@ -610,7 +610,7 @@ pub(crate) struct RestoreArgs {
     /// All nodes of the new cluster: `1=host:port,2=host:port,…`. Use the same list for every restored node.
     #[arg(long, env = "VESTIBULE_PEERS")]
     pub(crate) peers: Peers,
-    /// A list from `ctl erasures`, or the log of gateways. Once the node runs, it repeats the erasures in there.
+    /// Output of `ctl erasures`, or a gateway log. The node replays these erasures after it starts.
     #[arg(long, value_name = "FILE")]
     pub(crate) erasures: Option<PathBuf>,
     /// Name of the new cluster. It must differ from that of the cluster in the backup.
@@ -620,10 +620,9 @@ pub(crate) struct RestoreArgs {
 
 #[derive(Debug, Args)]
 pub(crate) struct CertsArgs {
-    /// Directory for certificates and keys. Existing ones are kept, and an existing authority signs the new ones.
+    /// Directory for certificates and keys. Existing files are kept, and an existing CA signs new certificates.
     pub(crate) directory: PathBuf,
-    /// A node: its number, and optionally host names or addresses that other tools check: `1`, or `1=host,host`.
-    /// Repeatable.
+    /// Node id, optionally with host names or addresses for other tools to verify: `1`, or `1=host,host`. Repeatable.
     #[arg(long = "node")]
     pub(crate) nodes: Vec<CertifiedNode>,
     /// Name of a certificate for gateways. Repeatable.
@@ -632,14 +631,14 @@ pub(crate) struct CertsArgs {
     /// Name of a certificate for `vestibule ctl`. Repeatable.
     #[arg(long = "operator", num_args = 0..=1, default_missing_value = "operator")]
     pub(crate) operators: Vec<String>,
-    /// Days for which the certificates are valid; the authority is valid for ten years.
+    /// Validity of the certificates, in days; the CA is valid for ten years.
     #[arg(long, default_value_t = 365, value_parser = clap::value_parser!(u32).range(1..=3_650))]
     pub(crate) days: u32,
-    /// Renew existing certificates, with their keys, for the names that are given now. Do so before they expire. Nodes
-    /// and gateways take them without a restart.
+    /// Renew existing certificates for the given names, keeping their keys. Do this before they expire. Nodes and
+    /// gateways reload them without a restart.
     #[arg(long)]
     pub(crate) renew: bool,
-    /// Keep running, and renew each certificate when two thirds of its days are over.
+    /// Keep running, and renew each certificate after two thirds of its validity.
     #[arg(long, conflicts_with = "renew")]
     pub(crate) keep_renewing: bool,
 }

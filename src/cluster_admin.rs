@@ -1,4 +1,4 @@
-//! `vestibule ctl status | add-node | drain | remove-node | transfer | groups | rebalance`: the commands of operators.
+//! Cluster administration: `vestibule ctl status | add-node | drain | remove-node | transfer | groups | rebalance`.
 
 use crate::cli::{Nodes, WaitArgs};
 use crate::security;
@@ -20,10 +20,10 @@ fn admin(nodes: &Nodes) -> anyhow::Result<Admin> {
     Ok(Admin::new(security::cluster(nodes)?, Arc::new(SystemIds)))
 }
 
-/// The most problems of a kind that are listed, since each group may have its own. Further ones are only counted.
+/// The maximum number of problems listed per kind, since every group may have one. The rest are only counted.
 const LISTED_MAX: usize = 8;
 
-/// How long `status` looks again in any case: an election may be under way, which takes about a second.
+/// `status` always retries for this long, the approximate duration of a leader election.
 const ELECTION_GRACE: Duration = Duration::from_secs(1);
 
 pub(crate) async fn status(nodes: Nodes, wait_seconds: Option<u32>, json: bool) -> anyhow::Result<ExitCode> {
@@ -47,12 +47,12 @@ pub(crate) async fn status(nodes: Nodes, wait_seconds: Option<u32>, json: bool) 
     }
 }
 
-/// The number of a group's history, as text: JavaScript cannot hold numbers of 64 bits.
+/// A group's history id as a string, because JavaScript numbers cannot hold 64 bits.
 fn history(status: &GroupStatus) -> Option<String> {
     (status.history != 0).then(|| format!("{:016x}", status.history))
 }
 
-/// `leader` is the group's leader according to this node, or 0. A leader without a majority may still report itself.
+/// `leader` is the group's leader according to this node, or 0. A leader without a quorum may still report itself.
 fn group_json(status: &GroupStatus, leader: u64) -> Value {
     let followers: Vec<Value> = status
         .followers
@@ -125,7 +125,7 @@ fn utc(at: Timestamp) -> String {
     at.map_or_else(|| "?".to_owned(), |at| at.to_string())
 }
 
-/// The share of its memory that a node uses, as far as it tells.
+/// A node's memory use as a percentage, if reported.
 fn memory(status: &StatusResponse) -> String {
     let (used, limit) = (status.memory_used_bytes, status.memory_limit_bytes);
     let mark = if is_short_of_memory(status) { "!" } else { "" };
@@ -243,7 +243,7 @@ fn print_certificates(overview: &Overview) {
     }
 }
 
-/// What is wrong, the most urgent first: how much of the cluster is gone, and then each problem.
+/// Lists problems, most urgent first: unreachable nodes, then individual problems.
 fn list_problems(overview: &Overview, faults: &[HealthIssue]) -> Vec<String> {
     let (asked, answers) = (overview.reports.len(), overview.answers().count());
     if answers == 0 {

@@ -10,12 +10,11 @@ use vestibule_client::{Client, Settings, ShowtimeId, Token, entropy_seed};
 use vestibule_cluster::Cluster;
 use vestibule_gateway::{Gateway, GatewayConfig, GatewayError};
 
-/// How long a link for signing in is valid.
 const SIGN_IN_LINK_TTL: Duration = Duration::from_secs(15 * 60);
-/// Where a gateway listens unless it is told otherwise.
+/// The default gateway URL.
 const LOCAL_GATEWAY: &str = "http://127.0.0.1:8080";
 
-/// Runs `ask` on a gateway in this process. If it reaches no node, the error says why, and which addresses were tried.
+/// Runs `action` on an in-process gateway. If no node is reachable, the error lists the addresses tried and the causes.
 async fn with_gateway<T>(nodes: &Nodes, action: impl AsyncFnOnce(Gateway) -> Result<T, GatewayError>) -> anyhow::Result<T> {
     let (cluster, config) = (security::cluster(nodes)?, GatewayConfig::default());
     let gateway = gateway::connect_with(cluster.clone(), config, nodes, &AdminArgs::default())?;

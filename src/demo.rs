@@ -25,7 +25,7 @@ use vestibule_raft::seams::ProcessMemory;
 use vestibule_raft::seams::{Clock, SystemClock};
 
 const CLUSTER: &str = "demo";
-/// How long nothing moves before and after an opening. The demo opens its sales within seconds.
+/// The rebalancing freeze around a sale's opening. It is short because the demo opens its sales within seconds.
 const REBALANCE_FREEZE: Duration = Duration::from_secs(10);
 const ORGANISATION: &str = "Demo House";
 /// Nodes get the first free ports from here on.
@@ -34,10 +34,9 @@ const FIRST_PORT: u16 = 7101;
 const READY_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long nodes may take to agree on the newest level.
 const SIGN_IN_TIMEOUT: Duration = Duration::from_secs(10);
-/// How long the organiser's link for signing in is valid.
 const SIGN_IN_LINK_TTL: Duration = Duration::from_secs(24 * 60 * 60);
 
-/// What the demo stores for its next start on the same directory.
+/// The state that the demo persists for its next start in the same directory.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct DemoState {
@@ -50,7 +49,7 @@ struct DemoState {
 pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let accounts = payments::load_accounts(&args.accounts)?;
     let is_private = gateway::is_private(args.http, &args.public_url);
-    // It has everybody's tickets, so other machines must not reach it.
+    // The mailbox holds every buyer's tickets, so other machines must not reach it.
     let mailbox = (!args.relay.settings()?.has_mail() && is_private).then(Arc::<Mailbox>::default);
     let hosts = PrivateHostAllowlist(["127.0.0.1", "localhost"].into_iter().filter(|_| is_private).map(str::to_owned).collect());
     let temporary;
@@ -62,7 +61,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     };
     let http = gateway::listen(args.http)?;
     let listens = http.local_addr()?;
-    // Browsers make passkeys only for a name. Programs get the address, as ever.
+    // Passkeys require a host name. JSON output keeps the IP address, for compatibility.
     let has_name = !args.json && args.public_url.given.is_none() && listens.ip() == std::net::Ipv4Addr::LOCALHOST;
     let url = if has_name { format!("http://localhost:{}", listens.port()) } else { format!("http://{listens}") };
     let (mut state, listeners) = bind_nodes(root, &args).await?;
@@ -80,7 +79,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     let nodes_at = Nodes { nodes: peers.values().cloned().collect(), security: SecurityArgs::default() };
     let defaults = GatewayConfig::default();
     let config = GatewayConfig { connections_max: open_files::connection_limit(None, defaults.connections_max)?, ..defaults };
-    // Its requests are not limited by address: a whole crowd may come from this machine.
+    // No rate limit by address, since a load test may run on this machine.
     let gateway = gateway::connect(config, &nodes_at)?.with_sandbox(accounts)?;
     let gateway =
         if has_name { gateway.with_public_url(&url)? } else { gateway::set_public_url(gateway, &args.public_url, listens)? };
@@ -104,7 +103,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
             tracing::warn!(%error, "the shows of the demo have no pictures");
         }
     }
-    // Pages promise mail only once the relay has its sinks.
+    // Pages offer email only once the relay has registered its sinks.
     let deadline = Instant::now() + SIGN_IN_TIMEOUT;
     while !relay.relay.is_ready().await && Instant::now() < deadline {
         tokio::time::sleep(Duration::from_millis(100)).await;
@@ -223,7 +222,7 @@ async fn seed_sales(
     Ok((token, Some(on_sale)))
 }
 
-/// Links for signing in, which work once.
+/// Single-use sign-in links.
 struct SignInLinks {
     /// The organiser's link.
     organiser: String,
@@ -328,7 +327,7 @@ Send 2,000 buyers to the line, and watch the page:
     Ok(())
 }
 
-/// The clock of a machine that may sleep while the demo runs. It leaps when the machine wakes, and that is no fault.
+/// The clock of a machine that may be suspended during the demo. A jump on resume is not treated as a clock failure.
 struct LaptopClock;
 
 impl Clock for LaptopClock {

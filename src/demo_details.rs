@@ -1,5 +1,5 @@
-//! Gives the shows of the demo what real ones have: a picture, a running time, an address, somebody to ask, and a
-//! bank account for transfers.
+//! Adds realistic details to the demo's shows: a picture, a running time, an address, a contact, and a bank account for
+//! transfers.
 
 use crate::sale::DAY;
 use anyhow::Context;
@@ -9,14 +9,14 @@ use vestibule_picture::posters::{self, Motif};
 
 /// How many days an order waits for its transfer.
 const TRANSFER_DAYS: u32 = 7;
-/// How long before its show a transfer has to be there.
+/// How long before the showtime a transfer must arrive.
 const TRANSFER_MARGIN: Duration = Duration::from_secs(2 * DAY);
 
 struct ShowDetails {
     title: &'static str,
     motif: Motif,
     picture_text: &'static str,
-    /// Length, interval and doors in minutes, and the least age.
+    /// Length, interval and doors in minutes, and the minimum age.
     numbers: [u32; 4],
     address: &'static str,
 }

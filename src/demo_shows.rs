@@ -1,4 +1,4 @@
-//! What the demo puts on sale in addition to the showtime of its flags: a draw, and a venue without a line.
+//! The demo's two additional shows: one with a draw, and one without a queue.
 
 use crate::sale::{Show, Venue, sale_with_hold_ttl, create_show};
 use std::time::{Duration, SystemTime};
@@ -10,7 +10,7 @@ const DRAW_OPENS_IN: Duration = Duration::from_secs(180);
 const ARENA_SEATS: usize = 6_000;
 const STANDING_PLACES: u32 = 400;
 
-/// Puts both on sale.
+/// Puts both shows on sale.
 pub(crate) async fn create_extra_shows(client: &Client, token: &Token, hold_seconds: u32) -> anyhow::Result<()> {
     let now = SystemTime::now();
     let draw = Show {

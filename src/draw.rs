@@ -1,4 +1,4 @@
-//! `vestibule draw`: checks a published draw, with files that anybody can save.
+//! `vestibule draw`: verifies a published draw offline, from files that anyone can download.
 
 mod files;
 
@@ -25,7 +25,7 @@ pub(crate) fn run(command: DrawCommand) -> anyhow::Result<ExitCode> {
     Ok(if holds { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
-/// Whether everything that can be checked is right, and the final message.
+/// Returns whether all checks passed, and the summary message.
 fn verdict(found: &[CheckResult]) -> (bool, String) {
     let wrong = found.iter().filter(|found| matches!(found, CheckResult::Failed(_))).count();
     let is_foreign = found.iter().any(|found| matches!(found, CheckResult::OtherDraw(_)));
@@ -40,7 +40,7 @@ fn verdict(found: &[CheckResult]) -> (bool, String) {
     (wrong == 0 && !is_foreign, text)
 }
 
-/// Gives the line of a showtime the round for which it waits.
+/// Submits the drand round that a showtime's queue is waiting for.
 pub(crate) async fn submit_round(
     client: &Client,
     token: &Token,
@@ -67,15 +67,15 @@ pub(crate) async fn submit_round(
 /// The result of one check.
 #[derive(Debug, PartialEq, Eq)]
 enum CheckResult {
-    /// It is right.
+    /// The check passed.
     Passed(String),
-    /// It is wrong.
+    /// The check failed.
     Failed(String),
-    /// The files do not have the data for it.
+    /// The files lack the data for this check.
     NotChecked(String),
     /// The receipt belongs to another draw, or to this one at another time.
     OtherDraw(String),
-    /// It was announced otherwise. Whether that was fair is for people to judge.
+    /// The draw was moved from its announced time. The reader must judge whether that was fair.
     Moved(String),
 }
 
@@ -143,7 +143,7 @@ fn check_drawn(draw: &Draw, count: u64) -> Vec<CheckResult> {
     ]
 }
 
-/// Checks that the list of those who take part was not closed before the time that was announced.
+/// Checks that the list of entrants was not closed before the announced time.
 fn check_times(draw: &Draw) -> Vec<CheckResult> {
     let mut all = Vec::new();
     if let (Some(from), Some(at)) = (draw.moved_from, draw.moved_at) {
@@ -203,7 +203,7 @@ fn check_randomness(draw: &Draw) -> CheckResult {
     }
 }
 
-/// Checks that a ticket took part, and its place.
+/// Checks a ticket's inclusion proof and queue position.
 fn check_receipt(draw: &Draw, receipt: &Receipt) -> Vec<CheckResult> {
     let (Some(count), Some(root)) = (draw.entrants, &draw.merkle_root) else {
         return vec![CheckResult::OtherDraw(

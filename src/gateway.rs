@@ -13,12 +13,13 @@ use vestibule_cluster::admin::Admin;
 use vestibule_gateway::{Gateway, GatewayConfig, NoPayments, serve};
 use vestibule_raft::seams::{IdSource, SystemClock, SystemIds, is_loopback};
 
-/// A gateway to the cluster of `nodes`, which takes no money yet. Operators can view the cluster there.
+/// Creates a gateway to the cluster at `nodes`, with no payment provider yet. Operators can view the cluster through
+/// it.
 pub(crate) fn connect(config: GatewayConfig, nodes: &Nodes) -> anyhow::Result<Gateway> {
     connect_with(security::cluster(nodes)?, config, nodes, &AdminArgs::default())
 }
 
-/// The same with an existing connection to the cluster. With a certificate in `admin`, operators can also change the
+/// Like [`connect`], but uses an existing connection. With a certificate in `admin`, operators can also change the
 /// cluster.
 pub(crate) fn connect_with(
     cluster: Arc<GrpcCluster>,
@@ -49,22 +50,21 @@ pub(crate) fn set_public_url(gateway: Gateway, url: &PublicUrl, listens: SocketA
     Ok(gateway.with_public_url(url)?)
 }
 
-/// Whether only this machine reaches a gateway that listens here and has this public address.
+/// Whether both the listening address and the public URL are loopback-only.
 pub(crate) fn is_private(listens: SocketAddr, url: &PublicUrl) -> bool {
     let host = |url: &String| url.parse::<axum::http::Uri>().ok().and_then(|url| url.host().map(str::to_owned));
     let is_local = |url| host(url).is_some_and(|host| is_loopback(&format!("{host}:0")));
     listens.ip().is_loopback() && url.given.as_ref().is_none_or(is_local)
 }
 
-/// Listens for a crowd.
+/// Binds a listener tuned for bursts of connections.
 pub(crate) fn listen(address: SocketAddr) -> anyhow::Result<TcpListener> {
-    /// Connections that may wait to be accepted; the system may allow fewer. With the usual 128, whoever comes in the
-    /// same moment as too many others is not heard until a second later.
+    /// The accept backlog; the system may cap it. With the usual 128, clients in a burst would be delayed by a second.
     const BACKLOG: u32 = 65_535;
     let listening = || {
         let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
         socket.set_reuseaddr(true)?;
-        // Connections inherit this: a short message is sent at once, also while the one before is not acknowledged.
+        // Connections inherit `TCP_NODELAY`, so short messages do not wait for the previous acknowledgement.
         socket.set_nodelay(true)?;
         socket.bind(address)?;
         socket.listen(BACKLOG)

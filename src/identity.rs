@@ -1,5 +1,5 @@
-//! People and keys on the command line: providers for a gateway, `ctl rotate-keys` and `ctl erasures`, and what each node does for
-//! both by itself.
+//! Sign-in options, `ctl rotate-keys` and `ctl erasures`, and each node's background task for key rotation and erasure
+//! replay.
 
 use crate::cli::Nodes;
 use crate::security::Security;
@@ -13,18 +13,18 @@ use vestibule_cluster::GrpcCluster;
 use vestibule_gateway::{Gateway, GatewayConfig, GatewayError, NoPayments, OldKeys};
 use vestibule_raft::seams::{SystemClock, SystemIds};
 
-/// In the data of a restored node: the erasures that it has yet to repeat.
+/// The file in a restored node's data directory that lists the erasures to replay.
 const ERASURES_FILE: &str = "erasures-to-repeat";
-/// How often a node looks at the age of the keys, and how soon it tries again until it has done so once.
+/// How often a node checks the age of the keys. Until the first success, it retries after `RETRY_DELAY`.
 const KEY_CHECK_INTERVAL: Duration = Duration::from_secs(60 * 60);
 const RETRY_DELAY: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Clone, Args)]
 pub(crate) struct SignInArgs {
-    /// File that names the services at which people can sign in: OpenID Connect and GitHub. See docs/operations/people.md.
+    /// File that configures identity providers (OpenID Connect and GitHub). See docs/operations/people.md.
     #[arg(long, env = "VESTIBULE_SIGN_IN", value_name = "FILE")]
     sign_in: Option<PathBuf>,
-    /// Threads that hash passwords, with a low priority. By default one for four cores.
+    /// Number of low-priority password hashing threads. By default one per four cores.
     #[arg(long, env = "VESTIBULE_PASSWORD_THREADS", value_parser = clap::value_parser!(u8).range(1..))]
     password_threads: Option<u8>,
 }
@@ -33,10 +33,12 @@ pub(crate) struct SignInArgs {
 pub(crate) struct RotateArgs {
     #[command(flatten)]
     pub(crate) nodes: Nodes,
-    /// A gateway was in other hands: no overlap. Everybody signs in again; guests keep their places, and codes go on working.
+    /// A gateway was compromised: rotate without overlap. All users must sign in again; guests keep their queue
+    /// positions, and codes stay valid.
     #[arg(long)]
     lost: bool,
-    /// With --lost: the old keys open nothing at all. Guests lose their places, and codes end.
+    /// After a compromise, revoke the old keys completely. Guests lose their queue positions, and codes become invalid.
+    /// Requires --lost.
     #[arg(long, requires = "lost")]
     spare_nothing: bool,
 }
@@ -45,7 +47,7 @@ pub(crate) struct RotateArgs {
 pub(crate) struct ErasuresArgs {
     #[command(flatten)]
     pub(crate) nodes: Nodes,
-    /// Repeats those in this file instead: a list from this command, or the log of a gateway.
+    /// Replay the erasures in this file instead: the output of this command, or a gateway log.
     #[arg(long, value_name = "FILE")]
     repeat: Option<PathBuf>,
 }
@@ -63,7 +65,7 @@ impl SignInArgs {
 }
 
 impl RotateArgs {
-    /// Gives what to tell the operator.
+    /// Rotates the keys and returns a message for the operator.
     pub(crate) async fn run(&self, gateway: &Gateway) -> Result<&'static str, GatewayError> {
         let (old, message) = match (self.lost, self.spare_nothing) {
             (false, _) => {
@@ -81,13 +83,13 @@ impl RotateArgs {
 }
 
 impl ErasuresArgs {
-    /// The text to repeat, if a file is named.
+    /// The erasures to replay, if a file was given.
     pub(crate) fn text(&self) -> anyhow::Result<Option<String>> {
         self.repeat.as_deref().map(read_erasures).transpose()
     }
 }
 
-/// The lines of a file that may name erasures.
+/// Reads the lines of a file that may contain erasure tombstones.
 fn read_erasures(path: &Path) -> anyhow::Result<String> {
     use std::io::BufRead;
     let read = || {
@@ -100,7 +102,7 @@ fn read_erasures(path: &Path) -> anyhow::Result<String> {
     read().with_context(|| format!("cannot read {}", path.display()))
 }
 
-/// Leaves erasures in the data of a node that is being restored.
+/// Stores erasures in a restored node's data directory, for replay after startup.
 pub(crate) fn store_pending_erasures(from: Option<&Path>, data: &Path) -> anyhow::Result<()> {
     let Some(from) = from else {
         eprintln!(
@@ -111,8 +113,8 @@ pub(crate) fn store_pending_erasures(from: Option<&Path>, data: &Path) -> anyhow
     std::fs::write(data.join(ERASURES_FILE), read_erasures(from)?).context("cannot write the erasures")
 }
 
-/// Repeats the erasures of a restore, gives operators their key, and turns the keys when they are so many days old. It never ends.
-/// Each node does it with its own certificate; of two that turn the keys at once, the second is refused.
+/// Runs forever: replays erasures after a restore, creates the operator key, and rotates keys older than `key_days`.
+/// Every node runs this with its own certificate; if two rotate concurrently, the second is refused.
 pub(crate) async fn run_maintenance(mut listens: SocketAddr, security: Security, data: PathBuf, key_days: u16) {
     if listens.ip().is_unspecified() {
         listens.set_ip(if listens.is_ipv4() { Ipv4Addr::LOCALHOST.into() } else { Ipv6Addr::LOCALHOST.into() });
@@ -132,7 +134,7 @@ pub(crate) async fn run_maintenance(mut listens: SocketAddr, security: Security,
             if let Ok(text) = std::fs::read_to_string(&path) {
                 let count = gateway.repeat_erasures(&text).await?;
                 tracing::info!(count, "the erasures since the backup are repeated");
-                // If it stays, they are repeated once more.
+                // If removal fails, the erasures are just replayed again.
                 let _ = std::fs::remove_file(&path);
             }
             gateway.mind_keys((key_days > 0).then(|| Duration::from_secs(u64::from(key_days) * 24 * 60 * 60))).await

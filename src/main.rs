@@ -1,18 +1,14 @@
-//! The binary: reads the command line, and wires the crates together.
+//! The `vestibule` binary: parses the command line and wires the crates together.
 //!
-//! - [`cli`]: the command line. [`crowd`]: its options for how much a gateway takes, and from whom.
-//! - [`demo`]: a whole cluster in this process; [`programme`]: its additional shows. [`node`], [`gateway`], [`relay`]: the parts
-//!   of a cluster as separate processes.
-//! - [`metrics`]: metrics and health checks of a node.
-//! - [`sale`]: puts a showtime on sale through a gateway. [`plan`]: venue plans. [`draw`]: checks how a line was drawn.
-//!   [`ctl`]: commands for operators.
-//! - [`security`]: how processes authenticate to each other. [`certificates`]: reloads their certificates. [`certs`]:
-//!   makes certificates.
-//! - [`backup`]: a whole cluster in one file, and back. [`capacity`]: what an on-sale needs.
-//! - [`verify`]: checks the data of a stopped node. [`open_files`]: how many connections the system allows.
-//! - [`print`]: standard output.
+//! - [`cli`] defines the command line, and [`limits`] the gateway's connection and rate limit options.
+//! - [`node`], [`gateway`] and [`relay`] run the parts of a cluster as separate processes. [`demo`] runs them all in
+//!   one.
+//! - [`ctl`] dispatches operator commands, such as [`backup`], [`verify`], [`certs`] and [`sale`].
+//! - [`plan`], [`draw`] and [`capacity`] are offline tools for seating plans, draw verification and capacity planning.
+//! - [`security`] configures mTLS, and [`cert_reload`] reloads certificates.
+//! - [`metrics`] serves metrics and health checks, and [`open_files`] raises the file descriptor limit.
 
-// First, because its macros are for all others.
+// Declared first, because the other modules use its macros.
 #[macro_use]
 mod print;
 
@@ -50,7 +46,7 @@ use std::process::ExitCode;
 use tokio::signal::unix::{SignalKind, signal};
 use tracing_subscriber::EnvFilter;
 
-/// It makes the engine a tenth faster than the allocator of the C library: docs/decisions/0013.
+/// mimalloc makes the engine 10% faster than the system allocator: see docs/decisions/0013.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
@@ -59,7 +55,7 @@ const VERSION: &str = env!("VESTIBULE_VERSION");
 
 fn main() -> ExitCode {
     vestibule_raft::set_reported_version(VERSION);
-    // Data, backups and keys are only for their owner, even in files that libraries create.
+    // Keep data, backups and keys owner-only, even in files that libraries create.
     rustix::process::umask(Mode::RWXG | Mode::RWXO);
     let cli = Cli::parse();
     if let Err(error) = start_logging(cli.log(), cli.log_format) {
@@ -125,8 +121,8 @@ fn start_logging(filter: &str, format: LogFormat) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Resolves when the process is told to stop: Ctrl-C or SIGTERM. From this call on they no longer kill the process, so
-/// call it before the process says that it is ready.
+/// Resolves on Ctrl-C or SIGTERM. These signals kill the process until this is called, so call it before reporting
+/// readiness.
 fn shutdown_signal() -> anyhow::Result<impl Future<Output = ()>> {
     let mut interrupt = signal(SignalKind::interrupt()).context("signals cannot be received")?;
     let mut terminate = signal(SignalKind::terminate()).context("signals cannot be received")?;

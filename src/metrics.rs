@@ -17,7 +17,7 @@ use vestibule_raft::node::metrics::NodeMetrics;
 
 /// Why a node that was just started is not ready.
 const STARTING_REASON: &str = "the node opens its data: that takes a while where there is much of it";
-/// The longest response that `ctl health` reads, in bytes.
+/// The maximum response size for `ctl health`, in bytes.
 const RESPONSE_LEN_MAX: usize = 64 << 10;
 
 /// The metrics of a node, once it has opened its data.
@@ -45,12 +45,12 @@ pub(crate) fn open_metrics(text: String) -> Response {
     ([(header::CONTENT_TYPE, "application/openmetrics-text; version=1.0.0; charset=utf-8")], text).into_response()
 }
 
-/// A node is ready if it can answer for every group of which it has a replica, or name the leader.
+/// A node is ready if, for each of its replicas, it can serve requests or name the leader.
 async fn ready(State(metrics): State<MetricsHandle>) -> Response {
     metrics.get().map_or_else(|| not_ready(STARTING_REASON), |metrics| readiness(metrics.not_ready().as_deref()))
 }
 
-/// The answer of a process that is ready, or for this reason is not.
+/// The readiness response. `not_yet` holds the reason if the process is not ready.
 pub(crate) fn readiness(not_yet: Option<&str>) -> Response {
     not_yet.map_or_else(|| json(StatusCode::OK, &serde_json::json!({ "status": "ready" })), not_ready)
 }
@@ -63,7 +63,7 @@ fn json(status: StatusCode, body: &serde_json::Value) -> Response {
     (status, [(header::CONTENT_TYPE, "application/json")], body.to_string()).into_response()
 }
 
-/// `vestibule ctl health`: whether a URL responds with success, and its response.
+/// `vestibule ctl health`: prints a URL's response, and fails unless the status is a success.
 pub(crate) async fn health(url: &str, timeout: Duration) -> anyhow::Result<ExitCode> {
     let uri: Uri = url.parse().with_context(|| format!("{url:?} is not a URL"))?;
     ensure!(

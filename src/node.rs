@@ -17,9 +17,9 @@ use vestibule_raft::node::{Node, NodeConfig, NodeOptions, NodeSeams, StartError}
 use vestibule_raft::seams::{CheckpointStore, Clock, ProcessMemory, SystemClock, SystemIds, ThreadSpawner};
 use vestibule_raft::types::NodeId;
 
-/// How often a node with checkpoints put aside checks whether their data has been recovered.
+/// How often a node with quarantined checkpoints checks whether their data has been recovered.
 const RECOVERY_CHECK_INTERVAL: Duration = Duration::from_millis(200);
-/// After how many checks the log repeats where they are.
+/// The number of checks between log reminders about quarantined checkpoints.
 const CHECKS_PER_REMINDER: u32 = 150;
 
 /// A node and the lock on its data directory.
@@ -59,7 +59,7 @@ pub(crate) async fn start(
         store,
         owner: data.owner(),
     };
-    // The socket is kept outside, since a second attempt to start may need it.
+    // Keep the original socket, since a second start attempt may need it.
     let listener = listener.into_std()?;
     // The server's settings do not apply to sockets that it is given, so they are set here. With Nagle's algorithm, a
     // response may wait 40 ms for the acknowledgement of the one before.
@@ -86,7 +86,7 @@ pub(crate) async fn start(
     Ok(RunningNode { node, _data: data })
 }
 
-/// Puts damaged checkpoints aside. Their data is recovered from the log, and from peers where the log was compacted.
+/// Quarantines damaged checkpoints. Their data is recovered from the log, and from peers where the log was compacted.
 fn quarantine_checkpoints(
     data: &DataDir,
     node: NodeId,
@@ -103,7 +103,7 @@ fn quarantine_checkpoints(
     Ok(store)
 }
 
-/// Keeps checkpoints that were put aside until all their data is recovered, and logs meanwhile where they are: they may
+/// Deletes quarantined checkpoints once all their data is recovered. Until then it logs their location, since they may
 /// be the only copy.
 async fn watch_recovery(node: NodeId, aside: Aside, metrics: NodeMetrics) {
     for check in 1_u32.. {
@@ -198,7 +198,7 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
     };
     let metrics_handle = metrics::MetricsHandle::default();
     if let Some(listener) = metrics_listener {
-        // From now on, its readiness can be requested.
+        // Start early, so that readiness probes work during startup.
         tokio::spawn(metrics::serve(listener, metrics_handle.clone()));
     }
     let mut options = options(memory(&args), Duration::from_secs(60 * args.calm_minutes));
@@ -221,7 +221,7 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
     tokio::select! {
         () = asked_to_stop => {}
         reason = running.node.failed() => {
-            // Nothing is flushed and no request answered any more: the log decides what is durable.
+            // Exit without flushing or responding: the log alone determines what is durable.
             tracing::error!(node = args.id, reason, "the node cannot go on");
             eprintln!("vestibule: node {} cannot go on: {reason}", args.id);
             return Ok(ExitCode::FAILURE);

@@ -1,22 +1,21 @@
-//! How many files and connections a process may have open. The system limits them, and lets a process raise its limit up
-//! to another one.
+//! The open file limit (`RLIMIT_NOFILE`): raises the soft limit, and derives the connection limit from it.
 
 use anyhow::ensure;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
-/// Open files besides the connections of buyers: those to nodes, logs, and of a demo the data of its nodes.
+/// File descriptors reserved for node connections, logs and the demo's data files.
 const RESERVED_FILES: u64 = 256;
 
-/// What a node needs at most: its data, other nodes, and a connection of each gateway.
+/// A node's maximum need: data files, peers, and one connection per gateway.
 const NODE_FILES: u64 = 16_384;
 
-/// Lets a node open as many files as it may need, or as the system allows.
+/// Raises the limit to what a node may need, as far as the system allows.
 pub(crate) fn raise_for_node() {
     raise(NODE_FILES);
 }
 
-/// The number of connections to allow: as many as asked for, or else as many as usual or as the system allows. Raises the
-/// limit of this process if needed, as far as the system lets it.
+/// Returns the connection limit: the requested number, or else the default capped by the open file limit. Raises that
+/// limit if needed and allowed.
 pub(crate) fn connection_limit(asked: Option<u32>, usual: usize) -> anyhow::Result<usize> {
     let wanted = asked.map_or(usual, |asked| asked as usize);
     let allowed = raise(wanted as u64 + RESERVED_FILES);
@@ -42,7 +41,7 @@ fn fit_connections(asked: Option<u32>, usual: usize, allowed: u64) -> anyhow::Re
     Ok(asked as usize)
 }
 
-/// Makes this process able to have so many open files, if the system lets it. Returns how many it can have.
+/// Raises the soft limit to `needed`, capped by the hard limit. Returns the resulting limit.
 fn raise(needed: u64) -> u64 {
     let limit = getrlimit(Resource::Nofile);
     let Some(current) = limit.current else { return u64::MAX };

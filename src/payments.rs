@@ -1,4 +1,4 @@
-//! Who takes the money at a gateway: the accounts of a settings file, the sandbox, or nobody.
+//! Configures a gateway's payment providers: accounts from a settings file, the sandbox, or none.
 
 use crate::cli::{GatewayArgs, PaymentsFile};
 use crate::gateway::is_private;
@@ -9,7 +9,7 @@ use vestibule_gateway::Gateway;
 use vestibule_outbound::Outbound;
 use vestibule_payments::{Accounts, Transport, settings};
 
-/// The longest settings file, in bytes: thousands of accounts.
+/// The maximum size of the settings file, in bytes: enough for thousands of accounts.
 const FILE_LEN_MAX: u64 = 1 << 20;
 
 /// The accounts of the settings file. Without a file there are none.
@@ -24,13 +24,13 @@ pub(crate) fn load_accounts(file: &PaymentsFile) -> anyhow::Result<Accounts> {
     read().with_context(|| format!("the payment settings in {} cannot be used", path.display()))
 }
 
-/// The sandbox gives seats away for nothing. So it must be asked for if other machines can reach the gateway, or if the
-/// gateway has real accounts.
+/// The sandbox gives seats away for free, so it is opt-in if the gateway is reachable from other machines or has real
+/// accounts.
 fn has_sandbox(args: &GatewayArgs) -> bool {
     args.sandbox_payments || is_private(args.http, &args.public_url) && args.accounts.payments.is_none()
 }
 
-/// Gives a gateway these accounts, and the sandbox if it may have it.
+/// Sets the gateway's payment accounts, and adds the sandbox if it is enabled.
 pub(crate) fn configure(gateway: Gateway, accounts: Accounts, args: &GatewayArgs) -> anyhow::Result<Gateway> {
     if has_sandbox(args) {
         return Ok(gateway.with_sandbox(accounts)?);

@@ -1,4 +1,4 @@
-//! `vestibule plan`: venue plans.
+//! `vestibule plan`: generates, validates and imports seating plans.
 
 use crate::cli::PlanCommand;
 use anyhow::Context;
@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::ExitCode;
 use vestibule_engine::plan;
 
-/// The longest plan that is read, in bytes. Gateways have the same limit.
+/// The maximum plan size, in bytes. Gateways have the same limit.
 const PLAN_LEN_MAX: u64 = 16 << 20;
 
 pub(crate) fn run(command: PlanCommand) -> anyhow::Result<ExitCode> {

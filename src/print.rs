@@ -1,6 +1,6 @@
-//! Standard output.
+//! Printing to standard output without panicking on a broken pipe.
 
-/// Takes the place of the standard `println!`, which panics once nobody reads any more, as behind `head`.
+/// Replaces the standard `println!`, which panics on a broken pipe, as when piped to `head`.
 macro_rules! println {
     () => {
         $crate::print::print(format_args!("\n"))
@@ -10,7 +10,7 @@ macro_rules! println {
     };
 }
 
-/// The same for `print!`.
+/// Replaces the standard `print!`, which panics on a broken pipe.
 macro_rules! print {
     ($($what:tt)*) => {
         $crate::print::print(format_args!($($what)*))
@@ -20,8 +20,8 @@ macro_rules! print {
 use std::fmt::Arguments;
 use std::io::{self, ErrorKind, Write};
 
-/// Prints to standard output. Without a reader the program goes on, and ends as it would have. If the output cannot be
-/// written for another reason, such as a full disk, it ends at once: what was printed is not whole.
+/// Prints to standard output, ignoring a broken pipe. Any other error, such as a full disk, exits the process because
+/// the output is incomplete.
 pub(crate) fn print(what: Arguments<'_>) {
     match write!(io::stdout().lock(), "{what}") {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => {

@@ -1,4 +1,4 @@
-//! `vestibule ctl recover`: a backup from the nodes that are left of a cluster.
+//! `vestibule ctl recover`: disaster recovery, which builds a backup from a cluster's surviving nodes.
 
 use crate::backup::{create_private_file, write_atomically};
 use crate::cli::RecoverArgs;
@@ -13,7 +13,7 @@ use vestibule_engine::{GroupId, Timestamp};
 use vestibule_raft::data::backup::{BackupHead, BackupWriter, GroupHead, Recovered, Survivor};
 use vestibule_raft::seams::{Clock, SystemClock};
 
-/// How long another node has to take a connection.
+/// The connect timeout for checking whether a lost node is still running.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 
 pub(crate) async fn run(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
@@ -82,7 +82,7 @@ async fn write(survivors: &[Survivor], draft: &Path, args: &RecoverArgs) -> anyh
     Ok(writer.finish()?.sync_all()?)
 }
 
-/// The copy of a group that has come furthest.
+/// The most up-to-date replica of a group.
 async fn newest_replica(survivors: &[Survivor], group: GroupId) -> anyhow::Result<Option<Recovered>> {
     let mut newest = None;
     for survivor in survivors {
@@ -92,7 +92,7 @@ async fn newest_replica(survivors: &[Survivor], group: GroupId) -> anyhow::Resul
     Ok(newest)
 }
 
-/// Any listener counts: with a wrong certificate, a call to a living node would fail too.
+/// Checks only TCP, because with a wrong certificate an RPC to a running node would fail too.
 async fn is_listening(address: &str) -> bool {
     matches!(tokio::time::timeout(CONNECT_TIMEOUT, tokio::net::TcpStream::connect(address)).await, Ok(Ok(_)))
 }

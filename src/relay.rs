@@ -1,4 +1,4 @@
-//! `vestibule relay`: sends mail, webhooks and events for a cluster. The demo runs one too.
+//! `vestibule relay`: the outbox worker, which delivers emails, webhooks and broker events. The demo runs one too.
 
 use crate::cli::Nodes;
 use crate::{shutdown_signal, metrics, security};
@@ -18,14 +18,14 @@ use vestibule_notifications::{Mailbox, PrivateHostAllowlist, CachedReader, Compo
 use vestibule_raft::seams::{IdSource, SystemClock, SystemIds};
 use vestibule_relay::{Bounces, Outlets, Relay, Settings};
 
-/// The longest settings file, in bytes.
+/// The maximum size of the settings file, in bytes.
 const FILE_LEN_MAX: u64 = 1 << 20;
 
 #[derive(Debug, Args)]
 pub(crate) struct RelayArgs {
     #[command(flatten)]
     nodes: Nodes,
-    /// Public address of the pages, such as `https://tickets.example`: links in mails begin with it.
+    /// Public base URL for links in emails, such as `https://tickets.example`.
     #[arg(long, env = "VESTIBULE_PUBLIC_URL", value_name = "URL", value_parser = parse_origin)]
     public_url: String,
     #[command(flatten)]
@@ -35,16 +35,16 @@ pub(crate) struct RelayArgs {
     /// Address on which to serve `/metrics`, `/health/live` and `/health/ready` over HTTP. Not served by default.
     #[arg(long, env = "VESTIBULE_METRICS")]
     metrics: Option<SocketAddr>,
-    /// Allow `--metrics` to listen beyond this machine, in plain text: anybody who reaches the port can read them.
+    /// Allow `--metrics` on a non-loopback address, without TLS. Anyone who can reach the port can read the metrics.
     #[arg(long, env = "VESTIBULE_INSECURE_METRICS", requires = "metrics")]
     insecure_metrics: bool,
 }
 
-/// Where a relay sends.
+/// The relay's delivery settings.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct RelayFile {
-    /// A file (TOML) with the mail server, brokers, and services for SMS and push. See `docs/operations/relay.md`. Webhooks
-    /// need none.
+    /// TOML file that configures the mail server, brokers, and SMS and push services. See `docs/operations/relay.md`.
+    /// Webhooks need no configuration.
     #[arg(long, env = "VESTIBULE_RELAY", value_name = "FILE")]
     relay: Option<PathBuf>,
 }
@@ -52,8 +52,8 @@ pub(crate) struct RelayFile {
 /// The exceptions to the rule that webhooks go only to the public internet.
 #[derive(Debug, Clone, Default, Args)]
 pub(crate) struct WebhookHosts {
-    /// Hosts of your own network to which organisers may send webhooks: `shop.internal,10.0.0.7`. Every organiser can then
-    /// call them. Gateways and relays need the same.
+    /// Internal hosts allowed as webhook targets: `shop.internal,10.0.0.7`. Every organiser can then call them. Use the
+    /// same list on gateways and relays.
     #[arg(long, env = "VESTIBULE_WEBHOOK_HOSTS", value_name = "HOSTS", value_delimiter = ',')]
     webhook_hosts: Vec<String>,
 }
@@ -93,7 +93,7 @@ impl RelayFile {
     }
 }
 
-/// A relay, and its reader of bounces.
+/// A relay and its bounce reader.
 pub(crate) struct RunningRelay {
     pub(crate) relay: Relay,
     bounces: Option<Bounces>,

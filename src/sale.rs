@@ -17,7 +17,7 @@ const LAST_PRICE: i64 = 1_500;
 
 /// Seconds in a day.
 pub(crate) const DAY: u64 = 24 * 3_600;
-/// The least number of seconds that a hold can last with all extensions.
+/// The lower bound for a hold's total duration, including extensions.
 const HOLD_TOTAL_SECONDS: u64 = 900;
 
 /// The showtime that was put on sale.
@@ -39,12 +39,12 @@ pub(crate) struct Show<'a> {
     pub(crate) category: &'a str,
     pub(crate) performers: &'a [&'a str],
     pub(crate) venue: Venue<'a>,
-    /// In how many days it begins, in the evening.
+    /// Days until the show, which starts in the evening.
     pub(crate) in_days: u64,
     pub(crate) sale: Sale,
 }
 
-/// Its venue.
+/// The venue of a [`Show`].
 pub(crate) struct Venue<'a> {
     /// A venue plan, as JSON.
     pub(crate) plan: String,
@@ -57,7 +57,7 @@ pub(crate) struct Venue<'a> {
     pub(crate) time_zone: &'a str,
 }
 
-/// Puts the show on sale that the command line describes.
+/// Puts the show described by the command line on sale.
 pub(crate) async fn put_on_sale(client: &Client, token: &Token, args: &SaleArgs) -> anyhow::Result<OnSale> {
     let plan = match &args.plan {
         Some(file) => String::from_utf8(crate::plan::read(file)?).with_context(|| format!("{}", file.display()))?,
@@ -99,14 +99,14 @@ fn start_time(days: u64) -> anyhow::Result<SystemTime> {
     Ok(UNIX_EPOCH + Duration::from_secs((today + days) * DAY + 18 * 3_600 + 1_800))
 }
 
-/// Creates a venue, an event and a showtime. The line opens at once, unless the sale has a time.
+/// Creates a venue, an event and a showtime. The queue opens immediately, unless the sale has an opening time.
 pub(crate) async fn create_show(client: &Client, token: &Token, show: &Show<'_>) -> anyhow::Result<OnSale> {
     let venue = &show.venue;
     let map = plan::import(venue.plan.as_bytes())?;
     let raw: Box<serde_json::value::RawValue> = serde_json::from_str(&venue.plan)?;
     let new = NewVenue { name: &map.name, city: venue.city, country: venue.country, plan: &raw, areas: venue.areas };
     let made = match client.create_venue_in_zone(token, &new, venue.time_zone, &client.new_key()).await {
-        // Gateways and clusters on the first level do not know time zones.
+        // Gateways and clusters at level 1 do not support time zones.
         Err(error) if matches!(error.code(), Some("unknown_field" | "upgrading")) => {
             client.create_venue(token, &new, &client.new_key()).await
         }

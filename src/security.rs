@@ -1,4 +1,4 @@
-//! How processes authenticate to each other: by certificates, or not at all within one machine.
+//! Transport security between processes: mutual TLS (mTLS), or plain text on loopback.
 
 use crate::cert_reload::{self, CertificateFiles};
 use crate::cli::{AdminArgs, Nodes, SecurityArgs};
@@ -16,7 +16,7 @@ pub(crate) enum Security {
     Loopback,
     /// Plain text everywhere, because it was explicitly allowed.
     Insecure,
-    /// Both sides present certificates. Ours come from these files.
+    /// Mutual TLS, with this process's certificates loaded from these files.
     Certificates(Tls, CertificateFiles),
 }
 
@@ -48,7 +48,7 @@ impl Security {
         }
     }
 
-    /// Logs certificates that have to be renewed, and loads renewed ones, as long as the process runs.
+    /// Starts reloading renewed certificates and logging expiry warnings, for the life of the process.
     pub(crate) fn watch_certificates(&self) {
         if let Self::Certificates(tls, files) = self {
             cert_reload::spawn_reloader(files.clone(), tls.clone());
@@ -80,7 +80,7 @@ impl Security {
     }
 }
 
-/// The cluster that the command line names.
+/// Creates a client for the cluster given on the command line.
 pub(crate) fn cluster(nodes: &Nodes) -> anyhow::Result<Arc<GrpcCluster>> {
     let security = Security::new(&nodes.security)?;
     if let Some(tls) = security.tls() {
@@ -92,8 +92,7 @@ pub(crate) fn cluster(nodes: &Nodes) -> anyhow::Result<Arc<GrpcCluster>> {
     Ok(GrpcCluster::new(nodes.nodes.clone(), security.connector()))
 }
 
-/// The same cluster, for calls that only operators may make. `None` if the nodes would refuse them, because they check
-/// certificates, and this process has none of an operator.
+/// Returns a client for operator-only calls. `None` if the nodes use mTLS and this process has no operator certificate.
 pub(crate) fn operator_cluster(
     nodes: &Nodes,
     cluster: &Arc<GrpcCluster>,

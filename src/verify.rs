@@ -1,4 +1,4 @@
-//! `vestibule ctl verify-data`: looks through the data of a node that does not run.
+//! `vestibule ctl verify-data`: checks a stopped node's data for corruption.
 
 use anyhow::Context;
 use std::path::Path;

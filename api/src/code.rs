@@ -1,11 +1,11 @@
-//! The codes of problems: one table of each code's name, status and meaning.
+//! Error codes: the name, HTTP status and description of each.
 
 use std::fmt;
 use vestibule_engine::{Denial, Refusal};
 
 macro_rules! codes {
     ($($status:literal $code:ident $name:literal $meaning:literal;)+) => {
-        /// Why a request failed, for programs. Codes are added, and never renamed.
+        /// A machine-readable error code. Codes may be added but are never renamed.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         #[non_exhaustive]
         pub enum Code {
@@ -16,17 +16,17 @@ macro_rules! codes {
             /// All codes.
             pub const ALL: &[Self] = &[$(Self::$code),+];
 
-            /// The name, as it stands in the member `code`.
+            /// The value of the `code` field.
             pub const fn as_str(self) -> &'static str {
                 match self { $(Self::$code => $name,)+ }
             }
 
-            /// The HTTP status that goes with it.
+            /// The HTTP status for this code.
             pub const fn status(self) -> u16 {
                 match self { $(Self::$code => $status,)+ }
             }
 
-            /// What it means, for the description of the calls.
+            /// The description in the API reference.
             pub const fn meaning(self) -> &'static str {
                 match self { $(Self::$code => $meaning,)+ }
             }
@@ -183,22 +183,22 @@ codes! {
 }
 
 impl Code {
-    /// The code of this name.
+    /// Looks up a code by name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.iter().copied().find(|code| code.as_str() == name)
     }
 
-    /// Whether the request was all right, and failed by an accident on our side. Repeating it may help.
+    /// Whether this is a server error (5xx). A retry may succeed.
     pub const fn is_server_error(self) -> bool {
         self.status() >= 500
     }
 
-    /// Whether what was named does not exist, or belongs to somebody else.
+    /// Whether this is a 404: the resource does not exist or belongs to somebody else.
     pub const fn is_absence(self) -> bool {
         self.status() == 404
     }
 
-    /// The code of a refusal of the engine.
+    /// Maps an engine refusal to its code.
     pub const fn of(refusal: &Refusal) -> Self {
         match refusal {
             Refusal::RequestIdReused => Self::IdempotencyKeyReused,

@@ -1,7 +1,7 @@
-//! Events as JSON, the same on feeds, in webhooks and on brokers.
+//! The JSON format of events, shared by feeds, webhooks and brokers.
 //!
-//! They carry ids, never names or addresses of people. An event of the engine that is not listed here is not told to the
-//! outside; a reader sees that as a gap in `sequence`, which counts all events of a group.
+//! Events carry ids, never personal names or addresses. Engine events that are not listed here are not published.
+//! Consumers see them as gaps in `sequence`, which counts all events of a group.
 
 use crate::bodies::draw::DrawnBody;
 use crate::hex::hex;
@@ -12,7 +12,7 @@ use vestibule_engine::{
     Event, EventRecord, HoldId, Money, OrderId, PaymentId, Places, SeatId, SeatIndex, SeatMap, Sequence, UserId,
 };
 
-/// The types of the events that a house is told.
+/// The event types that an organisation can receive.
 pub const EVENT_TYPES: [&str; 27] = [
     "inventory.hold.created",
     "inventory.hold.changed",
@@ -43,23 +43,23 @@ pub const EVENT_TYPES: [&str; 27] = [
     "waitlist.expired",
 ];
 
-/// The type of the event with which an endpoint for webhooks is tried.
+/// The event type used to test a webhook endpoint.
 pub const TRIAL_TYPE: &str = "webhooks.test";
 
-/// Who reads an event.
+/// The audience of an event, which determines the visible fields.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Audience {
-    /// The house to which the showtime belongs.
+    /// The organisation that owns the showtime.
     House,
-    /// Everybody. They learn of seats and lines, and nothing of buyers, holds, orders and money.
+    /// The public, who see seat and queue events but no buyer, hold, order or payment data.
     Public,
 }
 
-/// Something that has happened to a showtime.
+/// A published event about a showtime.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct EventEnvelope<'a> {
-    /// `{history}-{sequence}`. Whoever gets an event twice knows it by this.
+    /// `{history}-{sequence}`. Consumers deduplicate by this id.
     id: String,
     sequence: Sequence,
     r#type: &'static str,
@@ -70,7 +70,7 @@ pub struct EventEnvelope<'a> {
     data: Data<'a>,
 }
 
-/// The same as a CloudEvent of version 1.0.
+/// An event in CloudEvents 1.0 format.
 #[derive(Debug, Serialize)]
 pub struct CloudEvent<'a> {
     specversion: &'static str,
@@ -81,14 +81,14 @@ pub struct CloudEvent<'a> {
     datacontenttype: &'static str,
     /// The showtime.
     partitionkey: String,
-    /// Padded, since the extension of this name compares texts.
+    /// Zero-padded, because the CloudEvents `sequence` extension compares strings.
     sequence: String,
     organisation: String,
     chain: String,
     data: Data<'a>,
 }
 
-/// The facts of an event. Those that it does not have are left out.
+/// The payload of an event. Fields that do not apply are omitted.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Data<'a> {
@@ -97,7 +97,7 @@ struct Data<'a> {
     whose: Option<PrivateData>,
     #[serde(flatten)]
     places: Option<LabelledPlaces<'a>>,
-    /// Of a hold that has changed.
+    /// The seats and places removed from a changed hold.
     #[serde(skip_serializing_if = "Option::is_none")]
     removed: Option<LabelledPlaces<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -108,7 +108,7 @@ struct Data<'a> {
     line: Option<QueueData>,
 }
 
-/// What only the house is told.
+/// Fields that only the organisation receives.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct PrivateData {
@@ -122,20 +122,20 @@ struct PrivateData {
     entry_id: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     user_id: Option<String>,
-    /// Of an order, in minor units.
+    /// The order total, in minor units.
     #[serde(skip_serializing_if = "Option::is_none")]
     total: Option<i64>,
-    /// Of a payment, in minor units.
+    /// The payment amount, in minor units.
     #[serde(skip_serializing_if = "Option::is_none")]
     amount: Option<i64>,
     #[serde(skip_serializing_if = "Option::is_none")]
     currency: Option<String>,
-    /// Organisers write it for their own books.
+    /// Entered by organisers for their own records.
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<String>,
 }
 
-/// Seats and standing room, by the names that people say.
+/// Seats and standing places by label.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct LabelledPlaces<'a> {
@@ -153,9 +153,9 @@ struct AreaQuantity<'a> {
 #[derive(Debug, Serialize)]
 #[serde(untagged, rename_all_fields = "camelCase")]
 enum QueueData {
-    /// The places in line that are called, both included.
+    /// The inclusive range of queue positions called.
     Called { from: u64, to: u64 },
-    /// With the names that `GET …/queue/draw` has.
+    /// Field names match `GET …/queue/draw`.
     Drawn {
         commitment: String,
         entrants: u64,
@@ -166,8 +166,8 @@ enum QueueData {
 }
 
 impl<'a> EventEnvelope<'a> {
-    /// An event of a group with this `history`, as `audience` gets it; `None` if they do not. `map` and `index` are those of
-    /// its showtime.
+    /// Builds the envelope for `audience`, or returns `None` if the audience may not see the event. `history` is the
+    /// group's history id; `map` and `index` belong to the event's showtime.
     pub fn of(
         record: &EventRecord,
         history: u64,
@@ -193,12 +193,12 @@ impl<'a> EventEnvelope<'a> {
         })
     }
 
-    /// The same under another id.
+    /// Replaces the id.
     pub fn with_id(self, id: &str) -> Self {
         Self { id: id.to_owned(), ..self }
     }
 
-    /// As a CloudEvent. `source` is the public address of its showtime, and `prefix` a reversed domain.
+    /// Converts to a CloudEvent. `source` is the showtime's public URL, and `prefix` is a reverse domain name.
     pub fn in_cloud(self, source: &'a str, prefix: &str, organisation: vestibule_engine::OrganisationId) -> CloudEvent<'a> {
         CloudEvent {
             specversion: "1.0",
@@ -216,7 +216,7 @@ impl<'a> EventEnvelope<'a> {
     }
 }
 
-/// Whether an event is about seats or the line.
+/// Only inventory and queue events are public.
 fn is_public_event(event: &Event) -> bool {
     matches!(event.kind().split('.').next(), Some("inventory" | "queue"))
 }

@@ -1,11 +1,11 @@
-//! Bytes as text: two hex digits each.
+//! Hex encoding and decoding.
 
 use serde::{Deserialize, Deserializer, de};
 
 /// Bytes as lower-case hex.
 pub fn hex(bytes: &[u8]) -> String {
     const DIGITS: &[u8; 16] = b"0123456789abcdef";
-    // Every request gets an id from here, and `write!` takes ten times as long.
+    // Avoids `write!`, which is ten times slower: this runs for every request id.
     let mut text = String::with_capacity(bytes.len() * 2);
     for byte in bytes {
         text.push(char::from(DIGITS[usize::from(byte >> 4)]));
@@ -14,7 +14,7 @@ pub fn hex(bytes: &[u8]) -> String {
     text
 }
 
-/// Bytes given as hex, two digits each, in either case.
+/// Decodes hex in either case.
 pub fn bytes_of_hex(text: &str) -> Option<Vec<u8>> {
     let digit = |digit: u8| char::from(digit).to_digit(16);
     let (pairs, rest) = text.as_bytes().as_chunks();
@@ -22,7 +22,7 @@ pub fn bytes_of_hex(text: &str) -> Option<Vec<u8>> {
     if rest.is_empty() { bytes.collect() } else { None }
 }
 
-/// The same for a member of a JSON body.
+/// Deserialises a hex string field.
 pub fn from_hex<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<u8>, D::Error> {
     let text = String::deserialize(deserializer)?;
     bytes_of_hex(&text).ok_or_else(|| de::Error::custom("bytes are given in hex, two digits each"))

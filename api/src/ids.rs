@@ -1,12 +1,12 @@
-//! Ids as they stand in paths.
+//! Ids as URL path parameters.
 
 use crate::code::Code;
 
-/// An id that stands in paths.
+/// An id used as a path parameter.
 pub trait PathId {
     /// The name of the path parameter.
     const PARAM: &'static str;
-    /// The code of the problem if nothing has this id.
+    /// The error code for an unknown id.
     const ABSENT: Code;
 }
 

@@ -1,18 +1,18 @@
-//! The public contract of Vestibule: what programs send and get, as JSON.
+//! Vestibule's public API contract: JSON requests, responses and events.
 //!
-//! Whoever speaks to the outside writes it with these types, so that a fact has one name everywhere: in the answer to a
-//! call, in an event, in the OpenAPI document. Nothing here waits, or knows a socket or a cluster.
+//! All external output uses these types, so a field has the same name in responses, events and the OpenAPI document.
+//! This crate does no I/O and does not depend on a cluster.
 //!
-//! The JSON is what is promised: members, codes and events are added, and never renamed. The Rust types follow it, and gain
-//! fields when it does. Programs that call a gateway use `vestibule-client`, whose types stay as they are.
+//! The stability guarantee covers the JSON: fields, codes and events may be added but are never renamed. The Rust types
+//! follow the JSON and gain fields with it. API clients should use `vestibule-client`, whose types are stable.
 //!
 //! In reading order:
 //!
-//! - Values: [`time`], [`money`], [`hex`], [`since`], [`words`] for the names of states, [`ids`] in paths, [`media`] types.
-//! - [`code`]: why a request failed. [`problem`]: the body that says so.
-//! - [`bodies`]: requests and responses. [`pace`]: how soon they tell clients to ask again.
-//! - [`events`]: what happened, for feeds, webhooks and brokers.
-//! - [`rights`]: who may ask. [`openapi`]: the document that describes it all.
+//! - Values: [`time`], [`money`], [`hex`], [`since`], [`words`] (state names), [`ids`] in paths, [`media`] types.
+//! - [`code`]: error codes. [`problem`]: the error body.
+//! - [`bodies`]: requests and responses. [`pace`]: polling intervals.
+//! - [`events`]: events for feeds, webhooks and brokers.
+//! - [`rights`]: route permissions. [`openapi`]: the OpenAPI document.
 
 pub mod bodies;
 mod compat;

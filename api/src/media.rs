@@ -1,6 +1,6 @@
 //! The media types of bodies.
 
-/// What a body is, for `Content-Type`.
+/// The media type of a body, for `Content-Type`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Media {
     /// JSON that has no other form.

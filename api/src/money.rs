@@ -40,12 +40,12 @@ impl From<MoneyInput> for Money {
 /// Prices by category name.
 pub type Prices<T> = BTreeMap<String, T>;
 
-/// The prices of a request.
+/// Converts the prices of a request to engine amounts.
 pub fn amounts(prices: Prices<MoneyInput>) -> Prices<Money> {
     prices.into_iter().map(|(category, price)| (category, price.into())).collect()
 }
 
-/// Prices in the order of a map's categories, by name.
+/// Keys `prices`, given in the order of the map's categories, by category name.
 pub fn price_list(map: &SeatMap, prices: &[Money]) -> Prices<MoneyBody> {
     let names = map.categories.iter().map(|category| category.name.clone());
     names.zip(prices.iter().map(|&price| price.into())).collect()

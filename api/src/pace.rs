@@ -1,18 +1,18 @@
-//! How often clients are told to ask. The pace follows the size of the crowd.
+//! Polling intervals for clients, which grow with the length of the queue.
 
 use vestibule_engine::{Millis, QueueState, ShowtimeView, TicketState, TicketView};
 
-/// So many people can ask for their ticket or for the status of a line in a second, all gateways together.
+/// The budget of ticket or queue status polls per second, across all gateways.
 const POLLS_PER_SECOND: u64 = 10_000;
-/// A crowd is spread over no more than so many seconds.
+/// The longest period over which polls are spread.
 const SPREAD_SECS_MAX: u64 = 60;
 
-/// The seconds in which so many people can ask once.
+/// The seconds needed for this many clients to poll once within the budget.
 fn spread_secs(people: u64) -> u64 {
     (people / POLLS_PER_SECOND).min(SPREAD_SECS_MAX)
 }
 
-/// After how many seconds a client should ask for the public status again.
+/// The polling interval for the public queue status.
 pub(crate) fn refresh_after_secs(view: &ShowtimeView) -> u64 {
     match view.state {
         QueueState::Scheduled => 15,
@@ -23,16 +23,16 @@ pub(crate) fn refresh_after_secs(view: &ShowtimeView) -> u64 {
     }
 }
 
-/// After how many seconds a client should ask for its ticket again, 1 to 90. Tickets near their turn ask more often, and
-/// the times are spread so that clients do not all ask at once: the more people are before somebody, the later. `wait` is
-/// for how long nothing can happen to the ticket, if that is known from more than its own ETA.
+/// The polling interval for a queue ticket, 1 to 90 seconds. Tickets near the front poll more often, and jitter keeps
+/// clients from polling at once. `wait` is the time during which the ticket cannot change, if the caller knows more
+/// than the ticket's own ETA.
 pub fn poll_after_secs(ticket: &TicketView, wait: Option<Millis>) -> u64 {
     let before = spread_secs(ticket.ahead.unwrap_or(ticket.number.0));
     let secs = match ticket.state {
         TicketState::Prequeue => match wait.map_or(0, |wait| wait.0.div_ceil(1_000)) {
             0 => 5 + before,
-            // Whoever asks before the opening has to ask again after it, to learn the place. So all ask after it, in the
-            // order of their numbers.
+            // Positions are known only after the opening, so an earlier poll is wasted. Schedule all polls after the
+            // opening, staggered by ticket number.
             secs @ 1..30 => return secs + 1 + ticket.number.0 / POLLS_PER_SECOND % SPREAD_SECS_MAX,
             secs => secs / 2,
         },
@@ -44,7 +44,7 @@ pub fn poll_after_secs(ticket: &TicketView, wait: Option<Millis>) -> u64 {
     if secs <= 4 {
         return secs.max(1);
     }
-    // Varies it by a fifth up or down, by ticket number. Knuth's multiplicative hash spreads neighbouring numbers.
+    // Jitter of ±20% by ticket number. Knuth's multiplicative hash spreads neighbouring numbers.
     let spread = (ticket.number.0.wrapping_mul(2_654_435_761) >> 8) % 401;
     let max = before.max(30);
     (secs.min(max) * (800 + spread) / 1_000).clamp(1, max)
@@ -70,7 +70,7 @@ mod tests {
         }
     }
 
-    /// How many of a million ask in each second, if all ask for the first time now.
+    /// A histogram of the polling intervals given to a million clients.
     fn poll_histogram(wait: Option<Millis>, view: impl Fn(u64) -> TicketView) -> BTreeMap<u64, u64> {
         let mut asks = BTreeMap::new();
         for number in 1..=1_000_000 {
@@ -84,7 +84,7 @@ mod tests {
         let asks = poll_histogram(Some(Millis(8_000)), |number| ticket(number, TicketState::Prequeue));
         assert!(asks.keys().all(|secs| (9..=68).contains(secs)), "{asks:?}");
         assert!(asks.values().all(|&count| count <= 2 * POLLS_PER_SECOND), "{asks:?}");
-        // A small crowd learns them at once.
+        // In a small queue, clients poll right after the opening.
         assert_eq!(poll_after_secs(&ticket(7, TicketState::Prequeue), Some(Millis(8_000))), 9);
     }
 
@@ -95,7 +95,7 @@ mod tests {
             ahead: Some(ahead),
             ..ticket(ahead + 1, TicketState::Waiting)
         };
-        // Nobody knows how long it takes, for example while the line is paused.
+        // There is no ETA, as when the queue is paused.
         let per_second: f64 = poll_histogram(None, waiting).iter().map(|(&secs, &count)| count as f64 / secs as f64).sum();
         assert!(per_second < 40_000.0, "{per_second}");
         assert!((8..=12).contains(&poll_after_secs(&waiting(100), None)));

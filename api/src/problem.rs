@@ -5,7 +5,7 @@ use serde::Serialize;
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
-/// What went wrong (RFC 9457). Some codes add members, such as `seats` or `field`.
+/// An error response (RFC 9457). Some codes add fields, such as `seats` or `field`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ProblemBody {
@@ -14,11 +14,11 @@ pub struct ProblemBody {
     /// The code in words.
     title: String,
     status: u16,
-    /// What went wrong, for people.
+    /// A human-readable explanation.
     detail: String,
-    /// Stable, for programs.
+    /// A stable, machine-readable error code.
     code: String,
-    /// The same as in `X-Request-Id`, and in the log.
+    /// Matches the `X-Request-Id` header and the server log.
     request_id: String,
 }
 
@@ -35,7 +35,7 @@ impl ProblemBody {
         }
     }
 
-    /// As JSON, with the members that its code adds. They cannot replace those that all problems have.
+    /// Serialises to JSON with code-specific extension fields, which cannot override the standard ones.
     pub fn with_members(&self, members: &Map<String, Value>) -> String {
         let mut body = members.clone();
         if let Ok(Value::Object(own)) = serde_json::to_value(self) {

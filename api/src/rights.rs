@@ -1,20 +1,20 @@
-//! Who may use a route.
+//! Authorisation: the permitted callers and required scopes of routes.
 
 use vestibule_engine::MemberRole;
 
 #[doc(hidden)]
 pub use crate::compat::rights::*;
 
-/// Who may use a route.
+/// The callers permitted to use a route.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Who {
-    /// Everybody, also without a token.
+    /// Anyone, without authentication.
     Anybody,
-    /// Anybody with a token, for what is theirs. What belongs to others looks as if it did not exist.
+    /// Any authenticated caller, for their own resources. Other users' resources appear not to exist.
     Owner,
-    /// The same, and organisers of the house to which the showtime belongs.
+    /// The resource's owner, and organisers of the organisation that owns the showtime.
     OwnerOrHouse,
-    /// Organisers, for what belongs to their house.
+    /// Organisers, for their own organisation's resources.
     House,
     /// Operators.
     Admin,
@@ -27,15 +27,15 @@ pub struct Right {
     pub method: &'static str,
     /// The path, with its parameters in braces.
     pub path: &'static str,
-    /// Who may use it.
+    /// The permitted callers.
     pub who: Who,
 }
 
-/// What somebody may do for a house. Each route of a house needs one; roles and API keys have several.
+/// A permission within an organisation. Each organisation route requires one scope; roles and API keys grant several.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Scope {
-    /// Sees which shows there are. Everybody of the house may.
+    /// Lists showtimes. Every member has this scope.
     Shows,
     /// Sees the guest lists.
     Door,
@@ -43,38 +43,38 @@ pub enum Scope {
     Orders,
     /// Refunds, books transfers, and sets the bank account.
     Money,
-    /// Sees figures and reports.
+    /// Reads statistics and reports.
     Reports,
     /// Prepares and runs sales.
     Sales,
-    /// Sets up mails and webhooks.
+    /// Configures emails and webhooks.
     Post,
     /// Reads the audit log.
     Audit,
-    /// Erases people, and sets for how long they are kept.
+    /// Erases personal data and sets its retention period.
     Privacy,
-    /// Looks after members and API keys. No key has it.
+    /// Manages members and API keys. Never granted to an API key.
     Team,
-    /// Vouches for the buyers of the house's own shop. Only keys have it.
+    /// Signs in buyers from the organisation's own shop. API keys only.
     Buyers,
-    /// Lets people sign in to a program with their account. Only keys have it.
+    /// Acts as an OpenID Connect client that users can sign in to. API keys only.
     SignIn,
 }
 
 impl Scope {
-    /// All of them. New ones go at the end: keys store their positions.
+    /// All scopes. Append new ones: API keys store scopes by position.
     pub const ALL: [Self; 12] = {
         use Scope::*;
         [Shows, Door, Orders, Money, Reports, Sales, Post, Audit, Privacy, Team, Buyers, SignIn]
     };
 
-    /// Its name in the public contract.
+    /// The scope's name in the API.
     pub const fn as_str(self) -> &'static str {
         ["shows", "door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "team", "buyers", "openid"]
             [self as usize]
     }
 
-    /// The one with this name.
+    /// Looks up a scope by name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|scope| scope.as_str() == name)
     }
@@ -85,7 +85,7 @@ impl Scope {
 pub struct Scopes(pub u16);
 
 impl Scopes {
-    /// Those of a role.
+    /// The scopes that a role grants.
     pub fn of(rank: MemberRole) -> Self {
         use Scope::*;
         let own: &[Scope] = match rank {
@@ -98,12 +98,12 @@ impl Scopes {
         own.iter().copied().chain([Shows]).collect()
     }
 
-    /// Whether it has this one.
+    /// Whether the set contains `scope`.
     pub const fn has(self, scope: Scope) -> bool {
         self.0 >> scope as u16 & 1 == 1
     }
 
-    /// The names of all that it has.
+    /// The names of the scopes in the set.
     pub fn names(self) -> Vec<&'static str> {
         Scope::ALL.into_iter().filter(|scope| self.has(*scope)).map(Scope::as_str).collect()
     }
@@ -115,15 +115,15 @@ impl FromIterator<Scope> for Scopes {
     }
 }
 
-/// What a route of a house needs, and what the audit log calls it.
+/// The required scope and audit log action of an organisation route.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RoutePermission {
     /// The method, in upper case.
     pub method: &'static str,
     /// The path, with its parameters in braces.
     pub path: &'static str,
-    /// Who lacks it is refused.
+    /// The scope that the caller must have.
     pub scope: Scope,
-    /// `None` if the route changes nothing, or if the engine logs the change itself.
+    /// The audit log action. `None` if the route changes nothing, or if the engine logs the change itself.
     pub action: Option<&'static str>,
 }

@@ -1,23 +1,23 @@
-//! Readers for members that are stricter than serde's own.
+//! Field deserialisers that are stricter than serde's defaults.
 
 use serde::{Deserialize, Deserializer, de};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::marker::PhantomData;
 
-/// A member that may be absent but not `null`.
+/// Deserialises a field that may be absent but not `null`.
 pub(crate) fn some<'de, D: Deserializer<'de>, T: Deserialize<'de>>(deserializer: D) -> Result<Option<T>, D::Error> {
     T::deserialize(deserializer).map(Some)
 }
 
-/// Tells an absent member (`None`) from `null` (`Some(None)`).
+/// Distinguishes an absent field (`None`) from `null` (`Some(None)`).
 pub(crate) fn clearable<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
     deserializer: D,
 ) -> Result<Option<Option<T>>, D::Error> {
     Option::deserialize(deserializer).map(Some)
 }
 
-/// Reads an object and refuses duplicate names: of two prices for one thing, it is unclear which is meant.
+/// Deserialises a map and rejects duplicate keys: two prices for one category would be ambiguous.
 pub(crate) fn each_once<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
     deserializer: D,
 ) -> Result<BTreeMap<String, T>, D::Error> {

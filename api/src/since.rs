@@ -1,4 +1,4 @@
-//! The last event that a client has seen.
+//! The resume cursor of event feeds.
 
 use std::fmt;
 use std::str::FromStr;
@@ -6,8 +6,8 @@ use vestibule_engine::Sequence;
 
 /// The last event that a client has seen: `{history}-{sequence}`, or the sequence alone.
 ///
-/// A restored cluster continues the sequences of its backup, so one sequence can stand for different events before and
-/// after. The number of the history tells them apart.
+/// A restored cluster continues from its backup's sequence numbers, so one number can refer to different events before
+/// and after the restore. The history id distinguishes them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Since {
     /// `None` if the client sends the sequence alone.
@@ -22,13 +22,14 @@ impl Since {
         Self { history: Some(history), sequence }
     }
 
-    /// Whether the sequence belongs to this history. A history without a number (0) matches none.
+    /// Whether the cursor is valid in `history`. A bare sequence always is; an explicit history id of 0 (unknown) never
+    /// is.
     pub fn is_of(&self, history: u64) -> bool {
         self.history.is_none_or(|named| named == history && history != 0)
     }
 }
 
-/// The number of a history, as text: JavaScript cannot hold numbers of 64 bits.
+/// Formats a history id as hex, because JavaScript numbers cannot hold 64 bits.
 pub fn history_name(history: u64) -> String {
     format!("{history:016x}")
 }

@@ -37,7 +37,7 @@ pub fn parse_time(text: &str) -> Option<Timestamp> {
     let local: DateTime = format!("{day}T{clock}").parse().ok()?;
     let since_epoch = local.duration_since(EPOCH).checked_sub(parse_offset(offset)?)?;
     let millis: u64 = if clock.ends_with("60") {
-        // A leap second counts as the end of the second before it. There is none but at the end of a month in UTC.
+        // A leap second maps to the end of the previous second. Leap seconds occur only at the end of a UTC month.
         let utc = EPOCH.checked_add(since_epoch).ok()?;
         (utc == utc.date().last_of_month().at(23, 59, 59, 0)).then_some(999)?
     } else {
@@ -51,7 +51,7 @@ pub fn day_begins(text: &str) -> Option<Timestamp> {
     parse_time(&format!("{text}T00:00:00Z"))
 }
 
-/// The end of that day.
+/// The exclusive end of a day given as `2027-03-13`, in UTC.
 pub fn day_ends(text: &str) -> Option<Timestamp> {
     day_begins(text).map(|day| Timestamp(day.0.saturating_add(24 * 60 * 60 * 1_000)))
 }
@@ -74,7 +74,7 @@ impl<'de> Deserialize<'de> for Time {
     }
 }
 
-/// How far a clock is ahead of UTC: `Z`, `+01:00`.
+/// Parses a UTC offset: `Z`, `+01:00`.
 fn parse_offset(text: &str) -> Option<SignedDuration> {
     if text.eq_ignore_ascii_case("z") {
         return Some(SignedDuration::ZERO);
@@ -88,7 +88,7 @@ fn parse_offset(text: &str) -> Option<SignedDuration> {
     }
 }
 
-/// Whether the text has a digit for each 0 of the shape, and its other characters.
+/// Whether `text` matches `shape`, in which `0` stands for any digit.
 fn has_shape(text: &str, shape: &str) -> bool {
     text.bytes().map(|byte| if byte.is_ascii_digit() { b'0' } else { byte }).eq(shape.bytes())
 }

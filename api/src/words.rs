@@ -1,11 +1,11 @@
-//! Schemas of members whose type does not tell what stands in them: names of states, and bytes in hex.
+//! OpenAPI schemas for constrained string fields: state names and hex bytes.
 
 use utoipa::openapi::schema::{ObjectBuilder, Schema, Type};
 use utoipa::openapi::{Object, RefOr};
 use utoipa::{PartialSchema, ToSchema};
 use vestibule_engine::{self as engine, OrderState, PaymentOutcome};
 
-/// Makes the schema of a list of names. A state that is missing here fails to compile.
+/// Defines a string enum schema. Omitting a state is a compile error.
 macro_rules! words {
     ($($(#[$about:meta])* $name:ident as $shown:literal: $states:ty, $name_of:expr, [$($state:ident)+];)+) => {$(
         $(#[$about])*
@@ -28,19 +28,19 @@ macro_rules! words {
 }
 
 words! {
-    /// The states of a line.
+    /// The states of a queue.
     QueueStates as "QueueState": engine::QueueState, engine::QueueState::as_str, [Scheduled Prequeue Open Paused Closed];
     /// The states of a seat.
     SeatStates as "SeatState": engine::SeatState, engine::SeatState::as_str, [Available Held Sold Blocked];
     /// The states of a showtime in the catalogue.
     ShowtimeStates as "ShowtimeState": engine::ShowtimeState, engine::ShowtimeState::as_str, [Provisioning Active Archived];
-    /// The states of a ticket.
+    /// The states of a queue ticket.
     TicketStates as "TicketState": engine::TicketState, engine::TicketState::as_str,
         [Prequeue Waiting Called Shopping Done Left Expired Closed];
     /// The states of an order.
     OrderStates as "OrderState": engine::OrderState, engine::OrderState::as_str,
         [PendingPayment Completed Canceled Expired RefundDue Refunded];
-    /// What is wanted of a node.
+    /// The desired state of a node.
     NodeState as "NodeState": engine::NodeState, engine::NodeState::as_str, [Active Draining Leaving Removed];
     /// How a payment ended.
     PaymentStatus as "PaymentStatus": PaymentOutcome, payment_status, [Succeeded Failed];
@@ -49,7 +49,7 @@ words! {
 /// Bytes in hex, two digits each.
 pub(crate) enum Hex {}
 
-/// What [`Hex`] looks like. Upper case is read as well.
+/// The pattern of [`Hex`]. Upper case is accepted too.
 const HEX: &str = "^([0-9a-fA-F]{2})*$";
 
 impl PartialSchema for Hex {

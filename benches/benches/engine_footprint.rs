@@ -1,7 +1,8 @@
-//! Figures that a mean does not tell: commands a second by processor time, the 99th percentile of finding the best four
-//! seats, and what 10,000,000 waiting buyers cost: memory a place, opening their draw, calling 100,000 of them at once.
-//! And the memory that a house takes: a seat of a venue and of a show, an order, with `old-shows` a show that is over, and with
-//! `accounts` an account. Prints one line each; Linux only, for the resident set and the processor time.
+//! Engine throughput, tail latency and memory: commands per CPU second, the p99 of finding the best four seats, and the
+//! cost of 10,000,000 waiting buyers (memory per position, opening the draw, calling 100,000 at once).
+//!
+//! Also measures memory per venue seat, showtime seat and order, per past showtime (`old-shows`) and per account
+//! (`accounts`). Prints one line each. Linux only, because it reads the resident set size and CPU time.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};

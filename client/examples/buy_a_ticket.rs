@@ -1,4 +1,4 @@
-//! Buys one ticket, as a web page would: joins the line, is admitted, picks a seat, pays.
+//! Buys one ticket, as a web page would: joins the queue, is admitted, picks a seat, pays.
 //!
 //! ```text
 //! cargo run                                                        # a demo, which prints a showtime's id
@@ -18,17 +18,17 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     };
     let showtime = ShowtimeId(showtime);
 
-    // A client retries requests that were refused for overload or got lost, with pauses drawn from a seed.
+    // The client retries after overload and network errors. The seed determines the backoff jitter.
     let client = Client::new([url], Settings::default(), entropy_seed())?;
 
     // Buying needs no account. The access token shows that all requests come from the same guest.
     let access = client.guest().await?.access_token;
 
-    // Join the line. The ticket's number tells who came first; joining again returns the same ticket.
+    // Join the queue. Tickets are numbered in join order; joining again returns the same ticket.
     let mut ticket = client.join(&access, &showtime).await?;
     println!("joined as number {}", ticket.number);
 
-    // Wait until called. The server says when to ask again, so that ten thousand clients do not ask at once.
+    // Poll until called. The server sets the interval, so that ten thousand clients do not poll at once.
     while !matches!(ticket.state, TicketState::Called | TicketState::Shopping) {
         if matches!(ticket.state, TicketState::Left | TicketState::Expired | TicketState::Done) {
             return Err(format!("the place in line is lost: {:?}", ticket.state).into());
@@ -43,14 +43,14 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     let admission = client.claim(&access, &showtime, &ticket.ticket_id).await?;
     println!("let in until {}", admission.expires_at);
 
-    // Look at the seats and hold one. Other buyers do the same: if one of them was faster, look again.
+    // Fetch the seats and hold one. If another buyer takes it first, try again.
     let hold = loop {
         let seats = client.seats(&showtime, None).await?;
         let free = seats.states.iter().find(|(_, state)| **state == SeatState::Available);
         let Some((seat, _)) = free else { return Err("sold out".into()) };
 
-        // The key identifies this request. However often it is sent with this key, it holds the seat once, and gets the
-        // same answer. Another request needs a new key.
+        // Retries with the same idempotency key hold the seat once and get the same response. A different request needs
+        // a new key.
         let key = client.new_key();
         let request = HoldRequest::Seats { seats: vec![seat.clone()] };
         match client.hold(&admission.admission_token, &showtime, &request, &key).await {
@@ -63,7 +63,7 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     };
     println!("holding {} for {} until {}", hold.seats[0].id, hold.total, hold.expires_at);
 
-    // Order the held seat, and pay. The sandbox knows the cards `tok_ok` and `tok_declined`.
+    // Order the held seat, and pay. The sandbox's test cards are `tok_ok` and `tok_declined`.
     let order = client.order(&access, &hold.hold_id, "ann@example.org", &client.new_key()).await?;
     let payment = client.pay(&access, &order.order_id, "tok_ok", &client.new_key()).await?;
     if payment.status != PaymentStatus::Succeeded {

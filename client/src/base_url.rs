@@ -14,7 +14,7 @@ pub struct BaseUrl {
     prefix: String,
 }
 
-/// A text that is not the URL of a gateway.
+/// An invalid gateway URL.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{url:?} is not the URL of a gateway: {reason}")]
 pub struct BadUrl {
@@ -29,14 +29,14 @@ impl BadUrl {
 }
 
 impl BaseUrl {
-    /// The whole URI of a path that begins with a slash; `None` if the path holds characters that no URI may have.
+    /// Appends a path that begins with a slash. Returns `None` if the path has invalid URI characters.
     pub(crate) fn join(&self, path: &str) -> Option<Uri> {
         let path = PathAndQuery::from_str(&format!("{}{path}", self.prefix)).ok()?;
         let uri = Uri::builder().scheme(Scheme::HTTP).authority(self.authority.clone());
         uri.path_and_query(path).build().ok()
     }
 
-    /// What goes in the `Host` header.
+    /// The value of the `Host` header.
     pub(crate) fn host(&self) -> &str {
         self.authority.as_str()
     }

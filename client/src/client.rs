@@ -23,7 +23,7 @@ use tokio::time::{Instant, sleep, timeout_at};
 #[doc(hidden)]
 pub use crate::compat::client::*;
 
-/// What opens connections: [`HttpConnector`], or a simulated network's own.
+/// Opens connections: [`HttpConnector`], or a simulated network's connector.
 pub trait Connector: Connect + Clone + Send + Sync + 'static {}
 
 impl<C: Connect + Clone + Send + Sync + 'static> Connector for C {}
@@ -37,11 +37,11 @@ pub struct Settings {
     pub call_timeout: Duration,
     /// How many attempts a call makes at most.
     pub attempts_max: u32,
-    /// The pause before the first retry. It doubles with each retry, and is shortened by up to half at random.
+    /// The initial retry backoff. It doubles with each retry, and jitter shortens it by up to half.
     pub pause_min: Duration,
-    /// The longest such pause. A longer `Retry-After` is respected as long as the deadline of the call allows.
+    /// The maximum backoff. A longer `Retry-After` is respected if the call's deadline allows.
     pub pause_max: Duration,
-    /// The longest response that is read, in bytes.
+    /// The maximum response size, in bytes.
     pub answer_len_max: usize,
     /// How many idle connections to each gateway are kept open.
     pub idle_connections_max: usize,
@@ -61,7 +61,7 @@ impl Default for Settings {
     }
 }
 
-/// Identifies a request. However often it is sent with the same key, it is carried out once, and gets the same answer.
+/// An idempotency key. Requests with the same key are executed once and get the same response.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct IdempotencyKey(String);
 
@@ -93,7 +93,7 @@ pub struct ClientStats {
     pub turned_away: u64,
     /// Attempts without a response: no connection, a broken one, or a timeout.
     pub unanswered: u64,
-    /// Changes to another gateway.
+    /// Failovers to another gateway.
     pub failovers: u64,
 }
 
@@ -105,10 +105,10 @@ struct Counters {
     failovers: AtomicU64,
 }
 
-/// A client of one deployment. Cheap to clone; clones share connections and random numbers.
+/// A client for one deployment. Cheap to clone; clones share connections and the random number generator.
 ///
-/// Calls go to the first gateway of the list until it cannot be reached, then to the next, and so on in a circle. A
-/// call that gets 429, 503 or no response is retried with the same idempotency key.
+/// Calls go to the first gateway until it is unreachable, then fail over to the next in round-robin order. A call that
+/// gets 429, 503 or no response is retried with the same idempotency key.
 pub struct Client<C = HttpConnector> {
     shared: Arc<Shared<C>>,
     rng: Arc<Mutex<ChaCha8Rng>>,
@@ -136,8 +136,8 @@ impl<C> fmt::Debug for Client<C> {
 }
 
 impl Client<HttpConnector> {
-    /// A client of these gateways over TCP. Pauses and idempotency keys are drawn from `seed`: two clients of one buyer
-    /// must not share a seed, see [`entropy_seed`].
+    /// Creates a TCP client. `seed` determines backoff jitter and idempotency keys, so two clients of one buyer must
+    /// not share a seed: see [`entropy_seed`].
     pub fn new<U: AsRef<str>>(
         gateways: impl IntoIterator<Item = U>,
         settings: Settings,
@@ -171,12 +171,12 @@ impl<C: Connector> Client<C> {
         Ok(Self { shared, rng: Arc::new(Mutex::new(ChaCha8Rng::seed_from_u64(seed))) })
     }
 
-    /// A client over the same connections with random numbers of its own.
+    /// A client that shares these connections but has its own random number generator.
     pub fn reseeded(&self, seed: u64) -> Self {
         Self { shared: self.shared.clone(), rng: Arc::new(Mutex::new(ChaCha8Rng::seed_from_u64(seed))) }
     }
 
-    /// A key for a new request, drawn from the seed.
+    /// Generates an idempotency key for a new request.
     pub fn new_key(&self) -> IdempotencyKey {
         let mut rng = self.rng.lock().unwrap_or_else(PoisonError::into_inner);
         IdempotencyKey(format!("{:016x}{:016x}", rng.next_u64(), rng.next_u64()))
@@ -249,7 +249,7 @@ impl<C: Connector> Client<C> {
             }
 
             let pause = if unanswered && (attempt as usize) < gateway_count {
-                Duration::ZERO // Another gateway may well be there.
+                Duration::ZERO // Fail over without backoff.
             } else {
                 self.backoff(attempt, error.problem().and_then(|problem| problem.retry_after))
             };
@@ -258,7 +258,7 @@ impl<C: Connector> Client<C> {
             let again =
                 error.is_worth_repeating() && attempt < settings.attempts_max && Instant::now() + needed < deadline;
             if !again {
-                // A response such as 404 to a retry does not say what the first attempt did, but it is an answer.
+                // A 4xx response to a retry is returned as is, although the first attempt's outcome stays unknown.
                 let answered = error.problem().is_some_and(|problem| problem.status < 500 && problem.status != 429);
                 let unknown = maybe_done && !answered;
                 return Err(if unknown { Error::OutcomeUnknown { last: Box::new(error) } } else { error });
@@ -267,7 +267,7 @@ impl<C: Connector> Client<C> {
         }
     }
 
-    /// One attempt at one gateway. A response with a status below 400 is an answer, anything else an error.
+    /// Makes one attempt at one gateway. Any status other than 2xx or 304 is an error.
     async fn attempt(&self, gateway: &BaseUrl, request: Request<Full<Bytes>>) -> Result<RawResponse, Error> {
         let response = self.shared.http.request(request).await.map_err(|error| {
             let (gateway, reason) = (gateway.to_string(), format_error_chain(&error));
@@ -318,19 +318,19 @@ impl<C: Connector> Client<C> {
         request.body(body).map_err(|error| Error::BadCall(error.to_string()))
     }
 
-    /// How long to wait after attempt number `attempt`.
+    /// The backoff after attempt number `attempt`.
     fn backoff(&self, attempt: u32, retry_after: Option<Duration>) -> Duration {
         let settings = &self.shared.settings;
         let doubled = settings.pause_min.saturating_mul(1 << (attempt - 1).min(20)).min(settings.pause_max);
-        // At random between half of it and all of it. A pause that the server asks for is never shortened, but
-        // lengthened by up to a quarter, and by more with each refusal: the server may not know how many ask.
+        // Jitter picks 50 to 100% of the backoff. `Retry-After` is never shortened, but extended by up to 25% per
+        // attempt, because the server may underestimate the number of clients.
         match retry_after {
             Some(wish) if wish >= doubled => wish + wish.mul_f64(self.random_fraction() * f64::from(attempt) / 4.0),
             _ => doubled.mul_f64(0.5 + self.random_fraction() / 2.0).max(retry_after.unwrap_or_default()),
         }
     }
 
-    /// A number from 0 up to, but not including, 1.
+    /// A random number in `[0, 1)`.
     pub(crate) fn random_fraction(&self) -> f64 {
         let mut rng = self.rng.lock().unwrap_or_else(PoisonError::into_inner);
         f64::from(rng.next_u32()) / (f64::from(u32::MAX) + 1.0)
@@ -387,7 +387,7 @@ impl<'a> Call<'a> {
         self
     }
 
-    /// Has the call refused unless what it changes is still at this version.
+    /// Sets `If-Match`, so that the call fails unless the resource is still at this version.
     pub(crate) fn version(mut self, version: Option<u64>) -> Self {
         let tag =
             |version| HeaderValue::from_str(&format!("\"{version}\"")).expect("digits in quotes are visible ASCII");
@@ -404,7 +404,7 @@ impl<'a> Call<'a> {
         self
     }
 
-    /// Asks for one page of a list.
+    /// Adds the pagination parameters.
     pub(crate) fn page(self, limit: Option<u32>, cursor: Option<&str>) -> Self {
         self.query("limit", limit.map(|limit| limit.to_string()).as_deref()).query("cursor", cursor)
     }
@@ -488,7 +488,7 @@ mod tests {
             let pauses: Vec<f64> = (0..1_000).map(draw).collect();
             (pauses.iter().copied().fold(f64::MAX, f64::min), pauses.iter().copied().fold(0.0, f64::max))
         };
-        // Attempt, what the server asks for, and between which bounds the pauses are spread.
+        // The attempt number, `Retry-After`, and the expected bounds of the backoff.
         for (attempt, asked, least, most) in [
             (1, None, 0.025, 0.05),
             (9, None, 1.0, 2.0),

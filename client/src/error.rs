@@ -1,18 +1,18 @@
-//! Errors of calls.
+//! Client errors.
 
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use std::time::Duration;
 
-/// Why a call failed. A [`Problem`] is an answer of the server; everything else went wrong on the way.
+/// Why a call failed. A [`Problem`] is an error response from the server; all other errors are local or in transport.
 #[derive(Debug, thiserror::Error)]
 #[non_exhaustive]
 pub enum Error {
     /// The server refused the call.
     #[error("{0}")]
     Refused(Box<Problem>),
-    /// The call may have been carried out, but no response came, even after retries. Send it again with the same
-    /// [`IdempotencyKey`](crate::IdempotencyKey): the server carries it out once, and remembers its answer.
+    /// The call may have been executed, but no response arrived, even after retries. Resend it with the same
+    /// [`IdempotencyKey`](crate::IdempotencyKey): the server executes it once and replays the response.
     #[error("the outcome is unknown: {last}")]
     OutcomeUnknown {
         /// The error of the last attempt.
@@ -27,31 +27,31 @@ pub enum Error {
     /// No connection: nothing was sent.
     #[error("{gateway} cannot be reached: {reason}")]
     Unreachable {
-        /// Which gateway.
+        /// The gateway's URL.
         gateway: String,
-        /// Why.
+        /// The underlying error.
         reason: String,
     },
     /// The connection broke during the call.
     #[error("the connection to {gateway} broke: {reason}")]
     Lost {
-        /// Which gateway.
+        /// The gateway's URL.
         gateway: String,
-        /// Why.
+        /// The underlying error.
         reason: String,
     },
-    /// The response is longer than the client reads.
+    /// The response exceeds the size limit.
     #[error("the answer is longer than {limit} bytes")]
     TooLarge {
-        /// The bound.
+        /// The limit, in bytes.
         limit: usize,
     },
     /// The response does not have the documented format.
     #[error("status {status} with an answer that does not fit the contract: {reason}")]
     Malformed {
-        /// Its status.
+        /// The HTTP status.
         status: u16,
-        /// What is wrong with it.
+        /// The parse error.
         reason: String,
     },
     /// The call is invalid; nothing was sent.
@@ -60,7 +60,7 @@ pub enum Error {
 }
 
 impl Error {
-    /// The server's answer, if it refused the call.
+    /// The error response, if the server refused the call.
     pub fn problem(&self) -> Option<&Problem> {
         match self {
             Self::Refused(problem) => Some(problem),
@@ -69,7 +69,7 @@ impl Error {
         }
     }
 
-    /// The `code` of the server's answer, if it refused the call.
+    /// The error `code`, if the server refused the call.
     pub fn code(&self) -> Option<&str> {
         self.problem().map(|problem| problem.code.as_str())
     }
@@ -88,7 +88,7 @@ impl Error {
         }
     }
 
-    /// Whether the same call may succeed a moment later.
+    /// Whether the error is transient, so that a retry may succeed.
     pub fn is_worth_repeating(&self) -> bool {
         match self {
             Self::Refused(problem) => matches!(problem.status, 429 | 502 | 503 | 504),
@@ -112,7 +112,7 @@ pub struct Problem {
     /// The HTTP status.
     #[serde(default)]
     pub status: u16,
-    /// What happened in this case.
+    /// An explanation of this occurrence.
     #[serde(default)]
     pub detail: String,
     /// A stable name for the kind of problem: `seats_unavailable`, `not_called_yet`.
@@ -124,7 +124,7 @@ pub struct Problem {
     /// How long the server asks to wait before a retry, from the `Retry-After` header.
     #[serde(skip)]
     pub retry_after: Option<Duration>,
-    /// All other members, such as `seats` and `ahead`.
+    /// Extension fields, such as `seats` and `ahead`.
     #[serde(flatten)]
     pub extra: Map<String, Value>,
 }
@@ -136,7 +136,7 @@ impl Problem {
         seats.into_iter().flatten().filter_map(Value::as_str).collect()
     }
 
-    /// For `not_called_yet`: how many tickets are ahead in line.
+    /// For `not_called_yet`: how many tickets are ahead in the queue.
     pub fn ahead(&self) -> Option<u64> {
         self.extra.get("ahead").and_then(Value::as_u64)
     }

@@ -1,17 +1,17 @@
-//! A typed client of Vestibule's HTTP API.
+//! A typed client for Vestibule's HTTP API.
 //!
 //! ```text
 //!   Client ──▶ one call ──▶ attempt, attempt … under one idempotency key ──▶ a gateway, or the next one
 //! ```
 //!
-//! A [`Client`] talks to one deployment through one or more gateways, over any connector that hyper knows: TCP, or a
-//! simulated network. Every call has a deadline, and every response a longest length. A failed call gives an [`Error`],
-//! which tells the server's refusals ([`Problem`]) from network errors.
+//! A [`Client`] connects to one deployment through one or more gateways, over any hyper connector: TCP, or a simulated
+//! network. Every call has a deadline and a response size limit. A failed call returns an [`Error`], which
+//! distinguishes error responses ([`Problem`]) from network errors.
 //!
-//! Calls that take an [`IdempotencyKey`] can be repeated with it safely, even from another process.
+//! Calls that take an [`IdempotencyKey`] can be retried safely with that key, even from another process.
 //!
-//! In reading order: [`client`] sends a call; [`buyers`], [`organisers`] and [`operators`] are the calls; [`types`] are
-//! their bodies. A test compares all of them with the OpenAPI document (`tests/client/contract/`).
+//! In reading order: [`client`] sends requests; [`buyers`], [`organisers`] and [`operators`] define the calls;
+//! [`types`] has their bodies. A contract test compares them with the OpenAPI document (`tests/client/contract/`).
 //! `examples/buy_a_ticket.rs` shows a whole purchase; [`rush`] is the load generator.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]

@@ -1,4 +1,4 @@
-//! The calls of operators: the cluster, dead letters, the health of a gateway, and its public keys.
+//! Operator endpoints: cluster administration, dead letters, health checks and public keys.
 
 use crate::client::{Call, Connector};
 use crate::path::segments;
@@ -9,9 +9,9 @@ use http::Method;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-/// Calls of operators; `token` is an access token of that role.
+/// Operator endpoints. `token` is an operator's access token.
 impl<C: Connector> Client<C> {
-    /// The nodes and groups, and what is wrong with them.
+    /// The cluster's nodes, groups and current problems.
     pub async fn cluster(&self, token: &Token) -> Result<ClusterStatus, Error> {
         self.fetch_json(Call::get("/admin/cluster").token(token)).await
     }
@@ -21,21 +21,21 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/admin/nodes").token(token).json(&json!({"id": node, "address": address}))).await
     }
 
-    /// Moves all groups away from a node, then removes it. With `force`, even if fewer active nodes are left than a
-    /// group needs.
+    /// Moves all groups off a node, then removes it. `force` proceeds even if fewer active nodes remain than a group
+    /// needs.
     pub async fn remove_node(&self, token: &Token, node: u64, force: bool) -> Result<Node, Error> {
         let call = Call::new(Method::DELETE, segments!["admin", "nodes", node]);
         self.fetch_json(call.query("force", force.then_some("true")).token(token)).await
     }
 
-    /// Moves all groups away from a node, which stays. With `force`, even if fewer active nodes are left than a group
+    /// Moves all groups off a node without removing it. `force` proceeds even if fewer active nodes remain than a group
     /// needs.
     pub async fn drain_node(&self, token: &Token, node: u64, force: bool) -> Result<Node, Error> {
         let call = Call::post(segments!["admin", "nodes", node, "drain"]);
         self.fetch_json(call.query("force", force.then_some("true")).token(token)).await
     }
 
-    /// Lets a node take groups again.
+    /// Reactivates a drained node.
     pub async fn activate_node(&self, token: &Token, node: u64) -> Result<Node, Error> {
         self.fetch_json(Call::new(Method::DELETE, segments!["admin", "nodes", node, "drain"]).token(token)).await
     }
@@ -45,18 +45,18 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/admin/rebalance").token(token)).await
     }
 
-    /// Has another node lead a group.
+    /// Transfers a group's leadership to `node`.
     pub async fn transfer_leader(&self, token: &Token, group: u32, node: u64) -> Result<GroupLeader, Error> {
         self.fetch_json(Call::post(segments!["admin", "groups", group, "transfer"]).token(token).json(&json!({"to": node})))
             .await
     }
 
-    /// How far relays have come, and what they could not deliver.
+    /// Outbox progress and the dead-letter queue.
     pub async fn sinks(&self, token: &Token) -> Result<Sinks, Error> {
         self.fetch_json(Call::get("/admin/sinks").token(token)).await
     }
 
-    /// Retries or drops what is parked in one lane of a sink, or in all. Gives how many lanes were retried, or how many
+    /// Retries or drops the dead letters of one lane, or of the whole sink. Returns the number of lanes retried or
     /// deliveries dropped.
     pub async fn retry_or_drop_dead_letters(
         &self,
@@ -74,7 +74,7 @@ impl<C: Connector> Client<C> {
         Ok(affected.count)
     }
 
-    /// Removes a sink that no relay is to serve any more. While it has dead letters, that is refused with `in_use`.
+    /// Removes a sink that is no longer served by a relay. Fails with `in_use` while the sink has dead letters.
     pub async fn remove_sink(&self, token: &Token, sink: &str) -> Result<(), Error> {
         self.send_no_content(Call::new(Method::DELETE, segments!["admin", "sinks", sink]).token(token)).await
     }
@@ -89,22 +89,22 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::get_at_root("/health/ready")).await
     }
 
-    /// Whether a gateway has no fault of its own, whatever the cluster has. This path is not under `/api/v1`.
+    /// Whether the gateway itself is healthy, regardless of the cluster. This path is not under `/api/v1`.
     pub async fn health_serving(&self) -> Result<(), Error> {
         self.send_no_content(Call::get_at_root("/health/serving")).await
     }
 
-    /// The same as [`health_ready`](Self::health_ready), with the nodes that the gateway cannot reach.
+    /// Like [`health_ready`](Self::health_ready), but also lists the unreachable nodes.
     pub async fn health_details(&self) -> Result<Health, Error> {
         self.fetch_json(Call::get_at_root("/health/ready")).await
     }
 
-    /// The public keys that tokens are checked with.
+    /// The public keys that verify tokens.
     pub async fn token_keys(&self) -> Result<KeySet, Error> {
         self.fetch_json(Call::get_at_root("/.well-known/jwks.json")).await
     }
 
-    /// The public keys that the codes of passes are checked with.
+    /// The public keys that verify pass codes.
     pub async fn pass_keys(&self) -> Result<KeySet, Error> {
         self.fetch_json(Call::get_at_root("/.well-known/pass-keys.json")).await
     }

@@ -1,8 +1,8 @@
-//! What operators do with a cluster: look at its status, add and remove nodes, and move replicas and leaders.
+//! Cluster administration: read the status, add and remove nodes, and move replicas and leaders.
 //!
-//! Most commands only change what the directory asks for; its controller then makes the nodes follow. A transfer of
-//! leadership is the exception: it is sent to the leader and done at once. `condition` compares the nodes' reports with
-//! the directory, `advice` says what could be better, `nodes` sends the calls to single nodes.
+//! Most commands only change the desired state in the directory (the metadata group), and the controller then
+//! reconciles the nodes. A leadership transfer is the exception: the leader executes it at once. `health` compares the
+//! nodes' reports with the desired state, `advice` suggests improvements, and `nodes` calls individual nodes.
 
 mod advice;
 mod health;
@@ -41,17 +41,16 @@ const START_TIMEOUT: Duration = Duration::from_secs(15);
 const START_PAUSE: Duration = Duration::from_millis(100);
 /// How long the directory may take to answer.
 const TIMEOUT: Duration = Duration::from_secs(10);
-/// How long the directory, and each node, may take to answer for [`Admin::glance`], which pages and `ctl` call
-/// repeatedly.
+/// The timeout for the directory and for each node in [`Admin::quick_overview`], which pages and `ctl` poll.
 const QUICK_OVERVIEW_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// The status of a node, or why it gave none.
+/// A node's status, or the error from requesting it.
 type Report = Result<v1::StatusResponse, String>;
 
 /// Why an operator's command failed.
 #[derive(Debug, thiserror::Error)]
 pub enum AdminError {
-    /// The directory refuses.
+    /// The directory refused the command.
     #[error("the directory refuses: {0}")]
     Refused(Refusal),
     /// The directory gave no answer. The command may still take effect; sending it again is safe.
@@ -69,12 +68,12 @@ pub enum AdminError {
          node first, or force it"
     )]
     TooFewNodes {
-        /// The node that is to go.
+        /// The node to drain or remove.
         node: NodeId,
-        /// How many would be left.
+        /// The number of active nodes that would remain.
         left: u32,
     },
-    /// The node refused, or could not be asked.
+    /// The node refused the request or was unreachable.
     #[error("{0}")]
     Failed(String),
     /// No node can be reached.
@@ -82,20 +81,20 @@ pub enum AdminError {
     Isolated(Isolation),
 }
 
-/// What the directory asks for, and what the nodes report.
+/// The desired state in the directory, and the actual state that the nodes report.
 #[derive(Debug, Clone)]
 pub struct Overview {
     /// The nodes in the directory, removed ones included. Empty when the directory gives no answer.
     pub nodes: BTreeMap<NodeId, NodeRecord>,
-    /// The voters that the directory wants for each group.
+    /// The desired voters of each group.
     pub placements: BTreeMap<GroupId, PlacementRecord>,
-    /// The report of each node, by the address at which it was asked.
+    /// Each node's report, with the address that was queried.
     pub reports: Vec<(String, Report)>,
-    /// Why the directory gave no answer, if it gave none.
+    /// The error, if the directory could not be read.
     pub silence: Option<String>,
 }
 
-/// The commands and queries of operators.
+/// The client for cluster administration.
 #[derive(Clone)]
 pub struct Admin {
     cluster: Arc<dyn Nodes>,
@@ -112,7 +111,7 @@ pub struct Rebalanced {
 }
 
 impl Admin {
-    /// Works on the cluster behind `cluster`. Each command gets a request id from `ids`.
+    /// Creates a client for `cluster`. Each command gets a request id from `ids`.
     pub fn new(cluster: Arc<dyn Nodes>, ids: Arc<dyn IdSource>) -> Self {
         Self { cluster, ids }
     }
@@ -123,7 +122,7 @@ impl Admin {
         answered.await.map(|(answer, _)| answer).map_err(|error| self.explain(error.into()))
     }
 
-    /// Replaces "no answer" by the reason when no node at all can be reached.
+    /// Replaces a timeout error with the connection errors when no node is reachable.
     fn explain(&self, error: AdminError) -> AdminError {
         let is_silence = matches!(
             error,
@@ -141,7 +140,7 @@ impl Admin {
         reply.result.map_err(AdminError::Refused)
     }
 
-    /// All nodes that the directory knows, removed ones included.
+    /// All nodes registered in the directory, including removed ones.
     pub async fn nodes(&self) -> Result<BTreeMap<NodeId, NodeRecord>, AdminError> {
         self.nodes_within(TIMEOUT).await
     }
@@ -153,7 +152,7 @@ impl Admin {
         }
     }
 
-    /// The voters that the directory wants for each group.
+    /// The desired voters of each group.
     pub async fn placements(&self) -> Result<BTreeMap<GroupId, PlacementRecord>, AdminError> {
         self.placements_within(TIMEOUT).await
     }
@@ -171,14 +170,15 @@ impl Admin {
         self.nodes().await?.remove(&node).ok_or(AdminError::NoSuchNode(node))
     }
 
-    /// The nodes and placements in the directory, and a report from every node. What cannot be had is left out.
+    /// The nodes and placements in the directory, and a report from every node. Unavailable parts are omitted.
     pub async fn overview(&self) -> Overview {
         let mut overview = self.directory_overview(TIMEOUT).await;
         self.fetch_remaining_reports(&mut overview, STATUS_TIMEOUT).await;
         overview
     }
 
-    /// The same within about two seconds, even if nodes do not answer. For callers that poll.
+    /// Like [`Self::overview`], but returns within about two seconds even if nodes do not respond. For callers that
+    /// poll.
     pub async fn quick_overview(&self) -> Overview {
         let addresses = self.cluster.addresses();
         let (mut overview, reports) =
@@ -242,8 +242,8 @@ impl Admin {
         if status.node != node {
             return Err(AdminError::Failed(format!("node {} listens at {address}, not node {node}", status.node)));
         }
-        // Only a node that is not in the directory yet has an empty state. One that is may have got another address
-        // since.
+        // Only an unregistered node has an empty state. A registered node may have changed its address since it
+        // registered.
         let is_itself = |member: &&v1::Member| member.node == node && member.state.is_empty();
         let own = status.members.iter().find(is_itself).map(|member| member.address.as_str());
         if let Some(own) = own.filter(|own| *own != address) {
@@ -283,12 +283,12 @@ impl Admin {
         groups.filter(|group| group.group == GroupId::DIRECTORY.0).map(|group| group.level).max().unwrap_or(1)
     }
 
-    /// Has a node move its replicas and leaderships to others. It stays a member and can be made active again.
+    /// Moves a node's replicas and leaderships to other nodes. The node stays a member and can be reactivated.
     pub async fn drain(&self, node: NodeId, force: bool) -> Result<NodeRecord, AdminError> {
         self.retire(node, NodeState::Draining, force).await
     }
 
-    /// Replaces a node, which may be dead, in all its groups, and then removes it for good.
+    /// Decommissions a node, which may be dead: replaces it in all its groups, then removes it permanently.
     pub async fn remove_node(&self, node: NodeId, force: bool) -> Result<NodeRecord, AdminError> {
         self.retire(node, NodeState::Leaving, force).await
     }
@@ -361,7 +361,7 @@ impl Admin {
         Ok(Rebalanced { changed, left_out: active.difference(&open).copied().collect() })
     }
 
-    /// How many groups there are and are to be, and which are kept for hot sales.
+    /// The current and the planned number of groups, and the groups reserved for high-demand sales.
     pub async fn group_plan(&self) -> Result<GroupPlan, AdminError> {
         match self.query_directory(DirectoryQuery::GroupPlan, TIMEOUT).await {
             Ok(DirectoryAnswer::GroupPlan(plan)) => Ok(plan),
@@ -371,7 +371,7 @@ impl Admin {
         }
     }
 
-    /// Asks for this many shard groups in all. The new ones get showtimes once the controller has formed them.
+    /// Sets the total number of shard groups. New groups get showtimes once the controller has formed them.
     pub async fn grow(&self, count: u32) -> Result<(), AdminError> {
         match self.propose_to_directory(DirectoryCommand::PlanGroups(PlanGroups { count })).await {
             Err(AdminError::NotProposed(ProposeError::Malformed(_))) => Err(not_upgraded()),

@@ -1,4 +1,4 @@
-//! What a cluster offers to its users, independent of how it is reached.
+//! The transport-independent client interface of a cluster.
 
 use crate::{Isolation, NodeReach};
 use futures::future::BoxFuture;
@@ -7,8 +7,8 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{Envelope, EventRecord, GroupId, Reply, Sequence, StateMachine, codec};
 
-/// What a cluster offers to its users. Requests find the leader and follow it when it changes. They are sent again
-/// under the same request id while that is safe, until `patience` is over.
+/// The client interface of a cluster. Requests find the leader and follow leader changes. While it is safe, they are
+/// retried with the same request id until `timeout` has passed.
 pub trait Cluster: Send + Sync + 'static {
     /// Asks the group to apply an encoded envelope. Returns the reply and the position at which it was applied.
     fn propose_bytes(
@@ -18,8 +18,7 @@ pub trait Cluster: Send + Sync + 'static {
         timeout: Duration,
     ) -> BoxFuture<'_, Result<(Reply, Position), ProposeError>>;
 
-    /// Sends an encoded query to the group. Returns the encoded answer and the position up to which it includes
-    /// everything.
+    /// Sends an encoded query to the group. Returns the encoded answer and the log position that it reflects.
     fn query_bytes(
         &self,
         group: GroupId,
@@ -36,7 +35,7 @@ pub trait Cluster: Send + Sync + 'static {
         None
     }
 
-    /// The nodes as they are seen from here, as far as they were asked.
+    /// The reachability of each node that this client has contacted.
     fn nodes(&self) -> Vec<NodeReach> {
         Vec::new()
     }
@@ -69,7 +68,7 @@ impl dyn Cluster {
         self.propose_bytes(group, codec::encode(envelope), timeout).await
     }
 
-    /// Sends a query to the group. Returns the answer and the position up to which it includes everything.
+    /// Sends a query to the group. Returns the answer and the log position that it reflects.
     pub async fn query<M: StateMachine>(
         &self,
         group: GroupId,
@@ -95,40 +94,39 @@ pub struct Position {
 /// How fresh an answer must be.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Consistency {
-    /// As of now: the leader confirms that it still leads before it answers.
+    /// The latest state: the leader confirms its leadership before it answers.
     Linearizable,
-    /// From any replica that has applied at least this index; with 0, from any replica. Successive answers from one
-    /// [`Cluster`] never go back in time, whichever replica gives them. They include everything that earlier
-    /// linearizable answers included, and the caller's own commands.
+    /// From any replica that has applied at least this index; with 0, from any replica. Reads through one [`Cluster`]
+    /// are monotonic, whichever replica serves them. They reflect earlier linearizable reads and the caller's own
+    /// commands (read-your-writes).
     AppliedMin(u64),
 }
 
 /// Why a command got no reply.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ProposeError {
-    /// Nothing was done: no leader was found in the time given.
+    /// Not applied: no leader was found before the timeout.
     #[error("group {0} has no leader that answers")]
     NoLeader(GroupId),
-    /// Nothing was done: the queue of the group is full.
+    /// Not applied: the group's proposal queue is full.
     #[error("group {0} is overloaded")]
     Overloaded(GroupId),
-    /// Nothing was done: the disk of the node that leads the group is full, and no other took over in the time given.
+    /// Not applied: the leader's disk is full, and no other node took over before the timeout.
     #[error("group {0} has no room left on its disk")]
     DiskFull(GroupId),
-    /// The command may yet take effect: ask again under the same request id.
+    /// The command may still take effect: retry with the same request id.
     #[error("group {0} gave no answer in time; the command may take effect yet")]
     UnknownOutcome(GroupId),
-    /// Nothing was done: the command is longer than the log takes.
+    /// Not applied: the command exceeds the maximum log entry size.
     #[error("the request is too large: {0}")]
     TooLarge(String),
-    /// Nothing was done: the caller's certificate does not allow this command.
+    /// Not applied: the caller's certificate does not allow this command.
     #[error("the command is forbidden: {0}")]
     Forbidden(String),
-    /// Nothing was done: node and caller disagree about the encoding. This is a bug.
+    /// Not applied: the node and the caller disagree about the encoding. This is a bug.
     #[error("malformed command or query: {0}")]
     Malformed(String),
-    /// Nothing was done: a node has too little memory for something new that stays. Repeating the command does not help
-    /// until the node has more.
+    /// Not applied: a node has too little memory for new permanent state. Retrying does not help until it has more.
     #[error("the cluster is short of memory: {0}")]
     ShortOfMemory(String),
 }
@@ -136,7 +134,7 @@ pub enum ProposeError {
 /// Why a query got no answer.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum QueryError {
-    /// No replica that is fresh enough answered in the time given.
+    /// No sufficiently up-to-date replica answered before the timeout.
     #[error("group {0} gave no answer in time")]
     Unavailable(GroupId),
     /// Node and caller disagree about the encoding. This is a bug.
@@ -147,7 +145,7 @@ pub enum QueryError {
 /// Why a watch ended. Watching again from the next sequence resumes it.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum WatchError {
-    /// Events from this sequence on are no longer kept. The value is the oldest one that is.
+    /// The requested events are no longer retained. Holds the oldest retained sequence number.
     #[error("events before {0} are no longer kept")]
     TooOld(Sequence),
     /// The connection broke, or the reader was too slow.

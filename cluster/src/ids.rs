@@ -1,6 +1,6 @@
-//! The names of nodes and of log entries.
+//! Node ids and log positions.
 
-/// The number of a node: unique in its cluster and never reused.
+/// A node id: unique in its cluster and never reused.
 pub type NodeId = u64;
 
 /// The position of an entry in the log of a group, and the leader that proposed it.

@@ -1,15 +1,11 @@
-//! The client side of a cluster: for gateways, tools, and nodes that call the cluster as its users do.
+//! The cluster client, used by gateways, tools and the nodes themselves.
 //!
 //! In reading order:
 //!
-//! - [`seams`]: clock, random ids and connections, which the simulator replaces. [`tls`]: the certificates of both
-//!   sides.
-//! - [`ids`], [`wire`]: the names of nodes and entries, and what all calls to nodes share. [`unreached`]: why a call
-//!   did not reach its node.
-//! - [`cluster`]: what a cluster offers to its users. [`grpc`]: the same over connections to its nodes.
-//!   [`calls`]: each command and query in its own type.
-//! - [`placement`]: which nodes should hold which groups. [`admin`]: the commands of operators. [`succession`]: what a
-//!   showtime takes over from those that it replaces.
+//! - [`seams`]: clock, random ids and connections, which the simulator replaces. [`tls`]: mutual TLS.
+//! - [`ids`], [`wire`]: node ids, log positions and RPC metadata. [`unreached`]: connection errors.
+//! - [`cluster`]: the client interface. [`grpc`]: its gRPC implementation. [`calls`]: typed commands and queries.
+//! - [`placement`]: replica placement. [`admin`]: administration. [`succession`]: seats inherited from replaced sales.
 //!
 //! *Invariant:* nothing here needs openraft or sled, so a gateway builds without them.
 

@@ -1,4 +1,4 @@
-//! Decides which nodes should hold which groups. Pure functions.
+//! Replica placement: pure functions that assign groups to nodes.
 
 use crate::ids::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -7,7 +7,7 @@ use vestibule_proto::v1::StatusResponse;
 
 /// The number of voters in a group, where there are enough nodes.
 pub const REPLICAS: usize = 3;
-/// The most groups of a cluster, not counting the directory.
+/// The maximum number of groups, not counting the directory.
 pub const GROUPS_MAX: u32 = 1_024;
 
 /// The desired voters of each group.
@@ -34,18 +34,18 @@ fn loads(wanted: &Voters, active: &BTreeSet<NodeId>) -> BTreeMap<NodeId, usize> 
     loads
 }
 
-/// The same as [`Zones::repair`] for nodes without zones.
+/// Like [`Zones::repair`], for nodes without zones.
 pub fn repair(wanted: &Voters, active: &BTreeSet<NodeId>, open: &BTreeSet<NodeId>) -> Voters {
     Zones::default().repair(wanted, active, open)
 }
 
-/// The same as [`Zones::balance`] for nodes without zones.
+/// Like [`Zones::balance`], for nodes without zones.
 pub fn balance(wanted: &Voters, active: &BTreeSet<NodeId>, open: &BTreeSet<NodeId>) -> Voters {
     Zones::default().balance(wanted, active, open)
 }
 
-/// Which nodes fail together. A group is kept in as many zones as possible. A node that names no zone, or gives no
-/// answer, counts as one of its own.
+/// The nodes' failure domains. Each group is spread over as many zones as possible. A node that has no zone or is
+/// unreachable counts as a separate zone.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Zones(BTreeMap<NodeId, String>);
 
@@ -56,29 +56,30 @@ impl Zones {
         Self(named.map(|report| (report.node, report.zone.clone())).collect())
     }
 
-    /// Whether no node names a zone.
+    /// Whether no node has a zone.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The zone of a node, if it names one.
+    /// A node's zone, if it has one.
     pub fn name(&self, node: NodeId) -> Option<&str> {
         self.0.get(&node).map(String::as_str)
     }
 
-    /// The other nodes among `nodes` that are in the zone of this one.
+    /// How many other `nodes` share this node's zone.
     fn count_in_same_zone(&self, node: NodeId, nodes: &BTreeSet<NodeId>) -> usize {
         let is_beside =
             |other: &&NodeId| **other != node && self.name(node).is_some_and(|it| self.name(**other) == Some(it));
         nodes.iter().filter(is_beside).count()
     }
 
-    /// In how many zones these nodes are.
+    /// The number of zones that these nodes span.
     pub fn count(&self, nodes: &BTreeSet<NodeId>) -> usize {
         nodes.iter().map(|node| self.name(*node).ok_or(*node)).collect::<BTreeSet<_>>().len()
     }
 
-    /// The zone without which these voters have no majority, although they would have one without any single node.
+    /// The zone whose failure would cost these voters their quorum, although they tolerate the failure of any single
+    /// node.
     pub fn decisive(&self, voters: &BTreeSet<NodeId>) -> Option<&str> {
         let is_decisive = |node: &&NodeId| {
             let lost = 1 + self.count_in_same_zone(**node, voters);
@@ -87,8 +88,8 @@ impl Zones {
         voters.iter().find(is_decisive).and_then(|node| self.name(*node))
     }
 
-    /// The open node to add to `voters`: of those whose zone has the fewest of them, the one with the fewest replicas. Of
-    /// several, the one with the lowest number.
+    /// The `open` node to add to `voters`. Prefers the zone with the fewest voters, then the node with the fewest
+    /// replicas, then the lowest id.
     fn least_loaded(
         &self,
         loads: &BTreeMap<NodeId, usize>,
@@ -102,7 +103,7 @@ impl Zones {
             .map(|(node, _)| *node)
     }
 
-    /// The voters of one more group: the idlest open nodes, in different zones.
+    /// The voters of a new group: the least loaded `open` nodes, in different zones.
     pub fn voters(&self, wanted: &Voters, open: &BTreeSet<NodeId>) -> BTreeSet<NodeId> {
         let (loads, mut voters) = (loads(wanted, open), BTreeSet::new());
         for _ in 0..REPLICAS {
@@ -138,8 +139,8 @@ impl Zones {
         next
     }
 
-    /// Moves a replica of each group that has two in one zone to an open node of a zone where it has none. Returns the
-    /// groups that change.
+    /// For each group with two replicas in one zone, moves one to an `open` node in an unused zone. Returns the groups
+    /// that change.
     pub fn spread(&self, wanted: &Voters, open: &BTreeSet<NodeId>) -> Voters {
         let mut next = wanted.clone();
         // A voter that gives no answer may be in any zone.
@@ -155,8 +156,8 @@ impl Zones {
         next
     }
 
-    /// Moves replicas between the active nodes until no open one has two fewer than another, as far as no group is then
-    /// in fewer zones. Moves as few as possible. Returns the groups that change.
+    /// Moves replicas between active nodes until no `open` node has two fewer than another, without reducing any
+    /// group's zone count. Moves as few as possible. Returns the groups that change.
     pub fn balance(&self, wanted: &Voters, active: &BTreeSet<NodeId>, open: &BTreeSet<NodeId>) -> Voters {
         let mut next = wanted.clone();
         next.extend(self.repair(wanted, active, open));
@@ -168,7 +169,7 @@ impl Zones {
         next
     }
 
-    /// One move to the idlest node that can take one, from the fullest that has one to give.
+    /// One move from the most loaded node with a movable replica to the least loaded node that can take it.
     fn balancing_move(
         &self,
         wanted: &Voters,
@@ -184,7 +185,7 @@ impl Zones {
         let mut pairs =
             takers.flat_map(|&(low, to)| fullest.iter().filter(move |it| it.0 > low + 1).map(move |it| (it.1, to)));
         pairs.find_map(|(from, to)| {
-            // The directory moves last, because every node has a copy of it anyway.
+            // The directory moves last, because every node has a replica of it anyway.
             let mut movable = wanted.iter().rev().filter(|(_, voters)| voters.contains(&from) && !voters.contains(&to));
             let (group, voters) = movable.find(|(_, it)| self.count(&swapped(it, from, to)) >= self.count(it))?;
             Some((*group, swapped(voters, from, to)))

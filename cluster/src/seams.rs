@@ -1,6 +1,6 @@
-//! Seams: what a member of a cluster needs from outside: the clock, random ids and connections.
+//! Seams (injected dependencies) of every cluster member: the clock, random ids and connections.
 //!
-//! Each has a real implementation here; the simulator brings its own.
+//! Each has a real implementation here; the simulator supplies its own.
 
 use crate::ids::NodeId;
 use crate::placement::GROUPS_MAX;
@@ -11,12 +11,13 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use tonic::transport::{Channel, Endpoint};
 use vestibule_engine::Timestamp;
 
-/// Tells the time of day.
+/// A wall clock.
 pub trait Clock: Send + Sync + 'static {
     /// Now, as milliseconds since the Unix epoch.
     fn now(&self) -> Timestamp;
 
-    /// Whether it is a fault if this clock leaps. A node then does not use it, even if all other clocks leapt too.
+    /// Whether a jump of this clock is an error. A node then stops using the clock, even if all other clocks jumped
+    /// too.
     fn is_steady(&self) -> bool {
         false
     }
@@ -38,7 +39,7 @@ impl Clock for SystemClock {
     }
 }
 
-/// Draws random ids that cannot be guessed and never repeat.
+/// Generates unique, unguessable random ids.
 pub trait IdSource: Send + Sync + 'static {
     /// 128 fresh random bits.
     fn draw(&self) -> u128;
@@ -62,7 +63,7 @@ pub trait Connector: Send + Sync + 'static {
     /// A channel to any node at `address` (host and port). It connects on first use, and again after it breaks.
     fn channel(&self, address: &str) -> io::Result<Channel>;
 
-    /// A channel to one particular node. Over TLS that node must prove its number.
+    /// A channel to one particular node. With TLS, the node's certificate must match its id.
     fn channel_to_node(&self, node: NodeId, address: &str) -> io::Result<Channel> {
         let _ = node;
         self.channel(address)
@@ -133,8 +134,8 @@ pub const STREAM_WINDOW_LEN: u32 = 8 << 20;
 /// The most bytes in flight on a connection. Large enough that a few slow receivers do not block the other streams.
 pub const CONNECTION_WINDOW_LEN: u32 = 4 * STREAM_WINDOW_LEN;
 
-/// How many calls each group may cancel on a connection before the other side reads any of them: two for each deadline,
-/// until keep-alive probes find that the other side is gone.
+/// How many calls each group may cancel on a connection before the peer reads any of them: two per deadline, until
+/// keep-alive probes detect that the peer is gone.
 const CANCELLED_CALLS_PER_GROUP: usize = 32;
 /// How many cancelled calls a connection must tolerate, as all groups share it. Beyond this number HTTP/2 closes the
 /// connection, and every other call on it fails. The usual limit is 20, which a stall of some hundred milliseconds

@@ -1,8 +1,8 @@
-//! A showtime that replaces others: their sales end, and their buyers keep their places in the new one. A copy keeps back
-//! what its original keeps back.
+//! Replacing and copying showtimes. When a showtime replaces others, their sales end and their buyers keep their seats
+//! in the new one. A copy inherits its original's blocked seats.
 //!
-//! The directory knows which showtime replaces which. The groups do not, so whoever sets up the new one, a gateway or
-//! the controller, first asks for its [`Inheritance`].
+//! Only the directory records which showtime replaces which. So the gateway or controller that sets up the new showtime
+//! first fetches its [`Inheritance`].
 
 use crate::admin::AdminError;
 use crate::{Cluster, Consistency, QueryError};
@@ -14,28 +14,28 @@ use vestibule_engine::{
     ShardCommand, ShardQuery, ShowtimeId, SizeArea,
 };
 
-/// Why the places of the earlier sale's buyers are blocked in the new one.
+/// The block reason for seats that were sold in the replaced sale.
 pub const SOLD_BEFORE: &str = "sold in the sale that this one replaced";
 /// The most seats that one command blocks.
 const SEATS_MAX: usize = 10_000;
 /// The byte of a held seat and of a sold one: see [`SeatsView`](vestibule_engine::SeatsView).
 const TAKEN: [u8; 2] = [1, 2];
 
-/// What a showtime takes over from those that it replaces.
+/// The blocked and taken seats that a showtime inherits from the showtimes it replaces.
 #[derive(Debug, Default)]
 pub struct Inheritance {
-    /// Seats that were kept back there, then those that somebody has.
+    /// The blocked seats, followed by the held or sold seats.
     blocks: Vec<BlockView>,
-    /// The places of each area that somebody has.
+    /// The held or sold places of each standing area.
     areas: Vec<u32>,
-    /// All places of each area, and those kept back.
+    /// The total and blocked places of each standing area.
     sizes: Vec<AreaSize>,
     /// The sales that have ended, and the log index of each end.
     ended: Vec<(ShowtimeId, u64)>,
 }
 
-/// Ends the sales that a new showtime replaces, and finds out what it takes over from them. After that nobody can get
-/// more places there. Repeating it does no harm.
+/// Ends the sales that a new showtime replaces, so that no more seats can be taken there, and returns what it inherits.
+/// Idempotent.
 pub async fn inherit(
     cluster: &dyn Cluster,
     showtime: ShowtimeId,
@@ -65,7 +65,7 @@ pub async fn inherit(
     Ok(inheritance)
 }
 
-/// The showtimes that one replaces, and the one of which it is a copy.
+/// The showtimes that this one replaces, and the original if it is a copy.
 async fn origins(
     cluster: &dyn Cluster,
     showtime: ShowtimeId,
@@ -74,13 +74,14 @@ async fn origins(
     let query = DirectoryQuery::Succession(showtime);
     match cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, timeout).await {
         Ok((DirectoryAnswer::Succession { replaced, original, .. }, _)) => Ok((replaced, original)),
-        // A node of an older version does not know the query. Then the cluster is on a level that replaces nothing.
+        // If the node is too old for the query, the cluster's level does not support replacement.
         Ok(_) | Err(QueryError::Malformed(_)) => Ok((Vec::new(), None)),
         Err(error) => Err(error.into()),
     }
 }
 
-/// What a copy takes over. What the original lacks because it replaced a sale was sold for another evening.
+/// The inheritance of a copy. Seats that the original lost to a replaced sale were sold for another date, so the copy
+/// offers them.
 async fn copied(cluster: &dyn Cluster, id: ShowtimeId, timeout: Duration) -> Result<Inheritance, AdminError> {
     let ask =
         |group, query| async move { cluster.query::<Shard>(group, &query, Consistency::Linearizable, timeout).await };
@@ -126,13 +127,13 @@ impl Inheritance {
         }
     }
 
-    /// The sales that have ended for it, and the log index of each end.
+    /// The replaced sales, and the log index at which each ended.
     pub fn ended(&self) -> &[(ShowtimeId, u64)] {
         &self.ended
     }
 
-    /// The layout with which the new showtime is created. Areas have no places that could be blocked, so those that
-    /// somebody has are missing.
+    /// The new showtime's layout. Standing places cannot be blocked individually, so held or sold ones are subtracted
+    /// from the capacity.
     pub fn layout(&self, map: &Arc<SeatMap>) -> Arc<SeatMap> {
         if self.areas.iter().all(|taken| *taken == 0) {
             return Arc::clone(map);
@@ -144,15 +145,15 @@ impl Inheritance {
         Arc::new(map)
     }
 
-    /// Whether the new showtime exists after this reply to its creation. Somebody else may have created it with fewer
-    /// places, while more were held in the old sale.
+    /// Whether the new showtime exists after this reply to its creation. Another caller may have created it with a
+    /// lower capacity, while the old sale had more holds.
     pub fn is_created(&self, reply: &Result<Outcome, Refusal>) -> bool {
         let by_others = matches!(reply, Err(Refusal::AlreadyExists | Refusal::RequestIdReused));
         reply.is_ok() || by_others && !self.areas.is_empty()
     }
 
-    /// The commands that keep seats and places back in the new showtime, in this order, before anybody can buy there.
-    /// `map` is the layout of its venue.
+    /// The commands that block seats and standing places in the new showtime. Apply them in order before the sale
+    /// opens. `map` is the venue's layout.
     pub fn blocks(&self, showtime: ShowtimeId, map: &SeatMap) -> impl Iterator<Item = ShardCommand> {
         let sizes = self.sizes.iter().zip(&map.areas).zip(0..);
         let changed = sizes.filter(|((size, area), _)| size.capacity != area.capacity || size.kept_back > 0);

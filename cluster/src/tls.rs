@@ -1,20 +1,20 @@
-//! Mutual TLS between the members of a cluster, and what each certificate permits.
+//! Mutual TLS (mTLS) between cluster members, and the permissions of each certificate.
 //!
-//! Each cluster has its own certificate authority: every certificate that it signed belongs to a member. The DNS names
-//! in the certificate say which member it is. They are made up and never looked up:
+//! Each cluster has its own CA, so every certificate that the CA signed belongs to a member. The certificate's DNS
+//! names identify the member. They are never resolved:
 //!
 //! | Name | Holder | May |
 //! |---|---|---|
-//! | `node-3.vestibule` | node 3 | speak as node 3 to its peers, and answer as node 3 |
-//! | `node.vestibule` | any node | answer gateways and tools, which know addresses and not numbers |
+//! | `node-3.vestibule` | node 3 | call and serve its peers as node 3 |
+//! | `node.vestibule` | any node | serve gateways and tools, which connect by address and not by node id |
 //! | `gateway.vestibule` | a gateway | send commands and queries, watch; no command that changes the cluster itself |
-//! | `operator.vestibule` | `vestibule ctl`; also gateways for operators | what a gateway may, and manage the cluster |
+//! | `operator.vestibule` | `vestibule ctl`; also gateways for operators | act as a gateway, and manage the cluster |
 //!
-//! Certificates expire and are replaced while the process runs: `terms` says when to warn about one, `identity` loads
-//! the new files, and `connection` uses the current ones for every new connection. Open connections stay.
+//! Certificates are rotated while the process runs: `expiry` decides when to warn, `identity` loads the new files, and
+//! `connection` uses the current ones for every new connection. Open connections are unaffected.
 //!
-//! *Invariant:* every service checks the caller's certificate before any of its methods runs, in an interceptor.
-//! Methods only check what an admitted caller may not do.
+//! *Invariant:* every service authenticates the caller's certificate in an interceptor, before any method runs. Methods
+//! only check additional permissions.
 
 mod connection;
 mod metrics;
@@ -46,7 +46,7 @@ pub fn node_name(node: NodeId) -> String {
     format!("node-{node}.vestibule")
 }
 
-/// Whether a certificate has a name.
+/// Whether a certificate is valid for this DNS name.
 pub fn bears(certificate: &CertificateDer<'_>, name: &str) -> bool {
     let Ok(name) = ServerName::try_from(name) else { return false };
     webpki::EndEntityCert::try_from(certificate)

@@ -1,4 +1,4 @@
-//! Why a call did not reach a node, in words that say what to do.
+//! Classifies connection errors into actionable messages.
 
 use std::error::Error;
 use std::fmt;
@@ -81,7 +81,7 @@ impl Unreached {
         (has("deadline has elapsed") || has("timed out")).then_some(Self::Silent)
     }
 
-    /// The kind of reason, for people who may not see how the cluster is built.
+    /// A short description, for readers who may not see the cluster's topology.
     pub fn kind(&self) -> &'static str {
         match self {
             Self::Refused => "the connection is refused",
@@ -133,7 +133,7 @@ mod tests {
     async fn connection_errors_are_classified() {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("loopback has free ports");
         let address = listener.local_addr().expect("it is bound").to_string();
-        // What a TLS server answers to a plain-text client: an alert.
+        // A TLS server responds to a plain-text client with an alert.
         let server = tokio::spawn(async move {
             let (mut stream, _) = listener.accept().await.expect("somebody comes");
             stream.read_u8().await.expect("it says something");

@@ -1,4 +1,4 @@
-//! What all calls to nodes share.
+//! Limits and gRPC metadata shared by all calls to nodes.
 
 use tonic::Request;
 use vestibule_engine::{LEVEL_MAX, Level};
@@ -9,8 +9,8 @@ pub const MESSAGE_LEN_MAX: usize = 64 << 20;
 /// Metadata of every call to a node, from other nodes and from clients: the newest level that the caller's program
 /// supports. Version 0.1.0 does not send it.
 pub const LEVEL_KEY: &str = "vestibule-level-max";
-/// Metadata of a call for the status: when the caller's certificate ends, in milliseconds since 1970. The connection may
-/// be older than the certificate, so it does not tell.
+/// Metadata of a status call: when the caller's certificate expires, in milliseconds since the Unix epoch. The
+/// connection may predate a renewal, so its own certificate cannot be used for this.
 pub const CERTIFICATE_END_KEY: &str = "vestibule-certificate-end";
 
 /// The newest level that the caller's program supports.

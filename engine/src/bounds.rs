@@ -1,99 +1,98 @@
-//! How much a machine has room for, and how much it does in one step.
+//! Capacity limits and per-step work limits of the state machines.
 
-/// The bounds that a test could not reach in reasonable time if they were always those of the product. A machine gets
-/// them when it is made and keeps them: no command, setting or environment variable changes them.
+/// Limits whose production values are too large for tests to reach. They are fixed when a state machine is created: no
+/// command, setting or environment variable changes them.
 ///
-/// All replicas of a group must have the same bounds, because most of them decide what a command answers. So a bound in
-/// [`PRODUCT`](Self::PRODUCT) is changed like a rule: from a new [level](crate::Rules) on.
+/// All replicas of a group must use the same bounds, because most of them affect replies. Changing a bound in
+/// [`PRODUCTION`](Self::PRODUCTION) therefore requires a new [level](crate::Rules).
 ///
-/// A bound that tests can reach as it is stands beside the code that keeps it.
+/// Limits that tests can reach directly are constants next to the code that enforces them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Bounds {
-    /// The most remembered requests that one command forgets, so that no command takes long, however many have expired.
+    /// The maximum number of expired replies that one command evicts from the idempotency cache. This bounds latency.
     pub(crate) requests_evicted_max: u64,
     /// From this many entries on, an index is split into many tables.
     pub(crate) index_split_at: usize,
-    /// The tables of a split index: a power of two.
+    /// The number of tables in a split index. Must be a power of two.
     pub(crate) index_tables: usize,
-    /// The most showtimes that a group ever has: archived ones stay. The directory assigns no more to it.
+    /// The maximum number of showtimes that the directory assigns to a group, including archived ones.
     pub(crate) group_showtimes_max: usize,
 
-    /// For how many of the newest holds the buyer is remembered after the hold has ended.
+    /// The number of recent holds whose buyer is retained after the hold ends.
     pub(crate) past_holders_max: u64,
-    /// How many orders a buyer may place in a showtime beyond the seats that the sale allows: so many may end unpaid.
-    /// All are kept, since a late payment may come for any.
+    /// How many orders a buyer may place per showtime beyond the seat limit, to allow for unpaid orders. All orders are
+    /// retained, because any of them may receive a late payment.
     pub(crate) spare_orders_max: usize,
-    /// The most successes that an order lists, of payments and refunds together.
+    /// The maximum number of successful payments and refunds listed on an order.
     pub(crate) payments_listed_max: usize,
-    /// The most payments of an order that succeed, and the most refunds. Money that moved has to be booked, and
-    /// recognised when it is reported again. A provider that takes money for one order so often does not work as it
-    /// should, and somebody has to find out.
+    /// The maximum number of successful payments per order, and of refunds. Each must be stored so that duplicate
+    /// reports are recognised. Reaching this limit means that the provider is malfunctioning and needs investigation.
     pub(crate) successes_max: u64,
-    /// The most transactions of an order.
+    /// The maximum number of transactions per order.
     pub(crate) transactions_max: usize,
-    /// How many places of the draw one step of admission computes, to find those of tickets that were given up before
-    /// the draw.
+    /// How many draw positions one admission step computes to locate tickets that left before the draw.
     pub(crate) look_ups_per_step: usize,
-    /// The most entries of a showtime's waitlist that wait.
+    /// The maximum number of waiting entries on a showtime's waitlist.
     pub(crate) waitlist_len_max: usize,
-    /// The most offers that one step makes, so that no step takes long.
+    /// The maximum number of waitlist offers per step. This bounds latency.
     pub(crate) offers_per_step: usize,
-    /// The most waitlist entries that one step ends once the line is closed, and the most contacts that it removes, so that no step takes long.
+    /// The maximum number of waitlist entries expired per step after the queue closes, and of contacts removed per
+    /// step. This bounds latency.
     pub(crate) ended_per_step: usize,
-    /// How many orders one step pays back once their showtime is called off, so that no step takes long.
+    /// The number of orders refunded per step after a showtime is cancelled. This bounds latency.
     pub(crate) refunded_per_step: u64,
-    /// How many orders one step of a circular looks at, so that no step takes long.
+    /// The number of orders scanned per step of an announcement. This bounds latency.
     pub(crate) notified_per_step: u64,
-    /// The most contacts of people in line, in all showtimes of a group.
+    /// The maximum number of queue contacts across all showtimes of a group.
     pub(crate) contacts_max: usize,
-    /// The most bytes of parked deliveries.
+    /// The maximum size in bytes of dead-lettered deliveries.
     pub(crate) parked_len_max: usize,
-    /// The most parked lanes.
+    /// The maximum number of dead-lettered lanes.
     pub(crate) lanes_max: usize,
-    /// The most lanes or parcels that one command retries or drops, so that no command takes long.
+    /// The maximum number of lanes or messages that one command retries or drops, so that no command takes long.
     pub(crate) dead_letters_per_step: usize,
-    /// The most tries in the log of a receiver.
+    /// The maximum number of attempts in a receiver's delivery log.
     pub(crate) delivery_attempts_max: usize,
-    /// The most receivers that have a log.
+    /// The maximum number of receivers with a delivery log.
     pub(crate) delivery_logs_max: usize,
-    /// The most bytes of pictures that one organisation has in a group.
+    /// The maximum size in bytes of pictures that one organisation has in a group.
     pub(crate) organisation_pictures_len_max: usize,
-    /// The most bytes of all pictures of a group.
+    /// The maximum size in bytes of all pictures of a group.
     pub(crate) pictures_len_max: usize,
     /// How many orders are searched for one page of the box office: some milliseconds of work.
     pub(crate) orders_scanned_max: usize,
-    /// What a query does in one look at the state, in the units of [`cost`](crate::look::cost): about half a
-    /// millisecond of work. Commands wait meanwhile. It decides no answer.
+    /// The work budget of one query step, in units of [`cost`](crate::incremental::cost): about half a millisecond,
+    /// during which commands wait. The budget does not affect answers.
     pub(crate) query_step_cost_max: usize,
 
-    /// The most organisations.
+    /// The maximum number of organisations.
     pub(crate) organisations_max: usize,
-    /// The most venues.
+    /// The maximum number of venues.
     pub(crate) venues_max: usize,
-    /// The most versions of a venue's seat map.
+    /// The maximum number of versions of a venue's seat map.
     pub(crate) seat_map_versions_max: u32,
-    /// The most events.
+    /// The maximum number of events.
     pub(crate) events_max: usize,
-    /// The most showtimes.
+    /// The maximum number of showtimes.
     pub(crate) showtimes_max: usize,
-    /// How many showtimes are looked at for one page of their starts.
+    /// The number of showtimes scanned for one page of start times.
     pub(crate) starts_scanned_max: usize,
-    /// The most drafts of an organisation.
+    /// The maximum number of drafts per organisation.
     pub(crate) drafts_max: usize,
-    /// The most users.
+    /// The maximum number of users.
     pub(crate) users_max: usize,
-    /// The most roles of a user.
+    /// The maximum number of roles per user.
     pub(crate) roles_max: usize,
-    /// The most unused sign-ins.
+    /// The maximum number of unused sign-ins.
     pub(crate) sign_ins_max: usize,
-    /// The most nodes, removed ones included.
+    /// The maximum number of nodes, removed ones included.
     pub(crate) nodes_max: usize,
-    /// Of so many groups, one is left free for hot sales.
+    /// One in this many groups is left free for high-demand sales.
     pub(crate) groups_per_free: u32,
 }
 
 impl Bounds {
-    /// Those of every machine that the product runs.
+    /// The bounds used in production.
     pub(crate) const PRODUCTION: Self = Self {
         requests_evicted_max: 2_048,
         index_split_at: 16_384,
@@ -134,7 +133,7 @@ impl Bounds {
         groups_per_free: 8,
     };
 
-    /// So small that short tests reach them all.
+    /// Bounds small enough for short tests to reach.
     #[cfg(test)]
     pub(crate) const SMALL: Self = Self {
         requests_evicted_max: 4,

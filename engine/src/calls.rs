@@ -1,21 +1,21 @@
-//! How many buyers of a line were called, over time. The record stays small however long the line is open.
+//! A bounded time series of how many buyers were called from a queue.
 
 use crate::{Millis, Timestamp};
 use serde::{Deserialize, Serialize};
 
-/// The most steps in a record.
+/// The maximum number of steps in a record.
 const STEPS_MAX: usize = 120;
 /// The first steps are a minute long.
 const MINUTE: u64 = 60_000;
 /// Calls of the last minute are counted in intervals of this many milliseconds.
 const INTERVAL: u64 = 5_000;
-/// The most intervals kept: those that overlap the last minute.
+/// The maximum number of intervals kept: those that overlap the last minute.
 const INTERVALS_MAX: usize = 13;
 
-/// How many buyers of a line were called, over time.
+/// A time series of how many buyers were called from a queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Calls {
-    /// When the line opened. For a line that opened before its group kept this record: the first call after that.
+    /// When the queue opened, or the time of the first recorded call if the queue opened before recording began.
     pub since: Timestamp,
     /// The length of a step: a minute, doubled each time the record would exceed 120 steps.
     pub step: Millis,
@@ -52,7 +52,7 @@ impl Calls {
         }
     }
 
-    /// How many were called in the minute before `now`. An interval that lies partly in it counts by that part.
+    /// The number of buyers called in the minute before `now`. An interval that overlaps it partly is prorated.
     pub fn in_last_minute(&self, now: Timestamp) -> u64 {
         let part = |&(from, count): &(Timestamp, u64)| {
             let out = now.0.saturating_sub(MINUTE).saturating_sub(from.0).min(INTERVAL);
@@ -62,7 +62,7 @@ impl Calls {
         self.late.iter().map(part).fold(0, u64::saturating_add)
     }
 
-    /// Rejects a record that no line can have written. `called` is how many buyers the line called in all.
+    /// Rejects an inconsistent time series. `called` is the total number of buyers called from the queue.
     pub(crate) fn check(&self, called: u64) -> Result<(), String> {
         let all = self.counts.iter().try_fold(0, |sum: u64, &count| sum.checked_add(count));
         let late = self.late.iter().try_fold(0, |sum: u64, &(_, count)| sum.checked_add(count));
@@ -93,7 +93,7 @@ mod tests {
     #[test]
     fn last_minute_is_counted_not_extrapolated() {
         let mut calls = Calls::new(Timestamp(0));
-        // Ten at once, and nobody after them: that is no rate of 600 a minute.
+        // A single burst of ten must not be extrapolated to 600 a minute.
         calls.add(Timestamp(1), 10);
         assert_eq!(calls.in_last_minute(Timestamp(2)), 10);
         assert_eq!(calls.in_last_minute(Timestamp(60_000)), 10);

@@ -1,19 +1,19 @@
-//! The one place where values become bytes and bytes become values.
+//! Binary serialisation of all engine values.
 //!
-//! bincode 2 in its standard configuration: variable-length integers, little endian, no floats in stored types. Reading
-//! is bincode's; [`encoder`] writes the same bytes.
+//! The format is bincode 2 in its standard configuration: variable-length integers, little endian, no floats in stored
+//! types. Decoding uses bincode; [`encoder`] writes the same bytes as bincode would.
 
 mod encoder;
 
 use encoder::Encoder;
 use serde::{Serialize, de::DeserializeOwned};
 
-/// Bytes that are not the encoding of the wanted type.
+/// The bytes are not a valid encoding of the requested type.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("malformed encoding: {0}")]
 pub struct DecodeError(pub String);
 
-/// The most bytes a decoded value may claim: a false length prefix allocates no more than this.
+/// Limits the allocation that a corrupt length prefix can cause.
 const DECODE_LEN_MAX: usize = 64 << 20;
 
 /// Encodes a value. Equal values have equal encodings.

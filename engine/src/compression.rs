@@ -1,10 +1,10 @@
-//! Compresses what is seldom needed. Packed bytes never leave the memory of a node, so no other has to pack alike.
+//! In-memory compression of cold state. Compressed bytes never leave the node, so they need not match across replicas.
 
-/// The fastest level that looks for the best match: higher ones save hardly more on rows.
+/// The fastest level that searches for the best match. Higher levels save little more on rows.
 const LEVEL: u8 = 2;
 
 pub(crate) fn compress(bytes: &[u8]) -> Box<[u8]> {
-    // A copy, since the allocator would leave a buffer that is cut short as large as it was.
+    // Copy the result, because the allocator would not release the spare capacity of a shrunk buffer.
     miniz_oxide::deflate::compress_to_vec(bytes, LEVEL).as_slice().into()
 }
 

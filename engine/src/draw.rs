@@ -1,9 +1,9 @@
-//! The draw: a permutation that anybody can compute from published data.
+//! The draw: a verifiable random permutation that anybody can compute from published data.
 //!
-//! Entrants are numbered 0 to n - 1 in join order. With `seed = SHA-256(secret ‖ merkle root ‖ beacon)` the place of an
-//! entrant is the swap-or-not shuffle of the Ethereum consensus specification (`compute_shuffled_index`) with
-//! [`ROUNDS`] rounds. It is computed for one entrant at a time, in either direction, so that opening a line of any
-//! length costs nothing.
+//! Entrants are numbered 0 to n - 1 in join order. With `seed = SHA-256(secret ‖ merkle root ‖ beacon)`, an entrant's
+//! queue position is given by the swap-or-not shuffle of the Ethereum consensus specification
+//! (`compute_shuffled_index`) with [`ROUNDS`] rounds. Positions are computed on demand, in either direction, so opening
+//! a queue takes constant time.
 
 use sha2::{Digest, Sha256};
 
@@ -19,7 +19,7 @@ pub struct Shuffle {
     pivots: Vec<u64>,
 }
 
-/// What is published of the secret before anybody joins.
+/// The commitment to the secret, published before anybody joins.
 pub fn commitment(secret: &[u8; 32]) -> [u8; 32] {
     Sha256::digest(secret).into()
 }
@@ -52,7 +52,7 @@ impl Shuffle {
 
     /// The index of the entrant at this shuffled position, both from 0. `None` when there is no such position.
     pub fn index_at(&self, position: u64) -> Option<u64> {
-        // Each round swaps in pairs, so it is undone by itself.
+        // Each round swaps pairs, so it is its own inverse.
         (position < self.count).then(|| (0..ROUNDS).rev().fold(position, |index, round| self.swap_or_not(index, round)))
     }
 
@@ -144,7 +144,7 @@ mod tests {
         index
     }
 
-    /// The vectors of the specification end at 100 entrants: below the first step to a second hash of a round.
+    /// The specification's test vectors stop at 100 entrants, too few to need a second hash per round.
     #[test]
     fn large_shuffles_match_reference_implementation() {
         for (count, step) in [(1, 1), (100, 1), (257, 1), (1_000, 1), (65_537, 97), (10_000_000, 9_973)] {

@@ -1,4 +1,4 @@
-//! What travels in the log: commands in envelopes, and the replies they get.
+//! Command envelopes as stored in the log, and their replies.
 
 use crate::{Outcome, Refusal};
 use serde::{Deserialize, Serialize};
@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct RequestId(pub u128);
 
-/// A command on its way to a state machine.
+/// A command with its request id.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Envelope<C> {
     /// Present on every command of a client; absent on the ticks that a leader proposes.
@@ -22,7 +22,7 @@ pub struct Envelope<C> {
 pub struct Reply {
     /// The outcome, or why it was refused.
     pub result: Result<Outcome, Refusal>,
-    /// Whether this is the remembered answer to an earlier command of the same request id.
+    /// Whether this is the cached reply to an earlier command with the same request id.
     pub replayed: bool,
 }
 

@@ -21,7 +21,7 @@ pub struct EventRecord {
     pub at: Timestamp,
     /// The showtime it belongs to.
     pub showtime: Option<ShowtimeId>,
-    /// What happened.
+    /// The event.
     pub event: Event,
     /// Its link in the chain.
     pub chain: [u8; 32],
@@ -54,13 +54,13 @@ mod seat_list {
     }
 }
 
-/// Seats and places: those of an event, a hold or an order.
+/// The seats and standing places of a log event, hold or order.
 #[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Places {
     /// Seats, in order of id.
     #[serde(with = "seat_list")]
     pub seats: SeatList,
-    /// Places in areas, in order of area.
+    /// Standing places, in order of area.
     pub areas: Vec<(AreaId, u32)>,
 }
 
@@ -72,10 +72,10 @@ impl Clone for Places {
     }
 }
 
-/// The draw, published: everything that an outsider needs to compute every place.
+/// The published draw: everything needed to verify every queue position independently.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DrawBundle {
-    /// Tickets in the draw: numbers 1 to this.
+    /// The number of tickets in the draw, which are numbered from 1.
     pub entrants: u64,
     /// SHA-256 of the secret, published at creation.
     pub commitment: [u8; 32],
@@ -98,14 +98,14 @@ pub struct DrawBundle {
 pub enum Event {
     /// `showtimes.created`
     ShowtimeCreated {
-        /// Whose showtime.
+        /// The showtime's owner.
         organisation: OrganisationId,
         /// SHA-256 of the draw's secret.
         commitment: [u8; 32],
     },
     /// `showtimes.sale.updated`
     SaleUpdated,
-    /// `queue.prequeue.started`: joining begins, or a line that was opened early waits for its planned opening again.
+    /// `queue.prequeue.started`: joining begins, or a queue that was opened early waits for its planned opening again.
     PrequeueStarted,
     /// `queue.opened`
     QueueOpened,
@@ -126,7 +126,7 @@ pub enum Event {
     QueueJoined {
         /// The new ticket.
         ticket: TicketNumber,
-        /// Whose.
+        /// The buyer.
         user: UserId,
     },
     /// `queue.left`
@@ -134,20 +134,20 @@ pub enum Event {
         /// The ticket given up.
         ticket: TicketNumber,
     },
-    /// `queue.admitted`: the places from `from` to `to`, both included, are called.
+    /// `queue.admitted`: the queue positions `from..=to` are called.
     QueueAdmitted {
-        /// First place.
+        /// The first queue position.
         from: u64,
-        /// Last place.
+        /// The last queue position.
         to: u64,
-        /// Until when they can claim.
+        /// The claim deadline.
         claim_by: Timestamp,
     },
     /// `queue.claimed`
     AdmissionClaimed {
         /// The ticket.
         ticket: TicketNumber,
-        /// Until when it may shop.
+        /// The session expiry.
         expires_at: Timestamp,
     },
     /// `queue.expired`: a session ran out in which nothing was bought.
@@ -155,13 +155,13 @@ pub enum Event {
         /// The ticket.
         ticket: TicketNumber,
     },
-    /// `queue.unclaimed`: some of the places that were called together were not claimed in time.
+    /// `queue.unclaimed`: some of the queue positions that were called together were not claimed in time.
     ClaimsMissed {
-        /// First place.
+        /// The first queue position.
         from: u64,
-        /// Last place.
+        /// The last queue position.
         to: u64,
-        /// How many of them.
+        /// The number of unclaimed positions.
         count: u64,
     },
     /// `queue.done`: a session ended in which something was bought.
@@ -173,142 +173,142 @@ pub enum Event {
     SeatsHeld {
         /// The hold.
         hold: HoldId,
-        /// Whose.
+        /// The buyer.
         user: UserId,
-        /// What it holds.
+        /// The seats and standing places.
         places: Places,
-        /// Until when.
+        /// The expiry time.
         expires_at: Timestamp,
     },
     /// `inventory.hold.extended`
     HoldExtended {
         /// The hold.
         hold: HoldId,
-        /// Until when now.
+        /// The new expiry time.
         expires_at: Timestamp,
     },
     /// `inventory.hold.released`
     HoldReleased {
         /// The hold.
         hold: HoldId,
-        /// What it held.
+        /// The seats and standing places.
         places: Places,
     },
     /// `inventory.hold.expired`
     HoldExpired {
         /// The hold.
         hold: HoldId,
-        /// What it held.
+        /// The seats and standing places.
         places: Places,
     },
     /// `inventory.seats.purchased`
     SeatsPurchased {
         /// The order.
         order: OrderId,
-        /// What was sold.
+        /// The seats and standing places.
         places: Places,
     },
     /// `inventory.seats.blocked`
     SeatsBlocked {
-        /// Which, in order of id.
+        /// The seats, in order of id.
         seats: Vec<SeatId>,
-        /// Why.
+        /// The reason.
         reason: String,
     },
     /// `inventory.seats.released`: blocked seats are free again, or sold seats were taken back.
     SeatsReleased {
-        /// What came free.
+        /// The seats and standing places.
         places: Places,
-        /// Why.
+        /// The reason.
         reason: String,
     },
     /// `orders.created`
     OrderPlaced {
         /// The order.
         order: OrderId,
-        /// Whose.
+        /// The buyer.
         user: UserId,
-        /// What it is for.
+        /// The seats and standing places.
         places: Places,
-        /// What it costs.
+        /// The total price.
         total: Money,
-        /// Until when it is to be paid.
+        /// The payment deadline.
         pay_by: Timestamp,
     },
     /// `orders.completed`
     OrderCompleted {
         /// The order.
         order: OrderId,
-        /// Whose.
+        /// The buyer.
         user: UserId,
-        /// What it is for.
+        /// The seats and standing places.
         places: Places,
-        /// What it cost.
+        /// The total price.
         total: Money,
     },
     /// `orders.canceled`
     OrderCanceled {
         /// The order.
         order: OrderId,
-        /// Whose.
+        /// The buyer.
         user: UserId,
-        /// What it was for.
+        /// The seats and standing places.
         places: Places,
-        /// What it would have cost.
+        /// The total price.
         total: Money,
     },
     /// `orders.expired`
     OrderExpired {
         /// The order.
         order: OrderId,
-        /// Whose.
+        /// The buyer.
         user: UserId,
-        /// What it was for.
+        /// The seats and standing places.
         places: Places,
-        /// What it would have cost.
+        /// The total price.
         total: Money,
     },
     /// `payments.succeeded`
     PaymentSucceeded {
-        /// For which order.
+        /// The order.
         order: OrderId,
-        /// Which payment.
+        /// The payment.
         payment: PaymentId,
         /// How much was taken.
         amount: Money,
     },
     /// `payments.failed`
     PaymentFailed {
-        /// For which order.
+        /// The order.
         order: OrderId,
-        /// Which payment.
+        /// The payment.
         payment: PaymentId,
         /// How much was to be taken.
         amount: Money,
     },
     /// `payments.refund.due`: more money has to be refunded.
     RefundDue {
-        /// Of which order.
+        /// The order.
         order: OrderId,
-        /// How much.
+        /// The amount.
         amount: Money,
-        /// Why.
+        /// The reason.
         reason: String,
     },
     /// `payments.refunded`
     PaymentRefunded {
-        /// Of which order.
+        /// The order.
         order: OrderId,
-        /// Which refund.
+        /// The refund.
         refund: PaymentId,
         /// How much was refunded.
         amount: Money,
     },
     /// `payments.refund.failed`: the money is still due or, if the refund had been reported as done, due again.
     RefundFailed {
-        /// Of which order.
+        /// The order.
         order: OrderId,
-        /// Which refund.
+        /// The refund.
         refund: PaymentId,
         /// How much was to be refunded.
         amount: Money,
@@ -317,190 +317,191 @@ pub enum Event {
     WaitlistJoined {
         /// The entry.
         entry: OfferId,
-        /// Whose.
+        /// The buyer.
         user: UserId,
     },
     /// `waitlist.offered`
     WaitlistOffered {
         /// The entry.
         entry: OfferId,
-        /// Whose.
+        /// The buyer.
         user: UserId,
         /// The hold made for it.
         hold: HoldId,
-        /// What is offered.
+        /// The seats and standing places.
         places: Places,
-        /// Until when.
+        /// The expiry time.
         expires_at: Timestamp,
     },
     /// `waitlist.accepted`
     WaitlistAccepted {
         /// The entry.
         entry: OfferId,
-        /// Whose.
+        /// The buyer.
         user: UserId,
     },
     /// `waitlist.expired`: the offer was not taken in time, or the sale closed before there was one.
     WaitlistExpired {
         /// The entry.
         entry: OfferId,
-        /// Whose.
+        /// The buyer.
         user: UserId,
     },
     /// `waitlist.left`
     WaitlistLeft {
         /// The entry.
         entry: OfferId,
-        /// Whose.
+        /// The buyer.
         user: UserId,
     },
     /// `groups.changed`: the number of shard groups has changed.
     GroupsChanged {
-        /// How many.
+        /// The new number of groups.
         count: u32,
     },
     /// `organisations.created`
     OrganisationCreated {
-        /// Which.
+        /// The organisation.
         organisation: OrganisationId,
     },
     /// `venues.created`
     VenueCreated {
-        /// Which.
+        /// The venue.
         venue: VenueId,
     },
     /// `events.created`
     EventCreated {
-        /// Which.
+        /// The event.
         event: EventId,
     },
     /// `events.updated`
     EventUpdated {
-        /// Which.
+        /// The event.
         event: EventId,
     },
     /// `events.deleted`
     EventDeleted {
-        /// Which.
+        /// The event.
         event: EventId,
     },
-    /// `showtimes.scheduled`: the directory has given it an id and a group.
+    /// `showtimes.scheduled`: the directory assigned the showtime an id and a group.
     ShowtimeScheduled {
-        /// Which.
+        /// The showtime.
         showtime: ShowtimeId,
-        /// Of which event.
+        /// The event.
         event: EventId,
     },
-    /// `showtimes.activated`: its group serves it.
+    /// `showtimes.activated`: the showtime's group now serves it.
     ShowtimeActivated {
-        /// Which.
+        /// The showtime.
         showtime: ShowtimeId,
     },
     /// `keys.installed`
     TokenKeysInstalled,
     /// `limits.changed`
     LimitsChanged {
-        /// Requests remembered.
+        /// The capacity of the idempotency cache.
         requests_max: u64,
-        /// For how long.
+        /// The TTL of the idempotency cache.
         request_age_max: Millis,
         /// How long events are kept at least.
         event_age_min: Millis,
         /// How many events are kept at most.
         events_max: u64,
-        /// Tickets of one line.
+        /// The maximum number of tickets per queue.
         tickets_max: u64,
     },
     /// `organisations.updated`
     OrganisationUpdated {
-        /// Which.
+        /// The organisation.
         organisation: OrganisationId,
     },
     /// `venues.updated`
     VenueUpdated {
-        /// Which.
+        /// The venue.
         venue: VenueId,
         /// The version of its seat map.
         version: u32,
     },
     /// `users.created`
     UserCreated {
-        /// Who.
+        /// The user.
         user: UserId,
     },
     /// `users.updated`: name, address, password, roles, or whether the user may sign in.
     UserUpdated {
-        /// Who.
+        /// The user.
         user: UserId,
     },
     /// `nodes.changed`
     NodeChanged {
-        /// Which.
+        /// The node.
         node: NodeNumber,
-        /// What it now is.
+        /// The new state.
         state: NodeState,
     },
     /// `groups.placed`
     PlacementChanged {
-        /// Which group.
+        /// The group.
         group: GroupId,
         /// The nodes that are to vote.
         voters: Vec<NodeNumber>,
     },
     /// `showtimes.archived`
     ShowtimeArchived {
-        /// Which.
+        /// The showtime.
         showtime: ShowtimeId,
     },
     /// `sinks.lapsed`: a sink fell behind by more than the group keeps. Events that it has not acknowledged are gone.
     SinkLapsed {
-        /// Which.
+        /// The sink.
         sink: String,
-        /// The last event that it has.
+        /// The last event that the sink acknowledged.
         acknowledged: Sequence,
     },
-    /// `inventory.hold.changed`: the hold has other places now.
+    /// `inventory.hold.changed`: seats or standing places were added or removed.
     HoldChanged {
-        /// Which hold.
+        /// The hold.
         hold: HoldId,
-        /// Whose.
+        /// The buyer.
         user: UserId,
-        /// What it got.
+        /// The seats and standing places added.
         added: Places,
-        /// What it gave back.
+        /// The seats and standing places released.
         removed: Places,
     },
-    /// `queue.entrants.fixed`: who takes part in the draw, published before the randomness exists.
+    /// `queue.entrants.fixed`: the draw's entrants, published before the randomness exists.
     EntrantsFixed(Entrants),
-    /// `queue.returned`: a buyer who missed the call joined again, and keeps the place.
+    /// `queue.returned`: a buyer who missed the call rejoined and keeps the queue position.
     QueueReturned {
         /// The ticket.
         ticket: TicketNumber,
     },
     /// `queue.recalled`: buyers who had missed a call are called again.
     QueueRecalled {
-        /// Their tickets, in order of place.
+        /// Their tickets, in order of queue position.
         tickets: Vec<TicketNumber>,
-        /// Until when they can claim.
+        /// The claim deadline.
         claim_by: Timestamp,
     },
-    /// `deadlines.moved`: calls, sessions, holds and unpaid orders end later, all those of the group or of one showtime.
+    /// `deadlines.moved`: the deadlines of calls, sessions, holds and unpaid orders were extended, for the whole group
+    /// or one showtime.
     DeadlinesMoved {
-        /// By how much.
+        /// The length of the extension.
         by: Millis,
-        /// None ends before this, however little time it had left.
+        /// The lower bound on all new deadlines.
         earliest: Timestamp,
     },
-    /// `queue.extended`: a buyer inside got more time to choose seats.
+    /// `queue.extended`: an admitted buyer's session was extended.
     AdmissionExtended {
         /// The ticket.
         ticket: TicketNumber,
-        /// Until when it may shop now.
+        /// The new session expiry.
         expires_at: Timestamp,
     },
-    /// `queue.scheduled`: nobody can join any more, because the line waits for its time of joining again.
+    /// `queue.scheduled`: joining is closed again until its scheduled start.
     QueueScheduled,
-    /// `queue.calls.undone`: an early opening was undone. These buyers, called or inside, wait in line again.
+    /// `queue.calls.undone`: an early opening was undone. These called or admitted buyers return to the queue.
     CallsUndone {
         /// Their tickets.
         tickets: Vec<TicketNumber>,
@@ -509,12 +510,12 @@ pub enum Event {
     AreaSized {
         /// The area.
         area: crate::AreaId,
-        /// Its places now.
+        /// The new size.
         size: crate::AreaSize,
     },
-    /// `showtimes.canceled`: it does not take place. Its orders are paid back in the events that follow.
+    /// `showtimes.canceled`: the showtime was cancelled. Its orders are refunded in subsequent events.
     ShowtimeCanceled {
-        /// Why.
+        /// The reason.
         reason: String,
     },
     /// `showtimes.prices.changed`: new holds have other prices.
@@ -522,67 +523,67 @@ pub enum Event {
         /// One for each category.
         prices: Vec<Money>,
     },
-    /// `showtimes.moved`: it has another start.
+    /// `showtimes.moved`: the showtime was rescheduled.
     ShowtimeMoved {
-        /// Which.
+        /// The showtime.
         showtime: ShowtimeId,
-        /// Of which event.
+        /// The event.
         event: EventId,
     },
-    /// `showtimes.transfer.changed`: buyers can pay by bank transfer on these terms, or no longer.
+    /// `showtimes.transfer.changed`: payment by bank transfer was enabled, changed or disabled.
     TransferOffered {
-        /// How long orders wait.
+        /// How long orders await a transfer. `None` if transfers are disabled.
         terms: Option<crate::TransferTerms>,
     },
     /// `orders.transfer.awaited`: an order waits for a bank transfer.
     TransferAwaited {
-        /// Which.
+        /// The order.
         order: OrderId,
-        /// Its hold, which ends with it.
+        /// The order's hold, which has the same deadline.
         hold: HoldId,
         /// Its new deadline.
         pay_by: Timestamp,
     },
-    /// `showtimes.start.changed`: its group has learnt that it has moved.
+    /// `showtimes.start.changed`: the showtime's shard received a new start time.
     StartChanged {
-        /// When it begins now.
+        /// The new start time.
         starts_at: Timestamp,
-        /// When it was to begin.
+        /// The previous start time.
         before: Timestamp,
     },
-    /// `showtimes.reminder.due`: it begins in a day.
+    /// `showtimes.reminder.due`: the showtime starts in a day.
     ReminderDue {
-        /// When.
+        /// The start time.
         starts_at: Timestamp,
     },
-    /// `orders.news`: the buyer of an order is to be told something about its show.
+    /// `orders.news`: an order's buyer should be notified about the showtime.
     BuyerInformed {
-        /// Of which order.
+        /// The order.
         order: OrderId,
-        /// What.
+        /// The notification.
         news: crate::News,
     },
-    /// `orders.tickets.requested`: its tickets are to be sent again.
+    /// `orders.tickets.requested`: an order's tickets should be sent again.
     TicketsRequested {
-        /// Of which order.
+        /// The order.
         order: OrderId,
     },
-    /// `errands.asked`: a relay is to do something for a house.
+    /// `errands.asked`: a relay job was enqueued for an organisation.
     ErrandAsked {
-        /// For which.
+        /// The organisation.
         organisation: OrganisationId,
-        /// What.
+        /// The job.
         errand: Box<crate::RelayJob>,
     },
-    /// `sinks.mended`: somebody has changed the parked lanes of a sink, so its relay has to read them again.
+    /// `sinks.mended`: a sink's dead-letter queue was changed manually, so its relay must reload it.
     LanesMended {
-        /// Of which sink.
+        /// The sink.
         sink: String,
     },
 }
 
 impl Event {
-    /// Its name in the HTTP contract.
+    /// The event type in the HTTP API.
     pub fn kind(&self) -> &'static str {
         match self {
             Self::ShowtimeCreated { .. } => "showtimes.created",

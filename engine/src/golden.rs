@@ -1,6 +1,6 @@
-//! The bytes of version 1 as text, and the tests that pin them: what was written once must be read for ever.
+//! Golden tests that pin the version 1 encoding: stored data must stay readable for ever.
 //!
-//! A fixture has one line per value. Lines are added by hand, never changed: see [`check`].
+//! A fixture has one line per value. Lines are added by hand and never changed: see [`check`].
 
 mod samples;
 

@@ -1,4 +1,4 @@
-//! What both machines have in common: the clock, the remembered requests, the event log and the limits.
+//! State common to both state machines: log time, the idempotency cache, the event log and the limits.
 
 use crate::bounds::Bounds;
 use crate::journal::{Journal, Sink};
@@ -19,7 +19,7 @@ const TABLE_HEADER: u8 = 0x01;
 const TABLE_LEVEL: u8 = 0x03;
 /// Pages of the event log.
 const TABLE_EVENTS: u8 = 0x70;
-/// Pages of remembered requests.
+/// Pages of the idempotency cache.
 const TABLE_REQUESTS: u8 = 0x71;
 
 /// The limits of a group, see [`SetLimits`].
@@ -32,11 +32,10 @@ pub(crate) struct Limits {
     pub(crate) tickets_max: u64,
 }
 
-/// The mean size in bytes of remembered requests and of events: the highest number allowed times this limits their
-/// bytes.
+/// The assumed mean size of a cached reply or event, in bytes. Each byte limit is the count limit times this size.
 const RECORD_LEN_MEAN: u64 = 512;
 
-/// The most tickets of any line.
+/// The maximum number of tickets of any queue.
 pub(crate) const TICKETS_MAX: u64 = 100_000_000;
 
 impl Default for Limits {
@@ -52,12 +51,12 @@ impl Default for Limits {
 }
 
 impl Limits {
-    /// The most bytes of remembered requests.
+    /// The maximum size of the idempotency cache, in bytes.
     fn request_bytes_max(&self) -> u64 {
         self.requests_max * RECORD_LEN_MEAN
     }
 
-    /// The most bytes of events. A page that is not full yet may exceed it.
+    /// The maximum size in bytes of events. A page that is not full yet may exceed it.
     fn event_bytes_max(&self) -> u64 {
         self.events_max * RECORD_LEN_MEAN
     }
@@ -83,7 +82,7 @@ impl Limits {
 /// The latest log time, in two million years. However wrong a leader's clock is, adding a span to it cannot overflow.
 const TIME_MAX: Timestamp = Timestamp(1 << 56);
 
-/// The most sinks of a group.
+/// The maximum number of sinks per group.
 const SINKS_MAX: usize = 100;
 
 /// Events of one command, before they are numbered.
@@ -106,16 +105,15 @@ impl Events {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 struct LevelRecord {
     level: Level,
-    /// The first event and the name of each history, oldest first. The last name is 0 until a restored group is given
-    /// one.
+    /// The first event and id of each history, oldest first. After a restore, the last id is 0 until one is assigned.
     histories: Vec<(Sequence, u64)>,
 }
 
-/// The most histories that a group remembers. Each restore adds one.
+/// The maximum number of histories that a group remembers. Each restore adds one.
 const HISTORIES_MAX: usize = 100;
 
-/// Begins a new history with event `from`, for a group that is restored from a backup. Only the level row is changed;
-/// others are returned as they are. The next [`RaiseLevel`] names the history.
+/// Begins a new history at event `from`, for a group restored from a backup. Rows other than the level row are returned
+/// unchanged. The next [`RaiseLevel`] assigns the history id.
 pub fn begin_history(row: Row, from: Sequence) -> Result<Row, CorruptRow> {
     if row.key != [TABLE_LEVEL] {
         return Ok(row);
@@ -127,7 +125,7 @@ pub fn begin_history(row: Row, from: Sequence) -> Result<Row, CorruptRow> {
     Ok(Row { key: row.key, value: row_value(&raised) })
 }
 
-/// Whether only groups above the first level have such a row.
+/// Whether this row key exists only in groups above level 1.
 pub fn is_of_raised_groups(key: &[u8]) -> bool {
     key == [TABLE_LEVEL]
 }
@@ -138,19 +136,19 @@ pub fn level_in(row: &Row) -> Option<Level> {
     raised.map(|raised| raised.level)
 }
 
-/// What the ledger knows about a request.
+/// The result of an idempotency cache lookup.
 pub(crate) enum ReplyLookup {
-    /// It was answered before, or its id was used with another body.
+    /// The request was answered before, or its id was used with a different body.
     Answered(Reply),
-    /// It is new. If it has an id, its reply has to be remembered under this.
+    /// The request is new. If it has an id, its reply must be cached under this key.
     New(Option<(RequestId, Fingerprint)>),
 }
 
-/// What both machines have in common.
+/// State common to both state machines.
 #[derive(Debug)]
 pub(crate) struct GroupState {
     pub(crate) group: GroupId,
-    /// What it was made with.
+    /// Fixed at construction.
     pub(crate) bounds: Bounds,
     pub(crate) now: Timestamp,
     pub(crate) limits: Limits,
@@ -195,14 +193,14 @@ impl GroupState {
         }
     }
 
-    /// Moves log time on, never back.
+    /// Advances log time monotonically.
     pub(crate) fn advance(&mut self, at: Timestamp) {
         self.now = self.now.max(at.min(TIME_MAX));
         self.started = true;
         self.header_dirty = true;
     }
 
-    /// Which rules the group follows.
+    /// The group's rules level.
     pub(crate) fn level(&self) -> Level {
         self.raised.as_ref().map_or(1, |raised| raised.level)
     }
@@ -212,17 +210,17 @@ impl GroupState {
         Rules::at(self.level())
     }
 
-    /// The name of the history that new events belong to, 0 if it has none.
+    /// The id of the current event history, or 0 if none is assigned.
     pub(crate) fn history(&self) -> u64 {
         self.raised.as_ref().and_then(|raised| raised.histories.last()).map_or(0, |(_, history)| *history)
     }
 
-    /// The first event and the name of each history, oldest first.
+    /// The first event and id of each history, oldest first.
     pub(crate) fn histories(&self) -> Vec<(Sequence, u64)> {
         self.raised.as_ref().map(|raised| raised.histories.clone()).unwrap_or_default()
     }
 
-    /// The limits on remembered requests, at the current time.
+    /// The retention limits of the idempotency cache at the current time.
     fn request_retention(&self) -> Retention {
         let limits = &self.limits;
         let (count_max, bytes_max) = (limits.requests_max, limits.request_bytes_max());
@@ -235,16 +233,15 @@ impl GroupState {
             || self.journal.has_expired(at, self.limits.event_age_min)
     }
 
-    /// Forgets some of the requests that are too old or too many. Call it exactly once per command: then the result
-    /// does not depend on how commands were cut into batches.
+    /// Evicts a bounded number of expired replies. Call this exactly once per command, so that the result does not
+    /// depend on batching.
     pub(crate) fn evict_requests(&mut self) {
         self.idempotency.evict(self.request_retention());
     }
 
-    /// Forgets events that are too old or too many. Call it once everything due at this time has happened, and again
-    /// after each command: then the events left, and the sinks that lapse, do not depend on how commands were cut into
-    /// batches. A sink that lapses may have been the last to need some events, so this repeats until nothing more can
-    /// go.
+    /// Evicts events beyond the age and size limits. Call this after all due work has run and again after each command,
+    /// so that the retained events and lapsed sinks do not depend on batching. A lapsing sink may release further
+    /// events, so eviction repeats until nothing more can be dropped.
     pub(crate) fn evict_events(&mut self) {
         loop {
             let limits = &self.limits;
@@ -259,8 +256,7 @@ impl GroupState {
         }
     }
 
-    /// Whether a request was answered before. `write_body` writes the parts in which a retry must equal the first
-    /// attempt.
+    /// Looks up a request in the idempotency cache. `write_body` encodes the fields that must match the first attempt.
     pub(crate) fn look_up_reply(&mut self, id: Option<RequestId>, write_body: impl FnOnce(&mut Vec<u8>)) -> ReplyLookup {
         let Some(id) = id else { return ReplyLookup::New(None) };
         self.scratch.clear();
@@ -273,12 +269,12 @@ impl GroupState {
         }
     }
 
-    /// Whether the reply to a request is remembered.
+    /// Whether the reply to a request is cached.
     pub(crate) fn has_cached_reply(&self, id: RequestId) -> bool {
         self.idempotency.contains(id, self.request_retention())
     }
 
-    /// Makes the reply to a command, and remembers it if the request has an id.
+    /// Builds the reply to a command, and caches it if the request has an id.
     pub(crate) fn reply(
         &mut self,
         request: Option<(RequestId, Fingerprint)>,
@@ -471,7 +467,7 @@ impl GroupState {
         self.idempotency.finish_load().map_err(whole)
     }
 
-    /// Recounts the logs. Gives the last link of each chain that has events retained.
+    /// Checks both logs. Returns the last link of each hash chain that has retained events.
     pub(crate) fn audit(&self) -> Result<BTreeMap<Option<ShowtimeId>, [u8; 32]>, String> {
         self.idempotency.audit()?;
         if self.journal.exceeds_limits(self.limits.events_max, self.limits.event_bytes_max()) {
@@ -494,7 +490,7 @@ pub(crate) fn check_text(field: &str, text: &str, min: usize, max: usize) -> Res
     }
 }
 
-/// The same for a text that people type.
+/// Checks the length of user-entered text: in characters if the rules say so, otherwise in bytes.
 pub(crate) fn check_user_text(rules: Rules, field: &str, text: &str, min: usize, max: usize) -> Result<(), Refusal> {
     match text.chars().count() {
         _ if !rules.counts_characters => check_text(field, text, min, max),
@@ -503,8 +499,7 @@ pub(crate) fn check_user_text(rules: Rules, field: &str, text: &str, min: usize,
     }
 }
 
-/// Refuses a text that is no e-mail address: 3 to 254 bytes with an `@` inside, without white space and control
-/// characters.
+/// Requires an email address: 3 to 254 bytes with an `@` inside, without white space or control characters.
 pub(crate) fn check_email(email: &str) -> Result<(), Refusal> {
     check_text("email", email, 3, 254)?;
     let is_address =

@@ -1,4 +1,4 @@
-//! Remembered replies: a retried request gets the reply of the first attempt.
+//! The idempotency cache: a retried request gets the reply of the first attempt.
 
 use crate::bounds::Bounds;
 use crate::lookup::{self, Index};
@@ -19,11 +19,11 @@ pub(crate) struct IdempotencyCache {
     index: Index<(u64, u64)>,
     /// The time of the oldest record, cached because every command needs it.
     oldest_at: Option<Timestamp>,
-    /// See [`Bounds::requests_forgotten_max`].
+    /// See [`Bounds::requests_evicted_max`].
     evicted_max: u64,
 }
 
-/// How long replies are remembered, and how many.
+/// The TTL and size limits of cached replies.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Retention {
     pub(crate) now: Timestamp,
@@ -59,8 +59,8 @@ impl IdempotencyCache {
         &self.records
     }
 
-    /// The remembered reply to a request, or the refusal that its id was used with another body. An expired record is
-    /// ignored at once, even while it waits to be forgotten.
+    /// Returns the cached reply, or a refusal if the id was used with a different body. Expired records are ignored
+    /// even before they are evicted.
     pub(crate) fn find(&self, id: RequestId, fingerprint: Fingerprint, retention: Retention) -> Option<Reply> {
         let record = self.record_of(id, retention)?;
         if record[16..32] != fingerprint.0 {
@@ -70,7 +70,7 @@ impl IdempotencyCache {
         Some(Reply { result, replayed: true })
     }
 
-    /// Whether the reply to a request is remembered, whatever its body was.
+    /// Whether a reply is cached for this id, regardless of the request body.
     pub(crate) fn contains(&self, id: RequestId, retention: Retention) -> bool {
         self.record_of(id, retention).is_some()
     }
@@ -86,8 +86,8 @@ impl IdempotencyCache {
         (!self.has_expired(*number, timestamp_of(record), retention)).then_some(record)
     }
 
-    /// Remembers a reply to a request that [`find`](Self::find) did not know. An expired record of the same id leaves
-    /// the index.
+    /// Caches a reply after a miss in [`find`](Self::find). An expired record with the same id is removed from the
+    /// index.
     pub(crate) fn insert(&mut self, id: RequestId, fingerprint: Fingerprint, at: Timestamp, reply: &Reply) {
         let hash = hash_of(id);
         let records = &self.records;
@@ -104,7 +104,8 @@ impl IdempotencyCache {
         self.index.insert(hash, (hash, number), |&(hash, _)| hash);
     }
 
-    /// Whether a record has expired: it is too old, or the records from it on are too many or too large.
+    /// Whether a record has expired: it is too old, or it and all newer records together exceed the count or size
+    /// limit.
     fn has_expired(&self, number: u64, at: Timestamp, retention: Retention) -> bool {
         let Retention { now, age_max, count_max, bytes_max } = retention;
         let is_over = self.records.next() - number > count_max || self.records.bytes_from(number) > bytes_max;
@@ -117,12 +118,12 @@ impl IdempotencyCache {
         self.records.get(first).is_some_and(|record| self.has_expired(first, timestamp_of(record), retention))
     }
 
-    /// Gives back the memory that the index needed for a crowd.
+    /// Releases index memory after a load spike.
     pub(crate) fn shrink(&mut self) {
         self.index.shrink(|&(hash, _)| hash);
     }
 
-    /// Forgets expired records, oldest first, as many as one command may.
+    /// Evicts expired records, oldest first, up to the per-command limit.
     pub(crate) fn evict(&mut self, retention: Retention) {
         let mut first = self.records.first();
         let end = first + self.evicted_max;
@@ -173,7 +174,7 @@ impl IdempotencyCache {
             let records = &self.records;
             let same = |&(_, other): &(u64, u64)| records.get(other).is_some_and(|record| id_of(record) == id);
             let hash = hash_of(id);
-            // An earlier record of this id has expired and waits to be forgotten.
+            // Any earlier record with this id has expired and awaits eviction.
             self.index.remove(hash, same);
             self.index.insert(hash, (hash, number), |&(hash, _)| hash);
         }

@@ -1,8 +1,8 @@
-//! Names of things: newtypes that print the way they travel over HTTP and parse back.
+//! Id newtypes, with the text form used in the HTTP API.
 //!
-//! A public id is a prefix, an underscore and the number in lower-case Crockford base32 of fixed width, so ids sort as
-//! their numbers do and every id has exactly one spelling. Ids made by a shard carry the shard's group in the top
-//! 16 bits and a counter below, so an id tells which group to ask.
+//! A public id is a prefix, an underscore and the number in fixed-width lower-case Crockford base32, so ids sort
+//! numerically and have exactly one spelling. Ids assigned by a shard carry its group in the top 16 bits and a counter
+//! below, so requests can be routed by id.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -16,11 +16,11 @@ const COUNTER_BITS: u32 = 48;
 /// The highest group number that fits into an id.
 pub const GROUP_MAX: u32 = u16::MAX as u32;
 
-/// A text that is not an id of the wanted kind.
+/// The text is not a valid id of the expected kind.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("not an id: expected {prefix}_ and {width} characters of lower-case Crockford base32")]
 pub struct ParseIdError {
-    /// What the id starts with, before the underscore.
+    /// The expected prefix, before the underscore.
     pub prefix: &'static str,
     /// How many characters follow the underscore.
     pub width: usize,
@@ -100,7 +100,7 @@ macro_rules! grouped_id {
                 Self((group.0 as u64 & 0xffff) << COUNTER_BITS | counter & ((1 << COUNTER_BITS) - 1))
             }
 
-            /// The group that made it and answers for it.
+            /// The group that owns this id.
             pub const fn group(self) -> GroupId {
                 GroupId((self.0 >> COUNTER_BITS) as u32)
             }
@@ -165,7 +165,7 @@ grouped_id!(HoldId);
 grouped_id!(OrderId);
 grouped_id!(OfferId);
 
-/// A ticket's number in the line of its showtime: dense, in join order, from 1.
+/// A ticket's number in the queue of its showtime: dense, in join order, from 1.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct TicketNumber(pub u64);
 
@@ -178,9 +178,9 @@ impl fmt::Display for TicketNumber {
 /// A ticket's public id: its showtime and its number, `ticket_` and 26 characters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct TicketId {
-    /// The showtime whose line it stands in.
+    /// The showtime whose queue issued the ticket.
     pub showtime: ShowtimeId,
-    /// Its number there.
+    /// The ticket's number in that queue.
     pub number: TicketNumber,
 }
 

@@ -1,31 +1,31 @@
-//! Queries that need more than a short look at the state.
+//! Incremental queries, which run in short steps so that they do not block commands.
 //!
-//! No command is applied while somebody looks at the state. So a query with much to look at takes several looks, and
-//! commands are applied between them:
+//! No command can be applied while a query reads the state. A large query is therefore split into steps, and commands
+//! are applied in between:
 //!
 //! ```text
 //!   look(query) ──▶ More(rest) ──▶ rest(state) ──▶ More(rest) ──▶ … ──▶ Answer
 //!               commands        commands        commands
 //! ```
 //!
-//! The answer counts each thing once, as it was when it was looked at.
+//! The answer includes each record once, as of the step that read it.
 
 use crate::StateMachine;
 use crate::bounds::Bounds;
 
-/// What one look at a state gave.
+/// The result of one step of a query.
 pub enum QueryStep<M: StateMachine> {
     /// The answer.
     Answer(M::Answer),
-    /// There is more to look at.
+    /// The query needs another step.
     More(QueryContinuation<M>),
 }
 
-/// The next look of a query at the state. The state may have changed since the last one.
+/// The next step of a query. The state may have changed since the previous step.
 pub type QueryContinuation<M> = Box<dyn FnOnce(&M) -> QueryStep<M> + Send>;
 
 impl<M: StateMachine> QueryStep<M> {
-    /// Looks at the same state until there is an answer.
+    /// Runs all remaining steps against the same state.
     pub fn finish(mut self, state: &M) -> M::Answer {
         loop {
             match self {
@@ -36,27 +36,27 @@ impl<M: StateMachine> QueryStep<M> {
     }
 }
 
-/// What the things that queries look at cost, in units of about 100 ns.
+/// The cost of query operations, in units of about 100 ns.
 pub(crate) mod cost {
-    /// To find a record and read a few numbers of it.
+    /// Finding a record and reading a few numbers.
     pub(crate) const READ: usize = 2;
-    /// To copy a record for the answer.
+    /// Copying a record into the answer.
     pub(crate) const COPY: usize = 4;
-    /// To read a record of a page that is packed: its share of unpacking the page.
+    /// Reading a record from a compressed page, including its share of the decompression.
     pub(crate) const READ_COMPRESSED: usize = 32;
-    /// To unpack a showtime of the usual size.
+    /// Decompressing a showtime of typical size.
     pub(crate) const DECOMPRESS_SHOWTIME: usize = 4_096;
-    /// To compute which ticket has a place in a line that was drawn.
+    /// Computing the ticket at a position of a drawn queue.
     pub(crate) const DRAW_POSITION: usize = 90;
     /// Bytes of text that are searched for a word in one unit.
     pub(crate) const SEARCH_BYTES_PER_UNIT: usize = 128;
-    /// Bytes of text that are simplified in one unit.
+    /// Bytes of text that are normalised in one unit.
     pub(crate) const NORMALISE_BYTES_PER_UNIT: usize = 16;
     /// Bytes of text that are copied in one unit.
     pub(crate) const COPY_BYTES_PER_UNIT: usize = 256;
 }
 
-/// How much more one look may do: see [`Bounds::look_cost_max`].
+/// The remaining work budget of a query step: see [`Bounds::query_step_cost_max`].
 #[derive(Debug)]
 pub(crate) struct QueryBudget(usize);
 
@@ -70,7 +70,7 @@ impl QueryBudget {
         self.0 = self.0.saturating_sub(cost);
     }
 
-    /// Whether the look has to end. It has done at least one thing then, so every query comes to its end.
+    /// Whether the step must end. Every step does some work first, so every query terminates.
     pub(crate) fn is_spent(&self) -> bool {
         self.0 == 0
     }

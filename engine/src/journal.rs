@@ -1,4 +1,4 @@
-//! The event log of a group: numbered without gaps, each showtime's events chained, kept until nobody needs them.
+//! The event log of a group: numbered without gaps, hash-chained per showtime, and retained until no sink needs it.
 
 use crate::record_log::{PAGE_LEN, RecordLog};
 use crate::row::{CorruptRow, Row, RowWriter};
@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 pub(crate) struct Sink {
     /// The last event that it has acknowledged.
     pub(crate) acknowledged: Sequence,
-    /// Whether it fell so far behind that nothing is kept for it any more.
+    /// Whether the sink fell so far behind that events are no longer retained for it.
     pub(crate) is_lapsed: bool,
 }
 
@@ -45,7 +45,7 @@ impl Journal {
         let sequence = self.records.next() + 1;
         self.records.push(|bytes| {
             let from = bytes.len();
-            // An `EventRecord` is these four and the link: see `EventRecord::link`.
+            // An `EventRecord` is these four fields followed by the link: see `EventRecord::link`.
             codec::encode_into(&(sequence, at, showtime, event), bytes);
             *chain = link(chain, &bytes[from..]);
             bytes.extend_from_slice(chain);
@@ -93,8 +93,8 @@ impl Journal {
         next - first > count_max || (self.oldest_page_end() <= next && self.records.bytes_from(first) > bytes_max)
     }
 
-    /// Drops the oldest page, even if a sink still needs it. Gives the sinks that lapse by this, each with the last
-    /// event that it acknowledged.
+    /// Drops the oldest page, even if a sink still needs it. Returns the sinks that lapse as a result, each with its
+    /// last acknowledged event.
     pub(crate) fn drop_oldest_page(&mut self) -> Vec<(String, Sequence)> {
         let end = self.oldest_page_end();
         self.records.drop_before(end);
@@ -113,7 +113,7 @@ impl Journal {
         end <= self.records.next() && self.sinks.values().all(|sink| sink.is_lapsed || sink.acknowledged >= end)
     }
 
-    /// Whether [`forget`](Self::forget) would drop anything.
+    /// Whether [`evict`](Self::evict) would drop anything.
     pub(crate) fn has_expired(&self, now: Timestamp, age_min: Millis) -> bool {
         self.can_evict() && self.time_of(self.oldest_page_end()).is_some_and(|at| at + age_min <= now)
     }
@@ -153,7 +153,7 @@ impl Journal {
     }
 
     /// Checks the log. Every event is stored under its number, in order of time up to `now`, and follows the one before
-    /// it in its chain. No event is gone that a sink has yet to acknowledge, unless the sink lapsed. Gives the last
+    /// it in its chain. No event is gone that a sink has yet to acknowledge, unless the sink lapsed. Returns the last
     /// link of each chain that has events retained.
     pub(crate) fn audit(&self, now: Timestamp) -> Result<BTreeMap<Option<ShowtimeId>, [u8; 32]>, String> {
         if !self.records.is_complete() {

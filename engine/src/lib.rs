@@ -1,8 +1,8 @@
-//! The deterministic state machines of Vestibule: the line, the seats, the holds, the orders and the draw.
+//! The deterministic state machines of Vestibule: queues, seats, holds, orders and the draw.
 //!
 //! [`StateMachine::apply`] is the only way to change the state. It takes a batch of commands and the log time at which
-//! the batch was proposed, and gives one reply per command. The engine has no clock, no randomness, no files and no
-//! threads, so a log replayed next year gives today's answers.
+//! the batch was proposed, and returns one reply per command. The engine has no clock, randomness, files or threads, so
+//! replaying a log always gives the same results.
 //!
 //! ```text
 //!   Envelope<Command> ──▶ apply ──▶ Reply = Result<Outcome, Refusal>    to the caller
@@ -10,22 +10,20 @@
 //!                           └─────▶ DirtyRows                           to storage
 //! ```
 //!
-//! There are two machines: the [`Directory`] (group 0: organisations, venues, events, and which group holds which
-//! showtime) and the [`Shard`] (every other group: everything of the showtimes placed there).
+//! There are two state machines: the [`Directory`] (group 0: organisations, venues, events, and which group holds which
+//! showtime) and the [`Shard`] (every other group: all state of the showtimes placed there).
 //!
 //! In reading order:
 //!
-//! - [`machine`]: the interface of a state machine. [`envelope`]: what passes through it. [`command`], [`outcome`],
-//!   [`refusal`], [`event`], [`query`]: the vocabulary. [`sale`] and [`status`]: the settings of a sale and the states
-//!   of things.
-//! - [`rules`]: which rules a group follows while two versions of the program serve it. `bounds`: how much a machine has
-//!   room for.
-//! - [`ids`], [`money`], [`time`]: the smallest parts. [`seat_map`]: the layout of a venue, imported by [`plan`].
-//! - [`shard`] and [`directory`]: the machines. [`people`]: accounts, teams and keys, which both keep.
-//! - [`draw`] and [`merkle`]: what an outsider needs to check a draw.
-//! - `look`: queries that take several looks at the state. `search`: the search for events.
-//! - [`row`] and [`codec`]: how a machine is stored. `model`: naive models that tests compare the machines
-//!   with, under the feature of that name.
+//! - [`machine`] and [`envelope`]: the state machine interface.
+//! - [`command`], [`outcome`], [`refusal`], [`event`], [`query`]: its inputs and outputs.
+//! - [`sale`] and [`status`]: sale settings and lifecycle states.
+//! - [`rules`]: versioned rules for rolling upgrades. `bounds`: capacity limits.
+//! - [`ids`], [`money`], [`time`]: basic types. [`seat_map`]: the layout of a venue, imported by [`plan`].
+//! - [`shard`] and [`directory`]: the state machines. [`identity`]: accounts, teams and keys, used by both.
+//! - [`draw`] and [`merkle`]: independent verification of a draw.
+//! - `incremental`: queries that run in several steps. `search`: event search.
+//! - [`row`] and [`codec`]: storage. `model`: reference models for tests, behind the feature of that name.
 
 #![warn(clippy::disallowed_methods, clippy::disallowed_types)]
 

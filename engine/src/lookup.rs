@@ -1,5 +1,4 @@
-//! The hashers of the look-up maps. Their seeds are fixed. The maps are only looked up, never iterated, so no result
-//! depends on a seed.
+//! Hash indexes with fixed seeds. They are never iterated, so no result depends on a seed.
 
 use crate::bounds::Bounds;
 use foldhash::quality::FixedState;
@@ -7,9 +6,8 @@ use hashbrown::HashTable;
 #[cfg(test)]
 use std::hash::BuildHasher;
 
-/// A look-up table that grows a little at a time. A large one consists of many small tables, chosen by the hash, and
-/// each doubles by itself. A single table of four million entries would move all of them at once when it doubles, and a
-/// buyer would wait for that.
+/// A hash index that resizes incrementally. A large index is split by hash into many small tables that grow
+/// independently. Rehashing a single table of four million entries at once would cause a latency spike.
 #[derive(Debug)]
 pub(crate) struct Index<T> {
     /// One, or `tables_max`.
@@ -27,7 +25,7 @@ impl<T> Index<T> {
         Self { tables: vec![HashTable::new()], len: 0, split_at, tables_max }
     }
 
-    /// Empties it, with room for so many entries. Gives the tables that it had.
+    /// Clears the index and reserves `capacity` entries. Returns the old tables.
     pub(crate) fn clear(&mut self, capacity: usize) -> Vec<HashTable<T>> {
         let count = if capacity < self.split_at { 1 } else { self.tables_max };
         let tables = (0..count).map(|_| HashTable::with_capacity(capacity.div_ceil(count))).collect();
@@ -48,7 +46,7 @@ impl<T> Index<T> {
         self.tables[self.table(hash)].find(hash, same)
     }
 
-    /// Adds an entry that is not there yet. `hash_of` gives the hash of any.
+    /// Inserts an entry that must not exist yet. `hash_of` is used for rehashing.
     pub(crate) fn insert(&mut self, hash: u64, entry: T, hash_of: impl Fn(&T) -> u64) {
         if self.tables.len() < self.tables_max && self.len >= self.split_at {
             let len = self.len;
@@ -64,7 +62,7 @@ impl<T> Index<T> {
         self.len += 1;
     }
 
-    /// Gives memory back if hardly anything is left of many entries.
+    /// Releases memory if the index has become sparse.
     pub(crate) fn shrink(&mut self, hash_of: impl Fn(&T) -> u64) {
         let is_sparse = self.tables.len() > 1 || self.tables[0].capacity() > 64.max(8 * self.len);
         if is_sparse && self.len < self.split_at / 4 {
@@ -109,7 +107,7 @@ mod tests {
     use super::*;
     use std::collections::BTreeSet;
 
-    /// Small and large, growing and shrinking.
+    /// Covers split and unsplit indexes, with inserts and removals.
     #[test]
     fn index_matches_a_reference_set() {
         let hash_of = |number: &u64| hasher(7).hash_one(*number);

@@ -20,8 +20,8 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
     /// The empty state of a group.
     fn new(group: GroupId) -> Self;
 
-    /// Applies one replicated batch and gives one reply per envelope, in order. `at` is log time, stamped by the
-    /// leader that proposed the batch; an `at` earlier than the last one counts as that.
+    /// Applies one replicated batch and returns one reply per envelope, in order. `at` is the log time stamped by the
+    /// proposing leader, clamped so that time never goes backwards.
     fn apply(&mut self, at: Timestamp, batch: &[Envelope<Self::Command>]) -> Vec<Reply>;
 
     /// Answers a query from the state as of the last batch applied, without changing anything.
@@ -32,13 +32,13 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
         self.as_of(at, self.query(query))
     }
 
-    /// What an answer is as of a later time than that of the last batch, while nothing can be applied.
+    /// Adjusts an answer to a time after the last batch, for use while no commands can be applied.
     fn as_of(&self, _at: Timestamp, answer: Self::Answer) -> Self::Answer {
         answer
     }
 
-    /// Begins to answer a query with a look that takes no longer than about a millisecond, however much there is. If
-    /// that is not enough, it gives the rest, to be asked after commands that wait were applied.
+    /// Runs the first step of a query, which takes at most about a millisecond. If more work remains, returns a
+    /// continuation to call after waiting commands have been applied.
     fn look(&self, query: &Self::Query) -> QueryStep<Self> {
         QueryStep::Answer(self.query(query))
     }
@@ -46,17 +46,18 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
     /// The command that a leader proposes when something is due and nothing else arrives.
     fn tick() -> Self::Command;
 
-    /// When the next thing falls due, if anything does. A leader proposes a tick then.
+    /// The next deadline, if any. The leader proposes a tick at that time.
     fn next_due(&self) -> Option<Timestamp>;
 
-    /// Whether replies or events are kept that a tick at this time would forget. They are forgotten only as commands are
-    /// applied, so a leader proposes a tick for them now and then.
+    /// Whether a tick at this time would evict cached replies or events. Eviction happens only when commands are
+    /// applied, so the leader occasionally proposes a tick for it.
     fn has_expired(&self, _at: Timestamp) -> bool {
         false
     }
 
-    /// Takes a short step towards less memory, and says whether there is another. What has not changed since `before` is
-    /// packed, and unpacked again when it is needed. No row, reply or answer shows it, so each replica does it alone.
+    /// Runs one short step of memory compaction, and returns whether more work remains. State unchanged since `before`
+    /// is compressed, and decompressed on demand. This affects no row, reply or answer, so each replica does it
+    /// independently.
     fn tidy(&mut self, _before: Timestamp) -> bool {
         false
     }
@@ -93,21 +94,22 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
     /// SHA-256 over the whole state: equal states have equal digests.
     fn digest(&self) -> [u8; 32];
 
-    /// Recounts every invariant from scratch, and names the first that does not hold.
+    /// Checks every invariant from scratch, and reports the first violation.
     fn audit(&self) -> Result<(), String>;
 
-    /// Which rules it follows: see [`Rules`](crate::Rules).
+    /// The current rules level: see [`Rules`](crate::Rules).
     fn level(&self) -> Level {
         1
     }
 
-    /// The name of its event history, 0 while it has none. Sequence numbers of different histories cannot be compared.
+    /// The id of the event history, or 0 if none is assigned. Sequence numbers of different histories cannot be
+    /// compared.
     fn history(&self) -> u64 {
         0
     }
 
-    /// What a command would add to the state for good, if anything. A node with too little memory refuses it then, before
-    /// it is proposed.
+    /// The permanent state that a command would add, if any. A node that is low on memory rejects such a command before
+    /// proposing it.
     fn growth(&self, _ask: &Envelope<Self::Command>) -> Option<Growth> {
         None
     }
@@ -121,15 +123,15 @@ pub trait StateMachine: Sized + Send + Sync + 'static {
     }
 }
 
-/// Takes a seat map and the SHA-256 of its encoding, and returns an equal one that others may have too.
+/// Interns a seat map: given the map and the SHA-256 of its encoding, returns an equal, possibly shared instance.
 pub type ShareSeatMap = fn([u8; 32], Arc<SeatMap>) -> Arc<SeatMap>;
 
-/// What a command adds to a state for good.
+/// The kind of permanent state that a command adds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Growth {
     /// A venue, an event, a draft, a showtime or a picture.
     Catalogue,
-    /// A place in line.
+    /// A queue ticket.
     Line,
 }
 
@@ -142,7 +144,7 @@ pub trait Loader<M> {
     fn finish(self) -> Result<M, CorruptRow>;
 }
 
-/// Takes all rows in, and gives the state.
+/// Loads all rows and returns the state.
 pub(crate) fn load_all<M>(mut loader: impl Loader<M>, rows: impl Iterator<Item = Row>) -> Result<M, CorruptRow> {
     for row in rows {
         loader.take(row)?;

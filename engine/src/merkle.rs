@@ -49,7 +49,7 @@ impl Frontier {
         self.count
     }
 
-    /// Appends the hash of a leaf. If that completes an aligned subtree of 2^`level` leaves, gives its root.
+    /// Appends the hash of a leaf. If that completes an aligned subtree of 2^`level` leaves, returns its root.
     pub fn push(&mut self, leaf: Hash, level: u32) -> Option<Hash> {
         let mut node = leaf;
         let mut completed = (level == 0).then_some(leaf);
@@ -99,8 +99,8 @@ fn split(count: u64) -> u64 {
     1 << (u64::BITS - 1 - (count - 1).leading_zeros())
 }
 
-/// The root over `count` leaves from `from` on. `perfect` gives the roots that it knows of perfect, aligned subtrees;
-/// it must know those of single leaves.
+/// The root over `count` leaves starting at `from`. `perfect` returns the known roots of perfect, aligned subtrees, and
+/// must return the hash of any single leaf.
 pub fn root(from: u64, count: u64, perfect: &mut impl FnMut(u64, u64) -> Option<Hash>) -> Hash {
     if count == 0 {
         return empty_root();

@@ -1,6 +1,6 @@
-//! Naive models of the machines, written to be obviously right. They share nothing with the machines but vocabulary and
-//! limits. Tests of the engine play millions of random commands to a machine and its model; the simulator plays every
-//! entry of a run's log to both. Only for checks: a model scans all its data for every command.
+//! Reference models of the state machines, written to be obviously correct. They share only types and limits with the
+//! machines. Engine tests apply millions of random commands to a machine and its model; the simulator applies every log
+//! entry of a run to both. For testing only: a model scans all its data for every command.
 
 pub use crate::directory::model::Model as DirectoryModel;
 pub use crate::shard::model::Model as ShardModel;
@@ -9,18 +9,18 @@ use crate::{Envelope, EventRecord, Reply, Timestamp};
 
 /// The interface that checkers use.
 pub trait Model {
-    /// The commands of its machine.
+    /// The command type of the modelled state machine.
     type Command;
 
-    /// Moves time on. Whatever is due by then happens.
+    /// Advances time and runs everything that is due.
     fn advance(&mut self, at: Timestamp);
 
     /// Applies a command at this time.
     fn apply(&mut self, at: Timestamp, envelope: &Envelope<Self::Command>) -> Reply;
 
-    /// All events ever recorded, forgotten ones included: event n is at index n - 1.
+    /// All events ever recorded, including pruned ones: event n is at index n - 1.
     fn records(&self) -> &[EventRecord];
 
-    /// How many events are forgotten, from the oldest on.
+    /// The number of pruned events. The oldest are pruned first.
     fn forgotten(&self) -> u64;
 }

@@ -39,7 +39,7 @@ pub struct Money {
 pub const PRICE_MAX: i64 = 1_000_000_000_000;
 
 impl Money {
-    /// Nothing, in this currency.
+    /// Zero in this currency.
     pub const fn zero(currency: Currency) -> Self {
         Self { amount: 0, currency }
     }

@@ -1,8 +1,7 @@
-//! Which seats are side by side, and which row is behind which: by the positions of the seats, not by their order in
-//! the plan.
+//! Seat and row adjacency, derived from coordinates rather than from the order in the plan.
 //!
-//! Positions come from the plan, and some are meaningless. So the order of the plan stays, unless sorting by position
-//! makes the path from seat to seat shorter. This works for straight, slanted and curved rows.
+//! Some plans have meaningless coordinates, so the plan's order is kept unless sorting by position shortens the path
+//! from seat to seat. This works for straight, slanted and curved rows.
 
 use crate::{SEAT_GAP_AFTER, Seat, SeatMap, SeatRow, Section};
 use std::sync::Arc;
@@ -11,14 +10,14 @@ use std::sync::Arc;
 /// side by side stay below that.
 const AISLE_RATIO: (u128, u128) = (7, 4);
 
-/// A row with fewer distances than this cannot tell which one is usual.
+/// The minimum number of seat distances needed to estimate a row's typical spacing.
 const STEPS_MIN: usize = 3;
 
-/// A row, with its seats in the order in which they stand.
+/// A row, with its seats in physical order.
 pub(crate) struct PlacedRow {
     /// Its index in the section.
     pub(crate) row: usize,
-    /// The index in the row of each seat, in the order in which they stand, and whether an aisle follows it.
+    /// The seats in physical order: each one's index in the row, and whether an aisle follows it.
     pub(crate) seats: Vec<(usize, bool)>,
 }
 
@@ -54,8 +53,8 @@ pub(crate) fn as_listed(section: &Section) -> Vec<PlacedRow> {
     section.rows.iter().enumerate().map(|(number, row)| PlacedRow { row: number, seats: seats(row) }).collect()
 }
 
-/// The rows and seats of a section in the order in which they stand. There is an aisle where one is marked between two
-/// neighbours, or where the distance is clearly wider than usual in the row.
+/// The rows and seats of a section in physical order. There is an aisle where one is marked between two neighbours, or
+/// where the distance is clearly wider than usual in the row.
 pub(crate) fn by_position(section: &Section) -> Vec<PlacedRow> {
     let rows: Vec<Vec<Point>> = section.rows.iter().map(points).collect();
     let orders: Vec<Vec<usize>> = rows.iter().map(|points| seats_in_order(points)).collect();
@@ -75,7 +74,7 @@ pub(crate) fn by_position(section: &Section) -> Vec<PlacedRow> {
     rows_in_order(&rows, &orders).into_iter().map(place).collect()
 }
 
-/// Sorts the seats of each row into the order in which they stand, and marks the aisles.
+/// Sorts the seats of each row into physical order, and marks the aisles.
 pub(crate) fn sort_seats_by_position(section: &mut Section) {
     for placed in by_position(section) {
         let row = &mut section.rows[placed.row].seats;
@@ -147,8 +146,8 @@ fn seats_in_order(points: &[Point]) -> Vec<usize> {
     in_order(points, |seat| points[seat].from(first).dot(last.from(first)))
 }
 
-/// Rows in the order in which they lie behind each other, measured at right angles to the longest row, at its middle.
-/// The order starts at the outermost row that the plan lists first.
+/// Rows ordered by depth, measured perpendicular to the longest row at its middle. The order starts at whichever
+/// outermost row the plan lists first.
 fn rows_in_order(rows: &[Vec<Point>], orders: &[Vec<usize>]) -> Vec<usize> {
     let ends = |row: usize| (rows[row][orders[row][0]], rows[row][orders[row][orders[row].len() - 1]]);
     let longest = (0..rows.len()).rev().max_by_key(|&row| ends(row).0.distance(ends(row).1));
@@ -186,7 +185,7 @@ mod tests {
         Section { name: "S".into(), rows: rows.iter().map(row).collect() }
     }
 
-    /// Rows by name and seats by number, in the order in which they stand.
+    /// Rows by name and seats by number, in physical order.
     fn shown(section: &Section, placed: &[PlacedRow]) -> String {
         let row = |placed: &PlacedRow| {
             let row = &section.rows[placed.row];
@@ -202,7 +201,7 @@ mod tests {
     fn check(rows: &[(&str, Vec<(i32, i32)>)], wanted: &str) {
         let mut section = section(rows);
         assert_eq!(shown(&section, &by_position(&section)), wanted);
-        // Lining up a second time changes nothing. The order alone then tells which seats are side by side.
+        // Sorting is idempotent, and afterwards the list order alone determines adjacency.
         sort_seats_by_position(&mut section);
         let mut listed = as_listed(&section);
         let placed = by_position(&section);

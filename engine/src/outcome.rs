@@ -1,4 +1,4 @@
-//! What a command achieved.
+//! The results of successful commands.
 
 use crate::{
     BlockView, EventId, HoldView, OfferId, OrderView, OrganisationId, PassKey, PaymentId, Role, Sale, SeatId,
@@ -6,9 +6,9 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-/// What a command achieved, for its caller. One list for both machines; new variants go at its end.
+/// The result of a successful command, for both state machines. New variants go at the end.
 ///
-/// Large parts are boxed, because a reply is moved several times on its way to the caller.
+/// Large fields are boxed, because a reply is moved several times on its way to the caller.
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,36 +17,36 @@ pub enum Outcome {
     Done,
     /// The showtime is on sale in this group.
     ShowtimeCreated {
-        /// Which.
+        /// The showtime.
         showtime: ShowtimeId,
         /// SHA-256 of the draw's secret.
         commitment: [u8; 32],
     },
     /// The settings in force from now on.
     SaleUpdated {
-        /// All of them.
+        /// The complete settings.
         sale: Box<Sale>,
     },
-    /// In line.
+    /// The buyer is in the queue.
     Queued {
         /// The ticket.
         ticket: Box<TicketView>,
-        /// Whether it was made just now; otherwise the buyer had it before.
+        /// Whether the ticket is new.
         joined: bool,
     },
     /// Admitted.
     Claimed {
-        /// The ticket, shopping.
+        /// The ticket, now in the shopping state.
         ticket: Box<TicketView>,
-        /// Until when.
+        /// The expiry time.
         expires_at: Timestamp,
     },
-    /// The seats are held. Extending a hold answers this too.
+    /// Seats were held, or a hold was extended.
     Held {
         /// The hold.
         hold: Box<HoldView>,
     },
-    /// The order as it now is.
+    /// The order in its current state.
     Ordered {
         /// The order.
         order: Box<OrderView>,
@@ -60,31 +60,31 @@ pub enum Outcome {
     },
     /// The payment or refund was recorded before, and this changed nothing.
     PaymentKnown {
-        /// Which.
+        /// The payment.
         payment: PaymentId,
-        /// The order as it now is.
+        /// The order in its current state.
         order: Box<OrderView>,
     },
     /// The token keys in force.
     TokenKeys {
-        /// 1 for the first, one more at every change.
+        /// Starts at 1, incremented on every change.
         version: u64,
-        /// All of them.
+        /// All token keys.
         keys: Vec<TokenKey>,
     },
-    /// The organisation is made.
+    /// The organisation was created.
     OrganisationCreated {
         /// Its id.
         organisation: OrganisationId,
     },
-    /// The venue is made.
+    /// The venue was created.
     VenueCreated {
         /// Its id.
         venue: VenueId,
         /// The version of its seat map.
         version: u32,
     },
-    /// The event is made or changed.
+    /// The event was created or changed.
     EventStored {
         /// Its id.
         event: EventId,
@@ -101,23 +101,23 @@ pub enum Outcome {
         /// Its version.
         version: u64,
     },
-    /// The user is made.
+    /// The user was created.
     UserCreated {
-        /// Its id. For a retry, that of the first attempt.
+        /// The user's id. A retry returns the id from the first attempt.
         user: UserId,
     },
     /// The pass keys.
     PassKeys {
-        /// All of them, in order of number.
+        /// All pass keys, ordered by number.
         keys: Vec<PassKey>,
     },
     /// Somebody has signed in.
     SignedIn {
-        /// Who.
+        /// The user.
         user: UserId,
-        /// In which role.
+        /// The role.
         role: Role,
-        /// In which organisation.
+        /// The organisation.
         organisation: Option<OrganisationId>,
     },
     /// The draft is stored.
@@ -134,37 +134,37 @@ pub enum Outcome {
     },
     /// Some of the seats are blocked.
     SeatsBlocked {
-        /// The others, in order of id: they are held or sold.
+        /// The seats skipped because they are held or sold, ordered by id.
         taken: Vec<SeatId>,
     },
     /// The seats are not blocked any more.
     SeatsUnblocked {
-        /// How they were blocked, each with those of the seats that it had.
+        /// The previous blocks, each with the seats removed from it.
         blocks: Vec<BlockView>,
     },
     /// A payment, a refund or a dispute.
     Transacted {
-        /// As it is now.
+        /// The current state of the transaction.
         transaction: Box<Transaction>,
     },
-    /// The sink is the caller's.
+    /// The caller holds the sink's lease.
     Leased {
-        /// Until when, and where to go on.
+        /// The expiry time and the position to resume from.
         lease: Box<crate::Lease>,
     },
-    /// Another relay has the sink.
+    /// Another relay holds the sink's lease.
     Busy {
-        /// Until then, unless it renews its lease.
+        /// When that lease expires, unless renewed.
         until: Timestamp,
     },
-    /// Deliveries are parked.
+    /// Deliveries are dead-lettered.
     Parked {
-        /// For each lane in turn, whether there was room.
+        /// For each lane, whether there was capacity to store it.
         parked: Vec<bool>,
     },
-    /// Parked deliveries are retried or dropped.
+    /// Dead-lettered deliveries are retried or dropped.
     Mended {
-        /// How many lanes were retried, or how many parcels dropped.
+        /// How many lanes were retried, or how many messages dropped.
         count: u64,
         /// Whether the same command would find more.
         has_more: bool,

@@ -1,12 +1,12 @@
-//! Names of planted bugs, for programs written for version 0.1.0. Nothing in the engine asks which one is switched on: bugs are
-//! planted in a copy of the code, see `sim/planted`.
+//! Names of planted bugs, kept for compatibility with version 0.1.0. The engine ignores them: bugs are now planted in a
+//! copy of the code, see `sim/planted`.
 
 /// A bug, with its name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Known {
     /// The bug.
     pub bug: Bug,
-    /// What it is called on the command line.
+    /// The name on the command line.
     pub name: &'static str,
     /// Where it is described.
     pub what: &'static str,
@@ -81,7 +81,7 @@ pub fn plant(bug: Bug) {
     PLANTED.store(bug as usize, std::sync::atomic::Ordering::SeqCst);
 }
 
-/// What is switched on.
+/// The enabled bug, if any.
 #[cfg(feature = "planted")]
 pub fn planted() -> Option<&'static Known> {
     BUGS.iter().find(|known| is(known.bug))
@@ -93,13 +93,13 @@ pub fn is(bug: Bug) -> bool {
     PLANTED.load(std::sync::atomic::Ordering::SeqCst) == bug as usize
 }
 
-/// Whether a bug is switched on: never.
+/// Always `false` without the `planted` feature.
 #[cfg(not(feature = "planted"))]
 pub const fn is(_bug: Bug) -> bool {
     false
 }
 
-/// What is switched on: nothing.
+/// Always `None` without the `planted` feature.
 #[cfg(not(feature = "planted"))]
 pub const fn planted() -> Option<&'static Known> {
     None

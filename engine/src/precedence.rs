@@ -1,8 +1,8 @@
-//! Checks the commands of a machine against the documented order of refusals, for the tests of both machines.
+//! Test harness that checks the documented precedence of refusals, for both state machines.
 //!
-//! A command has a row for each refusal that it can get; the row makes that reason true. Alone every row must give its
-//! refusal; any two of them together must give the one whose [`precedence`](Refusal::precedence) is lower. A request id
-//! that another body used comes before them all.
+//! A command has one row per possible refusal, which sets up its cause. Each row alone must produce its refusal, and
+//! any two together must produce the one with the lower [`precedence`](Refusal::precedence). `RequestIdReused` takes
+//! precedence over all others.
 
 use crate::{Outcome, Refusal, RequestId};
 use serde::de::{DeserializeOwned, Deserializer, Error, Visitor, value};
@@ -13,11 +13,11 @@ use std::fmt::Debug;
 pub(crate) struct Row<W, C> {
     /// The name of the refusal.
     pub(crate) wanted: &'static str,
-    /// Makes the reason true in the state…
+    /// Sets up the cause in the state.
     pub(crate) setup: fn(&mut W),
-    /// …or in the command.
+    /// Sets up the cause in the command.
     pub(crate) mutate: fn(&mut C),
-    /// Whether it is a limit that depends on something that the command names.
+    /// Whether this is a limit that depends on an entity that the command refers to.
     pub(crate) is_dependent: bool,
     /// Rows that cannot be true at the same time.
     pub(crate) incompatible_with: &'static [&'static str],
@@ -26,7 +26,7 @@ pub(crate) struct Row<W, C> {
 /// A command that succeeds as it stands, and every reason to refuse it.
 pub(crate) struct Case<W, C> {
     pub(crate) command: C,
-    /// What the command needs to succeed.
+    /// Sets up the state that the command needs to succeed.
     pub(crate) prepare: fn(&mut W),
     pub(crate) rows: Vec<Row<W, C>>,
 }
@@ -45,14 +45,13 @@ pub(crate) fn reasons<W, C: Debug>(cases: &[Case<W, C>]) -> Vec<(String, String)
     cases.iter().flat_map(of_case).collect()
 }
 
-/// The observed refusals of commands for which there is no row. A request id that another body used is a reason for
-/// every command.
+/// The observed refusals that no row covers. `RequestIdReused` is expected for every command.
 pub(crate) fn unknown(observed: &BTreeSet<(String, String)>, rows: &[(String, String)]) -> Vec<(String, String)> {
     let is_known = |reason: &&(String, String)| reason.1 == "RequestIdReused" || rows.contains(reason);
     observed.iter().filter(|reason| !is_known(reason)).cloned().collect()
 }
 
-/// The place of a refusal in the order. A limit that depends on something comes after everything that may be missing.
+/// The sort key of a refusal. A dependent limit comes after all not-found refusals.
 fn place(refusal: &Refusal, is_dependent: bool) -> (u16, bool) {
     if is_dependent { (Refusal::NoSuchSink.precedence(), true) } else { (refusal.precedence(), false) }
 }
@@ -64,7 +63,7 @@ pub(crate) fn variants<T: DeserializeOwned>() -> &'static [&'static str] {
     names.0
 }
 
-/// Entries with the names of their commands, in the order of the commands' enumeration. Each must have exactly one.
+/// Pairs entries with their command names, in variant order. Each command must have exactly one entry.
 pub(crate) fn in_order<E, C: Debug + DeserializeOwned>(
     entries: impl Iterator<Item = E>,
     command: fn(&E) -> &C,
@@ -79,7 +78,7 @@ pub(crate) fn in_order<E, C: Debug + DeserializeOwned>(
     named
 }
 
-/// Samples in the order of their turns.
+/// The sample commands, sorted by their sequence numbers.
 pub(crate) fn sorted_samples<'a, C: Clone + 'a>(samples: impl Iterator<Item = &'a (u32, C)>) -> Vec<C> {
     let mut samples: Vec<_> = samples.collect();
     samples.sort_by_key(|(turn, _)| turn);

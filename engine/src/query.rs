@@ -35,23 +35,23 @@ pub enum ShardQuery {
     Seats(ShowtimeId),
     /// One ticket: [`ShardAnswer::Ticket`].
     Ticket {
-        /// In the line of which showtime.
+        /// The showtime.
         showtime: ShowtimeId,
         /// Its number.
         number: TicketNumber,
     },
     /// The ticket of a buyer: [`ShardAnswer::Ticket`].
     TicketOf {
-        /// In the line of which showtime.
+        /// The showtime.
         showtime: ShowtimeId,
-        /// Whose.
+        /// The buyer.
         user: UserId,
     },
     /// A hold: [`ShardAnswer::Hold`].
     Hold(HoldId),
     /// An order: [`ShardAnswer::Order`].
     Order(OrderId),
-    /// Figures for the organiser: [`ShardAnswer::Report`].
+    /// Statistics for the organiser: [`ShardAnswer::Report`].
     Report(ShowtimeId),
     /// The layout: [`ShardAnswer::SeatMap`].
     SeatMap(ShowtimeId),
@@ -61,7 +61,7 @@ pub enum ShardQuery {
     Draw(ShowtimeId),
     /// The proof that a ticket was in the draw: [`ShardAnswer::Receipt`].
     Receipt {
-        /// In the line of which showtime.
+        /// The showtime.
         showtime: ShowtimeId,
         /// Its number.
         number: TicketNumber,
@@ -70,20 +70,20 @@ pub enum ShardQuery {
     Waitlist(OfferId),
     /// Live holds and orders of a buyer: [`ShardAnswer::Buyer`].
     Buyer {
-        /// In which showtime.
+        /// The showtime.
         showtime: ShowtimeId,
-        /// Whose.
+        /// The buyer.
         user: UserId,
     },
-    /// The ticket at a place of the line: [`ShardAnswer::Ticket`]. There is none before the line has opened, because no
-    /// place is final until then, and none before the first place or behind the last.
+    /// The ticket at a queue position: [`ShardAnswer::Ticket`]. `None` if the position is out of range or the queue has
+    /// not opened, because positions are not final until then.
     TicketAt {
-        /// In the line of which showtime.
+        /// The showtime.
         showtime: ShowtimeId,
-        /// At which place, from 1.
+        /// The queue position, from 1.
         place: u64,
     },
-    /// The name of the group's event history, and its last event: [`ShardAnswer::History`].
+    /// The id of the group's event history, and its last event: [`ShardAnswer::History`].
     History,
     /// The orders and tickets of a buyer in all showtimes of the group: [`ShardAnswer::Belongings`].
     Belongings(UserId),
@@ -91,31 +91,31 @@ pub enum ShardQuery {
     Bought(OrderId),
     /// Free seats that are blocked for everybody but one channel: [`ShardAnswer::KeptSeats`].
     KeptSeats {
-        /// In which showtime.
+        /// The showtime.
         showtime: ShowtimeId,
-        /// Which channel, by name.
+        /// The channel, by name.
         channel: String,
     },
     /// How long wheelchair spaces and companion seats are reserved for buyers who need them:
     /// [`ShardAnswer::AccessibleHours`].
     AccessibleHours(ShowtimeId),
-    /// Who takes part in a draw: [`ShardAnswer::Entrants`].
+    /// The entrants of a draw: [`ShardAnswer::Entrants`].
     Entrants(ShowtimeId),
     /// The proof that a ticket takes part in a draw: [`ShardAnswer::Inclusion`].
     Inclusion {
-        /// In the line of which showtime.
+        /// The showtime.
         showtime: ShowtimeId,
         /// Its number.
         number: TicketNumber,
     },
-    /// The public randomness that lines wait for, now or later: [`ShardAnswer::Beacons`].
+    /// The public randomness that queues wait for, now or later: [`ShardAnswer::Beacons`].
     Beacons,
-    /// Orders with a payment or refund under way, in order of id: those that are being charged, and those whose refund
-    /// became due since the group has level 2: [`ShardAnswer::PaymentsUnderWay`].
+    /// Orders with a payment or refund in progress, in order of id: those that are being charged, and those whose
+    /// refund became due since the group reached level 2: [`ShardAnswer::PaymentsUnderWay`].
     PaymentsUnderWay {
-        /// Only after this one: where the last page ended.
+        /// The pagination cursor: only results after this one.
         after: Option<OrderId>,
-        /// The most orders to answer with; never more than 100.
+        /// The maximum number of orders to return; never more than 100.
         limit: u32,
     },
     /// The buyer of a hold, also for a while after the hold has ended: [`ShardAnswer::Holder`].
@@ -124,7 +124,7 @@ pub enum ShardQuery {
     Orders(OrderFilter),
     /// The sales of a showtime, by day: [`ShardAnswer::Sales`].
     Sales {
-        /// Of which showtime.
+        /// The showtime.
         showtime: ShowtimeId,
         /// When each day begins, in order, because the engine knows no time zones. Earlier orders count for the first
         /// day.
@@ -138,28 +138,28 @@ pub enum ShardQuery {
     Calls(ShowtimeId),
     /// When a draw closed, and whether it was moved: [`ShardAnswer::DrawTimes`].
     DrawTimes(ShowtimeId),
-    /// Whether the limit for a buyer also holds for each e-mail address: [`ShardAnswer::CountsAddresses`].
+    /// Whether the limit for a buyer also applies to each email address: [`ShardAnswer::CountsAddresses`].
     CountsAddresses(ShowtimeId),
-    /// Whether a ticket missed its call and keeps its place: [`ShardAnswer::KeepsPlace`].
+    /// Whether a ticket missed its call and keeps its queue position: [`ShardAnswer::KeepsPlace`].
     KeepsPlace {
-        /// In the line of which showtime.
+        /// The showtime.
         showtime: ShowtimeId,
         /// Its number.
         number: TicketNumber,
     },
-    /// The places of each area: [`ShardAnswer::AreaSizes`].
+    /// The size of each standing area: [`ShardAnswer::AreaSizes`].
     AreaSizes(ShowtimeId),
     /// The seats that were sold through channels, and so have lost their blocks: [`ShardAnswer::Blocks`], one for each channel.
     SoldByChannel(ShowtimeId),
-    /// Whether a request would get a reply that it has had before: [`ShardAnswer::Remembers`].
+    /// Whether a request is in the idempotency cache: [`ShardAnswer::Remembers`].
     Remembers(RequestId),
-    /// The prices of a showtime over time, and whether it takes place: [`ShardAnswer::Particulars`].
+    /// A showtime's price history and cancellation status: [`ShardAnswer::Particulars`].
     Particulars(ShowtimeId),
-    /// How far the buyers of a showtime have got their money back: [`ShardAnswer::Repayment`].
+    /// The refund progress of a showtime: [`ShardAnswer::Repayment`].
     Repayment(ShowtimeId),
-    /// The same as [`Sales`](Self::Sales), with what the places have cost: [`ShardAnswer::Takings`].
+    /// Like [`Sales`](Self::Sales), with revenue: [`ShardAnswer::Takings`].
     Takings {
-        /// Of which showtime.
+        /// The showtime.
         showtime: ShowtimeId,
         /// When each day begins, in order.
         days: Vec<Timestamp>,
@@ -168,63 +168,64 @@ pub enum ShardQuery {
     Link(OrderId),
     /// The picture of an event: [`ShardAnswer::Picture`].
     Picture(OrganisationId, EventId),
-    /// How far buyers got, and how fast a showtime sold: [`ShardAnswer::Demand`].
+    /// A showtime's conversion funnel and sales velocity: [`ShardAnswer::Demand`].
     Demand(ShowtimeId),
-    /// What organisers did to an order since its group has level 3: [`ShardAnswer::OrderNotes`].
+    /// An order's change history, recorded from level 3: [`ShardAnswer::OrderNotes`].
     OrderNotes(OrderId),
     /// An order with its transactions: [`ShardAnswer::Money`].
     Money(OrderId),
-    /// Orders with a payment or refund under way: [`ShardAnswer::MoneyDue`].
+    /// Orders with a payment or refund in progress: [`ShardAnswer::MoneyDue`].
     MoneyDue(MoneyFilter),
     /// The transactions that have these references, up to [`REFERENCES_MAX`]: [`ShardAnswer::Referenced`].
     Referenced(Vec<String>),
-    /// The money of an organisation that moved in a span of time: [`ShardAnswer::Ledger`].
+    /// An organisation's ledger entries for a period: [`ShardAnswer::Ledger`].
     Ledger(LedgerFilter),
     /// The sinks that relays serve, or only the one with this name: [`ShardAnswer::Sinks`].
     Sinks(Option<String>),
-    /// Parked lanes, in order: [`ShardAnswer::Lanes`].
+    /// Dead-lettered lanes, in order: [`ShardAnswer::Lanes`].
     Lanes(LaneFilter),
-    /// What waits in a parked lane: [`ShardAnswer::Parked`].
+    /// The messages in a dead-lettered lane: [`ShardAnswer::Parked`].
     Parked {
-        /// Of which sink.
+        /// The sink.
         sink: String,
-        /// Which lane.
+        /// The lane.
         lane: Lane,
-        /// The most parcels to answer with; never more than [`PARKED_PER_ANSWER_MAX`], and fewer if they are large.
+        /// The maximum number of messages to return; never more than [`PARKED_PER_ANSWER_MAX`], and fewer if they are
+        /// large.
         limit: u32,
     },
-    /// The log of a receiver: [`ShardAnswer::Tries`].
+    /// A receiver's delivery log: [`ShardAnswer::Tries`].
     Tries {
-        /// Of which sink.
+        /// The sink.
         sink: String,
-        /// Which receiver.
+        /// The receiver.
         receiver: u64,
     },
-    /// Who of these places in line has left a contact: [`ShardAnswer::Reachable`].
+    /// The tickets in a range of queue positions that have contact details: [`ShardAnswer::Reachable`].
     Reachable {
-        /// In the line of which showtime.
+        /// The showtime.
         showtime: ShowtimeId,
-        /// The first place.
+        /// The first queue position.
         from: u64,
-        /// The last place.
+        /// The last queue position.
         to: u64,
     },
     /// A ticket with the contact of its buyer: [`ShardAnswer::Contact`].
     Contact {
-        /// In the line of which showtime.
+        /// The showtime.
         showtime: ShowtimeId,
         /// Its number.
         number: TicketNumber,
     },
-    /// An order with what a mail about it needs: [`ShardAnswer::Addressee`].
+    /// An order with the data needed to email its buyer: [`ShardAnswer::Addressee`].
     Addressee(OrderId),
     /// The messages to the ticket holders of a showtime: [`ShardAnswer::Messages`].
     Messages(ShowtimeId),
-    /// About people: [`ShardAnswer::People`].
+    /// An identity query: [`ShardAnswer::People`].
     People(crate::PeopleQuery),
 }
 
-/// Which orders are wanted. All conditions must hold.
+/// A filter for orders. All conditions must hold.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OrderFilter {
     /// Of showtimes of this organisation.
@@ -233,143 +234,144 @@ pub struct OrderFilter {
     pub showtime: Option<ShowtimeId>,
     /// Only in this state.
     pub state: Option<OrderState>,
-    /// Found in the address or in the name, whatever their case and accents.
+    /// Text to find in the email address or name, ignoring case and accents.
     pub text: Option<String>,
     /// Orders that have one of these seats are found as well, whatever the text.
     pub seats: Vec<(ShowtimeId, SeatId)>,
-    /// Only those placed before this one: where the last page ended.
+    /// The pagination cursor: only orders placed before this one.
     pub before: Option<OrderId>,
-    /// The most orders to answer with; never more than 1,000.
+    /// The maximum number of orders to return; never more than 1,000.
     pub limit: u32,
 }
 
-/// The answer of a shard. What does not exist is `None`.
+/// The answer of a shard. Missing entities are `None`.
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ShardAnswer {
-    /// To [`ShardQuery::Showtime`].
+    /// The answer to [`ShardQuery::Showtime`].
     Showtime(Option<Box<ShowtimeView>>),
-    /// To [`ShardQuery::Seats`].
+    /// The answer to [`ShardQuery::Seats`].
     Seats(Option<Box<SeatsView>>),
-    /// To [`ShardQuery::Ticket`], [`ShardQuery::TicketOf`] and [`ShardQuery::TicketAt`].
+    /// The answer to [`ShardQuery::Ticket`], [`ShardQuery::TicketOf`] and [`ShardQuery::TicketAt`].
     Ticket(Option<TicketView>),
-    /// To [`ShardQuery::Hold`].
+    /// The answer to [`ShardQuery::Hold`].
     Hold(HoldAnswer),
-    /// To [`ShardQuery::Order`].
+    /// The answer to [`ShardQuery::Order`].
     Order(Option<Box<OrderView>>),
-    /// To [`ShardQuery::Report`].
+    /// The answer to [`ShardQuery::Report`].
     Report(Option<Box<Report>>),
-    /// To [`ShardQuery::SeatMap`].
+    /// The answer to [`ShardQuery::SeatMap`].
     SeatMap(Option<Arc<SeatMap>>),
-    /// To [`ShardQuery::Showtimes`].
+    /// The answer to [`ShardQuery::Showtimes`].
     Showtimes(Vec<ShowtimeId>),
-    /// To [`ShardQuery::Draw`].
+    /// The answer to [`ShardQuery::Draw`].
     Draw(Option<DrawView>),
-    /// To [`ShardQuery::Receipt`]: `None` also for a ticket that was not in the draw.
+    /// The answer to [`ShardQuery::Receipt`]: `None` also for a ticket that was not in the draw.
     Receipt(Option<Box<Receipt>>),
-    /// To [`ShardQuery::Waitlist`].
+    /// The answer to [`ShardQuery::Waitlist`].
     Waitlist(Option<WaitlistView>),
-    /// To [`ShardQuery::Buyer`].
+    /// The answer to [`ShardQuery::Buyer`].
     Buyer(Option<BuyerView>),
-    /// To [`ShardQuery::History`].
+    /// The answer to [`ShardQuery::History`].
     History {
-        /// 0 while it has no name: see [`StateMachine::history`](crate::StateMachine::history).
+        /// The history id, or 0 if none is assigned: see [`StateMachine::history`](crate::StateMachine::history).
         history: u64,
         /// The last event of the group.
         sequence: Sequence,
     },
-    /// To [`ShardQuery::Belongings`].
+    /// The answer to [`ShardQuery::Belongings`].
     Belongings(Box<BuyerHoldings>),
-    /// To [`ShardQuery::Bought`].
+    /// The answer to [`ShardQuery::Bought`].
     Bought(Option<Box<BoughtView>>),
-    /// To [`ShardQuery::KeptSeats`], in order.
+    /// The answer to [`ShardQuery::KeptSeats`], in order.
     KeptSeats(Vec<SeatId>),
-    /// To [`ShardQuery::AccessibleHours`]: until this many hours before the show. `None`: anybody may pick them at any
-    /// time.
+    /// The answer to [`ShardQuery::AccessibleHours`]: until this many hours before the showtime. `None`: anybody may
+    /// pick them at any time.
     AccessibleHours(Option<u32>),
-    /// To [`ShardQuery::Entrants`]: `None` until they are fixed, and for a line without a draw.
+    /// The answer to [`ShardQuery::Entrants`]: `None` until they are fixed, and for a queue without a draw.
     Entrants(Option<Entrants>),
-    /// To [`ShardQuery::Inclusion`]: `None` until the entrants are fixed, and for a ticket that is not among them.
+    /// The answer to [`ShardQuery::Inclusion`]: `None` until the entrants are fixed, and for a ticket that is not among
+    /// them.
     Inclusion(Option<Box<Inclusion>>),
-    /// To [`ShardQuery::Beacons`], in the order in which the lines open, 1,000 at most.
+    /// The answer to [`ShardQuery::Beacons`], in the order in which the queues open, 1,000 at most.
     Beacons(Vec<PlannedBeacon>),
-    /// To [`ShardQuery::PaymentsUnderWay`].
+    /// The answer to [`ShardQuery::PaymentsUnderWay`].
     PaymentsUnderWay(Vec<MoneyUnderWay>),
-    /// To [`ShardQuery::Holder`]: `None` for a hold that never existed, and for one that ended long ago or below level
-    /// 2.
+    /// The answer to [`ShardQuery::Holder`]: `None` for a hold that never existed, and for one that ended long ago or
+    /// below level 2.
     Holder(Option<Holder>),
-    /// To [`ShardQuery::Orders`].
+    /// The answer to [`ShardQuery::Orders`].
     Orders {
         /// The newest first.
         orders: Vec<BoughtView>,
-        /// Where the next page begins, if there is one. The group searches a limited number of orders per page, so a
-        /// page that is not full can still have a next one.
+        /// The cursor for the next page, if any. The group searches a limited number of orders per page, so a page that
+        /// is not full can still have a next one.
         next: Option<OrderId>,
     },
-    /// To [`ShardQuery::Sales`].
+    /// The answer to [`ShardQuery::Sales`].
     Sales(Option<SalesView>),
-    /// To [`ShardQuery::Blocks`], in the order in which they are numbered.
+    /// The answer to [`ShardQuery::Blocks`], in the order in which they are numbered.
     Blocks(Option<Vec<BlockView>>),
-    /// To [`ShardQuery::RefundOf`]: the money, or why there can be no refund.
+    /// The answer to [`ShardQuery::RefundOf`]: the money, or why there can be no refund.
     RefundOf(Result<Money, Refusal>),
-    /// To [`ShardQuery::Calls`]: `None` before the line opens. For a line that opened below level 2, `None` until
-    /// somebody is called.
+    /// The answer to [`ShardQuery::Calls`]: `None` before the queue opens. For a queue that opened below level 2,
+    /// `None` until somebody is called.
     Calls(Option<Calls>),
-    /// To [`ShardQuery::DrawTimes`]. Nothing is known of what happened below level 3.
+    /// The answer to [`ShardQuery::DrawTimes`]. Nothing is known of what happened below level 3.
     DrawTimes(DrawTimes),
-    /// To [`ShardQuery::CountsAddresses`].
+    /// The answer to [`ShardQuery::CountsAddresses`].
     CountsAddresses(bool),
-    /// To [`ShardQuery::KeepsPlace`]: whether the buyer gets the place back by joining again.
+    /// The answer to [`ShardQuery::KeepsPlace`]: whether rejoining restores the buyer's queue position.
     KeepsPlace(bool),
-    /// To [`ShardQuery::AreaSizes`], in the order of the layout.
+    /// The answer to [`ShardQuery::AreaSizes`], in the order of the layout.
     AreaSizes(Vec<AreaSize>),
-    /// To [`ShardQuery::Remembers`].
+    /// The answer to [`ShardQuery::Remembers`].
     Remembers(bool),
-    /// To [`ShardQuery::Particulars`].
+    /// The answer to [`ShardQuery::Particulars`].
     Particulars(Option<Box<ShowtimeTerms>>),
-    /// To [`ShardQuery::Repayment`].
+    /// The answer to [`ShardQuery::Repayment`].
     Repayment(Option<Box<RefundProgress>>),
-    /// To [`ShardQuery::Takings`]: the sales, and the worth of each line of what is sold.
+    /// The answer to [`ShardQuery::Takings`]: the sales, and the revenue of each entry in `sold`.
     Takings(Option<(SalesView, Vec<Money>)>),
-    /// To [`ShardQuery::Link`].
+    /// The answer to [`ShardQuery::Link`].
     Link(Option<u8>),
-    /// To [`ShardQuery::Picture`].
+    /// The answer to [`ShardQuery::Picture`].
     Picture(Option<Arc<Picture>>),
-    /// To [`ShardQuery::Demand`].
+    /// The answer to [`ShardQuery::Demand`].
     Demand(Option<Box<Demand>>),
-    /// To [`ShardQuery::OrderNotes`]: the last 20, the oldest first.
+    /// The answer to [`ShardQuery::OrderNotes`]: the last 20, the oldest first.
     OrderNotes(Vec<OrderNote>),
-    /// To [`ShardQuery::Money`].
+    /// The answer to [`ShardQuery::Money`].
     Money(Option<Box<MoneyView>>),
-    /// To [`ShardQuery::MoneyDue`].
+    /// The answer to [`ShardQuery::MoneyDue`].
     MoneyDue(MoneyPage),
-    /// To [`ShardQuery::Referenced`]: for each reference in turn, the first transaction that has it.
+    /// The answer to [`ShardQuery::Referenced`]: for each reference in turn, the first transaction that has it.
     Referenced(Vec<Option<(OrderId, PaymentId)>>),
-    /// To [`ShardQuery::Ledger`].
+    /// The answer to [`ShardQuery::Ledger`].
     Ledger {
-        /// Those of the newest order first.
+        /// The ledger entries, newest order first.
         lines: Vec<LedgerLine>,
-        /// Where the next page begins, if there is one. An empty page can have a next one too.
+        /// The cursor for the next page, if any. An empty page can have a next one too.
         next: Option<OrderId>,
     },
-    /// To [`ShardQuery::Sinks`].
+    /// The answer to [`ShardQuery::Sinks`].
     Sinks(SinksView),
-    /// To [`ShardQuery::Lanes`].
+    /// The answer to [`ShardQuery::Lanes`].
     Lanes(Vec<LaneView>),
-    /// To [`ShardQuery::Parked`].
+    /// The answer to [`ShardQuery::Parked`].
     Parked(ParkedView),
-    /// To [`ShardQuery::Tries`], the oldest first.
+    /// The answer to [`ShardQuery::Tries`], the oldest first.
     Tries(Vec<DeliveryAttempt>),
-    /// To [`ShardQuery::Reachable`].
+    /// The answer to [`ShardQuery::Reachable`].
     Reachable(Reachable),
-    /// To [`ShardQuery::Contact`]: `None` also if the buyer has left none.
+    /// The answer to [`ShardQuery::Contact`]: `None` also if the buyer has left none.
     Contact(Option<Box<(TicketView, Contact)>>),
-    /// To [`ShardQuery::Addressee`].
+    /// The answer to [`ShardQuery::Addressee`].
     Addressee(Option<Box<Addressee>>),
-    /// To [`ShardQuery::Messages`], the oldest first.
+    /// The answer to [`ShardQuery::Messages`], the oldest first.
     Messages(Vec<HolderMessage>),
-    /// To [`ShardQuery::People`].
+    /// The answer to [`ShardQuery::People`].
     People(crate::PeopleAnswer),
 }
 
@@ -389,7 +391,7 @@ pub struct ReturnedOnDay {
     pub day: u32,
     /// The channel, by name.
     pub channel: Option<String>,
-    /// How much.
+    /// The amount.
     pub amount: Money,
 }
 
@@ -406,17 +408,17 @@ pub struct SoldOnDay {
     pub quantity: u64,
 }
 
-/// The places of an area in one showtime.
+/// The size of a standing area in one showtime.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AreaSize {
-    /// All of them.
+    /// The total capacity.
     pub capacity: u32,
-    /// Those that are not on sale.
+    /// The number of blocked places.
     pub kept_back: u32,
 }
 
 impl AreaSize {
-    /// Those that are on sale, held or sold.
+    /// The number of places that are available, held or sold.
     pub fn on_sale(self) -> u32 {
         self.capacity.saturating_sub(self.kept_back)
     }
@@ -425,7 +427,7 @@ impl AreaSize {
 /// Seats that were blocked together.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BlockView {
-    /// Why.
+    /// The reason.
     pub reason: String,
     /// The channel that may take them, by name.
     pub channel: Option<String>,
@@ -436,7 +438,7 @@ pub struct BlockView {
 /// The buyer of a hold, live or ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Holder {
-    /// In which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
     /// The buyer.
     pub user: UserId,

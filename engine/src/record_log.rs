@@ -1,4 +1,4 @@
-//! Encoded records in the order they were appended, kept in pages, dropped from the front.
+//! A paged, append-only log of encoded records that is truncated from the front.
 
 use crate::row::{CorruptRow, ROW_VERSION, Row, RowWriter, row_key};
 use std::collections::{BTreeSet, VecDeque};
@@ -20,7 +20,7 @@ pub(crate) struct RecordLog {
 
 #[derive(Debug, Default)]
 struct Page {
-    /// The bytes of all pages before it, counted from the first page that this log has had.
+    /// The byte offset of this page, counted from the first page that the log ever held.
     from: u64,
     ends: Vec<u32>,
     bytes: Vec<u8>,
@@ -36,7 +36,7 @@ impl Page {
         &self.bytes[self.start(slot)..self.ends[slot] as usize]
     }
 
-    /// The bytes of this page and of all before it.
+    /// The byte offset of the end of this page.
     fn to(&self) -> u64 {
         self.from + self.bytes.len() as u64
     }
@@ -82,7 +82,7 @@ impl RecordLog {
         Some(page.record((number % PAGE_LEN) as usize))
     }
 
-    /// The bytes of all records from `number` on. That record has to exist, or to be the next.
+    /// The total size of all records from `number` on. That record must exist or be the next one.
     pub(crate) fn bytes_from(&self, number: u64) -> u64 {
         let page = self.pages.get((number / PAGE_LEN - self.first / PAGE_LEN) as usize);
         match (page, self.pages.back()) {

@@ -1,4 +1,4 @@
-//! Why a command changed nothing.
+//! Refusals: the deterministic reasons for rejecting a command.
 
 use crate::{AreaId, PaymentId, QueueState, SeatId, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -20,11 +20,11 @@ pub enum Refusal {
     OutOfBounds {
         /// The field, as the HTTP contract spells it.
         field: String,
-        /// What is wrong with it.
+        /// A description of the problem.
         reason: String,
     },
 
-    // What it names.
+    // Missing entities.
     /// There is no such showtime in this group.
     #[error("there is no such showtime")]
     NoSuchShowtime,
@@ -72,36 +72,36 @@ pub enum Refusal {
     NoSuchSink,
 
     // The state of the sale.
-    /// The same id is in use with another content.
+    /// The id is already in use with different content.
     #[error("it exists already with another content")]
     AlreadyExists,
-    /// Its version is not the one expected.
+    /// The record's version is not the expected one.
     #[error("its version is {actual}, not {expected}")]
     VersionMismatch {
-        /// What the command expected.
+        /// The expected version.
         expected: u64,
-        /// What it is.
+        /// The current version.
         actual: u64,
     },
     /// There is no group that could take a showtime.
     #[error("there is no group to take the showtime")]
     NoGroups,
-    /// Something still depends on it.
+    /// The resource is still in use.
     #[error("it is still in use")]
     InUse,
     /// The sale lets nobody in.
     #[error("the sale lets nobody in")]
     SaleRejects,
-    /// The sale has no line: holding needs no ticket.
+    /// The sale has no queue: holding needs no ticket.
     #[error("the sale has no line")]
     NoLine,
     /// The sale has no waitlist.
     #[error("the sale has no waitlist")]
     NoWaitlist,
-    /// The line is not in a state for this.
+    /// The queue's state does not allow the command.
     #[error("the line is {state}")]
     WrongQueueState {
-        /// What state it is in.
+        /// The current state.
         state: QueueState,
         /// When it opens, if that is known.
         opens_at: Option<Timestamp>,
@@ -109,7 +109,7 @@ pub enum Refusal {
     /// The planned public randomness is not known yet.
     #[error("the planned randomness is not known yet")]
     BeaconMissing,
-    /// The line takes no more tickets.
+    /// The queue takes no more tickets.
     #[error("the line is full")]
     QueueFull,
 
@@ -117,7 +117,7 @@ pub enum Refusal {
     /// The ticket is not called yet.
     #[error("the ticket is not called yet, {ahead} ahead")]
     NotCalledYet {
-        /// How many places are called before this one.
+        /// The number of queue positions ahead.
         ahead: u64,
     },
     /// The ticket was given up, was finished, or its time ran out.
@@ -131,24 +131,24 @@ pub enum Refusal {
     /// More seats than one hold may take.
     #[error("one hold takes {max} at most")]
     TooManySeats {
-        /// The most that one hold takes.
+        /// The seat limit per hold.
         max: u32,
     },
     /// More seats than one buyer may have, held and bought.
     #[error("one buyer takes {max} at most, and has {taken}")]
     BuyerLimit {
-        /// The most that one buyer takes.
+        /// The seat limit per buyer.
         max: u32,
-        /// What the buyer has, held and bought.
+        /// The number of seats already held or bought.
         taken: u32,
     },
-    /// Seats in the way: every wanted seat that is not available to this buyer, and no other.
+    /// Lists exactly the requested seats that are unavailable to this buyer.
     #[error("{} of the seats are not available", .seats.len())]
     SeatsUnavailable {
         /// In order of seat id.
         seats: Vec<SeatId>,
     },
-    /// The pick would leave these free seats alone.
+    /// The selection would leave these single seats isolated.
     #[error("the pick would leave {} free seats alone", .seats.len())]
     LeavesOrphan {
         /// In order of seat id.
@@ -174,13 +174,13 @@ pub enum Refusal {
     /// The hold cannot be extended any further.
     #[error("the hold cannot be extended any further")]
     HoldTotalReached,
-    /// The order is not in a state for this.
+    /// The order's state does not allow the command.
     #[error("the order is {state}")]
     WrongOrderState {
-        /// What state it is in.
+        /// The current state.
         state: crate::OrderState,
     },
-    /// The payment id was used for this order before, with another amount or the other direction of money.
+    /// The payment id was already used for this order with a different amount or direction.
     #[error("the payment id was used before with another content")]
     PaymentIdReused,
     /// More would be refunded than is due, or than was paid.
@@ -189,10 +189,10 @@ pub enum Refusal {
         /// The most that can be refunded, in the currency of the refund.
         due: i64,
     },
-    /// The group holds as much as it may: a limit of the engine is reached.
+    /// A capacity limit of the engine is reached.
     #[error("{what} are at their bound")]
     AtCapacity {
-        /// What there are too many of.
+        /// The resource that is at its limit.
         what: String,
     },
     /// The sink fell too far behind. It has to register again, and to start from the whole state.
@@ -217,13 +217,13 @@ pub enum Refusal {
     /// Another payment of the order was begun, and its result is not known yet.
     #[error("another payment of the order is under way")]
     PaymentInProgress {
-        /// Which.
+        /// The payment.
         payment: PaymentId,
-        /// Since when.
+        /// When that payment began.
         begun_at: Timestamp,
     },
 
-    /// The sign-in secret was never made, has been used, or has ended.
+    /// The sign-in secret is unknown, used or expired.
     #[error("there is no such way to sign in")]
     NoSuchSignIn,
 
@@ -231,39 +231,39 @@ pub enum Refusal {
     #[error("the time to choose seats cannot be extended any further")]
     SessionTotalReached,
 
-    /// All orders with one e-mail address together would have more places than one buyer may have.
+    /// All orders with one email address together would have more places than one buyer may have.
     #[error("all orders with one e-mail address take {max} places at most, and have {taken}")]
     AddressLimit {
-        /// The most that they take.
+        /// The limit per address.
         max: u32,
-        /// What they have, ordered and bought.
+        /// The number of places already ordered or bought.
         taken: u32,
     },
 
-    /// The draw was announced for a later time, which buyers trust.
+    /// The draw was announced for a later time, which buyers rely on.
     #[error("the draw was announced for a later time: to draw earlier, move its opening")]
     DrawAnnounced {
         /// When it opens.
         opens_at: Timestamp,
     },
 
-    /// The venue has another show at that time, which the command does not name.
+    /// The venue has another showtime at that time, which the command does not name.
     #[error("the venue has another show at that time")]
     VenueTaken,
 
-    /// The showtime was called off.
+    /// The showtime was cancelled.
     #[error("the show is cancelled")]
     ShowtimeCanceled,
 
-    /// Relays serve the sink, and the caller is not the one that has it.
+    /// The sink is served by relays, and the caller does not hold its lease.
     #[error("the sink is leased to another")]
     NotLeased,
 
-    /// It was never tried, or newer tries have taken its place in the log.
+    /// The delivery was never attempted, or has been evicted from the delivery log.
     #[error("there is no such delivery")]
     NoSuchDelivery,
 
-    /// Somebody is turned away.
+    /// Authentication or authorisation failed.
     #[error("{0}")]
     Denied(crate::Denial),
 }
@@ -274,18 +274,18 @@ impl Refusal {
         Self::OutOfBounds { field: field.into(), reason: reason.into() }
     }
 
-    /// Its place in the order of refusals: if several apply, the one with the lowest number is given. The numbers leave
-    /// room for new refusals between them and mean nothing else.
+    /// The refusal's precedence: if several apply, the lowest number wins. Gaps leave room for new refusals; the
+    /// numbers have no other meaning.
     ///
-    /// There is one exception: a limit that depends on something that the command names (the settings of a sale, the
-    /// categories of a seat map) can only be checked once that is found. It comes right after everything that may be
-    /// missing. `tests/precedence.rs` of either machine checks this for every command.
+    /// There is one exception. A limit that depends on a referenced entity (a sale's settings, a seat map's categories)
+    /// can be checked only once that entity is found, so it comes right after the not-found refusals. Each state
+    /// machine's `tests/precedence.rs` checks this for every command.
     pub fn precedence(&self) -> u16 {
         match self {
             // The request itself.
             Self::RequestIdReused => 1000,
             Self::OutOfBounds { .. } => 1010,
-            // What it names.
+            // Missing entities.
             Self::NoSuchShowtime => 2000,
             Self::NoSuchTicket => 2010,
             Self::NoSuchHold => 2020,
@@ -303,7 +303,7 @@ impl Refusal {
             Self::NoSuchSink => 2140,
             Self::NoSuchSignIn => 2150,
             Self::NoSuchDelivery => 2160,
-            // Before everything that is said of a sink.
+            // Precedes all refusals about a sink's state.
             Self::NotLeased => 2900,
             // The state of the sale.
             Self::AlreadyExists => 3000,

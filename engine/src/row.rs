@@ -1,7 +1,7 @@
-//! Rows: the shape in which a state machine is stored and streamed.
+//! Rows: the key-value format in which a state machine is stored and streamed.
 //!
-//! A row is a key and a value. The first byte of a key names the table, the rest orders the rows within it so that
-//! what changes together lies together. The first byte of a value is the version of its encoding.
+//! The first byte of a key identifies the table. The rest orders its rows so that data that changes together is
+//! adjacent. The first byte of a value is the version of its encoding.
 
 /// One stored row.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -15,7 +15,7 @@ pub struct Row {
 /// The longest row key, in bytes.
 pub const ROW_KEY_LEN_MAX: usize = 64;
 
-/// What changed since the last drain, in key order: `Some` is the new value of a row, `None` its removal.
+/// The rows changed since the last drain, in key order: `Some` is a new value, `None` a removal.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct DirtyRows(pub std::collections::BTreeMap<Vec<u8>, Option<Vec<u8>>>);
 
@@ -25,7 +25,7 @@ impl DirtyRows {
         self.0.is_empty()
     }
 
-    /// Lays `later` over these changes: for a key in both, the later one wins.
+    /// Merges `later` into these changes. For a key in both, `later` wins.
     pub fn merge(&mut self, later: DirtyRows) {
         self.0.extend(later.0);
     }
@@ -37,7 +37,7 @@ impl DirtyRows {
 pub struct CorruptRow {
     /// The key, in hex.
     pub key: String,
-    /// What is wrong with it.
+    /// A description of the problem.
     pub reason: String,
 }
 
@@ -66,7 +66,7 @@ pub(crate) fn row_value_with_capacity<T: serde::Serialize>(value: &T, len: usize
 }
 
 impl Row {
-    /// The error that this row is corrupt for this reason.
+    /// Builds a corruption error for this row.
     pub(crate) fn corrupt(&self, reason: impl Into<String>) -> CorruptRow {
         let key = self.key.iter().map(|byte| format!("{byte:02x}")).collect();
         CorruptRow { key, reason: reason.into() }
@@ -86,7 +86,7 @@ impl Row {
         }
     }
 
-    /// What follows the version byte.
+    /// The value without its version byte.
     pub(crate) fn payload(&self) -> Result<&[u8], CorruptRow> {
         match self.value.split_first() {
             Some((&ROW_VERSION, payload)) => Ok(payload),

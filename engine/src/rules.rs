@@ -1,19 +1,19 @@
-//! Levels: which rules a group follows, so that two versions of the program can serve it together.
+//! Rules levels: versioned behaviour that lets two releases serve one group during a rolling upgrade.
 //!
-//! Every group has a level. It begins with 1, and the controller raises it once every node knows the next one: see
-//! [`RaiseLevel`](crate::RaiseLevel). Code whose rule has changed asks [`Rules`], so a log is replayed by the rules
-//! that it was written under. `docs/engine/levels.md` says how a rule, a command or a row is changed.
+//! Every group starts at level 1. The controller raises the level once every node supports the next one: see
+//! [`RaiseLevel`](crate::RaiseLevel). Code whose behaviour has changed checks [`Rules`], so a log is replayed under the
+//! rules it was written with. `docs/engine/levels.md` explains how to change a rule, a command or a row.
 
-/// The number of a set of rules. A group follows one level; a program knows all levels up to its own.
+/// The version number of a set of rules. A group follows one level; a binary supports all levels up to its own.
 pub type Level = u32;
 
-/// The newest level that this program knows.
+/// The newest level that this binary supports.
 pub const LEVEL_MAX: Level = 4;
 
-/// The oldest level whose rules this program still has.
+/// The oldest level that this binary supports.
 pub const LEVEL_MIN: Level = 1;
 
-/// Refuses a level whose rules this program no longer has: it would make another state of the same log.
+/// Rejects a level that this binary no longer supports, because replaying its log would produce a different state.
 pub fn check_not_outdated(level: Level) -> Result<(), String> {
     if level >= LEVEL_MIN {
         return Ok(());
@@ -31,18 +31,18 @@ pub struct Rules {
     /// A buyer who gave up a ticket, missed the call or has bought gets a new ticket by joining again. Without this
     /// rule the old ticket is returned for ever.
     pub may_rejoin: bool,
-    /// The refunded places of an order are remembered, so that their passes are shown as void.
+    /// The refunded places of an order are recorded, so that their passes are shown as void.
     pub keeps_refunded: bool,
-    /// The buyer of a hold is remembered for a while after it ended, so that nobody else is told that it existed.
+    /// The buyer of a hold is retained for a while after it ends, so that its existence is not revealed to other users.
     pub keeps_holders: bool,
-    /// Tickets that were given up count neither as ahead of others nor in the speed of the line.
+    /// Tickets that were given up count neither as ahead of others nor in the speed of the queue.
     pub skips_leavers: bool,
     /// If a draw sets no time for joining, buyers can join at once. Without this rule nobody can join before the
     /// opening, and nothing is drawn.
     pub draws_join_at_once: bool,
-    /// A closed line can be opened again, and tickets that waited in it are shown as closed, not as waiting.
+    /// A closed queue can be opened again, and tickets that waited in it are shown as closed, not as waiting.
     pub may_reopen: bool,
-    /// Seats are side by side if their positions are. Without this rule the order of the plan counts.
+    /// Seat adjacency follows coordinates. Without this rule it follows the order in the plan.
     pub seats_by_place: bool,
     /// The entrants of a draw are published as an event as soon as they are fixed, before the randomness exists.
     pub tells_entrants: bool,
@@ -52,52 +52,55 @@ pub struct Rules {
     pub rows_may_be_unnamed: bool,
     /// The plan of a venue may block a seat from the start.
     pub plans_keep_seats_back: bool,
-    /// The calls of a line are recorded over time, see [`Calls`](crate::Calls).
+    /// The calls of a queue are recorded over time, see [`Calls`](crate::Calls).
     pub counts_calls: bool,
-    /// Buyers inside of whom no gateway has heard for a while, and who hold nothing, leave their room to others.
+    /// Admitted buyers who are idle and hold nothing stop counting against capacity.
     pub notices_absence: bool,
     /// A buyer who missed the call gets the old ticket back by joining again, and is called before the others.
     pub keeps_missed_places: bool,
-    /// The line calls no more buyers than there are free seats.
+    /// The queue calls no more buyers than there are free seats.
     pub calls_for_free_seats: bool,
-    /// The deadlines of buyers move by the time in which the group had no leader.
+    /// Buyers' deadlines are extended by the time for which the group had no leader.
     pub outages_stop_time: bool,
-    /// Unblocking seats answers how they were blocked, so that it can be undone.
+    /// Unblocking seats returns their previous blocks, so that it can be undone.
     pub tells_unblocked: bool,
-    /// A session goes on while something is held with it, as long as it may be extended.
+    /// A session with an active hold is extended automatically, up to its maximum length.
     pub holds_keep_sessions: bool,
-    /// A draw with an announced opening does not open before it. When it closed is remembered, and whether the opening
-    /// was moved to an earlier time.
+    /// A draw cannot open before its announced time. Its closing time is recorded, as is any move to an earlier
+    /// opening.
     pub draws_on_time: bool,
-    /// In a line in join order, those who join in the first minute get their places by lot.
+    /// In a FIFO queue, buyers who join in the first minute get random positions.
     pub draws_first_joiners: bool,
-    /// Time stands still for buyers called and inside while their line is closed, and a line that was closed before its
-    /// opening waits for it once it is reopened.
+    /// The deadlines of called and admitted buyers are paused while the queue is closed. A queue that was closed before
+    /// its opening waits for that opening when reopened.
     pub closing_stops_time: bool,
-    /// An early opening that is undone takes back calls, sessions and unpaid seats, and the time of joining counts again.
+    /// Undoing an early opening revokes calls, sessions and unpaid seats, and restores the scheduled start of joining.
     pub undoes_early_calls: bool,
-    /// A venue has one show at a time, unless the organiser names the others: see
+    /// A venue has one showtime at a time, unless the organiser names the others: see
     /// [`ScheduleOverlapping`](crate::ScheduleOverlapping).
     pub one_show_at_a_time: bool,
-    /// An area of a layout may have no places. Without this rule it has one at least.
+    /// An area may have zero capacity. Without this rule the minimum is 1.
     pub areas_may_be_full: bool,
-    /// The limits of what people type, such as titles and names, count characters. Without this rule they count bytes.
+    /// Length limits on user-entered text, such as titles and names, count characters. Without this rule they count
+    /// bytes.
     pub counts_characters: bool,
-    /// A line that has called nobody for a while has no speed, and its estimates grow by the time that it has stood. Without
-    /// this rule the calls before that keep them low.
+    /// A stalled queue reports a rate of zero, and its wait estimates grow by the length of the stall. Without this
+    /// rule earlier calls keep the estimates low.
     pub tells_standstill: bool,
-    /// The tickets with which something was held are remembered, for [`Demand`](crate::Demand).
+    /// Queue tickets that held seats are recorded, for [`Demand`](crate::Demand).
     pub counts_choices: bool,
-    /// Refunds with their reasons, and changes of address and name, are remembered with their order.
+    /// Refunds with their reasons, and changes of address and name, are recorded with their order.
     pub keeps_order_notes: bool,
-    /// While a line calls nobody because no seat is free for everybody, the seats of a channel are held without a ticket.
+    /// While a queue is stalled because no public seat is free, channel seats can be held without a queue ticket.
     pub codes_pass_full_lines: bool,
-    /// Gateways sign the cookies of guests with Ed25519. Without this rule they use RSA, since older ones accept no other.
+    /// Gateways sign guest cookies with Ed25519. Without this rule they use RSA, the only algorithm that older gateways
+    /// accept.
     pub signs_cookies_with_ed25519: bool,
-    /// A late payment goes back if its order was cancelled or its sale has closed. Without this rule it buys seats that are
-    /// still free.
+    /// A late payment is refunded if its order was cancelled or its sale has closed. Without this rule it buys the
+    /// seats if they are still free.
     pub ends_are_final: bool,
-    /// The last eighth of the groups is left free for hot sales: other showtimes go there only if the rest is full.
+    /// The last eighth of the groups is left free for high-demand sales. Other showtimes go there only if all other
+    /// groups are full.
     pub leaves_groups_free: bool,
 }
 
@@ -151,9 +154,9 @@ impl Rules {
 /// The lowest level that a command needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Needs {
-    /// Of the group: below it the command is refused before it enters the log.
+    /// The level required of the group. Below it, the command is refused before it enters the log.
     pub group: Level,
-    /// Of every program that applies the command.
+    /// The level required of every binary that applies the command.
     pub program: Level,
 }
 

@@ -1,19 +1,19 @@
-//! The settings of a sale: how the line moves, how long holds live, how much a buyer may take.
+//! Sale settings: queue method, admission rate, hold TTL and purchase limits.
 
 use crate::{Millis, Refusal, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// How buyers get to the seats.
+/// How buyers are admitted to seat selection.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Method {
-    /// Those who join before the opening are drawn by lot; later ones follow in join order.
+    /// Buyers who join before the opening get random queue positions; later buyers follow in join order.
     Draw,
-    /// In join order. If joining begins before the opening, the places of those who join first are drawn by lot: see
-    /// [`Sale::lots_until`].
+    /// First come, first served. If joining begins before the opening, the earliest buyers get random queue positions:
+    /// see [`Sale::lots_until`].
     #[default]
     Fifo,
-    /// No line: anybody may hold seats, without a ticket.
+    /// No queue: any buyer may hold seats without a queue ticket.
     Passthrough,
     /// Nobody gets in.
     Reject,
@@ -30,7 +30,7 @@ impl fmt::Display for Method {
     }
 }
 
-/// How fast the line moves, and how many buyers are admitted at once.
+/// The admission rate and the limit on concurrently admitted buyers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Admission {
     /// Buyers called per minute, 1 to 60,000,000. Default 600. In any interval of t ms fewer than
@@ -45,11 +45,10 @@ pub struct Admission {
     pub session_ttl: Millis,
 }
 
-/// Public randomness for the draw, chosen before anybody can know it.
+/// The randomness beacon round for the draw, chosen before its value is published.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BeaconPlan {
-    /// Where the randomness is published, at most 200 bytes: `drand:` and the hash of a chain, or any text that people
-    /// understand.
+    /// The beacon source, at most 200 bytes: `drand:` followed by a chain hash, or any human-readable text.
     pub source: String,
     /// The round of that source.
     pub round: u64,
@@ -58,15 +57,15 @@ pub struct BeaconPlan {
 /// The settings of a sale. Mirrors `sale` of the HTTP contract.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sale {
-    /// How buyers get to the seats. Default FIFO. Fixed once the line has opened.
+    /// How buyers are admitted. Default FIFO. Fixed once the queue has opened.
     pub method: Method,
-    /// When joining begins. `None`: at once for a draw, and at the opening for any other line. Fixed once reached.
+    /// When joining begins. `None`: immediately for a draw, and at the opening for any other queue. Fixed once reached.
     pub prequeue_at: Option<Timestamp>,
-    /// When the line opens. `None`: by command. Fixed once reached.
+    /// When the queue opens. `None`: by command. Fixed once reached.
     pub opens_at: Option<Timestamp>,
     /// When the sale closes. `None`: by command.
     pub closes_at: Option<Timestamp>,
-    /// How fast the line moves, and how many are admitted at once.
+    /// The admission rate and concurrency limit.
     pub admission: Admission,
     /// How long a hold lives, 1 s to 24 h. Default 300 s.
     pub hold_ttl: Millis,
@@ -75,18 +74,18 @@ pub struct Sale {
     pub hold_total_max: Millis,
     /// How long an order waits for its payment, 1 s to 7 days. Default 600 s.
     pub payment_ttl: Millis,
-    /// Seats and places in one hold, 1 to 100. Default 6.
+    /// Maximum seats and standing places per hold, 1 to 100. Default 6.
     pub seats_per_hold_max: u32,
-    /// Seats and places of one buyer in this showtime, held and sold, 1 to 10,000. Default 6.
+    /// Maximum seats and standing places, held or sold, per buyer in this showtime, 1 to 10,000. Default 6.
     pub seats_per_buyer_max: u32,
     /// Refuse hand-picked seats that would leave a single free seat between others. A seat counts as free if this buyer
     /// could hold it, through the channel that the command names. Default false.
     pub prevent_orphans: bool,
     /// Offer freed seats to a waitlist. Default false.
     pub waitlist: bool,
-    /// Public randomness for the draw. It is published after `opens_at`, which it requires, and which cannot change
-    /// once somebody has joined. At `opens_at` the entrants are fixed; the line opens once the randomness is known.
-    /// Default none.
+    /// The randomness beacon for the draw, published after `opens_at`. A beacon requires `opens_at`, which then cannot
+    /// change once a buyer has joined. The entrants are fixed at `opens_at`, and the queue opens once the randomness is
+    /// known. Default none.
     pub beacon: Option<BeaconPlan>,
 }
 
@@ -121,32 +120,34 @@ impl Default for Sale {
     }
 }
 
-/// For how long everybody who joins a line in join order gets a place by lot.
+/// How long buyers get random positions after a FIFO queue starts to accept them.
 pub(crate) const LOTTERY_WINDOW: Millis = Millis(60_000);
 
 const SECOND: u64 = 1_000;
 const DAY: u64 = 24 * 60 * 60 * SECOND;
 
-/// The most seats and places that any sale lets one hold take.
+/// The upper bound on seats and standing places per hold, in any sale.
 pub const SEATS_PER_HOLD_MAX: u32 = 100;
 
 impl Sale {
-    /// Refuses settings outside the bounds that the fields document, naming the first field at fault.
+    /// Checks the settings against their documented bounds. The refusal names the first invalid field.
     pub fn validate(&self) -> Result<(), Refusal> {
         self.validate_each()?;
         self.validate_together()
     }
 
-    /// Until when those who join a line in join order get their places by lot, from level 3 on: for a minute after
-    /// joining begins, but no longer than until the opening. Later ones stand behind them, in join order. `None` if
-    /// joining begins with the opening, and for a draw, where this holds for everybody who joins before the opening.
+    /// The end of the window in which buyers joining a FIFO queue get random positions (from level 3).
+    ///
+    /// The window ends a minute after joining begins, or at the opening if that is sooner. Later buyers follow in join
+    /// order. Returns `None` if joining begins at the opening, and for a draw, which randomises all buyers who join
+    /// before the opening.
     pub fn lots_until(&self) -> Option<Timestamp> {
         let joins_at = self.prequeue_at.filter(|_| self.method == Method::Fifo)?;
         let until = self.opens_at.map_or(joins_at + LOTTERY_WINDOW, |opens_at| opens_at.min(joins_at + LOTTERY_WINDOW));
         (until > joins_at).then_some(until)
     }
 
-    /// Refuses a setting outside the bounds that hold for it whatever the others are.
+    /// Checks the bounds that do not depend on other settings.
     fn validate_each(&self) -> Result<(), Refusal> {
         let bounds = [
             ("admission.ratePerMinute", u64::from(self.admission.rate_per_minute), 1, 60_000_000),
@@ -178,7 +179,7 @@ impl Sale {
             last = last.max(at);
         }
         if self.method == Method::Draw && self.beacon.is_some() && self.opens_at.is_none() {
-            // Everybody can see that the round comes after this time, and that the entrants were fixed before it.
+            // `opens_at` lets anyone verify that the entrants were fixed before the beacon round.
             return Err(Refusal::out_of_bounds("beacon", "a draw with planned randomness needs opensAt"));
         }
         Ok(())
@@ -232,7 +233,7 @@ fn check_bounds((field, value, min, max): (&str, u64, u64, u64)) -> Result<(), R
 }
 
 impl SalePatch {
-    /// Refuses a setting that no sale may have, whatever its others are.
+    /// Checks the bounds that do not depend on other settings.
     pub fn validate(&self) -> Result<(), Refusal> {
         self.apply(&Sale::default()).validate_each()
     }

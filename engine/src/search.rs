@@ -1,29 +1,29 @@
-//! The search for events: which texts match. The directory and gateways with a copy of the catalogue find the same.
+//! Text search for events. The directory and the gateways' catalogue caches share it, so their results agree.
 
 use crate::incremental::cost;
 use crate::spelling::{Words, both_spellings, spellings};
 use crate::{EventDetails, EventFilter};
 use std::collections::BTreeSet;
 
-/// A longer [`text`](EventFilter::text) finds nothing, in bytes.
+/// The maximum length of a search [`text`](EventFilter::text), in bytes. A longer text matches nothing.
 pub const SEARCH_LEN_MAX: usize = 1_000;
 
-/// The texts of an event as searches compare them. In memory only: they follow from tables of Unicode, which change.
+/// An event's texts, normalised for search. Never stored, because normalisation depends on the Unicode version.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EventText {
-    /// Every word once, between spaces.
+    /// The distinct words, separated by spaces.
     words: Box<str>,
     city: [Box<str>; 2],
     category: [Box<str>; 2],
 }
 
 impl EventText {
-    /// Simplifies the texts of an event.
+    /// Normalises the texts of an event.
     pub fn new(details: &EventDetails) -> Self {
         Self::in_venues(details, &[])
     }
 
-    /// The same with the names and cities of its venues.
+    /// Normalises the texts of an event, including the names and cities of its venues.
     pub fn in_venues(details: &EventDetails, venues: &[crate::VenueDetails]) -> Self {
         let EventDetails { title, description, category, city, performers } = details;
         let texts = [title, description, city].into_iter().chain(performers);
@@ -36,7 +36,7 @@ impl EventText {
         Self { words: words.into(), city: both_spellings(city), category: both_spellings(category) }
     }
 
-    /// How many bytes it takes.
+    /// The size in memory, in bytes.
     pub fn size(&self) -> usize {
         size_of::<Self>() + self.words.len() + 2 * (self.city[1].len() + self.category[1].len())
     }
@@ -65,7 +65,7 @@ impl EventMatcher {
         }
     }
 
-    /// Whether events need not be compared, because all of them match.
+    /// Whether the filter matches every event, so that comparison can be skipped.
     pub fn is_anything(&self) -> bool {
         self.words.0.is_empty() && self.city.is_none() && self.category.is_none() && !self.is_too_long
     }
@@ -81,7 +81,7 @@ impl EventMatcher {
             && self.words.are_in(&[&event.words])
     }
 
-    /// What it costs at most to compare an event, in the units of [`cost`].
+    /// The maximum cost of matching an event, in the units of [`cost`].
     pub(crate) fn cost(&self, event: &EventText) -> usize {
         self.words.0.len() * event.words.len() / cost::SEARCH_BYTES_PER_UNIT
     }

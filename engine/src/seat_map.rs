@@ -63,16 +63,16 @@ pub struct Section {
 pub struct SeatRow {
     /// Its name, unique in the section. It may be empty.
     pub name: String,
-    /// Its seats. An imported plan has them in the order in which they stand.
+    /// The seats. An imported plan lists them in physical order.
     pub seats: Vec<Seat>,
 }
 
 /// One seat.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Seat {
-    /// What stands on the seat, unique in its row.
+    /// The number printed on the seat, unique in its row.
     pub number: String,
-    /// The plan's own id of it (`seat_guid`), unique in the map.
+    /// The seat's id in the seating plan (`seat_guid`), unique in the map.
     pub guid: String,
     /// Across the venue, in thousandths of a plan unit.
     pub x: i32,
@@ -94,32 +94,32 @@ pub const SEAT_RESTRICTED_VIEW: u8 = 4;
 pub const SEAT_STEP_FREE: u8 = 8;
 /// An aisle follows: the next seat in the list is not beside this one.
 pub const SEAT_GAP_AFTER: u8 = 16;
-/// Kept back: each showtime begins with this seat blocked.
+/// The seat is blocked initially in every showtime.
 pub const SEAT_BLOCKED: u8 = 32;
-/// The reason with which a new showtime blocks those seats.
+/// The block reason for seats that the seating plan marks as blocked. This text is stored, so it must not change.
 pub const PLAN_BLOCK_REASON: &str = "kept back by the plan of the house";
 
-/// A general-admission area: places without numbers.
+/// A general-admission area with unnumbered places.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Area {
     /// Its name, unique in the map, and its public id.
     pub name: String,
-    /// Places on sale. A new layout has one at least. In a showtime that replaced another, those that the other had sold
-    /// are missing, which may be all.
+    /// The number of places on sale, at least one in a new layout. A showtime that replaces another excludes the places
+    /// already sold, which may leave zero.
     pub capacity: u32,
     /// Its price category.
     pub category: CategoryId,
 }
 
-/// The most seats of a map.
+/// The maximum number of seats in a map.
 pub const SEATS_MAX: usize = 200_000;
-/// The most sections of a map.
+/// The maximum number of sections in a map.
 pub const SECTIONS_MAX: usize = 10_000;
-/// The most areas of a map.
+/// The maximum number of areas in a map.
 pub const AREAS_MAX: usize = 1_000;
-/// The most price categories of a map.
+/// The maximum number of price categories in a map.
 pub const CATEGORIES_MAX: usize = 1_000;
-/// The most places of one area.
+/// The maximum capacity of an area.
 pub const AREA_CAPACITY_MAX: u32 = 1_000_000;
 /// The furthest a seat may lie from the origin along either axis, in thousandths of a plan unit.
 pub const POSITION_MAX: i32 = 1_000_000_000;
@@ -140,7 +140,7 @@ pub enum SeatMapError {
     /// Nothing to sell.
     #[error("there are no seats and no areas")]
     Empty,
-    /// More of something than a map may have.
+    /// A count exceeds its limit.
     #[error("there are more than {max} {what}")]
     TooMany {
         /// `seats`, `sections`, `areas` or `categories`.
@@ -151,17 +151,17 @@ pub enum SeatMapError {
     /// A name, number or guid that is not allowed.
     #[error("{what} {text:?}: {fault}")]
     Text {
-        /// What the text names.
+        /// The kind of item that the text names.
         what: &'static str,
-        /// Its beginning.
+        /// The start of the text.
         text: String,
-        /// What is wrong with it.
+        /// Why the text is invalid.
         fault: TextError,
     },
     /// Two things with the same name.
     #[error("there is another {what} {name:?}")]
     Duplicate {
-        /// What they are.
+        /// The kind of item.
         what: &'static str,
         /// Their name.
         name: String,
@@ -185,17 +185,17 @@ pub enum SeatMapError {
     /// A position too far out, an area with no or too many places, an unknown flag, or an invalid colour.
     #[error("{what} of {name:?} is out of bounds")]
     OutOfBounds {
-        /// What is out of bounds.
+        /// The property that is out of bounds.
         what: &'static str,
         /// The seat, area or category.
         name: String,
     },
 }
 
-/// What makes a text unfit as a name.
+/// Why a text is not a valid name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum TextError {
-    /// Nothing there.
+    /// The text is empty.
     #[error("is empty")]
     Empty,
     /// Longer than the bound.
@@ -227,13 +227,12 @@ pub fn check_text(text: &str, len_max: usize) -> Result<(), TextError> {
     Ok(())
 }
 
-/// Whether it is the zero-width non-joiner or joiner, which say whether the letters around them are drawn joined.
+/// Whether `c` is the zero-width non-joiner or joiner, which control whether adjacent letters are drawn joined.
 pub(crate) fn is_joiner(c: char) -> bool {
     matches!(c, '\u{200c}' | '\u{200d}')
 }
 
-/// Whether it belongs to a script whose letters change their form beside others, such as Arabic, Devanagari or
-/// Mongolian.
+/// Whether `c` belongs to a script with contextual letter forms, such as Arabic, Devanagari or Mongolian.
 fn is_joining_script(c: char) -> bool {
     matches!(c, '\u{620}'..='\u{8ff}' | '\u{900}'..='\u{dff}' | '\u{1000}'..='\u{109f}' | '\u{1780}'..='\u{17b3}')
         || matches!(c, '\u{17b6}'..='\u{17d3}' | '\u{1820}'..='\u{18aa}' | '\u{fb50}'..='\u{fdff}' | '\u{fe70}'..='\u{fefc}')
@@ -294,19 +293,19 @@ pub struct RowOfSeats<'a> {
 }
 
 impl RowOfSeats<'_> {
-    /// What people call the seat of this row at `position`, like `Stalls-C-12`.
+    /// The label of the seat at `position` in this row, such as `Stalls-C-12`.
     fn label(&self, position: usize) -> String {
         seat_label(&self.section.name, &self.row.name, &self.row.seats[position].number)
     }
 }
 
-/// What people call a seat: `Stalls-C-12`, or `Box 3-12` where the row has no name.
+/// Formats a seat label: `Stalls-C-12`, or `Box 3-12` if the row has no name.
 pub(crate) fn seat_label(section: &str, row: &str, number: &str) -> String {
     if row.is_empty() { format!("{section}-{number}") } else { format!("{section}-{row}-{number}") }
 }
 
 impl SeatMap {
-    /// Makes a map of its parts, or names the rule they break.
+    /// Builds and validates a map.
     pub fn new(
         name: String,
         categories: Vec<Category>,
@@ -336,7 +335,7 @@ impl SeatMap {
         Ok(self)
     }
 
-    /// Recounts every rule from scratch, and names the first that is broken.
+    /// Checks every rule and returns the first violation.
     pub fn check(&self) -> Result<(), SeatMapError> {
         self.check_by(Rules::at(LEVEL_MAX))
     }
@@ -352,7 +351,7 @@ impl SeatMap {
         }
     }
 
-    /// Does [`check`](Self::check) by the rules of a group.
+    /// Runs [`check`](Self::check) under the rules of a group's level.
     pub(crate) fn check_by(&self, rules: Rules) -> Result<(), SeatMapError> {
         check_named("plan", &self.name, NAME_LEN_MAX)?;
         for (what, count, max) in [
@@ -477,7 +476,7 @@ impl SeatMap {
         Some(&row.row.seats[position])
     }
 
-    /// What people call a seat, like `Stalls-C-12`. Walks the rows: a [`SeatIndex`] is faster.
+    /// A seat's label, such as `Stalls-C-12`. Scans the rows: a [`SeatIndex`] is faster.
     pub fn label(&self, id: SeatId) -> Option<String> {
         let (row, position) = self.row_of(id)?;
         Some(row.label(position))
@@ -560,13 +559,13 @@ impl SeatIndex {
         self.labels.len()
     }
 
-    /// The seat that people call `label`.
+    /// Looks up a seat by its label.
     pub fn seat_id(&self, label: &str) -> Option<SeatId> {
         let found = self.by_label.binary_search_by(|id| (*self.labels[id.0 as usize]).cmp(label)).ok()?;
         Some(self.by_label[found])
     }
 
-    /// What people call a seat.
+    /// A seat's label.
     pub fn label(&self, id: SeatId) -> Option<&str> {
         self.labels.get(id.0 as usize).map(|label| &**label)
     }

@@ -1,13 +1,14 @@
-//! Simplified texts for searches: `zurich`, `LODZ` and `istanbul` find Zürich, Łódź and İstanbul.
+//! Text normalisation (case and accent folding) for search: `zurich`, `LODZ` and `istanbul` find Zürich, Łódź and
+//! İstanbul.
 //!
-//! For queries only. The tables behind this change with each edition of Unicode, and a command has to do the same on
-//! every node.
+//! Use this only in queries. The Unicode tables change between versions, and commands must be deterministic across
+//! nodes.
 
 use std::collections::BTreeSet;
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::{canonical_combining_class, decompose_compatible};
 
-/// The text without case, accents and invisible characters, its words parted by single spaces.
+/// Lowercases the text, removes accents and invisible characters, and collapses white space.
 pub fn plain(text: &str) -> String {
     let mut plain = String::with_capacity(text.len());
     for letter in text.chars() {
@@ -23,7 +24,7 @@ pub fn plain(text: &str) -> String {
     plain
 }
 
-/// The text as those write it who have no key for ü or å: `Mueller`, `Aarhus`. `None` if it has no such letter.
+/// Transliterates letters such as ü and å to digraphs: `Mueller`, `Aarhus`. `None` if the text has no such letter.
 fn transliterate(text: &str) -> Option<String> {
     if text.is_ascii() {
         return None;
@@ -34,12 +35,12 @@ fn transliterate(text: &str) -> Option<String> {
     (long != small).then(|| plain(&long))
 }
 
-/// The text in every spelling in which [`Words`] may look for it.
+/// All normalised spellings of the text, for matching against [`Words`].
 pub(crate) fn spellings(text: &str) -> String {
     transliterate(text).map_or_else(|| plain(text), |long| format!("{} {long}", plain(text)))
 }
 
-/// Words that are looked for, each by itself, and each once. The longest is the first, since fewer texts have those.
+/// Distinct search terms, each matched separately. The longest come first, because they are the most selective.
 #[derive(Debug, Clone)]
 pub(crate) struct Words(pub(crate) Vec<(String, Option<String>)>);
 
@@ -52,14 +53,14 @@ impl Words {
         Self(words)
     }
 
-    /// Whether each is in one of these [`spellings`].
+    /// Whether every term occurs in one of `texts`, which come from [`spellings`].
     pub(crate) fn are_in(&self, texts: &[&str]) -> bool {
         let is_in = |word: &String| texts.iter().any(|text| text.contains(&**word));
         self.0.iter().all(|(word, long)| is_in(word) || long.as_ref().is_some_and(is_in))
     }
 }
 
-/// A name in both spellings: it is the same as another if they share one.
+/// The normalised and transliterated spellings of a name. Two names match if they share a spelling.
 pub(crate) fn both_spellings(text: &str) -> [Box<str>; 2] {
     [plain(text).into(), transliterate(text).unwrap_or_else(|| plain(text)).into()]
 }
@@ -75,14 +76,15 @@ fn push(letter: char, plain: &mut String) {
 
 fn push_part(part: char, plain: &mut String) {
     let is_invisible = matches!(part, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}');
-    // Accents of European letters, and the points of Hebrew and Arabic. Signs of other scripts make a different letter.
+    // Strip European accents and Hebrew and Arabic vowel points. In other scripts, combining marks form a different
+    // letter.
     let is_accent = matches!(canonical_combining_class(part), 10..=35 | 202..=240);
     if is_invisible || is_accent {
         return;
     }
     for letter in part.to_lowercase() {
         match letter {
-            // Letters that Unicode does not take apart.
+            // Letters without a Unicode decomposition.
             'ß' => plain.push_str("ss"),
             'æ' => plain.push_str("ae"),
             'œ' => plain.push_str("oe"),
@@ -94,7 +96,7 @@ fn push_part(part: char, plain: &mut String) {
             'ŧ' => plain.push('t'),
             'ı' => plain.push('i'),
             'ς' => plain.push('σ'),
-            // The forms that keyboards type.
+            // Map typographic punctuation to ASCII.
             '\u{2018}' | '\u{2019}' | 'ʼ' => plain.push('\''),
             '\u{2010}'..='\u{2015}' => plain.push('-'),
             other => push(other, plain),

@@ -1,4 +1,4 @@
-//! The states that things pass through, as everybody sees them.
+//! Public lifecycle states of queues, tickets, orders, showtimes, nodes and seats, and user roles.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -25,7 +25,7 @@ macro_rules! states {
 }
 
 states! {
-    /// The state of a line.
+    /// The state of a queue.
     ///
     /// ```text
     /// scheduled ──▶ prequeue ──▶ open ◀──▶ paused
@@ -54,21 +54,21 @@ states! {
     ///                 └─────────leave─────┴─────────leave──▶ left
     /// ```
     TicketState {
-        /// In line before the opening; its place is not known yet.
+        /// Queued before the opening; the queue position is not known yet.
         Prequeue => "prequeue",
-        /// In line.
+        /// Waiting in the queue.
         Waiting => "waiting",
-        /// Its turn has come: to be claimed in time.
+        /// The buyer's turn has come and must be claimed before the deadline.
         Called => "called",
         /// Claimed: its owner may hold seats.
         Shopping => "shopping",
         /// Its owner has bought and has nothing left to pay.
         Done => "done",
-        /// Given up.
+        /// The buyer left the queue.
         Left => "left",
         /// Not claimed, or not used, in time.
         Expired => "expired",
-        /// In line or called when the line was closed: it goes on if the line is opened again.
+        /// Waiting or called when the queue closed. The ticket resumes if the queue reopens.
         Closed => "closed",
     }
 }
@@ -86,11 +86,11 @@ states! {
         PendingPayment => "pendingPayment",
         /// Paid, its seats are sold.
         Completed => "completed",
-        /// Given up before it was paid.
+        /// Cancelled before payment.
         Canceled => "canceled",
         /// Not paid in time.
         Expired => "expired",
-        /// Money was taken that has to be refunded.
+        /// Captured money has to be refunded.
         RefundDue => "refundDue",
         /// All its money was refunded.
         Refunded => "refunded",
@@ -100,7 +100,7 @@ states! {
 states! {
     /// The state of a showtime in the directory.
     ShowtimeState {
-        /// Known to the directory; its group may not know it yet.
+        /// Registered in the directory, but possibly not yet created in its group.
         Provisioning => "provisioning",
         /// Its group serves it.
         Active => "active",
@@ -110,17 +110,17 @@ states! {
 }
 
 states! {
-    /// What a user may do. The last three hold within one organisation, or everywhere.
+    /// A user's role. `Staff`, `Organizer` and `Admin` apply either within one organisation or globally.
     Role {
         /// Has no account.
         Guest => "guest",
-        /// Buys.
+        /// Buys tickets.
         Customer => "customer",
         /// Serves at the door and the box office.
         Staff => "staff",
         /// Runs events.
         Organizer => "organizer",
-        /// Runs the organisation. An admin everywhere runs the cluster.
+        /// Manages the organisation. A global admin manages the cluster.
         Admin => "admin",
     }
 }
@@ -155,7 +155,7 @@ states! {
         Held => "held",
         /// Sold.
         Sold => "sold",
-        /// Kept back by the organiser.
+        /// Withheld from sale by the organiser.
         Blocked => "blocked",
     }
 }

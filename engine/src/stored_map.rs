@@ -6,8 +6,8 @@ use std::collections::btree_map::Range;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
 
-/// Values by `N` numbers, which are also the key of their row. For values that are few or far apart: others take less room
-/// in a [`Table`](crate::table::Table).
+/// A map keyed by `N` integers, which also form the row key. Suited to few or sparse values; dense values take less
+/// space in a [`Table`](crate::table::Table).
 #[derive(Debug, Clone)]
 pub(crate) struct StoredMap<const N: usize, T> {
     values: BTreeMap<[u64; N], T>,
@@ -38,7 +38,7 @@ impl<const N: usize, T: Serialize + DeserializeOwned> StoredMap<N, T> {
         self.values.remove(&key).inspect(|_| _ = self.dirty.insert(key))
     }
 
-    /// The value of a key, to be changed.
+    /// Returns a value for modification and marks it dirty.
     pub(crate) fn get_mut(&mut self, key: [u64; N]) -> Option<&mut T> {
         self.values.get_mut(&key).inspect(|_| _ = self.dirty.insert(key))
     }

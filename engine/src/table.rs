@@ -1,4 +1,4 @@
-//! Numbered values in pages: the page is the unit of dirtiness, of storage and of packing.
+//! A paged table of numbered values. The page is the unit of dirty tracking, storage and compression.
 
 use crate::incremental::cost;
 use crate::compression::{compress, decompress};
@@ -30,11 +30,11 @@ pub(crate) struct Table<T> {
     pages: BTreeMap<u64, Page<T>>,
     len: u64,
     dirty: Dirty,
-    /// The pages before this one were packed.
+    /// All pages before this one have been compressed.
     compressed_before: u64,
-    /// Those of them that have changed since.
+    /// Pages that have been modified since they were compressed.
     reopened: BTreeSet<u64>,
-    /// Whether a packed page may have been read, which leaves a copy.
+    /// Whether a read may have left a decompressed copy of a page.
     has_copies: AtomicBool,
 }
 
@@ -42,7 +42,7 @@ pub(crate) struct Table<T> {
 #[derive(Debug, Default)]
 struct Dirty {
     pages: BTreeSet<u64>,
-    /// The page touched last. Most changes touch the same page as the change before, and need no look into the set.
+    /// The page last marked dirty. Consecutive changes usually touch the same page, so this saves a set look-up.
     last: Option<u64>,
 }
 
@@ -61,7 +61,7 @@ impl Dirty {
 
 #[derive(Debug)]
 struct Page<T> {
-    /// Empty while it is packed.
+    /// Empty while the page is compressed.
     slots: Vec<Option<T>>,
     live: u64,
     compressed: Option<Box<CompressedPage<T>>>,
@@ -71,7 +71,7 @@ struct Page<T> {
 #[derive(Debug)]
 struct CompressedPage<T> {
     row: Box<[u8]>,
-    /// The slots, once somebody has read them.
+    /// The decompressed slots, cached on first read.
     copy: OnceLock<Vec<Option<T>>>,
 }
 
@@ -86,7 +86,7 @@ impl<T: DeserializeOwned> CompressedPage<T> {
 }
 
 impl<T: DeserializeOwned> Page<T> {
-    /// Unpacks it, so that it can change.
+    /// Decompresses the page for modification.
     #[cold]
     fn open(&mut self) {
         if let Some(mut compressed) = self.compressed.take() {
@@ -115,7 +115,7 @@ impl<T: DeserializeOwned> Table<T> {
         })
     }
 
-    /// Makes a page ready to change.
+    /// Decompresses a page if necessary and marks it for recompression.
     fn reopen(&mut self, page: u64) {
         if page < self.compressed_before {
             self.pages.get_mut(&page).into_iter().for_each(Page::open);
@@ -123,23 +123,21 @@ impl<T: DeserializeOwned> Table<T> {
         }
     }
 
-    /// What a query spends on reading the value of this number.
+    /// The query cost of reading the value at `number`.
     pub(crate) fn read_cost(&self, number: u64) -> usize {
         if number / PAGE_LEN < self.compressed_before { cost::READ_COMPRESSED } else { cost::READ }
     }
 
-    /// How many values there are.
     pub(crate) fn len(&self) -> u64 {
         self.len
     }
 
-    /// The value of this number.
     pub(crate) fn get(&self, number: u64) -> Option<&T> {
         count_read();
         self.slots(self.pages.get(&(number / PAGE_LEN))?).get((number % PAGE_LEN) as usize)?.as_ref()
     }
 
-    /// The value of this number, to be changed. Its page counts as changed.
+    /// Returns a value for modification and marks its page dirty.
     pub(crate) fn get_mut(&mut self, number: u64) -> Option<&mut T> {
         let page = number / PAGE_LEN;
         self.reopen(page);
@@ -148,7 +146,7 @@ impl<T: DeserializeOwned> Table<T> {
         Some(value)
     }
 
-    /// Adds a value under a number that has none.
+    /// Inserts a value. Panics if `number` is in use.
     pub(crate) fn insert(&mut self, number: u64, value: T) {
         let page = number / PAGE_LEN;
         self.reopen(page);
@@ -165,7 +163,6 @@ impl<T: DeserializeOwned> Table<T> {
         self.dirty.touch(page);
     }
 
-    /// Removes the value of this number.
     pub(crate) fn remove(&mut self, number: u64) -> Option<T> {
         let page = number / PAGE_LEN;
         self.reopen(page);
@@ -206,8 +203,8 @@ impl<T: DeserializeOwned> Table<T> {
 }
 
 impl<T: Serialize + DeserializeOwned> Table<T> {
-    /// Drops the copies that reading has left, and packs one page whose numbers are all below `below`. Returns whether
-    /// there was one.
+    /// Drops the copies cached by reads, and compresses one page whose numbers are all less than `below`. Returns
+    /// whether there was such a page.
     pub(crate) fn compress_below(&mut self, below: u64) -> bool {
         if std::mem::take(self.has_copies.get_mut()) {
             let compressed = self.pages.values_mut().filter_map(|page| page.compressed.as_mut());
@@ -226,7 +223,7 @@ impl<T: Serialize + DeserializeOwned> Table<T> {
         true
     }
 
-    /// How many pages take all their memory.
+    /// The number of pages held uncompressed in memory.
     #[cfg(test)]
     pub(crate) fn pages_uncompressed(&self) -> usize {
         self.pages.values().filter(|page| page.compressed.as_ref().is_none_or(|it| it.copy.get().is_some())).count()

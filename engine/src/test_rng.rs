@@ -1,4 +1,4 @@
-//! Small random numbers from a seed, for the random commands of both machines.
+//! A seeded random number generator for randomised tests of both state machines.
 
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{RngCore, SeedableRng};

@@ -1,4 +1,4 @@
-//! Log time: the only clock the engine knows.
+//! Log time: timestamps from the Raft log, which are the engine's only clock.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -13,7 +13,7 @@ pub struct Timestamp(pub u64);
 pub struct Millis(pub u64);
 
 impl Millis {
-    /// A span of whole seconds, saturating at the end of time.
+    /// A span of whole seconds, saturating on overflow.
     pub const fn from_secs(secs: u64) -> Self {
         Self(secs.saturating_mul(1_000))
     }
@@ -22,7 +22,7 @@ impl Millis {
 impl Add<Millis> for Timestamp {
     type Output = Timestamp;
 
-    /// Saturates: a deadline past the end of time never comes.
+    /// Saturates on overflow, which gives a deadline that is never reached.
     fn add(self, span: Millis) -> Timestamp {
         Timestamp(self.0.saturating_add(span.0))
     }

@@ -1,4 +1,4 @@
-//! What is known of a payment, a refund or a dispute besides its outcome: which way the money takes, and what others call it.
+//! Transactions: the state, payment method and provider references of a payment, refund or dispute.
 //!
 //! ```text
 //!   Open ◀──▶ Pending ──▶ Done ──bounced, or a dispute was won──▶ Failed, Ended
@@ -11,53 +11,53 @@ use serde::{Deserialize, Serialize};
 #[doc(hidden)]
 pub use crate::compat::transaction::*;
 
-/// The way of money that buyers and the house send by bank transfer.
+/// The payment method name for bank transfers between buyers and the organisation.
 pub const BY_TRANSFER: &str = "transfer";
-/// The longest name of a way, in bytes.
+/// The maximum length of a payment method or account name, in bytes.
 pub const WAY_LEN_MAX: usize = 40;
-/// The longest reference, in bytes.
+/// The maximum length of a reference, in bytes.
 pub const REFERENCE_LEN_MAX: usize = 255;
-/// The longest address of a payment page, in bytes.
+/// The maximum length of a payment page URL, in bytes.
 pub const URL_LEN_MAX: usize = 2_000;
-/// The longest memo, in characters.
+/// The maximum length of a memo, in characters.
 pub const MEMO_LEN_MAX: usize = 200;
-/// The most days for which an order waits for a transfer.
+/// The maximum number of days that an order waits for a bank transfer.
 pub const TRANSFER_DAYS_MAX: u32 = 90;
 
-/// A payment, a refund or a dispute. A text that is not known is empty.
+/// A payment, refund or dispute. Text fields are empty if unknown.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Transaction {
     /// Its id, under which its outcome is recorded.
     pub id: PaymentId,
-    /// What it is.
+    /// The kind of transaction.
     pub kind: TransactionKind,
-    /// How far it is.
+    /// The current state.
     pub state: TransactionState,
-    /// The name of the account at a provider, or how the house moves the money itself.
+    /// The name of the provider account, or the organisation's manual payment method.
     pub way: String,
-    /// What was asked for, and once it is done, what has moved.
+    /// The requested amount or, once the transaction is done, the actual amount.
     pub amount: Money,
-    /// The payment from which the money goes back.
+    /// The original payment of a refund or dispute.
     pub of: Option<PaymentId>,
-    /// When it was opened. Asking the provider again does not change it.
+    /// When the transaction was opened. Retries do not change this.
     pub begun_at: Timestamp,
     /// When the money moved.
     pub moved_at: Option<Timestamp>,
-    /// When it came back to the house: a refund bounced, or a dispute was won.
+    /// When the money returned to the organisation, because a refund bounced or a dispute was won.
     pub returned_at: Option<Timestamp>,
-    /// What the provider calls it. For a transfer: the checksum of its line in a statement.
+    /// The provider's id for the transaction. For a bank transfer, the checksum of its line in the bank statement.
     pub reference: String,
-    /// What the provider calls the money that it took, if that has another name.
+    /// The provider's id for the captured charge, if it differs from `reference`.
     pub charge: String,
-    /// Where the buyer pays, as long as the payment is under way.
+    /// The URL of the payment page, while the payment is pending.
     pub url: String,
-    /// What staff have typed, or the state of the sandbox.
+    /// A note entered by staff, or the sandbox provider's state.
     pub memo: String,
 }
 
 impl Transaction {
-    /// One that is open, and of which nothing else is known.
+    /// Creates an open transaction with all optional fields empty.
     pub fn new(id: PaymentId, kind: TransactionKind, way: &str, amount: Money, begun_at: Timestamp) -> Self {
         let (state, way) = (TransactionState::Open, way.to_owned());
         let (of, moved_at, returned_at, reference, charge, url, memo) = Default::default();
@@ -70,39 +70,39 @@ impl Transaction {
     }
 }
 
-/// What a transaction is. New variants go at the end: they are stored.
+/// The kind of a transaction. Variants are stored by position, so add new ones at the end.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum TransactionKind {
     /// The buyer pays.
     Payment,
-    /// Money that the order owes goes back.
+    /// A refund of money that the order owes.
     Refund,
-    /// The buyer's bank takes money back. The order stays as it is.
+    /// A chargeback by the buyer's bank. The order is unchanged.
     Dispute,
-    /// Somebody has made a refund in the provider's own pages. The order stays as it is.
+    /// A refund made in the provider's dashboard. The order is unchanged.
     OutsideRefund,
 }
 
-/// How far a transaction is. New variants go at the end: they are stored.
+/// The state of a transaction. Variants are stored by position, so add new ones at the end.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TransactionState {
-    /// The provider is being asked, or the buyer is at its page.
+    /// A request to the provider is in progress, or the buyer is on the provider's payment page.
     Open,
-    /// The provider or a bank has it, and will tell the outcome later.
+    /// The provider or a bank is processing the transaction and will report the outcome later.
     Pending,
     /// The money has moved.
     Done,
     /// It was declined, or it bounced.
     Failed,
-    /// It was given up, cancelled, or has expired. A dispute that has ended was won.
+    /// Abandoned, cancelled or expired. For a dispute, this means that it was won.
     Ended,
 }
 
-/// What is known of an order's money besides its sums.
+/// An order's transactions and payment flags.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct PaymentHistory {
-    /// The oldest first. Attempts that moved no money make room for new ones.
+    /// The transactions, oldest first. At the limit, attempts that moved no money are evicted.
     pub transactions: Vec<Transaction>,
     /// Whether the order was cancelled. Its state no longer shows that once it owes money.
     pub was_canceled: bool,
@@ -120,14 +120,14 @@ impl PaymentHistory {
 /// How long orders of a sale wait for a bank transfer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TransferTerms {
-    /// So many days, 1 to [`TRANSFER_DAYS_MAX`].
+    /// The payment period in days, 1 to [`TRANSFER_DAYS_MAX`].
     pub days: u32,
-    /// But no longer than this.
+    /// The latest payment deadline, regardless of `days`.
     pub until: Timestamp,
 }
 
 impl TransferTerms {
-    /// Until when an order waits whose buyer chooses a transfer now.
+    /// The payment deadline for a buyer who chooses a bank transfer at `now`.
     pub fn deadline(self, now: Timestamp) -> Timestamp {
         self.until.min(now + crate::Millis::from_secs(u64::from(self.days) * 86_400))
     }

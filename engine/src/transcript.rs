@@ -1,7 +1,8 @@
-//! Transcripts, for the tests of both machines: replays them, and checks that together they show every refusal.
+//! Transcript (snapshot) test helpers for both state machines: replay transcripts and check that together they cover
+//! every refusal.
 //!
-//! Each transcript is compared with the answers of its machine by the test it belongs to. The match over the refusals
-//! does not compile until a new refusal is added to it.
+//! Each test compares its own transcript with the state machine's replies. The exhaustive match over `Refusal` fails to
+//! compile until a new variant is added to it.
 
 use crate::{AreaId, OrderState, PaymentId, QueueState, Refusal, SeatId, Timestamp};
 use expect_test::Expect;
@@ -24,7 +25,7 @@ pub(crate) fn check(expect: Expect, mut run: impl FnMut(&str) -> String) {
     expect.assert_eq(&transcript);
 }
 
-/// The lines of transcripts in the source of tests: command and answer.
+/// Extracts the command and answer of each transcript line from test source files.
 pub(crate) fn lines(files: &[&'static str]) -> Vec<(&'static str, &'static str)> {
     let lines = files.iter().flat_map(|file| file.lines());
     lines.filter_map(|line| line.split_once("=> ")).map(|(left, right)| (left.trim(), right.trim())).collect()

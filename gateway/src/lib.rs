@@ -1,19 +1,20 @@
-//! The HTTP edge of Vestibule: the public contract on one side, a [`Cluster`](vestibule_cluster::Cluster) on the
-//! other.
+//! Vestibule's HTTP gateway: serves the public API and pages on top of a [`Cluster`](vestibule_cluster::Cluster).
 //!
-//! A gateway has no state that matters: any number of them run side by side, and any of them may die. What it caches
-//! (layouts, seats, public status, keys) is read from the cluster again when it is needed.
+//! Gateways are stateless: any number can run side by side, and any of them may crash. Cached data (layouts, seats,
+//! public status, keys) is reloaded from the cluster on demand.
 //!
 //! ```text
-//!                   ┌▶ routes ─┐
-//!   request ─▶ front ─▶ pages ──┼─▶ desk ─▶ ClusterCalls ─▶ leaders     commands, and queries that decide
-//!                   └▶ live ───┴─────┴───▶ mirror ◀─────── any replica  cached reads, and changes as they happen
+//!                     ┌▶ routes ─┐
+//!   request ─▶ server ┼▶ pages ──┼─▶ services ─▶ ClusterCalls ─▶ leaders   commands and consistent queries
+//!                     └▶ live ───┴──────┴──────▶ cache ◀─── any replica    cached reads and live changes
 //! ```
 //!
-//! [`Gateway`], [`GatewayConfig`] and [`serve`] are all that the outside uses. The JSON itself stands in `vestibule-api`,
-//! `vestibule-web` renders the pages, `vestibule-payments` has those who take money, and `vestibule-notifications` makes passes and mails.
+//! The entry points are [`Gateway`], [`GatewayConfig`] and [`serve`]. `vestibule-api` defines the JSON, `vestibule-web`
+//! renders pages, `vestibule-payments` has the payment providers, and `vestibule-notifications` builds passes and
+//! emails.
 //!
-//! The modules, from the ground up. Each uses only those before it, and none before `http` knows HTTP; a test checks both.
+//! The modules are listed lowest layer first. Each uses only earlier ones, and none before `http` depends on HTTP; a
+//! test checks both rules.
 //!
 //! ```text
 #![doc = include_str!("layers.txt")]

@@ -1,40 +1,40 @@
-//! Presence: of whom this gateway hears.
+//! Presence tracking: which buyers are active on this gateway.
 //!
-//! Whoever closes the page inside says nothing, and would keep room from those who wait. So every gateway notes who
-//! asks or has a stream open, and tells the cluster in short intervals. The engine decides what follows from silence:
-//! see [`ReportPresence`](vestibule_engine::ReportPresence).
+//! An admitted buyer who closes the page sends no signal, and would keep using capacity. Each gateway therefore records
+//! requests and open streams, and reports them to the cluster at short intervals. The engine decides how to treat idle
+//! buyers: see [`ReportPresence`](vestibule_engine::ReportPresence).
 //!
 //! ```text
-//!   requests ─▶ saw, heard ─┐
-//!                           ├─▶ notes ─▶ report: one command for each showtime in which somebody is inside
-//!   streams ──▶ stay ───────┘
+//!   requests ─┐
+//!             ├─▶ entries ─▶ report: one command per showtime with admitted buyers
+//!   streams ──┘
 //! ```
 //!
-//! If notes are lost, somebody may count as gone for a moment. That costs them nothing: their next request brings them
-//! back.
+//! If entries are lost, a buyer may briefly count as idle. This is harmless: their next request marks them active
+//! again.
 
 use parking_lot::Mutex;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_engine::{ShowtimeId, TicketNumber, TicketState, TicketView, UserId};
 
-/// People are noted on so many shelves, by their id, so that requests do not wait for each other.
+/// Entries are striped by user id to reduce lock contention.
 const STRIPES: usize = 64;
-/// The most people noted on a shelf. Those inside may be twice as many: they are the ones who matter.
+/// The maximum number of entries per stripe. Called and admitted buyers matter most, so their limit is twice as high.
 const STRIPE_LEN_MAX: usize = 4_096;
-/// After so many silent rounds a note is dropped.
+/// An entry is dropped after this many idle rounds.
 const IDLE_ROUNDS_MAX: u8 = 4;
-/// After so many rounds a ticket is read again, since its owner may have changed it through another gateway.
+/// A ticket is read again after this many rounds, since its owner may have changed it through another gateway.
 const TICKET_AGE_ROUNDS_MAX: u8 = 4;
 
-/// The notes of a gateway.
+/// The gateway's presence table.
 pub(crate) struct Presence {
     stripes: [Mutex<BTreeMap<Key, PresenceEntry>>; STRIPES],
 }
 
 type Key = (ShowtimeId, UserId);
 
-/// What is noted of somebody in one showtime. Rounds are counted from one report to the next.
+/// One buyer's activity in one showtime. A round is the interval between two reports.
 #[derive(Debug, Clone, Copy, Default)]
 struct PresenceEntry {
     /// Open streams.
@@ -46,16 +46,16 @@ struct PresenceEntry {
     ticket_age_rounds: u8,
 }
 
-/// What is known about somebody's ticket.
+/// The last known state of a buyer's queue ticket.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum KnownTicketState {
     #[default]
     Unknown,
-    /// It waits at this place.
+    /// Waiting at this queue position.
     Waiting(u64),
-    /// It is called or shopping.
+    /// Called or shopping.
     Inside(TicketNumber),
-    /// There is none, or it is over, or it has no place yet.
+    /// The ticket does not exist, has ended, or has no position yet.
     Outside,
 }
 
@@ -69,7 +69,7 @@ impl KnownTicketState {
     }
 }
 
-/// Somebody of whom this gateway has heard since its last report.
+/// A buyer who was active since the last report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct ActiveBuyer {
     pub(crate) user: UserId,
@@ -85,17 +85,17 @@ impl Default for Presence {
 }
 
 impl Presence {
-    /// The owner of this ticket has asked something, and this is how the ticket stands.
+    /// Records a request by the ticket's owner, and the ticket's state.
     pub(crate) fn record_ticket(&self, ticket: &TicketView) {
         self.update((ticket.showtime, ticket.user), Some(KnownTicketState::of(ticket)), |entry| entry.idle_rounds = 0);
     }
 
-    /// Somebody has asked something about a showtime.
+    /// Records a user's request for a showtime.
     pub(crate) fn record_request(&self, showtime: ShowtimeId, user: UserId) {
         self.update((showtime, user), None, |entry| entry.idle_rounds = 0);
     }
 
-    /// Somebody has opened a stream of a showtime, and is here until the result is dropped.
+    /// Records an open stream. The user counts as present until the guard is dropped.
     pub(crate) fn track_stream(self: &Arc<Self>, showtime: ShowtimeId, user: UserId) -> PresenceGuard {
         let key = (showtime, user);
         self.update(key, None, |entry| {
@@ -105,7 +105,7 @@ impl Presence {
         PresenceGuard { presence: Arc::clone(self), key }
     }
 
-    /// Changes a note. If there is none, a new one is made, unless there are too many.
+    /// Updates an entry, creating it unless the stripe is full.
     fn update(&self, key: Key, ticket: Option<KnownTicketState>, change: impl FnOnce(&mut PresenceEntry)) {
         let mut stripe = self.stripe(key.1).lock();
         let len_max = if matches!(ticket, Some(KnownTicketState::Inside(_))) { 2 * STRIPE_LEN_MAX } else { STRIPE_LEN_MAX };
@@ -123,7 +123,7 @@ impl Presence {
         &self.stripes[(user.0 % STRIPES as u128) as usize]
     }
 
-    /// Ends a round: gives who was heard in it, for each showtime about which anybody has asked lately.
+    /// Ends a round and returns its active buyers, for each showtime with recent requests.
     pub(crate) fn end_round(&self) -> BTreeMap<ShowtimeId, Vec<ActiveBuyer>> {
         let mut showtimes = BTreeMap::<_, Vec<ActiveBuyer>>::new();
         for stripe in &self.stripes {
@@ -140,14 +140,14 @@ impl Presence {
         showtimes
     }
 
-    /// The report of a round has failed: the next one includes these people.
+    /// Carries the buyers of a failed report over to the next one.
     pub(crate) fn requeue(&self, showtime: ShowtimeId, active: &[ActiveBuyer]) {
         for somebody in active {
             self.record_request(showtime, somebody.user);
         }
     }
 
-    /// How somebody's ticket stands, read for the report and not for its owner.
+    /// Updates a ticket's state without counting as activity.
     pub(crate) fn set_ticket_state(&self, key: Key, ticket: KnownTicketState) {
         if let Some(entry) = self.stripe(key.1).lock().get_mut(&key) {
             (entry.ticket, entry.ticket_age_rounds) = (ticket, 0);
@@ -155,7 +155,7 @@ impl Presence {
     }
 }
 
-/// Somebody is here while this exists.
+/// Marks a user as present until dropped.
 pub(crate) struct PresenceGuard {
     presence: Arc<Presence>,
     key: Key,

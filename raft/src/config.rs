@@ -1,4 +1,4 @@
-//! The settings of a node, what it needs from outside, and why it may refuse to start.
+//! Node configuration, injected dependencies and startup errors.
 
 use crate::checkpoint::{ForeignCheckpoints, NoAnswer};
 use crate::seams::{
@@ -23,7 +23,7 @@ const SILENT_ELECTIONS: u32 = 4;
 /// Settings of a node.
 #[derive(Debug, Clone)]
 pub struct NodeConfig {
-    /// The node's number.
+    /// The node id.
     pub id: NodeId,
     /// The cluster's name.
     pub cluster: String,
@@ -40,9 +40,9 @@ pub struct NodeConfig {
     pub timing: Timing,
     /// Sizes of the log.
     pub wal: WalConfig,
-    /// How often changes are written to the checkpoints. While that takes long, the pauses are up to twelve times as long.
+    /// The interval between checkpoints. It stretches up to twelvefold while checkpoints are slow.
     pub checkpoint_interval: Duration,
-    /// After this many bytes of applied log, changes are written earlier than that.
+    /// This many bytes of applied log trigger an early checkpoint.
     pub checkpoint_bytes: u64,
     /// How many bytes of snapshots a second the node sends, for all receivers together.
     pub snapshot_bytes_per_second: u64,
@@ -50,7 +50,7 @@ pub struct NodeConfig {
     pub snapshot_entries: u64,
     /// With more segments than this, the groups that hold the oldest one must purge.
     pub segments_max: usize,
-    /// The node's certificates. Without them it speaks plain text and believes what callers claim.
+    /// The node's certificates. Without them the node uses plain text and does not authenticate callers.
     pub tls: Option<Tls>,
     /// How long a showtime may stay unfinished before the controller finishes it. By then the gateway that scheduled it
     /// is gone.
@@ -64,19 +64,20 @@ pub struct NodeConfig {
 /// The longest name of a zone.
 const ZONE_LEN_MAX: usize = 63;
 
-/// More settings of a node. Begin with [`NodeOptions::default`].
+/// Additional node settings. Start from [`NodeOptions::default`].
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct NodeOptions {
-    /// Measures the node's memory. Without one, the node never runs short.
+    /// Measures the node's memory. With the default meter, memory never counts as low.
     pub meter: Arc<dyn MemoryMeter>,
-    /// The version that the node behaves like.
+    /// The software version that the node emulates.
     pub version: Version,
-    /// What fails together with this node: a rack, a room, a region. A group is kept in as many zones as possible.
+    /// The node's failure domain, such as a rack, room or region. Each group is spread over as many zones as possible.
     pub zone: Option<String>,
-    /// How long before and after an announced opening the controller moves nothing, unless a node is lost.
+    /// The rebalancing freeze: for this long before and after a sale's announced opening, the controller moves nothing
+    /// unless a node fails.
     pub calm: Duration,
-    /// Showtimes and orders that have not changed for so long are packed.
+    /// Showtimes and orders that are unchanged for this long are compressed.
     pub pack_after: Duration,
 }
 
@@ -88,7 +89,7 @@ impl Default for NodeOptions {
 }
 
 impl NodeOptions {
-    /// Checks that the settings make sense.
+    /// Validates the settings.
     pub fn check(&self) -> Result<(), StartError> {
         match &self.zone {
             Some(zone) if !is_name(zone) || zone.len() > ZONE_LEN_MAX => Err(StartError::Config(format!(
@@ -162,7 +163,7 @@ impl NodeConfig {
         Self { address, join, ..Self::new(id, cluster, BTreeMap::new(), 1) }
     }
 
-    /// Checks that the settings make sense.
+    /// Validates the settings.
     pub fn check(&self) -> Result<(), StartError> {
         let bad = |reason: String| Err(StartError::Config(reason));
         if !is_name(&self.cluster) {
@@ -210,10 +211,10 @@ impl NodeConfig {
             election_timeout_max: millis(self.timing.election_max),
             enable_pre_vote: Some(true),
             enable_leader_restore: Some(false),
-            // A follower may have had to cut off the end of its log (decision 2). Without this setting its leader would
-            // stop, or never find where their logs agree. Other checks make sure that only the last frame can be
-            // missing: a node that lost all its data, or came back with older data, is refused (`roster`, `ages`), and
-            // one that lost the end of its log takes part in no election until it has caught up (`unsettled`).
+            // A follower may have truncated a torn log tail (decision 2). Without this setting its leader would stop,
+            // or never find where their logs match. Other checks ensure that only the last frame can be missing: a node
+            // with lost or rolled-back data is rejected (`roster`, `rollback`), and a node with a truncated log stays
+            // out of elections until it has caught up (`vote_recovery`).
             allow_log_reversion: Some(true),
             snapshot_policy: SnapshotPolicy::LogsSinceLast(self.snapshot_entries),
             // openraft's own purging is off, because it may undo a purge that was requested explicitly. Groups purge by
@@ -228,7 +229,7 @@ impl NodeConfig {
     }
 }
 
-/// What a node needs from outside.
+/// A node's injected dependencies.
 #[derive(Clone)]
 pub struct NodeSeams {
     /// The clock.
@@ -241,30 +242,30 @@ pub struct NodeSeams {
     pub disk: Arc<dyn Disk>,
     /// The store for checkpoints.
     pub store: Arc<dyn CheckpointStore>,
-    /// The owner that stands in every file of the log and in the checkpoints.
+    /// The owner recorded in every log file and in the checkpoints.
     pub owner: Owner,
 }
 
 /// Why a node cannot start.
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
-    /// Its settings make no sense.
+    /// Its settings are invalid.
     #[error("{0}")]
     Config(String),
     /// Its log cannot be opened.
     #[error(transparent)]
     Log(#[from] OpenError),
-    /// Its checkpoints are damaged, or sled panicked on them. They may be put aside, because they can be restored from
-    /// the log or from another node.
+    /// Its checkpoints are corrupt, or sled panicked on them. They may be quarantined, because they can be restored
+    /// from the log or from another node.
     #[error("{0}")]
     Checkpoint(#[source] io::Error),
-    /// Its checkpoints cannot be read now. They may be good and the only copy, so they must not be put aside.
+    /// Its checkpoints cannot be read now. They may be intact and the only copy, so they must not be quarantined.
     #[error("the checkpoints cannot be read, and may be good: {0}")]
     CheckpointUnread(#[source] io::Error),
     /// Its checkpoints belong to another node, so they must not be deleted.
     #[error(transparent)]
     ForeignCheckpoints(ForeignCheckpoints),
-    /// Raft refused.
+    /// Raft failed to start.
     #[error("{0}")]
     Raft(String),
     /// No thread could be started.
@@ -293,7 +294,7 @@ impl StartError {
     }
 }
 
-/// The version that a node's program behaves like.
+/// The software version that a node emulates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Version {
     /// The highest level that it supports.

@@ -1,4 +1,4 @@
-//! What is found when the data of a stopped node is checked.
+//! The findings from verifying a stopped node's data.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -7,7 +7,7 @@ use vestibule_engine::GroupId;
 /// Something wrong in the data.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Finding {
-    /// Whether durable data is wrong. What a crash leaves behind is not damage.
+    /// Whether durable data is corrupt. Leftovers of a crash do not count.
     pub is_damage: bool,
     /// The file. For checkpoints the directory, as sled's files do not show which row is where.
     pub file: String,

@@ -1,4 +1,4 @@
-//! What the parts of a node measure. `node::metrics` exports it.
+//! A node's counters and histograms, which `node::metrics` exports.
 
 use crate::seams::{CheckpointStore, StoredChanges, StoredRows};
 use futures::future::BoxFuture;
@@ -10,7 +10,7 @@ use vestibule_engine::Level;
 use vestibule_proto::v1::failure::Kind;
 use vestibule_sync::distribution::Distribution;
 
-/// What the parts of a node measure.
+/// A node's counters and histograms.
 #[derive(Debug, Default)]
 pub(crate) struct Instruments {
     /// The time from an append to its sync.
@@ -34,7 +34,7 @@ pub(crate) struct Instruments {
     pub(crate) disk_slow: AtomicBool,
     /// Readers of events that were disconnected because they were too slow.
     pub(crate) watches_cut_off: AtomicU64,
-    /// Requests that were sent on to a leader which their callers could not reach.
+    /// Requests forwarded to a leader that their callers could not reach.
     pub(crate) requests_forwarded: AtomicU64,
     pub(crate) proposals: [AtomicU64; RESULTS.len()],
 }

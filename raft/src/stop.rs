@@ -1,25 +1,25 @@
-//! Tells the parts of a node that the node, or one of its groups, stops.
+//! The shutdown signal of a node or group.
 
 use tokio::sync::watch;
 
-/// Is set when a node, or one of its groups, stops. Clones share it.
+/// Fires when a node, or one of its groups, stops. Clones share the signal.
 #[derive(Clone)]
 pub(crate) struct Stop(watch::Receiver<bool>);
 
-/// The sender that stops, and the receiver that waits for it.
+/// Creates the signal's sender and receiver.
 pub(crate) fn switch() -> (watch::Sender<bool>, Stop) {
     let (sender, receiver) = watch::channel(false);
     (sender, Stop(receiver))
 }
 
 impl Stop {
-    /// Waits until it stops.
+    /// Waits for the signal.
     pub(crate) async fn stopped(&mut self) {
         // An error means that the sender was dropped, which is a stop too.
         let _ = self.0.wait_for(|stopped| *stopped).await;
     }
 
-    /// Runs `work` until it is done or this stops.
+    /// Runs `work` until it completes or the signal fires.
     pub(crate) async fn bound(mut self, work: impl Future<Output = ()>) {
         tokio::select! {
             () = work => {}

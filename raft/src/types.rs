@@ -39,7 +39,7 @@ pub type SnapshotMeta = openraft::alias::SnapshotMetaOf<TypeConfig>;
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Batch(Bytes);
 
-/// The bytes are no complete batch.
+/// The batch is truncated.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("a batch is cut short")]
 pub struct CutShort;

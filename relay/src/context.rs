@@ -1,4 +1,4 @@
-//! What all tasks of a relay share.
+//! State shared by all of a relay's tasks.
 
 use crate::metrics::Metrics;
 use parking_lot::Mutex;
@@ -12,9 +12,9 @@ use vestibule_cluster::ClusterCalls;
 use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_engine::{Millis, Timestamp};
 
-/// How long a lease lasts, and so how long the groups of a relay that has died wait for the next.
+/// The lease duration, which is also the failover delay after a relay crashes.
 pub(crate) const LEASE_DURATION: Duration = Duration::from_secs(15);
-/// The pause after the cluster gave no answer.
+/// The delay before retrying a failed cluster call.
 pub(crate) const RETRY_DELAY: Duration = Duration::from_secs(1);
 
 pub(crate) struct Context {
@@ -22,30 +22,31 @@ pub(crate) struct Context {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) ids: Arc<dyn IdSource>,
     pub(crate) metrics: Metrics,
-    /// How long a lane may fail before it is parked.
+    /// How long a lane may fail before it is dead-lettered.
     pub(crate) park_after: Duration,
     /// How many leases this relay has.
     pub(crate) leases: AtomicU32,
-    /// When the log last said of each sink that it fails.
+    /// When a failure was last logged for each sink.
     pub(crate) failure_logged_at: Mutex<BTreeMap<String, Instant>>,
-    /// Set when the relay is to stop.
+    /// The shutdown signal.
     pub(crate) stop: watch::Sender<bool>,
 }
 
 impl Context {
-    /// The time of day after this pause, give or take a tenth: what has failed together does not come back together.
+    /// Returns the time after `pause` with 10% jitter, so that deliveries that failed together are not retried
+    /// together.
     pub(crate) fn jittered_deadline(&self, pause: Duration) -> Timestamp {
         let millis = pause.as_millis() as u64;
         self.clock.now() + Millis(millis - millis / 10 + self.ids.draw() as u64 % (millis / 5 + 1))
     }
 
-    /// When a time of day comes, or now if it has passed.
+    /// Converts a wall-clock time to an `Instant`. Past times become now.
     pub(crate) fn instant_of(&self, at: Timestamp) -> Instant {
         const FAR: u64 = 365 * 24 * 60 * 60 * 1_000;
         Instant::now() + Duration::from_millis(at.0.saturating_sub(self.clock.now().0).min(FAR))
     }
 
-    /// Whether the log may say that a sink fails: once a minute, however many deliveries wait for it.
+    /// Rate-limits failure logs to one per sink per minute.
     pub(crate) fn should_log_failure(&self, sink: &str) -> bool {
         let mut all = self.failure_logged_at.lock();
         let may = all.get(sink).is_none_or(|last| last.elapsed() >= Duration::from_secs(60));
@@ -53,7 +54,7 @@ impl Context {
         may
     }
 
-    /// Waits until the relay is to stop.
+    /// Waits for the shutdown signal.
     pub(crate) async fn stopped(&self) {
         // The sender lives as long as `self`.
         let _ = self.stop.subscribe().wait_for(|stop| *stop).await;

@@ -1,46 +1,50 @@
-//! What a kind of receiver has to do: say which events it wants, and deliver them.
+//! The trait for a delivery channel: it selects events and delivers them.
 
 use futures::future::BoxFuture;
 use std::time::Duration;
 use vestibule_cluster::CallError;
 use vestibule_engine::{EventRecord, GroupId, Lane, OutboxMessage};
 
-/// Delivers the events of one sink, from all groups. Order, repetition and dead letters are the relay's business.
+/// Delivers one sink's events from all groups. The relay handles ordering, retries and the dead-letter queue.
 pub trait Deliverer: Send + Sync + 'static {
     /// The name of its sink, the same in every relay of a cluster.
     fn sink(&self) -> &str;
 
-    /// How it wants to be used.
+    /// Returns the batching, concurrency and retry options.
     fn manner(&self) -> DeliveryOptions;
 
-    /// Where an event goes: lanes, each with the part of the event that it gets. After an error it is asked again.
+    /// Routes an event to lanes, each with the number of the event part that it receives. Retried after an error.
     fn route<'a>(&'a self, record: &'a EventRecord) -> BoxFuture<'a, Result<Vec<(Lane, u64)>, CallError>>;
 
-    /// Delivers in order, as far as it gets. It must end by itself, and may be dropped at any moment.
+    /// Delivers in order until the first failure. The future must enforce its own timeout, and may be dropped at any
+    /// time.
     fn send<'a>(&'a self, group: GroupId, lane: Lane, deliveries: &'a [Delivery]) -> BoxFuture<'a, Sent>;
 
-    /// Hears that a lane has failed for the last time, or that there is no room to park it.
+    /// Called when a lane has exhausted its retries, or the dead-letter queue has no room for it.
     fn give_up<'a>(&'a self, _group: GroupId, _lane: Lane) -> BoxFuture<'a, ()> {
         Box::pin(async {})
     }
 }
 
-/// How a courier wants to be used.
+/// A deliverer's batching, concurrency and retry options.
 #[derive(Debug, Clone, Copy)]
 pub struct DeliveryOptions {
-    /// The most deliveries of one call.
+    /// The maximum number of deliveries per call.
     pub batch: usize,
-    /// The most calls at once for one receiver and group.
+    /// The maximum number of concurrent calls per receiver and group.
     pub at_once: usize,
-    /// Whether its receivers belong to different houses. Then each has a log, and none may hold up the others: one that is
-    /// slow is parked as if it had failed, and what there is no room to park is dropped.
+    /// Whether the receivers belong to different organisations. If so, each has a delivery log and must not delay the
+    /// others. A slow receiver's lanes are dead-lettered as if they had failed, and messages are dropped if the
+    /// dead-letter queue is full.
     pub is_shared: bool,
-    /// How long a parked lane waits after so many failures there. `None`: until somebody asks for another try.
+    /// The backoff for a dead-lettered lane, given its failures since being dead-lettered. `None` means that only a
+    /// manual retry is possible.
     pub pause: fn(u32) -> Option<Duration>,
 }
 
 impl DeliveryOptions {
-    /// For a server of the operator's: it is tried often, so that little is late once it is back, and for three days.
+    /// Options for the operator's own servers. Retries continue for three days, and are frequent so that delivery
+    /// resumes soon after an outage.
     pub const OWN: Self = Self { batch: 1, at_once: 4, is_shared: false, pause: operator_backoff };
 }
 
@@ -50,39 +54,39 @@ fn operator_backoff(failures: u32) -> Option<Duration> {
     (!is_over).then(|| Duration::from_secs((15 << failures.min(5)).min(LONGEST)))
 }
 
-/// A parcel, and the id by which its receiver knows a repeat.
+/// An outbox message and the id that its receiver uses for deduplication.
 #[derive(Debug, Clone)]
 pub struct Delivery {
     /// `{history}-{sequence}`, and `-{part}` where an event has parts.
     pub id: String,
-    /// What is delivered.
+    /// The message to deliver.
     pub parcel: OutboxMessage,
 }
 
-/// How far a call has come.
+/// The outcome of sending a batch.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Sent {
-    /// All have arrived, and this is what the receiver said.
+    /// All messages were delivered. Contains the receiver's response.
     All(String),
-    /// There was nothing to send any more: the turn is over, or the receiver was removed.
+    /// The messages are obsolete, for example because the buyer's turn has ended or the receiver was removed.
     Moot,
-    /// They have not arrived, for this reason, and nobody wants them later.
+    /// Delivery failed for this reason and will not be retried.
     Lost(String),
-    /// Only the first so many have arrived.
+    /// Only this many leading messages were delivered.
     Until(usize, Failure),
 }
 
-/// Why a delivery has not arrived, in words for those who look after the receiver.
+/// Why a delivery failed, with a message for the receiver's administrator.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Failure {
-    /// It may go another time.
+    /// A temporary failure, retried automatically.
     Later(String),
-    /// It is not tried again unless somebody asks for that.
+    /// A permanent failure, retried only on request.
     Final(String),
 }
 
 impl Failure {
-    /// The words.
+    /// The error message.
     pub fn why(&self) -> &str {
         let (Self::Later(why) | Self::Final(why)) = self;
         why
@@ -110,7 +114,7 @@ impl From<vestibule_notifications::ComposeError> for Failure {
     }
 }
 
-/// Words of a receiver as a group stores them: one line, and short.
+/// Truncates a receiver's response to the single short line that a group can store.
 pub(crate) fn truncate_response(words: &str) -> String {
     let mut short = String::new();
     for letter in words.chars().map(|letter| if letter.is_control() { ' ' } else { letter }) {

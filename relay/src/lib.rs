@@ -1,21 +1,21 @@
-//! Follows the event logs of a cluster and tells others: mail, webhooks, brokers, SMS and push. Neither engine nor gateway
-//! waits for any of them.
+//! The outbox worker: follows a cluster's event logs and delivers email, webhooks, broker messages, SMS and push
+//! notifications. The engine and the gateway never wait for a delivery.
 //!
 //! ```text
-//!   group ── events ──▶ Relay ──▶ Courier ──▶ mail server, endpoint, broker
+//!   group ── events ──▶ Relay ──▶ Deliverer ──▶ mail server, endpoint, broker
 //!     ▲                   │
 //!     └ lease, acknowledge, park
 //! ```
 //!
-//! Each courier has a sink in every group, and one relay at a time has the lease of it. Everything is delivered at least
-//! once, in order within its [lane](vestibule_engine::Lane), and with an id by which a receiver knows a repeat. What cannot be
-//! delivered is parked in the group.
+//! Each deliverer has a sink in every group, leased by one relay at a time. Delivery is at least once and in order
+//! within a [lane](vestibule_engine::Lane), and each message has an id for deduplication. Undeliverable messages are
+//! *parked* in the group's dead-letter queue.
 //!
 //! In reading order:
 //!
-//! - `courier`: what a kind of receiver has to do. `relay`: runs couriers.
-//! - `follow`: one sink of one group. `starts`: tells shards when their shows begin.
-//! - `couriers`: those that there are. `settings`: the file that chooses them.
+//! - `deliverer`: the trait for a delivery channel. `relay`: runs the deliverers.
+//! - `consumer`: serves one sink of one group. `start_times`: copies showtime start times to the shards.
+//! - `deliverers`: the built-in channels. `settings`: their configuration file.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 

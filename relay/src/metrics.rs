@@ -1,4 +1,4 @@
-//! What a relay counts, and what it reads from the groups when it is asked.
+//! The relay's Prometheus metrics: local counters, and gauges read from the groups at scrape time.
 
 use prometheus_client::encoding::text::encode;
 use prometheus_client::metrics::counter::Counter;
@@ -23,7 +23,8 @@ fn add(counters: &BySink<Counter>, sink: &str, count: usize) {
 }
 
 impl Metrics {
-    /// Every counter of these sinks begins at 0: monitoring would not see the first rise of one that was missing before.
+    /// Initialises each sink's counters to 0, because monitoring misses the first increment of a series that was
+    /// absent.
     pub(crate) fn new<'a>(sinks: impl Iterator<Item = &'a str>) -> Self {
         let all = Self::default();
         for sink in sinks {
@@ -45,7 +46,7 @@ impl Metrics {
         add(&self.dropped, sink, count);
     }
 
-    /// All of it as OpenMetrics. `sinks` are those of all groups that have answered.
+    /// Renders the metrics as OpenMetrics. `sinks` come from all groups that responded.
     pub(crate) fn render(&self, sinks: &[SinkView], now: Timestamp, leases: u32, silent: usize) -> String {
         let mut registry = Registry::with_prefix("vestibule_relay");
         registry.register("delivered", "Deliveries that have arrived", self.delivered.clone());

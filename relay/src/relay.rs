@@ -1,4 +1,4 @@
-//! The relay as the outside sees it.
+//! The relay's public interface: running, readiness and metrics.
 
 use crate::context::{Context, RETRY_DELAY};
 use crate::deliverer::Deliverer;
@@ -16,26 +16,26 @@ use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{Cluster, ClusterCalls, Consistency};
 use vestibule_engine::{DirectoryAnswer, DirectoryQuery, GroupId, SinksView};
 
-/// How long a lane may fail before it is parked, unless the settings say otherwise.
+/// The default for how long a lane may fail before it is dead-lettered.
 pub const PARK_AFTER: Duration = Duration::from_secs(60);
-/// How often the directory is asked whether there are more groups.
+/// How often the directory is polled for new groups.
 const GROUP_POLL_INTERVAL: Duration = Duration::from_secs(10);
 
-/// One relay. It keeps nothing that matters: any number run side by side, and any of them may die.
+/// A relay instance. It has no durable state, so any number can run concurrently and any of them may crash.
 pub struct Relay {
     context: Arc<Context>,
     deliverers: Vec<Arc<dyn Deliverer>>,
-    /// How many shard groups it knows of.
+    /// The number of shard groups discovered so far.
     groups: AtomicU32,
 }
 
-/// Calls to a cluster, with the patience that fits a lease: several must fit into one.
+/// Creates a cluster client whose timeouts are short enough for several calls to fit into one lease.
 pub fn calls(cluster: Arc<dyn Cluster>) -> ClusterCalls {
     ClusterCalls::new(cluster, Arc::new(()), Duration::from_secs(3), Duration::from_secs(2))
 }
 
 impl Relay {
-    /// A relay for these couriers. It does nothing before it [runs](Self::run).
+    /// Creates a relay for these deliverers. Call [`run`](Self::run) to start it.
     pub fn new(
         cluster: ClusterCalls,
         clock: Arc<dyn Clock>,
@@ -58,7 +58,8 @@ impl Relay {
         Self { context, deliverers, groups: AtomicU32::new(0) }
     }
 
-    /// Serves all sinks of all groups until `stop`. Then it lets sends end for some seconds, and gives its leases back.
+    /// Serves all sinks of all groups until `stop` completes. Then gives in-flight sends a few seconds to finish and
+    /// releases the leases.
     pub async fn run(&self, stop: impl Future<Output = ()>) {
         let mut consumers = JoinSet::new();
         tokio::select! {
@@ -70,7 +71,7 @@ impl Relay {
         while consumers.join_next().await.is_some() {}
     }
 
-    /// An `async fn` is compiled in the crate that awaits it. Behind this box, that is this crate.
+    /// Boxed so that the future is compiled in this crate. An `async fn` is compiled in the crate that awaits it.
     fn work<'a>(&'a self, consumers: &'a mut JoinSet<()>) -> BoxFuture<'a, ()> {
         Box::pin(async move {
             tokio::select! {
@@ -103,7 +104,7 @@ impl Relay {
         self.deliverers.iter().map(|deliverer| deliverer.sink()).collect()
     }
 
-    /// Whether every group keeps its events for all sinks of this relay.
+    /// Readiness: whether every group retains events for all of this relay's sinks.
     pub async fn is_ready(&self) -> bool {
         let has_all =
             |view: &SinksView| self.deliverers.iter().all(|it| view.sinks.iter().any(|sink| sink.sink == it.sink()));
@@ -111,7 +112,7 @@ impl Relay {
         !views.is_empty() && views.iter().all(|view| view.as_ref().is_some_and(has_all))
     }
 
-    /// Its metrics as OpenMetrics. Delays and dead letters are those of the whole cluster, as of now.
+    /// Renders the metrics as OpenMetrics. The delay and dead-letter gauges are current and cover the whole cluster.
     pub async fn metrics(&self) -> String {
         let (views, context) = (self.views().await, &self.context);
         let silent = views.iter().filter(|view| view.is_none()).count();

@@ -1,4 +1,4 @@
-//! The file that says where a relay sends: see `docs/operations/relay.md`. It has passwords, so no error quotes it.
+//! The relay's configuration file; see `docs/operations/relay.md`. It contains passwords, so errors never quote it.
 
 use crate::deliverer::Deliverer;
 use crate::deliverers::{Bounces, BrokerDeliverer, MailDeliverer, EmailTransport, TextDeliverer, TextSettings, TextChannel, WebhookDeliverer};
@@ -12,10 +12,10 @@ use vestibule_notifications::{Mailbox, PrivateHostAllowlist, Composer};
 use vestibule_mail::{ImapSettings, Inbox, Smtp, SmtpSettings};
 use vestibule_outbound::Outbound;
 
-/// The most brokers. Each has a sink in every group.
+/// The maximum number of brokers. Each has a sink in every group.
 const BROKERS_MAX: usize = 16;
 
-/// The settings of a relay. With the default ones it sends webhooks, and nothing else.
+/// A relay's settings. By default it delivers only webhooks.
 #[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Settings {
@@ -38,13 +38,13 @@ pub struct SettingsError {
     problem: String,
 }
 
-/// What settings have asked for. None of it has connected to anything yet.
+/// The components built from the settings. None has opened a connection yet.
 pub struct Outlets {
-    /// For a [`Relay`](crate::Relay).
+    /// The deliverers to pass to a [`Relay`](crate::Relay).
     pub couriers: Vec<Arc<dyn Deliverer>>,
-    /// The same.
+    /// How long a lane may fail before it is dead-lettered.
     pub park_after: Duration,
-    /// To be run beside it.
+    /// The bounce poller, to be run alongside the relay.
     pub bounces: Option<Bounces>,
 }
 
@@ -60,7 +60,7 @@ fn parse_seconds(place: &str, given: Option<u32>, usual: Duration) -> Result<Dur
     }
 }
 
-/// The host of a URL, reversed. One that is a number, or has no dot, names nobody.
+/// Returns a URL's host in reverse-DNS form. IP addresses and hosts without a dot fall back to `vestibule.local`.
 fn reversed_host(url: &str) -> String {
     let host = url.parse::<http::Uri>().ok().and_then(|url| url.host().map(str::to_owned));
     let host = host.filter(|host| host.contains('.') && host.ends_with(char::is_alphabetic));
@@ -68,11 +68,11 @@ fn reversed_host(url: &str) -> String {
 }
 
 impl Settings {
-    /// Reads the text of a file.
+    /// Parses a settings file.
     pub fn read(text: &str) -> Result<Self, SettingsError> {
         toml::from_str(text).map_err(|error: toml::de::Error| {
             let before = error.span().and_then(|span| text.get(..span.start)).unwrap_or_default();
-            // A value of the wrong type would be quoted, and may be a password.
+            // The parser quotes a value of the wrong type, which may be a password.
             let message = error.message();
             let problem = message.split_once(", expected ").filter(|_| message.starts_with("invalid "));
             let problem = problem.map_or(message.to_owned(), |(_, expected)| format!("expected {expected}"));
@@ -80,12 +80,12 @@ impl Settings {
         })
     }
 
-    /// Whether they name a mail server.
+    /// Whether an SMTP server is configured.
     pub fn has_mail(&self) -> bool {
         self.mail.is_some()
     }
 
-    /// Checks them, and makes what they ask for. Without a mail server, mail goes to `mailbox`, if there is one.
+    /// Validates the settings and builds the components. Without an SMTP server, email goes to `mailbox`, if given.
     pub fn outlets(
         self,
         composer: &Arc<Composer>,

@@ -1,6 +1,6 @@
-//! Tells shards when their showtimes begin. The directory decides that, and a shard needs it for reminders and moves.
+//! Copies showtime start times from the directory to the shards, which need them for reminders and rescheduling.
 //!
-//! Every relay does it, without a lease: a shard ignores what it knows already.
+//! Every relay does this without a lease, because a shard ignores versions that it already has.
 
 use crate::context::{Context, RETRY_DELAY};
 use futures::StreamExt;
@@ -13,28 +13,28 @@ use vestibule_engine::{
     DirectoryAnswer, DirectoryQuery, Event, GroupId, Sequence, SetStart, ShardCommand, ShowtimeId, Timestamp,
 };
 
-/// How often all showtimes are looked at. Changes are heard at once, but a watch can hang.
+/// The interval between full scans. A watch reports changes immediately, but it can hang.
 const SCAN_INTERVAL: Duration = Duration::from_secs(5 * 60);
-/// The same while a group has not answered.
+/// The interval between full scans while a group is unreachable.
 const RETRY_SCAN_INTERVAL: Duration = Duration::from_secs(5);
-/// Showtimes that have begun so long ago are still told: the contacts of their lines have to end.
+/// Showtimes that started up to this long ago are still synchronised, so that their queues' contact details expire.
 const LOOKBACK_MILLIS: u64 = 30 * 24 * 60 * 60 * 1_000;
 
 struct StartTimeSync {
     context: Arc<Context>,
-    /// The versions that shards have.
+    /// The version that each showtime's shard has.
     synced: BTreeMap<ShowtimeId, u64>,
-    /// The groups that gave no answer in this look.
+    /// The groups that did not respond during the current scan.
     unreachable: BTreeSet<GroupId>,
 }
 
-/// Never ends.
+/// Runs forever.
 pub(crate) async fn sync_start_times(context: Arc<Context>) {
     let mut sync = StartTimeSync { context, synced: BTreeMap::new(), unreachable: BTreeSet::new() };
     loop {
         if let Ok(sequence) = sync.sync_all().await {
             let interval = if sync.unreachable.is_empty() { SCAN_INTERVAL } else { RETRY_SCAN_INTERVAL };
-            // Whatever ends it, all are looked at next.
+            // However the watch ends, a full scan follows.
             let _ = timeout(interval, sync.follow(sequence)).await;
         }
         sleep(RETRY_DELAY).await;
@@ -42,7 +42,7 @@ pub(crate) async fn sync_start_times(context: Arc<Context>) {
 }
 
 impl StartTimeSync {
-    /// Gives the last event of the directory when it began.
+    /// Synchronises all showtimes. Returns the directory's event sequence at the start of the scan.
     async fn sync_all(&mut self) -> Result<Sequence, CallError> {
         let from = Timestamp(self.context.clock.now().0.saturating_sub(LOOKBACK_MILLIS));
         let (mut after, mut first, mut current) = (None, None, BTreeMap::new());
@@ -51,7 +51,7 @@ impl StartTimeSync {
             let page = self.context.cluster.starts(from, after).await?;
             let sequence = *first.get_or_insert(page.sequence);
             for start in page.starts {
-                // One group that is dead must not keep the others from hearing.
+                // One unreachable group must not block updates to the others.
                 let group = start.showtime.group();
                 if !self.unreachable.contains(&group) && self.sync_one(&start).await.is_err() {
                     self.unreachable.insert(group);
@@ -83,7 +83,7 @@ impl StartTimeSync {
 
     async fn sync_one(&mut self, start: &SetStart) -> Result<(), CallError> {
         if self.synced.get(&start.showtime) < Some(&start.version) {
-            // It is refused only for a showtime that never reached its group, and then there is nothing to tell.
+            // A refusal can be ignored: it only means that the showtime never reached its shard.
             self.context.cluster.tell_shard(start.showtime.group(), ShardCommand::SetStart(start.clone())).await?;
             self.synced.insert(start.showtime, start.version);
         }

@@ -1,4 +1,4 @@
-//! The books of the payment provider. All gateways share them, and they outlive them.
+//! The simulated payment provider's ledger. It is shared by all gateways and survives their restarts.
 
 mod pages;
 mod refunds;
@@ -15,7 +15,7 @@ use std::time::Duration;
 use vestibule_engine::{OrderId, PaymentId, PaymentOutcome, Timestamp};
 use vestibule_payments::WebhookEvent;
 
-/// What the provider has decided, and the notices that it has yet to send. Clones share it.
+/// The provider's decisions and pending webhooks. Clones share state.
 #[derive(Clone)]
 pub(crate) struct Books {
     trace: Trace,
@@ -34,9 +34,9 @@ struct Inner {
     spoiled: BTreeMap<PaymentId, Duration>,
     /// Orders of which a refund has failed.
     failed: BTreeSet<OrderId>,
-    /// The charges by token to tell of, and when.
+    /// Token charges awaiting a webhook, with their due times.
     notices: Vec<(Duration, Charged)>,
-    /// Changes of pages and their refunds that nobody was told of yet.
+    /// Unsent webhooks for hosted payments and their refunds.
     news: Vec<WebhookEvent>,
     is_closed: bool,
     counts: BTreeMap<&'static str, u64>,
@@ -101,7 +101,7 @@ impl Books {
         due.into_iter().map(|(_, charged)| charged).collect()
     }
 
-    /// Lets happen what is due, or all that is planned, and takes the notices of what has changed.
+    /// Applies the changes that are due (or all scheduled changes) and takes the resulting webhooks.
     pub(crate) fn take_news(&self, all: bool) -> Vec<WebhookEvent> {
         let (mut inner, until) = (self.lock(), if all { Duration::MAX } else { self.trace.now() });
         self.hear_banks(&mut inner, until);

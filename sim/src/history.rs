@@ -1,4 +1,4 @@
-//! What the clients of a run know: what they asked, when, and what came back.
+//! The history of RPC calls as clients observed it: requests, times and replies.
 
 use crate::trace::Trace;
 use std::collections::BTreeMap;
@@ -62,7 +62,7 @@ pub enum Answer {
     Reply(Reply, Position),
     /// The answer to a query, with the position as of which it holds.
     Read(Box<ShardAnswer>, Position),
-    /// The same from the directory.
+    /// The directory's answer to a query, with its position.
     LookUp(Box<DirectoryAnswer>, Position),
     /// No answer came. The command may have taken effect, or may still do so.
     Unknown,
@@ -246,8 +246,8 @@ impl Heard {
         *index = position.index.max(*index);
     }
 
-    /// How fresh the answer to a query of this client has to be. The cluster's client promises never to go back behind
-    /// what it has heard, so a call is noted as if it had asked for that.
+    /// The freshness required for this client's query. The cluster client guarantees monotonic reads, so the call is
+    /// recorded as if it had requested them.
     pub(crate) fn owed(&self, group: GroupId, asked: Consistency) -> Consistency {
         match asked {
             Consistency::AppliedMin(index) => {

@@ -17,13 +17,13 @@ pub enum Kind {
     PowerCutInWrite,
     /// All nodes lose power at once.
     Blackout,
-    /// The same for longer than buyers have for what they hold.
+    /// All nodes lose power for longer than buyers' holds last.
     LongBlackout,
     /// A node is gone for so long that it needs a snapshot.
     LongOutage,
     /// No packet gets through between two machines, or between one and all others.
     Partition,
-    /// The same in one direction only.
+    /// A partition in one direction only.
     PartitionOneWay,
     /// Some packets are lost.
     Loss,

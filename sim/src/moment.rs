@@ -1,15 +1,15 @@
-//! The moments of a big night. A run in which one never came proves nothing about its rule.
+//! Coverage probes: rare situations in a busy sale. A run that never hits a probe has not tested its rule.
 
 use std::fmt;
 
-/// Something that happens to a line or its people on a big night.
+/// A coverage probe for the queue or for accounts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Moment {
-    /// Somebody was called into the room that a silent buyer had left.
+    /// A buyer was called using capacity freed by an idle buyer.
     CalledPastGone,
     /// Somebody who had missed a call was called again.
     CalledAgain,
-    /// A line that had stood still without a free seat went on.
+    /// A sold-out queue resumed admission.
     CalledAfterSoldOut,
     /// The deadlines of buyers moved, because their group had been without a leader.
     OutageBridged,

@@ -24,7 +24,7 @@ pub(crate) fn visitors_name(number: usize) -> String {
     format!("visitors-{number}")
 }
 
-/// Whether the simulator calls, or may call, somebody of its own so.
+/// Whether this name is reserved by the simulator.
 pub(crate) fn is_taken(name: &str) -> bool {
     let sorts = ["buyer", "closer", "gateway", "node", "relay", "visitor", "visitors"];
     let names =

@@ -1,4 +1,4 @@
-//! Hosts and checkers of one's own, played against a simulated Vestibule.
+//! Extension API: custom hosts and checkers that run against a simulated Vestibule.
 
 use crate::checkers::{Checker, Look};
 use crate::dice::Dice;

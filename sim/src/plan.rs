@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::time::Duration;
 
-/// One seed in this many goes on selling for a while after its faults. Only then is lateness anybody's fault.
+/// One seed in this many has a quiet period of selling after its faults. Only then do delays count as violations.
 const LULL_EVERY: u64 = 3;
 const LULL: Duration = Duration::from_secs(10);
 
@@ -34,7 +34,7 @@ impl Plan {
         Self { sale: options.chaos, options, steps: Vec::new(), lull, is_thorough: true, is_organiser_idle: false }
     }
 
-    /// The buyers with a name: whoever does something.
+    /// The named buyers who act in the scenario.
     pub(crate) fn people(&self) -> BTreeSet<String> {
         let acts = self.steps.iter().filter(|step| matches!(step.sentence.meaning, Meaning::Act(_)));
         acts.filter_map(|step| step.sentence.who.as_ref().and_then(Who::host)).collect()

@@ -42,7 +42,7 @@ pub struct Told {
     pub ask: Ask,
     /// The reply.
     pub reply: Reply,
-    /// Whether something was done under its request id before, which the engine has forgotten since.
+    /// Whether the request id was applied before and has since been evicted.
     pub is_anew: bool,
     /// The events that it made, and those that fell due.
     pub events: Vec<EventRecord>,

@@ -1,4 +1,4 @@
-//! What relays deliver, and to whom: one sink with two receivers.
+//! Simulated outbox routing: one sink with two receivers.
 
 use vestibule_engine::{Event, EventRecord, GroupId, Lane, OutboxMessage};
 
@@ -20,7 +20,7 @@ pub struct Arrival {
     pub parcel: OutboxMessage,
 }
 
-/// Where an event goes. The first receiver wants all events of showtimes, and errands. The second wants nothing of the line.
+/// The lanes for an event. The first receiver gets all showtime events and jobs. The second gets no queue events.
 pub(crate) fn lanes_of(record: &EventRecord) -> impl Iterator<Item = Lane> {
     let is_wanted = record.showtime.is_some() || matches!(record.event, Event::ErrandAsked { .. });
     let wants = move |receiver: &u64| is_wanted && (*receiver == 1 || !record.event.kind().starts_with("queue."));

@@ -1,13 +1,12 @@
-//! The power supply of a machine, which its disk and its checkpoints share, and the moments at which the power or the
-//! node's process may end.
+//! Crash points, and the power supply shared by a machine's disk and checkpoint store.
 //!
-//! Every step towards durability passes an [`Edge`]. A [`Fuse`] burns at one edge, before or after that step takes
-//! effect. From then on every operation of the machine hangs, so nothing on it gets any further, and the world takes
-//! the machine down in the same step.
+//! Every step towards durability passes a crash point ([`Edge`]). A [`Fuse`] triggers at one crash point, before or
+//! after the step takes effect. All later operations on the machine hang, and the simulator takes it down in the same
+//! step.
 //!
-//! To add an edge, name it here and classify the operation in `disk` or `store`. Every second seed is about one edge,
-//! in turn. If it is rare, name the faults that lead to it in `leads_past` of `faults`: a sweep that never ended
-//! anything at some edge fails.
+//! To add a crash point, name it here and classify the operation in `disk` or `store`. Every second seed targets one,
+//! in rotation. If it is rare, list the faults that lead to it in `leads_past`: a sweep fails if a crash point never
+//! triggers.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -16,7 +15,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 
 macro_rules! edges {
     ($($(#[$doc:meta])* $edge:ident $name:literal,)*) => {
-        /// A step towards durability.
+        /// A crash point: one step towards durability.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
         pub enum Edge {
             $($(#[$doc])* $edge,)*
@@ -92,7 +91,7 @@ pub enum End {
     Process,
 }
 
-/// Ends the power or the process at an edge.
+/// Triggers a power cut or process kill at a crash point.
 #[derive(Debug, Clone, Copy)]
 pub struct Fuse {
     /// At which edge; `None` means any.

@@ -1,5 +1,5 @@
-//! What clients over HTTP know: what they asked, when, and what came back; and what the payment provider decided.
-//! Nothing else is in here, neither what a gateway did nor what the cluster says.
+//! The history of HTTP requests as clients observed it, and the payment provider's decisions. It contains no gateway or
+//! cluster internals.
 
 use crate::trace::Trace;
 use std::collections::BTreeMap;
@@ -14,10 +14,10 @@ use vestibule_engine::{
 #[doc(hidden)]
 pub use crate::compat::visits::*;
 
-/// Stands for the card in [`Deed::Pay`] when the buyer pays on the provider's page.
+/// Stands for the card in [`HttpAction::Pay`] when the buyer pays on the provider's page.
 pub const ON_PAGE: &str = "on the page";
 
-/// What was asked of a gateway.
+/// An HTTP request to a gateway.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum HttpAction {
     /// To become a guest.
@@ -58,9 +58,9 @@ pub enum HttpAction {
     Refund(OrderId),
     /// Something else that only organisers may.
     Organise(ShowtimeId, String),
-    /// The ledger of the house.
+    /// The organisation's ledger.
     SeeLedger,
-    /// To take a notice of the payment provider.
+    /// To accept a provider webhook.
     Notify {
         /// What it is about.
         reference: String,
@@ -125,7 +125,7 @@ pub enum Offence {
     Rush,
 }
 
-/// What came back.
+/// The outcome of an HTTP request.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Said {
     /// The new guest's user id.
@@ -291,7 +291,7 @@ pub struct Refunded {
     pub refund: PaymentId,
     /// The order.
     pub order: OrderId,
-    /// The payment on a page from which it goes back.
+    /// The hosted payment being refunded.
     pub of: Option<PaymentId>,
     /// The amount.
     pub amount: Money,
@@ -317,7 +317,7 @@ pub enum Event {
     },
     /// The payment provider decided a charge, or was asked for a different one under the same id.
     Charged(Charged),
-    /// The same of a refund.
+    /// The provider decided a refund, or received a different one under the same id.
     Refunded(Refunded),
 }
 

@@ -239,7 +239,7 @@ impl World {
         elapsed < self.plan.sale || !self.director.is_done() || self.plan.is_thorough && proves_nothing()
     }
 
-    /// Nobody asks for anything. What is due has to happen all the same, and no money may stay under way.
+    /// Runs without requests. Deadlines must still be processed, and no payment or refund may stay pending.
     fn keep_quiet(&mut self) -> Result<(), Failure> {
         self.begin("quiet", "nobody asks for anything, and what is due has to happen");
         let until = self.plant.elapsed() + QUIET;

@@ -1,4 +1,4 @@
-//! The files of a draw, as people save them.
+//! Parses saved draw and receipt files.
 
 use anyhow::Context;
 use serde::de::{DeserializeOwned, Error};
@@ -10,10 +10,10 @@ use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 use vestibule_engine::Timestamp;
 
-/// The longest file that is read, in bytes; a draw or receipt has one or two thousand.
+/// The maximum file size, in bytes. A draw or receipt takes one or two kilobytes.
 const FILE_LEN_MAX: u64 = 1 << 20;
 
-/// What was public about a draw when it was saved.
+/// A draw's public data at the time it was saved.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Draw {
@@ -32,7 +32,7 @@ pub(super) struct Draw {
     pub(super) rounds: Option<u8>,
 }
 
-/// The public randomness that the sale has named.
+/// The randomness beacon and round that the sale announced.
 #[derive(Debug, Clone, Deserialize)]
 pub(super) struct Plan {
     pub(super) source: String,
@@ -92,7 +92,7 @@ impl<'de> Deserialize<'de> for Time {
     }
 }
 
-/// Reads a file; `what` is what it should be.
+/// Parses a JSON file. `what` describes the expected contents in errors.
 pub(super) fn read<T: DeserializeOwned>(file: &Path, what: &str) -> anyhow::Result<T> {
     serde_json::from_str(&read_text(file)?).with_context(|| format!("{} is not {what}", file.display()))
 }

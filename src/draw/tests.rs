@@ -7,7 +7,7 @@ use std::path::PathBuf;
 const DRAW: &str = include_str!("tests/draw.json");
 const RECEIPT: &str = include_str!("tests/receipt.json");
 
-/// The results for both files after a change.
+/// Applies `change` to both fixtures and runs the checks.
 fn check_modified(change: impl FnOnce(&mut serde_json::Value, &mut serde_json::Value)) -> Vec<CheckResult> {
     let (mut draw, mut receipt) = (serde_json::from_str(DRAW).unwrap(), serde_json::from_str(RECEIPT).unwrap());
     change(&mut draw, &mut receipt);

@@ -1,4 +1,4 @@
-//! What scripts add to waiting and paying: the call on any page, and a checkout that outlasts the connection.
+//! JavaScript enhancements: the admission alert on every page, and a checkout that survives a lost connection.
 
 use crate::driver::Driver;
 use crate::support::{Cluster, ask, eventually, turn};
@@ -29,7 +29,7 @@ fn checkout_survives_going_offline_and_the_next_buyer_is_alerted() {
     let is_in_sight = "const box = (it) => document.querySelector(it).getBoundingClientRect();
         return ['[role=timer]', '.total', '[data-order]'].every((it) => box(it).top >= 0 && box(it).bottom <= innerHeight)";
     assert_eq!(ann.run(is_in_sight), json!(true));
-    // The question about more time interrupts the typing, which then goes on.
+    // The dialog that offers more time interrupts typing, which then resumes in the same field.
     ann.write("#name", "Ann By");
     ann.run("document.getElementById('more-time').showModal()");
     ann.press("[formmethod=dialog]");
@@ -39,7 +39,7 @@ fn checkout_survives_going_offline_and_the_next_buyer_is_alerted() {
     ann.write("#email", "ann@gmail");
     ann.press("[data-order]");
     ann.press("[data-meant]");
-    // What was typed outlasts a reload.
+    // Typed input survives a reload.
     ann.open(&checkout);
     eventually("the address is back", || (ann.run("return email.value") == "ann@gmail.com").then_some(()));
 

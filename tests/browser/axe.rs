@@ -13,7 +13,7 @@ fn script() -> Option<&'static str> {
     Some(SCRIPT.get_or_init(|| std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))))
 }
 
-/// Demands that axe finds nothing on the page that a window shows.
+/// Asserts that axe finds no violations on the current page.
 #[track_caller]
 pub(crate) fn check(window: &Window<'_>, page: &str) {
     let Some(script) = script() else { return };

@@ -1,4 +1,4 @@
-//! An operator watches the nodes, drains one and takes it back, by keyboard.
+//! An operator monitors the nodes, drains one and reactivates it, using only the keyboard.
 
 use crate::driver::Driver;
 use crate::driver::ENTER;
@@ -18,7 +18,7 @@ fn cluster_page_is_keyboard_operable() {
     axe::check(&window, "cluster");
     window.picture("cluster-desk");
 
-    // The figures are updated, and the focus stays where it is.
+    // The statistics refresh without moving the focus.
     window.run(&format!("document.querySelector(\"{drain}\").focus()"));
     let first = window.text("[data-live=at]");
     eventually("the figures are new", || (window.text("[data-live=at]") != first).then_some(()));
@@ -29,7 +29,7 @@ fn cluster_page_is_keyboard_operable() {
     go_to(&window, ".toast button", ENTER);
     window.see(drain);
 
-    // A dead node is named without a reload.
+    // A dead node is reported without a reload.
     cluster.kill_node(2);
     eventually("it is missed", || {
         let troubles = window.text("[data-live=troubles]")?;

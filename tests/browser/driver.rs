@@ -8,15 +8,15 @@ use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 use vestibule_servers::find_program;
 
-/// The key under which WebDriver names an element.
+/// The JSON key of a WebDriver element reference.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 
-/// Keys that have no letter.
+/// WebDriver codes for non-printing keys.
 pub(crate) const TAB: char = '\u{e004}';
 pub(crate) const ENTER: char = '\u{e007}';
 pub(crate) const SPACE: char = ' ';
 
-/// The process that starts browsers. Dropping this ends it, and all of them.
+/// The chromedriver process. Dropping this stops it and all its browsers.
 pub(crate) struct Driver {
     process: Child,
     port: u16,
@@ -39,12 +39,12 @@ impl Driver {
         Some(Self { process, port: port.expect("chromedriver says where it listens") })
     }
 
-    /// A window of its own, with cookies of its own.
+    /// Opens a window with its own cookies.
     pub(crate) fn window(&self, width: u32, height: u32) -> Window<'_> {
         self.window_with(width, height, json!({}))
     }
 
-    /// The same where no script runs.
+    /// Opens a window with JavaScript disabled.
     pub(crate) fn window_without_script(&self, width: u32, height: u32) -> Window<'_> {
         self.window_with(width, height, json!({ "profile.managed_default_content_settings.javascript": 2 }))
     }
@@ -75,7 +75,7 @@ impl Driver {
         window
     }
 
-    /// One call. `Err` is the driver's error message.
+    /// Sends a WebDriver request. `Err` is the driver's error message.
     fn call(&self, method: &str, path: &str, body: &Value) -> Result<Value, String> {
         let mut stream = TcpStream::connect(("127.0.0.1", self.port)).expect("the driver listens");
         stream.set_read_timeout(Some(TIMEOUT)).expect("a time limit");
@@ -83,7 +83,7 @@ impl Driver {
         let head = format!("{method} {path} HTTP/1.1\r\nHost: 127.0.0.1:{}\r\nConnection: close", self.port);
         write!(stream, "{head}\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{body}", body.len())
             .expect("it is sent");
-        // It keeps the connection open although it was asked to close it, so read by length.
+        // chromedriver ignores `Connection: close`, so read by content length.
         let mut stream = BufReader::new(stream);
         let mut len = 0;
         loop {
@@ -110,7 +110,7 @@ impl Driver {
 
 impl Drop for Driver {
     fn drop(&mut self) {
-        // Ask it to end: if it were killed, it would leave its browsers behind.
+        // Use SIGTERM: after SIGKILL, chromedriver's browsers would keep running.
         let _ = Command::new("kill").arg(self.process.id().to_string()).status();
         let _ = self.process.wait();
     }
@@ -130,17 +130,17 @@ impl Window<'_> {
         self.driver.call("GET", &format!("/session/{}{path}", self.session), &Value::Null)
     }
 
-    /// A command of the browser's own protocol.
+    /// Sends a Chrome DevTools Protocol command.
     pub(crate) fn command(&self, name: &str, settings: &Value) -> Value {
         self.post("/goog/cdp/execute", &json!({ "cmd": name, "params": settings })).expect("the browser knows it")
     }
 
-    /// Opens an address and waits until the page is there.
+    /// Opens a URL and waits for the page to load.
     pub(crate) fn open(&self, url: &str) {
         self.post("/url", &json!({ "url": url })).expect("the page opens");
     }
 
-    /// Goes back to the page before.
+    /// Navigates to the previous page.
     pub(crate) fn back(&self) {
         self.post("/back", &json!({})).expect("there is a page before");
     }
@@ -154,7 +154,7 @@ impl Window<'_> {
         self.post("/execute/sync", &json!({ "script": script, "args": [] })).unwrap_or_else(|error| panic!("{error}"))
     }
 
-    /// The same for a script that hands its answer to the last of `arguments`.
+    /// Runs an asynchronous script, which passes its result to the last of `arguments`.
     pub(crate) fn run_async(&self, script: &str) -> Value {
         self.post("/execute/async", &json!({ "script": script, "args": [] })).unwrap_or_else(|error| panic!("{error}"))
     }
@@ -190,7 +190,7 @@ impl Window<'_> {
         eventually(&format!("{selector} can be pressed"), || {
             let pressed = self.post(&format!("/element/{}/click", self.find(selector)?), &json!({})).ok();
             if pressed.is_none() {
-                // It may lie under the basket, which a person would scroll it away from.
+                // The basket may cover the element, so scroll it into view as a user would.
                 let script = "document.querySelector(arguments[0])?.scrollIntoView({block: 'center'})";
                 self.post("/execute/sync", &json!({"script": script, "args": [selector]})).ok();
             }
@@ -198,7 +198,7 @@ impl Window<'_> {
         });
     }
 
-    /// Writes into a field, in place of what is there.
+    /// Replaces the text in a field.
     pub(crate) fn write(&self, selector: &str, text: &str) {
         eventually(&format!("{selector} takes text"), || {
             let field = self.find(selector)?;
@@ -223,7 +223,7 @@ impl Window<'_> {
             .expect("keys can be pressed");
     }
 
-    /// Presses the mouse at a point of the window.
+    /// Clicks at a point in the window.
     pub(crate) fn press_at(&self, x: i64, y: i64) {
         let actions = json!([
             { "type": "pointerMove", "duration": 0, "x": x, "y": y },
@@ -246,7 +246,7 @@ impl Window<'_> {
         self.post("/actions", &json!({ "actions": [mouse] })).expect("the mouse can be dragged");
     }
 
-    /// Saves a picture of the whole page in the directory that `VESTIBULE_PICTURES` names, if it is set.
+    /// Saves a full-page screenshot in the directory `VESTIBULE_PICTURES`, if that is set.
     pub(crate) fn picture(&self, name: &str) {
         let Ok(directory) = std::env::var("VESTIBULE_PICTURES") else { return };
         let taken = self.command("Page.captureScreenshot", &json!({ "captureBeyondViewport": true }));

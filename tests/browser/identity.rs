@@ -1,4 +1,4 @@
-//! What only a browser with scripts can do: passkeys, and the proof of work.
+//! Identity features that need JavaScript: passkeys and proof of work.
 
 use crate::driver::Driver;
 use crate::support::relay::{Relay, mail_table};
@@ -47,7 +47,7 @@ fn buyer_registers_uses_a_passkey_and_solves_proof_of_work() {
     window.see("a[href^='/account/register']");
     axe::check(&window, "sign-in");
 
-    // Asking for seats leads to the gate, that to signing in, and that back.
+    // Requesting seats redirects to the eligibility check, then to sign-in, and then back.
     let gate = json!({"admits": "confirmed", "proofOfWork": true});
     cluster.call(&token, "PATCH", &format!("/showtimes/{showtime}/entry"), &gate);
     window.open(&format!("{site}/showtimes/{showtime}"));

@@ -1,4 +1,4 @@
-//! From the checkout to the door: the mail in a real server, its PDF, and the code in the picture of each page.
+//! Ticket delivery end to end: the email on a real server, its PDF, and the code scanned from each page.
 
 use crate::driver::Driver;
 use crate::support::relay::{Relay, mail_table};
@@ -72,7 +72,7 @@ fn emailed_tickets_scan_and_verify() {
     assert_eq!(smtp.mails().len(), 1);
 }
 
-/// The code on each page, read from a grey picture with few dots.
+/// Scans the code on each page from a low-resolution greyscale image.
 fn scan(pdf: &[u8]) -> Vec<String> {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let printed = |command: &mut Command| {
@@ -94,7 +94,7 @@ fn from_base45(code: &str) -> Vec<u8> {
     pairs.flat_map(|pair| u16::try_from(pair).expect("two bytes").to_be_bytes()).collect()
 }
 
-/// Checks a pass as `docs/api.md` tells doors to.
+/// Verifies a pass as `docs/api.md` specifies for door scanners.
 fn is_signed(pass: &[u8], keys: &Value) -> bool {
     let number = pass[1].to_string();
     let key = keys["keys"].as_array().expect("a list").iter().find(|key| key["kid"] == *number).expect("its key");

@@ -27,10 +27,10 @@ const PHONE: (u32, u32) = (390, 844);
 /// The countdown for held seats.
 const HOLD_TIMER: &str = ".basket .timer";
 
-/// Pays at once, without a page of the provider.
+/// Pays immediately, without a redirect to the provider.
 const TEST_CARD: &str = "input[value=tok_ok]";
 
-/// The address at which a showtime is sold.
+/// The URL of a showtime's sale page.
 fn address(cluster: &Cluster, showtime: &str) -> String {
     format!("{}/showtimes/{showtime}", cluster.urls()[0])
 }
@@ -47,7 +47,7 @@ fn sign_in(window: &Window<'_>, cluster: &Cluster, more: &[&str]) {
     go_to(window, "form[action^='/sign-in/'] button", ENTER);
 }
 
-/// Joins the line.
+/// Joins the queue.
 fn join(window: &Window<'_>, cluster: &Cluster, showtime: &str) {
     window.open(&address(cluster, showtime));
     window.press("form[action$='/join'] button");
@@ -73,7 +73,7 @@ fn choose_on_map(window: &Window<'_>, count: usize) {
     });
 }
 
-/// Pays at the checkout, and sees the tickets.
+/// Pays at the checkout and waits for the tickets.
 fn pay(window: &Window<'_>, tickets: usize) {
     window.see("form[action$='/order']");
     axe::check(window, "checkout");
@@ -113,7 +113,7 @@ fn buyer_queues_picks_seats_and_gets_tickets() {
     second.picture("waiting-desk");
     axe::check(&second, "waiting");
 
-    // Without script: the best two seats.
+    // Without JavaScript, request the two best seats.
     first.write("#best input[name=quantity]", "2");
     first.press("#best .row button.button");
     first.see(".basket [data-seat]");
@@ -136,7 +136,7 @@ fn buyer_queues_picks_seats_and_gets_tickets() {
     first.see("article.ticket svg");
     assert_eq!(first.url(), order);
 
-    // The other page shows by itself that its buyer is called.
+    // The second buyer's page shows the call without a reload.
     second.see("form[action$='/claim'] button");
     second.picture("called-desk");
     axe::check(&second, "called");
@@ -160,7 +160,7 @@ fn second_buyer_of_a_seat_sees_the_conflict() {
     let cluster = Cluster::start(1, 1);
     let showtime = cluster.sell(&cluster.token(), &["--method", "passthrough"]);
     let wanted = "label:has(> input[value='Stalls-C-11'])";
-    // What the page without script shows is as old as the page.
+    // Without JavaScript, the page is not updated after loading.
     let (quick, slow) = (driver.window(DESKTOP.0, DESKTOP.1), driver.window_without_script(DESKTOP.0, DESKTOP.1));
     for window in [&quick, &slow] {
         window.open(&address(&cluster, &showtime));
@@ -255,7 +255,7 @@ fn waiting_page_shows_schedule_changes() {
     let window = driver.window(PHONE.0, PHONE.1);
     window.open(&address(&cluster, &id));
 
-    // The countdown ends before the page has heard that joining was put off.
+    // The countdown ends before the page receives the postponed prequeue time.
     window.run("document.body.dispatchEvent(new Event('timerend', {bubbles: true}))");
     window.see("form[action$='/join']");
     call("PATCH", &format!("/showtimes/{id}/sale"), json!({"prequeueAt": "2098-06-15T10:00:00Z"}));

@@ -1,4 +1,4 @@
-//! Money in a real Chromium: to a provider's page and back, a transfer, and the books.
+//! Payments in Chromium: provider redirect, bank transfer and the ledger.
 
 use crate::driver::Driver;
 use crate::driver::Window;

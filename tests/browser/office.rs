@@ -1,4 +1,4 @@
-//! The box office in a real Chromium: orders, seats that are kept back, reports.
+//! The box office in Chromium: orders, blocked seats and reports.
 
 use crate::driver::{Driver, ENTER, SPACE};
 use crate::support::{Cluster, eventually, turn};
@@ -85,7 +85,7 @@ fn seats_are_blocked_by_dragging_or_typing() {
     office.see(".notice.done");
     assert!(office.see("main").contains("cameras"));
 
-    // Without script, the seats are written instead.
+    // Without JavaScript, the seats are typed instead.
     let phone = driver.window_without_script(PHONE.0, PHONE.1);
     sign_in(&phone, &cluster, &[]);
     phone.see("a[href='/organiser/orders']");

@@ -6,13 +6,13 @@ use crate::support::{Cluster, eventually, turn};
 use crate::{DESKTOP, PHONE, axe, go_to, sign_in};
 use std::path::Path;
 
-/// Fills a field whose keys depend on the browser's language, such as a date.
+/// Sets a field whose input format depends on the browser's locale, such as a date.
 fn set(window: &Window<'_>, selector: &str, value: &str) {
     window.see(selector);
     window.run(&format!("document.querySelector(\"{selector}\").value = '{value}'"));
 }
 
-/// Checks a step, which is recognised by the element `own`, and goes on to the next.
+/// Checks the wizard step identified by the element `own`, and continues to the next.
 fn go_on(window: &Window<'_>, step: &str, own: &str) {
     window.see(own);
     axe::check(window, step);
@@ -58,7 +58,7 @@ fn organiser_creates_a_sale_from_a_plan_and_pauses_its_queue() {
     go_to(&window, "button[form='publish']", ENTER);
     window.see("dl.stats");
 
-    // The line is opened by hand, before its time. The crowd would be done within a minute.
+    // Open the queue manually, ahead of schedule. The load test would finish within a minute.
     let url = window.url();
     let showtime = url.split(['/', '?']).find(|part| part.starts_with("showtime_")).expect("the console of a showtime");
     window.press("button[name=order][value=open]");

@@ -1,4 +1,4 @@
-//! Runs the scripts' own tests: `web/tests/browser`.
+//! Runs the JavaScript tests in `web/tests/browser`.
 
 use crate::DESKTOP;
 use crate::driver::Driver;

@@ -1,4 +1,4 @@
-//! The page of the seats in a real Chromium: what only scripts and styles do.
+//! The seat selection page in Chromium: behaviour that depends on JavaScript and CSS.
 
 use crate::driver::Driver;
 use crate::support::{Cluster, ask, eventually, turn};
@@ -29,8 +29,8 @@ fn wheelchair_seat_selection_works_on_a_small_laptop() {
         eventually(&format!("the basket has {count} seats"), || (lines() == json!(count)).then_some(()));
     };
 
-    // The question is asked where the space is chosen, and its answer turns the switch on. Only a page that has loaded
-    // the seats can ask it.
+    // Selecting a wheelchair space shows a prompt there, and confirming it turns the switch on. The prompt requires the
+    // seats to be loaded.
     window.see(".map canvas[width]");
     let is_above = "const box = (it) => document.querySelector(it).getBoundingClientRect();
         return ['h1', '.chips'].every((it) => box(it).bottom <= box('.map').top)";
@@ -44,7 +44,7 @@ fn wheelchair_seat_selection_works_on_a_small_laptop() {
     has(2);
     assert!(window.see("#chosen").contains("companion seat"));
 
-    // While a search is under way its button says so.
+    // The button shows a busy state during the search.
     window.write("#best input[name=quantity]", "6");
     let pressed =
         window.run("const find = document.querySelector('[value=find]'); find.click(); return find.textContent");

@@ -1,4 +1,4 @@
-//! The page of a simulated run.
+//! The simulator's HTML report.
 
 use crate::driver::Driver;
 use crate::support::{PROGRAM, turn};

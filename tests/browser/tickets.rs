@@ -1,4 +1,4 @@
-//! Tickets on a phone that has bought nothing, and then has no signal.
+//! Offline tickets on a phone that did not make the purchase.
 
 use crate::driver::Driver;
 use crate::support::{Cluster, eventually, turn};

@@ -1,4 +1,4 @@
-//! Buyers who note everything that they are told, and check all of it when the bad day is over.
+//! Simulated buyers who record every acknowledgement and verify them all after a chaos test.
 
 use crate::support::{Cluster, TIMEOUT, eventually};
 use futures::StreamExt;
@@ -12,12 +12,12 @@ use vestibule_client::{
     Settings, Token,
 };
 
-/// Buyers who are busy at the same time.
+/// The number of concurrent buyers.
 const BUYERS: usize = 8;
 /// The pause after a failed request, and between two buyers, so that the seats last for the whole test.
 const REST: Duration = Duration::from_millis(100);
 
-/// One seat that a buyer was told is theirs.
+/// One seat that was confirmed to a buyer.
 struct Purchase {
     guest: Token,
     hold: Hold,
@@ -25,13 +25,13 @@ struct Purchase {
     order: Option<(Order, bool)>,
 }
 
-/// What the buyers share.
+/// State shared by all buyers.
 struct SharedState {
     client: Client,
     showtime: String,
     seats: Vec<String>,
     next: AtomicUsize,
-    /// Purchases made for the test itself, of seats from the other end of the list.
+    /// Purchases that the test makes directly. They use seats from the other end of the list.
     extra: Mutex<Vec<Purchase>>,
     acknowledged: AtomicUsize,
     longest_wait_millis: AtomicU64,
@@ -39,7 +39,7 @@ struct SharedState {
 }
 
 impl SharedState {
-    /// Calls [`insist`], counts the answer, and notes how long it took.
+    /// Calls [`retry_until_answered`], counts the response and records its latency.
     async fn serve<T, F: Future<Output = Result<T, Error>>>(&self, step: &str, call: impl FnMut() -> F) -> T {
         let asked = Instant::now();
         let answer = retry_until_answered(step, call).await;
@@ -50,7 +50,7 @@ impl SharedState {
     }
 }
 
-/// Buyers at work, on a thread of their own. Each takes seats that nobody else wants, so that every refusal is a fault.
+/// Buyers running on a background thread. They never compete for a seat, so any refusal fails the test.
 pub(crate) struct Crowd {
     urls: Vec<String>,
     stall: Arc<SharedState>,
@@ -58,7 +58,7 @@ pub(crate) struct Crowd {
 }
 
 impl Crowd {
-    /// Starts them at a showtime without a line.
+    /// Starts the buyers on a showtime without a queue.
     pub(crate) fn start(cluster: &Cluster, showtime: &str) -> Self {
         let settings = Settings { attempt_timeout: Duration::from_secs(10), ..Settings::default() };
         let client = Client::new(cluster.urls(), settings, 5).expect("a client");
@@ -89,7 +89,7 @@ impl Crowd {
         Self { urls: cluster.urls(), stall, thread }
     }
 
-    /// Waits until this many more answers have come.
+    /// Waits for this many more responses.
     pub(crate) fn wait_for_responses(&self, more: usize) {
         let target = self.stall.acknowledged.load(Ordering::SeqCst) + more;
         eventually("the crowd is served", || {
@@ -98,13 +98,13 @@ impl Crowd {
         });
     }
 
-    /// The longest that any buyer has waited for an answer since this was last asked. Those who wait now are waited for.
+    /// The longest response time since the last call. Waits for requests in flight.
     pub(crate) fn take_longest_wait(&self) -> Duration {
         self.wait_for_responses(4 * BUYERS);
         Duration::from_millis(self.stall.longest_wait_millis.swap(0, Ordering::SeqCst))
     }
 
-    /// Has one more buyer hold one more seat, and returns the hold's id once it is acknowledged.
+    /// Holds one seat as a new buyer, and returns the hold's id once it is acknowledged.
     pub(crate) fn hold_one(&self) -> String {
         let SharedState { seats, showtime, extra, .. } = &*self.stall;
         let mut extra = extra.lock().expect("no holder of this lock panics");
@@ -133,7 +133,7 @@ impl Crowd {
     }
 }
 
-/// One buyer after another. Of every four, one only holds a seat, one orders it, and two pay.
+/// Runs buyers in sequence. Of every four, one only holds a seat, one orders it, and two pay.
 async fn buy(stall: Arc<SharedState>) -> Vec<Purchase> {
     let mut purchases = Vec::new();
     let client = &stall.client;
@@ -166,7 +166,7 @@ async fn buy(stall: Arc<SharedState>) -> Vec<Purchase> {
     purchases
 }
 
-/// Repeats a call until it is answered. The answer must not be a refusal.
+/// Retries a call until it gets a response, which must not be a refusal.
 async fn retry_until_answered<T, F: Future<Output = Result<T, Error>>>(step: &str, mut call: impl FnMut() -> F) -> T {
     let deadline = Instant::now() + TIMEOUT;
     loop {
@@ -185,14 +185,14 @@ fn names(seats: &[PricedSeat]) -> Vec<&str> {
     seats.iter().map(|seat| &*seat.id).collect()
 }
 
-/// All purchases that buyers were told of.
+/// All acknowledged purchases.
 pub(crate) struct Acknowledged {
     stall: Arc<SharedState>,
     purchases: Vec<Purchase>,
 }
 
 impl Acknowledged {
-    /// The longest that any buyer waited for an answer, asking again after each refusal and each broken connection.
+    /// The longest response time of any buyer, including retries after refusals and broken connections.
     pub(crate) fn longest_wait(&self) -> Duration {
         Duration::from_millis(self.stall.longest_wait_millis.load(Ordering::SeqCst))
     }
@@ -225,7 +225,7 @@ impl Acknowledged {
         let showtime = self.stall.showtime.as_str().into();
         let deadline = Instant::now() + TIMEOUT;
         loop {
-            // A replica that is catching up may answer, so ask again: late data appears, lost data never does.
+            // A lagging replica may answer, so retry: delayed data eventually appears, but lost data never does.
             let found = retry_until_answered("look again", || client.seats(&showtime, None)).await.states;
             let wrong = expected.iter().find(|(seat, state)| found.get(*seat) != Some(*state));
             let Some((seat, state)) = wrong else { return };
@@ -235,7 +235,7 @@ impl Acknowledged {
     }
 }
 
-/// Checks what one buyer was told.
+/// Verifies one acknowledged purchase.
 async fn find(client: &Client, purchase: &Purchase) {
     let Purchase { guest, hold, order } = purchase;
     let Some((order, is_paid)) = order else {

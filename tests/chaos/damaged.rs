@@ -1,4 +1,4 @@
-//! One byte of one file of one node is flipped, for each kind of file.
+//! Disk corruption: flips one byte in each kind of file on one node.
 
 use crate::buyers::Crowd;
 use crate::support::{Cluster, Origin, eventually, files, vestibule};
@@ -9,28 +9,28 @@ use std::path::{Path, PathBuf};
 /// The node whose files are damaged.
 const VICTIM: usize = 2;
 
-/// What damage to a file has to lead to.
+/// The required outcome of corrupting a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Expected {
-    /// The node names the file, and does not start.
+    /// The node reports the file and refuses to start.
     Refused,
-    /// Nothing is lost with it: the node starts and catches up.
+    /// No data is lost: the node starts and catches up.
     Repaired,
-    /// One or the other, depending on the byte.
+    /// Either outcome, depending on the byte.
     Either,
 }
 
-/// What kind of file it is, by its path in the data directory.
+/// Classifies a file by its path in the data directory.
 fn kind(path: &Path) -> (&'static str, Expected) {
     let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
     let is_under = |directory: &str| path.starts_with(directory);
     match name {
         "identity" => ("identity", Expected::Refused),
         "lock" => ("lock", Expected::Repaired),
-        // It has two slots, of which one suffices.
+        // The manifest has two slots, and one is enough.
         "manifest" => ("manifest", Expected::Either),
         "spare" | "ballast" => ("reserve", Expected::Repaired),
-        // It records how recent the data of other nodes is, which they report again.
+        // This file records how recent the peers' data is. The peers report that again.
         "seen" => ("seen", Expected::Repaired),
         _ if name.ends_with(".used") => ("reserve", Expected::Repaired),
         _ if name.ends_with(".wal") => ("segment", Expected::Refused),
@@ -39,11 +39,10 @@ fn kind(path: &Path) -> (&'static str, Expected) {
     }
 }
 
-/// Bytes of a file that are worth flipping, and what that has to lead to: some of those that are not zero, if there are
-/// any.
+/// The offsets to corrupt in a file, each with its expected outcome. Prefers non-zero bytes.
 fn spots(expected: Expected, bytes: &[u8], count: usize) -> Vec<(usize, Expected)> {
     if bytes.is_empty() {
-        // A lock is a file without content, and nobody reads what is written to it.
+        // A lock file is empty, and its content is never read.
         return vec![(0, expected)];
     }
     let mut used: Vec<usize> = (0..bytes.len()).filter(|at| bytes[*at] != 0).collect();
@@ -54,10 +53,10 @@ fn spots(expected: Expected, bytes: &[u8], count: usize) -> Vec<(usize, Expected
     used.map(|at| (at, expected)).collect()
 }
 
-/// The same of a segment of the log: of its first page, and of its first, a middle and the last frame.
+/// The offsets to corrupt in a log segment: in its first page, and in its first, a middle and its last frame.
 fn spots_of_segment(bytes: &[u8], is_newest: bool) -> Vec<(usize, Expected)> {
     let frames = frames(bytes);
-    // In the page of the header there is nothing behind the header.
+    // The rest of the header's page is unused.
     let mut spots = vec![(20, Expected::Refused), (2_048, Expected::Repaired)];
     if let (Some(first), Some(last)) = (frames.first(), frames.last()) {
         // Damage to the very last frame looks like a write that a power cut interrupted.
@@ -67,8 +66,8 @@ fn spots_of_segment(bytes: &[u8], is_newest: bool) -> Vec<(usize, Expected)> {
     spots
 }
 
-/// Where the bodies of a segment's frames begin. In a recycled segment, the old frames behind the last one carry
-/// another segment's number.
+/// The offsets of a segment's frame bodies. In a recycled segment, stale frames after the last one carry another
+/// segment's number.
 fn frames(bytes: &[u8]) -> Vec<usize> {
     const PAGE_LEN: usize = 4_096;
     const HEADER_LEN: usize = 32;
@@ -90,8 +89,7 @@ fn flip(file: &Path, at: usize) {
     std::fs::write(file, &bytes).expect("it can be written");
 }
 
-/// Removes the checkpoints that the node put aside, as it does itself a little later: with three of them it does not
-/// start.
+/// Removes quarantined checkpoints, as the node itself does later. The node refuses to start if there are three.
 fn clear_aside(data: &Path) {
     for entry in std::fs::read_dir(data).expect("it is there").map(|entry| entry.expect("it can be read")) {
         if entry.file_name().to_string_lossy().starts_with("checkpoint.broken.") {
@@ -100,7 +98,7 @@ fn clear_aside(data: &Path) {
     }
 }
 
-/// Starts the victim after `what` was flipped. Returns what it logs: `Ok` if it catches up, `Err` if it ends.
+/// Starts the victim after `what` was corrupted. Returns its log: `Ok` if it catches up, `Err` if it exits.
 fn start(cluster: &mut Cluster, what: &str) -> Result<String, String> {
     let targets = cluster.targets();
     let log = cluster.node_log(VICTIM);
@@ -155,7 +153,7 @@ fn corrupt_file_is_reported_or_repaired() {
             continue;
         }
         for nth in 0.. {
-            // A start may have changed the file, or removed it, as with a spare segment that was needed.
+            // Starting the node may have changed or removed the file, for example by using a spare segment.
             let Ok(bytes) = std::fs::read(&file) else { break };
             let spots = match kind {
                 "segment" => spots_of_segment(&bytes, file == newest_segment(&data)),
@@ -168,8 +166,8 @@ fn corrupt_file_is_reported_or_repaired() {
             match start(&mut cluster, &format!("byte {at} of {}", path.display())) {
                 Ok(says) => {
                     assert_ne!(expected, Expected::Refused, "byte {at} of {} was not noticed", path.display());
-                    // Damage may be made good, but never silently. `verify-data` finds nothing if the byte is never
-                    // read, or if sled goes back to an older checkpoint, which the log brings up to date.
+                    // Corruption may be repaired, but never silently. `verify-data` finds nothing if the byte is never
+                    // read, or if sled falls back to an older checkpoint, which the log brings up to date.
                     let is_named = says.contains(kind);
                     assert!(is_clean || is_named, "byte {at} of {} was made good silently: {says}", path.display());
                     *made_good += 1;
@@ -184,7 +182,7 @@ fn corrupt_file_is_reported_or_repaired() {
                     assert!(!is_clean, "byte {at} of {} passes verify-data", path.display());
                     *refused += 1;
                     flip(&file, at);
-                    // The other nodes go on without it.
+                    // The other nodes keep serving.
                     crowd.wait_for_responses(5);
                 }
             }
@@ -207,7 +205,7 @@ fn corrupt_file_is_reported_or_repaired() {
     cluster.wait_until_caught_up(id);
     let leader = cluster.leader(0);
     if leader != id {
-        // With one more node gone, the cluster needs the new one for its majority.
+        // With one more node down, quorum depends on the new node.
         let other = if leader == 1 { 3 } else { 1 };
         cluster.kill_node(other);
     }

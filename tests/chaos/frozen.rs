@@ -1,4 +1,4 @@
-//! A leader stands still for a while and then goes on as if nothing had happened.
+//! A leader process is suspended and later resumed.
 
 use crate::buyers::Crowd;
 use crate::session::Session;
@@ -7,7 +7,7 @@ use crate::{group_of, repetitions, turn};
 use std::time::{Duration, Instant};
 use vestibule_engine::{HoldAnswer, HoldId, ShardAnswer, ShardQuery, codec};
 
-/// Queries that wait for the node when it goes on. As many are sent right after that.
+/// The number of queries sent while the node is suspended, and again right after it resumes.
 const QUESTIONS: usize = 50;
 
 /// Checks what a node answers about a hold that it missed: it may refuse to answer, but it must not deny the hold.
@@ -26,7 +26,7 @@ fn judge(session: &mut Session, hold: HoldId) -> (usize, usize) {
                 answered += 1;
             }
             Some(Err(_)) => refused += 1,
-            // The node may close a connection that was silent for so long.
+            // The node may close a connection that has been idle this long.
             None => break,
         }
     }
@@ -54,7 +54,7 @@ fn resumed_leader_serves_no_stale_reads_and_loses_no_writes() {
             crowd.wait_for_responses(10);
         }
 
-        // Queries that are sent to the frozen node are the first thing that it reads when it goes on.
+        // The suspended node reads these queries first when it resumes.
         (0..QUESTIONS).for_each(|_| session.ask_linearizable(group, &ShardQuery::Hold(hold)));
         cluster.node(old).signal("CONT");
         let waiting = judge(&mut session, hold);

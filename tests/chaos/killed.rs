@@ -16,7 +16,7 @@ fn acknowledged_writes_survive_killing_any_or_all_nodes() {
         for id in 1..=3 {
             crowd.wait_for_responses(5 + round % 7);
             cluster.kill_node(id);
-            // Those that are left serve everybody.
+            // The remaining nodes serve all buyers.
             crowd.wait_for_responses(20);
             cluster.start_node(id);
             cluster.wait_until_caught_up(id);

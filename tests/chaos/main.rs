@@ -1,5 +1,5 @@
-//! Bad days: real processes that are stopped, killed, frozen, cut off and damaged while a crowd buys.
-//! `docs/testing.md` says what must hold.
+//! Chaos tests: real processes are stopped, killed, suspended, partitioned and corrupted during a sale.
+//! `docs/testing.md` lists the invariants.
 
 mod buyers;
 mod session;

@@ -1,11 +1,11 @@
-//! Nodes are added and removed in the middle of a rush.
+//! Nodes are added and removed during a load test.
 
 use crate::support::{Cluster, Origin, Process, clean_report, eventually};
 use crate::{group_of, turn};
 use serde_json::Value;
 use std::time::Instant;
 
-/// A rush that is under way and goes on for a while.
+/// Starts a long-running load test.
 fn rush(cluster: &Cluster, seed: &str) -> Process {
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--rate-per-minute", "600", "--hold-seconds", "5"]);
@@ -15,14 +15,14 @@ fn rush(cluster: &Cluster, seed: &str) -> Process {
     rush
 }
 
-/// The outcome of a command of the operator's.
+/// Runs an operator command and returns its result.
 pub(crate) fn operate(cluster: &Cluster, args: &[&str]) -> Value {
     let output = cluster.ctl(args).args(["--timeout-seconds", "100", "--json"]).output().expect("the binary runs");
     assert!(output.status.success(), "{args:?}: {}", String::from_utf8_lossy(&output.stderr));
     serde_json::from_slice(&output.stdout).expect("one line of JSON")
 }
 
-/// In how many groups a node votes, by the reports of their leaders.
+/// The number of groups in which a node is a voter, according to their leaders.
 pub(crate) fn votes_of(cluster: &Cluster, id: usize) -> usize {
     let status = cluster.status();
     let all = status.iter().flat_map(|node| {
@@ -32,7 +32,7 @@ pub(crate) fn votes_of(cluster: &Cluster, id: usize) -> usize {
     all.filter(|group| group["voters"].as_array().is_some_and(|voters| voters.contains(&id.into()))).count()
 }
 
-/// Removes a node while people buy. Its process ends by itself.
+/// Removes a node during a sale. Its process exits by itself.
 pub(crate) fn remove(cluster: &mut Cluster, id: usize) {
     let removed = operate(cluster, &["remove-node", &id.to_string()]);
     assert_eq!(removed["state"], "removed", "{removed}");

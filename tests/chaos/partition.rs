@@ -1,4 +1,4 @@
-//! Nodes in network namespaces of their own, and cables that are pulled.
+//! Network partitions, with each node in its own network namespace.
 
 use crate::buyers::Crowd;
 use crate::support::{Cluster, ask, eventually, vestibule_in};
@@ -9,13 +9,14 @@ use std::time::{Duration, Instant};
 
 const NODES: usize = 3;
 
-/// A bridge with a namespace behind each of its ports. All of it is removed at the end.
+/// A bridge with a network namespace on each port. Everything is removed on drop.
 struct Network {
     number: u32,
 }
 
 impl Network {
-    /// Creates it. The names contain the process's id, so that no other test uses them; interface names must be short.
+    /// Creates the network. Names contain the process id to avoid clashes with other tests; interface names must be
+    /// short.
     fn lay() -> Result<Self, String> {
         let network = Self { number: std::process::id() };
         let (bridge, subnet) = (network.bridge(), network.subnet());
@@ -57,7 +58,7 @@ impl Network {
         (1..=NODES).map(address).collect()
     }
 
-    /// From now on, nothing that a node sends reaches this machine, on which the gateway runs. Other nodes still get it.
+    /// Drops a node's traffic to the host, where the gateway runs. Its traffic to other nodes is unaffected.
     fn hide(&self, node: usize) {
         self.route(node, "add").expect("a route can be added");
     }
@@ -82,8 +83,7 @@ impl Network {
 
 impl Drop for Network {
     fn drop(&mut self) {
-        // Deleting a namespace removes its end of the cable, and so the other end. Ignore errors: not everything may
-        // exist.
+        // Deleting a namespace also removes its veth pair. Ignore errors, because some parts may not exist.
         for node in 1..=NODES {
             let _ = run(&["ip", "netns", "delete", &self.namespace(node)]);
         }
@@ -104,7 +104,7 @@ fn takes_commands(network: &Network, cluster: &Cluster, node: usize) -> bool {
     ctl_beside(network, cluster, node, &["token", "--organisation", "Lonely House"]).0
 }
 
-/// Whether the node answers a linearizable query: `status` asks which nodes there are.
+/// Whether the node answers a linearizable query: `status` reads the node list.
 fn answers_questions(network: &Network, cluster: &Cluster, node: usize) -> bool {
     let (_, overview) = ctl_beside(network, cluster, node, &["status", "--json"]);
     let overview: Value = serde_json::from_slice(&overview).expect("JSON");
@@ -144,7 +144,7 @@ fn gateway_partitioned_from_the_leader_keeps_selling() {
     assert_eq!(cluster.leader(group_of(&showtime)), leader, "it led all the time");
     eprintln!("without the leader in reach, a hundred answers took {took:?}");
     crowd.finish().check(&cluster);
-    // End the nodes before their networks are removed.
+    // Kill the nodes before their networks are removed.
     (1..=NODES).for_each(|id| cluster.kill_node(id));
 }
 
@@ -174,7 +174,7 @@ fn only_the_majority_serves_until_the_partition_heals() {
         let began = Instant::now();
         eventually("another leads", || (cluster.leader(group) != alone).then_some(()));
         crowd.wait_for_responses(20);
-        // Both at once, because the node takes a while to refuse.
+        // Run both checks concurrently, because the node takes a while to refuse.
         let (answers, takes) = std::thread::scope(|scope| {
             let takes = scope.spawn(|| takes_commands(&network, &cluster, alone));
             (answers_questions(&network, &cluster, alone), takes.join().expect("it does not panic"))
@@ -189,6 +189,6 @@ fn only_the_majority_serves_until_the_partition_heals() {
     }
     crowd.wait_for_responses(20);
     crowd.finish().check(&cluster);
-    // End the nodes before their networks are removed.
+    // Kill the nodes before their networks are removed.
     (1..=NODES).for_each(|id| cluster.kill_node(id));
 }

@@ -1,4 +1,4 @@
-//! The power goes while all nodes write.
+//! Power failure while all nodes are writing.
 
 use crate::buyers::Crowd;
 use crate::support::{Cluster, eventually, vestibule};
@@ -6,11 +6,11 @@ use crate::{group_of, repetitions, run, turn};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 
-/// Has ext4 stop at once, its journal unwritten (`EXT4_IOC_SHUTDOWN`, no flush): all that was not made durable is lost.
+/// Shuts ext4 down without flushing its journal (`EXT4_IOC_SHUTDOWN`), so that all unsynced data is lost.
 const CUT: &str = r#"sysopen(my $root, $ARGV[0], 0) or die "$!"; my $how = pack("L", 2);
     ioctl($root, 0x8004587D, $how) or die "$!";"#;
 
-/// A file system in a file.
+/// A file system in an image file.
 struct Disk {
     directory: tempfile::TempDir,
     mount: PathBuf,
@@ -41,7 +41,7 @@ impl Disk {
         run(&["perl", "-e", CUT, text(&self.mount)]).expect("the power can be cut");
     }
 
-    /// What is left is copied, and the copy takes the place of the disk.
+    /// Replaces the disk with a copy of the surviving data.
     fn replace(&self) {
         let (image, copy) = (self.directory.path().join("image"), self.directory.path().join("copy"));
         run(&["cp", "--sparse=always", text(&image), text(&copy)]).expect("the image can be copied");
@@ -53,7 +53,7 @@ impl Disk {
 
 impl Drop for Disk {
     fn drop(&mut self) {
-        // Lazily, since nodes may still be running.
+        // Unmount lazily, since nodes may still be running.
         let _ = run(&["umount", "-l", text(&self.mount)]);
     }
 }
@@ -80,7 +80,7 @@ fn acknowledged_writes_survive_a_power_cut_of_all_nodes() {
     for _ in 0..repetitions(2, 15) {
         crowd.wait_for_responses(60);
         let group = group_of(&showtime);
-        // So that every node has a checkpoint of the sale to lose. Each writes its own when it finds the time.
+        // Wait until every node has a checkpoint of the sale that it could lose. Nodes write checkpoints independently.
         let applied = cluster.applied(group);
         let has_saved = |node: &&Value| {
             let mut groups = node["groups"].as_array().into_iter().flatten();
@@ -91,7 +91,7 @@ fn acknowledged_writes_survive_a_power_cut_of_all_nodes() {
         });
         disk.cut();
         for id in 1..=3 {
-            // They would notice and end by themselves, but a power cut ends them at once.
+            // The nodes would detect the failure and exit, but a power cut stops them immediately.
             cluster.kill_node(id);
         }
         disk.replace();
@@ -109,6 +109,6 @@ fn acknowledged_writes_survive_a_power_cut_of_all_nodes() {
         (1..=3).for_each(|id| cluster.wait_until_caught_up(id));
     }
     crowd.finish().check(&cluster);
-    // End the nodes before their disk is unmounted.
+    // Kill the nodes before their disk is unmounted.
     (1..=3).for_each(|id| cluster.kill_node(id));
 }

@@ -1,7 +1,8 @@
-//! The mail server, an endpoint and the brokers are killed, slow, wrong and full while people buy, and one of two relays dies.
+//! Delivery under faults: during a sale, the SMTP server, a webhook endpoint and the brokers crash, stall, send invalid
+//! replies and fill up, and one of two relays is killed.
 //!
-//! The sale has a wave of buyers for each trouble, on two showtimes. In the end the list of orders says what the healthy
-//! endpoint and the mail server must have, and the healthy endpoint says what all others must have.
+//! Each fault gets a wave of buyers on two showtimes. At the end, the healthy endpoint and the SMTP server are checked
+//! against the order list, and all other receivers against the healthy endpoint.
 
 use crate::support::relay::{Relay, mail_table};
 use crate::support::{Cluster, TIMEOUT, clean_report, eventually};
@@ -17,9 +18,10 @@ use time::format_description::well_known::Rfc3339;
 use tokio::runtime::{Builder, Handle};
 use vestibule_servers::{AnyBroker, BrokerServer, FakeEndpoint, FakeHook, FakeMail, FakeSmtp, Trouble};
 
-/// The longest that the healthy endpoint may hear nothing of a showtime that has news. A slow endpoint gets 15 seconds.
+/// The longest delivery gap allowed at the healthy endpoint while a showtime has pending events. A slow endpoint gets
+/// 15 seconds.
 const SILENCE_MAX: Duration = Duration::from_secs(10);
-/// The lease of a relay that has died has to run out first.
+/// Failover waits for the dead relay's lease to expire.
 const LEASE: Duration = Duration::from_secs(15);
 
 /// The events of each showtime, in the order in which they first arrived.
@@ -40,7 +42,7 @@ struct Fixture {
 fn delivery_is_complete_and_ordered_despite_receiver_faults() {
     let _turn = turn();
     let runtime = Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a runtime");
-    // The client of RabbitMQ needs a runtime when it is dropped.
+    // The RabbitMQ client needs a runtime when it is dropped.
     let _inside = runtime.enter();
     let mut day = Fixture::start();
     let token = day.cluster.token();
@@ -63,7 +65,7 @@ fn delivery_is_complete_and_ordered_despite_receiver_faults() {
                 &["--seed", &seed, "--concurrency", "30", "--wait-expiry", "0"],
             )
         };
-        // The trouble begins in the middle of the first rush, and the second one has it from the start.
+        // The fault begins in the middle of the first rush, and the second one has it from the start.
         let first = rush(&day.cluster, 0);
         until("the wave has begun", || day.troubled.count() > before + repetitions(5, 200));
         if wave == 2 {
@@ -82,7 +84,7 @@ fn delivery_is_complete_and_ordered_despite_receiver_faults() {
             completed.map(|hook| hook.id).collect::<BTreeSet<_>>().len() >= paid
         });
         until("each receiver has failed", || day.failures().iter().zip(&failures).all(|(now, before)| now > before));
-        // Slow ones would be parked only after a second long wait.
+        // A slow receiver's messages would be dead-lettered only after a second long timeout.
         if trouble != Trouble::Slow {
             until("each receiver has dead letters", || day.parked().0.len() == day.sinks().len());
         }
@@ -126,7 +128,7 @@ impl Fixture {
         Self { relays, cluster, admin, smtp, troubled, healthy, brokers, runtime }
     }
 
-    /// The sinks of the receivers that have troubles.
+    /// The sinks of the receivers that have faults.
     fn sinks(&self) -> Vec<String> {
         let brokers = self.brokers.iter().map(|broker| format!("broker:{}", broker.name()));
         brokers.chain(["mail".to_owned(), "webhooks".to_owned()]).collect()
@@ -138,14 +140,14 @@ impl Fixture {
         self.brokers.iter_mut().for_each(|broker| self.runtime.block_on(broker.trouble(trouble)));
     }
 
-    /// How often each of those sinks has failed, in the relays that live.
+    /// The failure count of each faulty receiver's sink, across the running relays.
     fn failures(&self) -> Vec<u64> {
         let samples: Vec<_> = self.sinks().iter().map(|sink| format!("failures_total{{sink=\"{sink}\"}}")).collect();
         let of_relays: Vec<_> = self.relays.iter().map(Relay::figures).collect();
         samples.iter().map(|sample| of_relays.iter().filter_map(|all| all.get(sample)).sum()).collect()
     }
 
-    /// The sinks that have dead letters, and whether all else is sent.
+    /// The sinks that have dead letters, and whether all other messages were delivered.
     fn parked(&self) -> (Vec<String>, bool) {
         let view = self.cluster.call(&self.admin, "GET", "/admin/sinks", &Value::Null);
         let sinks = view["sinks"].as_array().expect("a list");
@@ -153,7 +155,7 @@ impl Fixture {
         (parked.collect(), view["silentGroups"] == json!([]) && sinks.iter().all(|sink| sink["waitingSince"].is_null()))
     }
 
-    /// Ends the pauses of dead letters, as an operator does, until nothing waits.
+    /// Retries dead letters without waiting for their backoff, as an operator would, until none is left.
     fn drain(&self) {
         until("everything is sent", || {
             let (parked, is_sent) = self.parked();
@@ -176,10 +178,10 @@ impl Fixture {
     }
 }
 
-/// Checks that repeats are equal, and that first arrivals are in order.
+/// Checks that duplicates are identical, and that first deliveries are in order.
 fn firsts<'a>(who: &str, bodies: impl Iterator<Item = &'a [u8]>) -> Firsts {
     let (mut seen, mut firsts, mut repeats) = (BTreeMap::new(), Firsts::new(), 0);
-    // CloudEvents have it as a text.
+    // CloudEvents encodes the sequence number as a string.
     let sequence = |event: &Value| event["sequence"].as_u64().or_else(|| text(event, "sequence").parse().ok());
     for body in bodies {
         let event: Value = serde_json::from_slice(body).expect("JSON");
@@ -218,7 +220,7 @@ fn check_same(who: &str, got: &Firsts, wanted: &Firsts) {
     }
 }
 
-/// Checks that each order has its events once, and that each paid one has its tickets under one id.
+/// Checks that each order's events occur once, and that each paid order's ticket email has a single message id.
 fn check_orders(orders: &[Value], events: &Firsts, mails: &[FakeMail]) {
     let mut ids: BTreeMap<_, Vec<&str>> = BTreeMap::new();
     for event in events.values().flatten() {
@@ -255,7 +257,7 @@ fn is_tickets(mail: &FakeMail) -> bool {
     mail.subject.starts_with("Your tickets")
 }
 
-/// Checks for how long the endpoint has heard nothing of a showtime, although an event was there.
+/// Checks the longest delivery gap at the endpoint while a showtime had a pending event.
 fn check_silence(hooks: &[FakeHook], killed_at: SystemTime) {
     let (mut last, mut longest) = (BTreeMap::new(), [Duration::ZERO; 2]);
     for hook in hooks {
@@ -275,7 +277,8 @@ fn text<'a>(value: &'a Value, key: &str) -> &'a str {
     value[key].as_str().unwrap_or_else(|| panic!("no {key} in {value}"))
 }
 
-/// Waits for a condition. It asks seldom, since asking costs the processes time, and thousands of tickets take long to draw.
+/// Waits for a condition. Polls infrequently, because polling slows the processes and thousands of tickets are slow to
+/// render.
 fn until(what: &str, mut is_so: impl FnMut() -> bool) {
     let deadline = Instant::now() + TIMEOUT * repetitions(1, 5) as u32;
     let mut pause = Duration::from_millis(10);

@@ -1,4 +1,4 @@
-//! All nodes are restarted one after the other, as for an upgrade, and nobody notices.
+//! A rolling restart of all nodes fails no request.
 
 use crate::support::{Cluster, clean_report, eventually};
 use crate::{group_of, repetitions, turn};
@@ -9,7 +9,7 @@ fn rolling_restart_fails_no_request() {
     let _turn = turn();
     let mut cluster = Cluster::start(3, 2);
     let token = cluster.token();
-    // The line sets the pace, so that the rush outlasts the restarts.
+    // The queue sets the pace, so that the rush outlasts the restarts.
     let rounds = repetitions(1, 5);
     let showtime = cluster.sell(&token, &["--rate-per-minute", "600", "--hold-seconds", "5"]);
     let buyers = (repetitions(300, 450) * rounds).to_string();

@@ -1,10 +1,10 @@
-//! The machine of a node is rolled back to a snapshot that was made while it ran, and no purchase is lost by it.
+//! Rolling a node's machine back to a live snapshot loses no purchase.
 
 use crate::buyers::Crowd;
 use crate::support::Cluster;
 use crate::{run, turn};
 
-/// The node whose data goes back in time.
+/// The node that is rolled back.
 const VICTIM: usize = 3;
 
 #[test]
@@ -21,7 +21,7 @@ fn rolled_back_node_is_rejected_without_data_loss() {
     let data = cluster.node_data(VICTIM);
     let snapshot = data.with_extension("snapshot");
     let (data, snapshot) = (data.to_str().expect("it is text"), snapshot.to_str().expect("it is text"));
-    // Stop the process, so that the copy is of one moment.
+    // Suspend the process, so that the copy is consistent.
     cluster.node(VICTIM).signal("STOP");
     run(&["cp", "-a", data, snapshot]).expect("it can be copied");
     cluster.node(VICTIM).signal("CONT");

@@ -1,4 +1,5 @@
-//! A cluster that the second release, which could not add groups, has made grows while it sells, and loses all nodes that it began with.
+//! Scales out a cluster created by the second release, which could not add groups, and removes all its original nodes
+//! during a sale.
 
 use crate::buyers::Crowd;
 use crate::membership::{operate, remove, votes_of};
@@ -31,7 +32,7 @@ fn cluster_scales_out_during_a_sale() {
     wait_for_level(&cluster);
     gaps.push(("upgrade", crowd.take_longest_wait()));
 
-    // The measure: elections take different times, so the longest of three.
+    // The baseline is the longest of three failovers, because election times vary.
     let killed = (0..3).map(|_| {
         let leader = cluster.leader(group_of(&first));
         cluster.kill_node(leader);
@@ -52,7 +53,7 @@ fn cluster_scales_out_during_a_sale() {
     assert_eq!(operate(&cluster, &["groups", "12"])["count"], 12);
     gaps.push(("more nodes and groups", crowd.take_longest_wait()));
 
-    // The second group is still empty, and the next show goes to a new one.
+    // This showtime takes the empty second group, so the next one goes to a new group.
     cluster.sell(&token, &[]);
     let second = cluster.sell_arena(&token, 8_000);
     assert!(group_of(&second) > 2, "{second} is in a group that the cluster began with");
@@ -61,7 +62,7 @@ fn cluster_scales_out_during_a_sale() {
     crowd.take_longest_wait();
     operate(&cluster, &["rebalance"]);
     gaps.push(("rebalance", crowd.take_longest_wait().max(newcomers.take_longest_wait())));
-    // The gateways go on with what they have learnt.
+    // Running gateways keep using the node addresses that they have discovered.
     cluster.ask_from(4);
     (1..=3).for_each(|id| remove(&mut cluster, id));
     gaps.push(("removal", crowd.take_longest_wait().max(newcomers.take_longest_wait())));

@@ -1,4 +1,4 @@
-//! A session with a single node, which neither follows the leader nor repeats a request.
+//! A session with a single node, without leader redirects or retries.
 
 use std::time::Duration;
 use tokio::runtime::Runtime;
@@ -12,7 +12,7 @@ use vestibule_proto::v1::query::Consistency;
 
 /// How long a node may take to accept a session, or to answer.
 const TIMEOUT: Duration = Duration::from_secs(5);
-/// Requests that may wait for the network.
+/// The capacity of the outgoing request queue.
 const SESSION_LEN_MAX: usize = 256;
 
 pub(crate) struct Session {
@@ -24,7 +24,7 @@ pub(crate) struct Session {
 
 impl Session {
     pub(crate) fn open(address: &str) -> Self {
-        // With a thread of its own it sends while the test does other things.
+        // A worker thread keeps sending while the test does other work.
         let mut runtime = tokio::runtime::Builder::new_multi_thread();
         let runtime = runtime.worker_threads(1).enable_all().build().expect("a runtime");
         let (requests, outgoing) = mpsc::channel(SESSION_LEN_MAX);
@@ -46,7 +46,7 @@ impl Session {
         self.requests.try_send(request).expect("there is room for what a test asks");
     }
 
-    /// Asks a question that only the leader may answer, and only as of now.
+    /// Sends a linearizable query, which only the leader may answer.
     pub(crate) fn ask_linearizable(&mut self, group: u64, query: &ShardQuery) {
         let consistency = Some(Consistency::Linearizable(true));
         let query = v1::Query { query: codec::encode(query).into(), consistency };

@@ -8,17 +8,17 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 use vestibule_engine::{SetQueueMessage, ShardCommand, ShowtimeId};
 
-/// How much longer a sync of the slow disk takes: longer than a leader waits for the answer to one append.
+/// The delay added to each sync. It exceeds the leader's timeout for one append.
 const DELAY: Duration = Duration::from_millis(300);
-/// Holds of one measurement.
+/// The number of holds per measurement.
 const HOLDS: usize = 21;
-/// Commands of the load that are under way at once, and how long each is: they fill a segment of the log in no time.
+/// The concurrency and size of the load's commands, chosen to fill a log segment quickly.
 const LOAD_IN_FLIGHT: usize = 4;
 const LOAD_LEN: usize = 100_000;
-/// The time from one to the next: several come within a sync of the slow disk, and yet it can catch up afterwards.
+/// The interval between load commands: several arrive during one slow sync, but the node can still catch up afterwards.
 const LOAD_GAP: Duration = Duration::from_millis(25);
 
-/// The median time of holds, one after the other.
+/// The median latency of sequential holds.
 fn median(crowd: &Crowd) -> Duration {
     let mut times: Vec<Duration> = (0..HOLDS)
         .map(|_| {
@@ -31,7 +31,7 @@ fn median(crowd: &Crowd) -> Duration {
     times[HOLDS / 2]
 }
 
-/// Tells the load to stop when it is dropped.
+/// A guard that stops the load on drop.
 struct Over<'a>(&'a AtomicBool);
 
 impl Drop for Over<'_> {
@@ -40,7 +40,7 @@ impl Drop for Over<'_> {
     }
 }
 
-/// Has the group write long commands to its log, which it then refuses, until it is told to stop. Counts them.
+/// Proposes and counts large commands until stopped. The group logs each command and then refuses it.
 fn load(cluster: &Cluster, showtime: &str, is_over: &AtomicBool, count: &AtomicUsize) {
     let (group, showtime): (u64, ShowtimeId) = (group_of(showtime), showtime.parse().expect("a showtime's id"));
     let text = Some("x".repeat(LOAD_LEN));
@@ -93,11 +93,11 @@ fn slow_follower_disk_causes_no_slowdown_or_crash() {
     eprintln!("median hold: {usual:?}, with a slow follower {with_slow:?}");
     assert!(with_slow < usual + DELAY * 2 / 3, "{with_slow:?} with a slow follower, {usual:?} without");
 
-    // Longer than anything in the node may wait for its disk.
+    // Longer than any disk timeout in the node.
     let span = Duration::from_secs(repetitions(45, 150) as u64);
     let (is_over, count) = (AtomicBool::new(false), AtomicUsize::new(0));
     std::thread::scope(|scope| {
-        // The load ends with this scope, however that is left.
+        // Stop the load when this scope exits, even on a panic.
         let _over = Over(&is_over);
         scope.spawn(|| load(&cluster, &showtime, &is_over, &count));
         let began = Instant::now();
@@ -110,7 +110,7 @@ fn slow_follower_disk_causes_no_slowdown_or_crash() {
     let count = count.load(Ordering::SeqCst);
     eprintln!("{count} commands of {LOAD_LEN} bytes in {span:?}, beside the crowd");
     assert!(count * LOAD_LEN > 8 << 20, "{count} commands are no load");
-    // It gets all that the load wrote. It stays some syncs behind the others, since the crowd goes on.
+    // The slow node replicates all of the load's writes. It stays a few syncs behind, because buyers are still active.
     let ended = Instant::now();
     cluster.wait_until_caught_up(slow);
     eprintln!("the slow node had all of it {:?} later", ended.elapsed());

@@ -1,5 +1,4 @@
-//! A cluster of each released version is upgraded to the program under test, one process after the other, while it
-//! sells.
+//! Rolling upgrades from each released version to the binary under test, during a sale.
 
 use crate::buyers::Crowd;
 use crate::support::{
@@ -15,9 +14,8 @@ use vestibule_raft::data::DataDir;
 use vestibule_raft::seams::{Spawner, SystemIds, ThreadSpawner};
 use vestibule_raft::state::GroupState;
 
-/// The longest time for which a buyer may get nothing but refusals. Another leader is there within a second: 350 ms of
-/// silence, and an election. The rest is for a machine on which the processes of the cluster wait for the processor,
-/// and for the pauses of the client, which asks again after up to 2 s.
+/// The longest time for which a buyer may get only refusals. Failover takes under a second: 350 ms to detect the
+/// failure, plus an election. The rest allows for CPU contention and for the client's retry backoff of up to 2 s.
 const REFUSED_MAX: Duration = Duration::from_secs(5);
 
 /// One of the cluster's processes, by its number.
@@ -46,7 +44,8 @@ fn upgrade_from(release: released::Release) {
     let _turn = turn();
     let root = tempfile::tempdir().expect("a temporary directory");
     let Some(program) = release.program(root.path()) else { return };
-    // Over the rounds, each node is first once and last once. The last one is alone with its version.
+    // Across the rounds, each node is upgraded first once and last once. The last node is the only one on the old
+    // version.
     for round in 0..repetitions(1, 3) {
         let node = |number: usize| Part::Node((number + round) % 3 + 1);
         replace_all(&program, &[node(2), Part::Gateway(1), node(0), Part::Gateway(2), node(1)]);
@@ -75,7 +74,7 @@ fn checkpoints_transfer_between_versions_in_both_directions() {
     joins(&mut cluster);
 }
 
-/// Has one more node join, and checks that it catches up through a checkpoint.
+/// Adds a node, and checks that it catches up from a checkpoint.
 fn joins(cluster: &mut Cluster) {
     let target = cluster.applied(0);
     let id = cluster.start_another(Origin::Joins);
@@ -83,7 +82,7 @@ fn joins(cluster: &mut Cluster) {
     assert!(directory(cluster, id, "purgedIndex") > 0, "node {id} was sent the log");
 }
 
-/// A figure of the directory on a node.
+/// Reads a statistic of the directory group on a node.
 fn directory(cluster: &Cluster, id: usize, name: &str) -> u64 {
     let status = cluster.status();
     let groups = status.iter().filter(|node| node["node"] == id).filter_map(|node| node["groups"].as_array());
@@ -96,7 +95,7 @@ fn replace_all(released: &Path, order: &[Part]) {
     let token = cluster.token();
     let showtime = cluster.sell_arena(&token, repetitions(8_000, 30_000));
     let crowd = Crowd::start(&cluster, &showtime);
-    // Other buyers stand in line.
+    // Other buyers use a showtime with a queue.
     let with_line = cluster.sell(&token, &["--hold-seconds", "5"]);
     never_expire(&cluster, &token, &with_line);
     let start_rush = |cluster: &Cluster, seed: usize| {
@@ -132,8 +131,8 @@ fn replace_all(released: &Path, order: &[Part]) {
         eprintln!("{part:?} is new after {:?}", began.elapsed());
     }
     wait_for_level(&cluster);
-    // Tokens of the old version outlast their keys. It also gives operators their key, which the nodes would otherwise do by
-    // themselves, perhaps while they are stopped one by one.
+    // Tokens issued by the old version survive key rotation. Rotating also creates the operator key, which the nodes
+    // might otherwise create while they are being stopped one by one.
     eventually("the keys turn", || cluster.ctl(&["rotate-keys"]).output().ok()?.status.success().then_some(()));
     crowd.wait_for_responses(20);
 
@@ -143,22 +142,22 @@ fn replace_all(released: &Path, order: &[Part]) {
     let longest = books.longest_wait();
     assert!(longest < REFUSED_MAX, "a buyer was refused for {longest:?}");
 
-    // All work is done, so all nodes stop in the same state, whichever version's rules have led there.
-    // Gateways would go on reporting who is there.
+    // With no work left, all nodes must stop in the same state, whichever version applied the log. Kill the gateways
+    // first, or they would keep reporting presence.
     cluster.kill_gateways();
     (1..=3).for_each(|id| cluster.wait_until_caught_up(id));
     (1..=3).for_each(|id| cluster.stop_node(id));
     let [first, second, third] = [1, 2, 3].map(|id| states(&cluster.node_data(id), id));
     assert!(first == second && second == third, "the replicas differ: {first:#?} {second:#?} {third:#?}");
 
-    // The old program cannot read this data. It says so, and changes nothing.
+    // The old binary reports that it cannot read this data, and changes nothing.
     cluster.use_program(released);
     let says = cluster.start_expecting_failure(1);
     assert!(says.contains(&format!("vestibule-data {}", LEVEL_MAX + 1)), "{says}");
     assert!(states(&cluster.node_data(1), 1) == first);
 }
 
-/// Gives the buyers of a sale a whole day, so that nothing expires after the last request.
+/// Sets a sale's timeouts to a day, so that nothing expires after the last request.
 fn never_expire(cluster: &Cluster, token: &str, showtime: &str) {
     let head = format!("PATCH /api/v1/showtimes/{showtime}/sale HTTP/1.1\r\nAuthorization: Bearer {token}");
     let body = r#"{"admission": {"claimSeconds": 86400, "sessionSeconds": 86400}}"#;

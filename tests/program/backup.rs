@@ -40,7 +40,7 @@ async fn check(client: &Client, bought: &BTreeMap<usize, (Token, Order)>) {
         let found = loop {
             match client.get_order(guest, &order.order_id).await {
                 Ok(found) => break found,
-                // The cluster elects its leaders.
+                // Leader elections are still in progress.
                 Err(error) if error.is_worth_repeating() => {}
                 Err(error) => panic!("buyer {buyer}: {error}"),
             }
@@ -52,7 +52,7 @@ async fn check(client: &Client, bought: &BTreeMap<usize, (Token, Order)>) {
             let paid = client.pay(guest, &order.order_id, "tok_ok", &key(*buyer, "late")).await.expect("an answer");
             assert_eq!(paid.status, PaymentStatus::Succeeded, "buyer {buyer}");
         }
-        // Paying again, under the key of the first time, takes no money twice.
+        // Retrying a payment with its original idempotency key does not charge twice.
         if *buyer >= 2 {
             let again = client.pay(guest, &order.order_id, "tok_ok", &key(*buyer, "pay")).await.expect("an answer");
             assert_eq!(again.status, PaymentStatus::Succeeded, "buyer {buyer}");
@@ -76,7 +76,7 @@ fn long_backup_taken_during_a_sale_can_be_restored() {
     let busy = old.sell(&token, &["--hold-seconds", "5"]);
     let bought = runtime.block_on(async { buy(&client(&old), &showtime).await });
 
-    // In the middle of a rush.
+    // Take the backup during a load test.
     let rush = old.start_rush(&busy, "300", &["--concurrency", "30", "--seed", "41"]);
     let sold_of = |cluster: &Cluster, showtime: &str| {
         runtime.block_on(async {
@@ -145,7 +145,7 @@ fn long_backup_taken_during_a_sale_can_be_restored() {
     let says = refusal(&once);
     assert!(says.contains("is not empty"), "{says}");
 
-    // A cluster of three, and one of one.
+    // Restore to a three-node and a single-node cluster.
     for (name, nodes) in [("second", 3), ("third", 1)] {
         let new = Cluster::restore(&file, name, nodes);
         assert_eq!(new.token().split('.').count(), 3);

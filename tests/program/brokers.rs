@@ -9,7 +9,7 @@ use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 use vestibule_servers::{AnyBroker, BrokerServer};
 
-/// The events of a sale with one purchase, and what the data of each has besides `showtimeId`.
+/// The events of a sale with one purchase, each with its data fields other than `showtimeId`.
 const PURCHASE: [(&str, &[&str]); 6] = [
     ("queue.opened", &[]),
     ("inventory.hold.created", &["holdId", "userId", "seatIds", "expiresAt"]),
@@ -22,7 +22,7 @@ const PURCHASE: [(&str, &[&str]); 6] = [
 #[test]
 fn brokers_get_cloud_events_and_the_metrics_count_them() {
     let runtime = runtime();
-    // The client of RabbitMQ needs a runtime when it is dropped.
+    // The RabbitMQ client needs a runtime when it is dropped.
     let _inside = runtime.enter();
     let brokers = runtime.block_on(AnyBroker::start_all());
     let mut cluster = Cluster::start(1, 1);
@@ -67,7 +67,7 @@ fn brokers_get_cloud_events_and_the_metrics_count_them() {
     assert_eq!(before.of("vestibule_relay_dead_letters{sink=\"webhooks\"}"), 0.0);
     assert_eq!(before.of("vestibule_relay_dropped_total{sink=\"webhooks\"}"), 0.0, "an alarm needs the first rise");
 
-    // Without its cluster it is live, is not ready, and still stops when it is asked to.
+    // Without its cluster the relay is live but not ready, and still shuts down on request.
     cluster.kill_node(1);
     eventually("the relay notices", || (!health(relay.metrics, "ready")).then_some(()));
     assert!(health(relay.metrics, "live"));

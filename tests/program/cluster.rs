@@ -1,4 +1,4 @@
-//! Nodes and gateways as processes of their own, and what happens when some of them die.
+//! Crash recovery, with nodes and gateways as separate processes.
 
 use crate::support::{Cluster, clean_report, eventually, group_of};
 use serde_json::Value;
@@ -13,7 +13,7 @@ fn long_rush_survives_leader_failover_and_the_node_rejoins() {
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);
     let leader = cluster.leader(group_of(&showtime));
     let rush = cluster.start_rush(&showtime, "600", &["--concurrency", "60", "--seed", "11"]);
-    // In the middle of it: some have bought.
+    // Wait until the load test has made some purchases.
     let before = applied(&cluster, group_of(&showtime));
     eventually("the rush is under way", || (applied(&cluster, group_of(&showtime)) > before + 40).then_some(()));
     cluster.kill_node(leader);
@@ -26,7 +26,7 @@ fn long_rush_survives_leader_failover_and_the_node_rejoins() {
     clean_report(rush.finish());
 }
 
-/// Waits until a node has applied what the others have.
+/// Waits until a node has caught up with its peers.
 fn catches_up(cluster: &Cluster, node: usize, group: u64) {
     let target = applied(cluster, group);
     eventually("the node has caught up", || {
@@ -47,7 +47,7 @@ fn long_corruption_is_reported_and_checkpoints_are_rebuilt() {
     catches_up(&cluster, 2, group_of(&showtime));
     cluster.kill_node(2);
 
-    // A damaged checkpoint is put aside and made again from the log.
+    // A corrupt checkpoint is quarantined and rebuilt from the log.
     for file in files(&cluster.node_data(2).join("checkpoint")) {
         flip_in_the_middle(&file);
     }
@@ -59,8 +59,8 @@ fn long_corruption_is_reported_and_checkpoints_are_rebuilt() {
     eventually("what was put aside is removed", || (!aside.exists()).then_some(()));
     cluster.kill_node(2);
 
-    // A checkpoint that cannot be read may be good, so it is left where it is. A file in place of the directory stands
-    // for a disk error here.
+    // An unreadable checkpoint may be intact, so it stays in place. Replacing the directory with a file simulates a
+    // disk error.
     let (checkpoint, elsewhere) = (cluster.node_data(2).join("checkpoint"), cluster.node_data(2).join("elsewhere"));
     std::fs::rename(&checkpoint, &elsewhere).expect("it can be renamed");
     std::fs::write(&checkpoint, "not a directory").expect("it can be written");
@@ -70,7 +70,7 @@ fn long_corruption_is_reported_and_checkpoints_are_rebuilt() {
     std::fs::remove_file(&checkpoint).expect("it can be removed");
     std::fs::rename(&elsewhere, &checkpoint).expect("it can be renamed");
 
-    // With a damaged log, the node names the place and does not start. Nor does it start on another node's data.
+    // With a corrupt log, the node reports the location and refuses to start. It also refuses another node's data.
     let segment = files(&cluster.node_data(2).join("wal")).into_iter().find(|file| file.extension().is_some());
     let segment = segment.expect("there is a segment");
     let mut bytes = std::fs::read(&segment).expect("it can be read");
@@ -179,11 +179,11 @@ async fn check(
     hold: &vestibule_client::Hold,
     order: Option<&vestibule_client::Order>,
 ) {
-    // The same request again: the same answer, not a second hold.
+    // A retry gets the same response, not a second hold.
     let again = loop {
         match client.hold(guest, &showtime.into(), wish, &key(buyer, "hold")).await {
             Ok(again) => break again,
-            // The cluster elects its leaders.
+            // Leader elections are still in progress.
             Err(error) if error.is_worth_repeating() => {}
             Err(error) => panic!("buyer {buyer}: {error}"),
         }

@@ -1,5 +1,5 @@
-//! Checks that `docker-compose.yml` uses only options and variables that the binary knows, and that its services fit
-//! together.
+//! Checks that `docker-compose.yml` uses only options and variables that the binary supports, and that its services are
+//! consistent.
 
 use crate::support;
 use crate::support::vestibule;
@@ -51,7 +51,7 @@ fn services(compose: &Value) -> Vec<(&String, &Value)> {
     compose["services"].as_object().expect("services").iter().filter(|(name, _)| *name != "proxy").collect()
 }
 
-/// The networks of a service, which are a list or have options.
+/// A service's networks, given either as a list or as a map with options.
 fn networks_of(service: &Value) -> Vec<String> {
     match &service["networks"] {
         Value::Null => Vec::new(),
@@ -234,8 +234,8 @@ fn every_issued_certificate_is_renewed_when_due() {
     assert!(renewal.is_running());
 }
 
-/// What `deploy/replace` asks of a stand-in for Docker, and whether it succeeds. The cluster stays unwell once the
-/// service `broken` is replaced. Besides the services that always run, those in `more` do.
+/// Runs `deploy/replace` against a Docker stub. Returns the Docker calls and whether the script succeeded. The cluster
+/// stays unhealthy once `broken` is replaced. `more` lists the optional services that are running.
 fn replace(broken: &str, more: &[&str]) -> (Vec<String>, bool) {
     let directory = tempfile::tempdir().expect("a temporary directory");
     let log = directory.path().join("log");

@@ -80,7 +80,7 @@ fn sold(url: &str, showtime: &str) -> u64 {
     })
 }
 
-/// `cargo run` has to know which program is meant. This only reads the files, because another build would take minutes.
+/// `cargo run` needs a default binary. This test only reads files, because another build would take minutes.
 #[test]
 fn readme_run_command_selects_the_binary() {
     let read = |file: &str| std::fs::read_to_string(file).expect("the file is there");

@@ -1,4 +1,4 @@
-//! What operators see when a cluster is in trouble: logs, `ctl status`, metrics and health checks.
+//! Diagnostics of an unhealthy cluster: logs, `ctl status`, metrics and health checks.
 
 use crate::support::{Cluster, GROUPS, Process, ask, eventually, files, free_addresses, refusal, vestibule};
 use http_body_util::{BodyExt, Full};
@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 use tonic::codegen::Service;
 use tonic::transport::Endpoint;
 
-/// A log filter for what nodes report about themselves, without the requests that they serve.
+/// A log filter that keeps node status messages and omits request logs.
 const LOG: &str = "warn,vestibule=info,openraft=off";
 
 /// The messages that a node has logged so far, with their levels.
@@ -119,7 +119,7 @@ fn unreachable_cluster_logs_addresses_and_causes() {
     let nodes = absent.to_string();
     let (_gateway, log) = logged("gateway", &["gateway", "--http", &http.to_string(), "--nodes", &nodes]);
     said(&log, &["ERROR", "none of the cluster's nodes", &format!("{absent}: the connection is refused")]);
-    // Anybody can ask the gateway, so it must not tell where the nodes are.
+    // The gateway's readiness check is public, so it must not reveal node addresses.
     let reason = readiness(http).expect_err("there is no cluster");
     assert!(reason.contains("none of the cluster's nodes can be reached") && reason.contains("is refused"), "{reason}");
     assert!(!reason.contains(&nodes), "{reason}");
@@ -127,7 +127,7 @@ fn unreachable_cluster_logs_addresses_and_causes() {
     assert!(answer.starts_with("HTTP/1.1 503") && answer.contains("none of the cluster's nodes"), "{answer}");
     assert!(!answer.contains(&nodes), "{answer}");
 
-    // A tool for operators does.
+    // `ctl` is for operators, so it does show the addresses.
     let says = refusal(&["ctl", "token", "--nodes", &nodes]);
     assert!(says.contains(&format!("{nodes}: the connection is refused")), "{says}");
 }
@@ -138,7 +138,7 @@ fn ctl_reports_missing_or_unexpected_certificates() {
     secured.token();
     let plain = Cluster::start(1, 0);
     plain.token();
-    // Now and then the connection breaks before it is known why.
+    // Retry, because the connection occasionally breaks before the cause is known.
     eventually("the tool says that the nodes ask for certificates", || {
         let bare = vestibule(&["ctl", "status", "--nodes", &secured.node_list()]).output().expect("the binary runs");
         let says = text(&bare);
@@ -160,7 +160,7 @@ fn ctl_reports_missing_or_unexpected_certificates() {
 
 #[test]
 fn command_exits_quietly_on_a_broken_pipe() {
-    // As behind `head`, which ends first.
+    // Simulate piping into `head`, which exits first.
     for (args, code) in [(&["plan", "arena"][..], 0), (&["ctl", "status", "--nodes", "127.0.0.1:1"], 1)] {
         let mut command = vestibule(args);
         let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the binary starts");
@@ -187,7 +187,7 @@ fn logs_in_files_have_no_colours() {
     }
 }
 
-/// An answer over HTTP/2 without TLS.
+/// Sends a request over cleartext HTTP/2, and returns the response.
 async fn over_http2(address: SocketAddr, headers: usize, body: Vec<u8>) -> (u16, String, String) {
     let endpoint = Endpoint::from_shared(format!("http://{address}")).expect("an address");
     let mut channel = endpoint.connect().await.expect("the gateway listens");
@@ -216,11 +216,11 @@ async fn oversized_http2_request_gets_a_problem_response() {
     }
 }
 
-/// The warnings and errors in a file of the sources: the text of each up to its first placeholder.
+/// The warning and error messages in a source file, each up to its first placeholder.
 fn messages(source: &str) -> Vec<String> {
     let calls = ["tracing::warn!(", "tracing::error!("].into_iter().flat_map(|call| source.split(call).skip(1));
     let messages = calls.filter_map(|rest| {
-        // The message is the last text of the call, which ends where its line does.
+        // The message is the call's last string literal. The call ends at a line ending.
         let call = rest.split_inclusive(");\n").next()?.split("),\n").next()?;
         let text = call.rsplit('"').nth(1)?;
         let text = text.replace("\\\n", "").split_whitespace().collect::<Vec<_>>().join(" ");
@@ -239,7 +239,7 @@ fn every_warning_and_error_is_in_the_runbook() {
     let mut count = 0;
     for file in sources {
         for message in messages(&std::fs::read_to_string(&file).expect("it can be read")) {
-            // The page may leave out how a message ends.
+            // The runbook may omit the end of a message.
             let begins = message.split([':', ';', ',']).next().unwrap_or_default();
             assert!(
                 page.contains(begins),

@@ -1,4 +1,4 @@
-//! Nodes with full disks transfer their leaderships, refuse new commands, and recover when there is room.
+//! Nodes with full disks transfer their leaderships, refuse new commands, and recover when space is freed.
 
 use crate::support::{Cluster, clean_report, eventually};
 use std::path::{Path, PathBuf};
@@ -17,7 +17,7 @@ impl Tmpfs {
         mounted.is_ok_and(|output| output.status.success()).then_some(Self(path))
     }
 
-    /// Leaves no room on it.
+    /// Fills the file system.
     fn fill(&self) {
         let filler = self.0.join("filler");
         // `dd` fails once the disk is full, as intended.
@@ -25,7 +25,7 @@ impl Tmpfs {
         assert!(filler.exists(), "there is no filler");
     }
 
-    /// Takes the room that has come free since.
+    /// Fills any space that has been freed since.
     fn fill_up(&self) {
         let more = self.0.join("more");
         let mut command = Command::new("dd");
@@ -34,14 +34,14 @@ impl Tmpfs {
         let _ = command.arg(of(&more)).status();
     }
 
-    /// Gives back what [`fill_up`](Self::fill_up) took, if it took anything.
+    /// Frees the space that [`fill_up`](Self::fill_up) used, if any.
     fn make_some_room(&self) {
         let removed = std::fs::remove_file(self.0.join("more"));
         let is_gone = removed.as_ref().map_or_else(|error| error.kind() == std::io::ErrorKind::NotFound, |()| true);
         assert!(is_gone, "{removed:?}");
     }
 
-    /// The same, but at least 4 MiB: the node may have used the room of its ballast before it was filled up.
+    /// Frees at least 4 MiB: the node may have used its ballast's space before the disk was refilled.
     fn make_room_to_start(&self) {
         let given_back = std::fs::metadata(self.0.join("more")).map_or(0, |more| more.len());
         self.make_some_room();
@@ -61,7 +61,7 @@ fn of(path: &Path) -> String {
 
 impl Drop for Tmpfs {
     fn drop(&mut self) {
-        // Lazily: the nodes may still be there.
+        // Unmount lazily, since nodes may still be running.
         let _ = Command::new("umount").arg("-l").arg(&self.0).status();
     }
 }
@@ -99,7 +99,7 @@ fn long_sales_survive_one_full_disk_and_resume_after_all_are_full() {
     eventually("another node leads", || (cluster.leader(group(&queued)) != leader).then_some(()));
     clean_report(cluster.start_rush(&queued, "200", &["--seed", "31"]).finish());
 
-    // All disks are full: new commands are refused with a reason, and reading goes on.
+    // All disks are full: new commands are refused with a reason, and reads still work.
     disks.iter().enumerate().filter(|(at, _)| at + 1 != leader).for_each(|(_, disk)| disk.fill());
     eventually("all nodes notice", || full(&cluster).iter().all(|full| *full == Some(true)).then_some(()));
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
@@ -112,7 +112,7 @@ fn long_sales_survive_one_full_disk_and_resume_after_all_are_full() {
         let refused = client.hold(&guest, &open.as_str().into(), &wish, &key).await.expect_err("it is refused");
         assert!(format!("{refused:?}").contains("disk_full"), "{refused:?}");
 
-        // With room again the same request is served.
+        // Once space is freed, the same request succeeds.
         disks.iter().for_each(Tmpfs::make_room);
         eventually("there is room", || full(&cluster).iter().all(|full| *full == Some(false)).then_some(()));
         client.hold(&guest, &open.as_str().into(), &wish, &key).await.expect("a hold");
@@ -121,7 +121,7 @@ fn long_sales_survive_one_full_disk_and_resume_after_all_are_full() {
     // Everything restarts on the same files.
     cluster.kill_all_and_restart();
     clean_report(cluster.start_rush(&queued, "60", &["--seed", "33"]).finish());
-    // End the nodes before their disks are unmounted.
+    // Kill the nodes before their disks are unmounted.
     (1..=3).for_each(|id| cluster.kill_node(id));
 }
 
@@ -141,7 +141,7 @@ fn long_node_restarted_on_a_full_disk_rejoins_and_keeps_its_checkpoints() {
 
     disk.fill();
     eventually("the node notices", || (full(&cluster)[0] == Some(true)).then_some(()));
-    // Fill up the room that the node gained by removing its ballast, too.
+    // Also fill the space that the node freed by deleting its ballast file.
     disk.fill_up();
     for (what, seed) in [("killed", "42"), ("stopped", "43")] {
         match what {
@@ -156,8 +156,7 @@ fn long_node_restarted_on_a_full_disk_rejoins_and_keeps_its_checkpoints() {
             (is_up || !cluster.node(1).is_running()).then_some(is_up)
         });
         if !is_up {
-            // Its checkpoints cannot be opened without a byte to spare. They are left as they are, until there is some
-            // room.
+            // Opening checkpoints needs free space. The node leaves them untouched until there is some.
             eprintln!("{what}: it ended for want of room");
             disk.make_room_to_start();
             cluster.start_node(1);
@@ -176,6 +175,6 @@ fn long_node_restarted_on_a_full_disk_rejoins_and_keeps_its_checkpoints() {
     clean_report(cluster.start_rush(&showtime, "40", &["--seed", "44"]).finish());
     cluster.kill_all_and_restart();
     clean_report(cluster.start_rush(&showtime, "40", &["--seed", "45"]).finish());
-    // End the node before its disk is unmounted.
+    // Kill the node before its disk is unmounted.
     cluster.kill_node(1);
 }

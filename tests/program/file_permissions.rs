@@ -7,14 +7,14 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The binary, started with a `umask` that gives everybody all rights.
+/// The binary, started with a fully permissive `umask`.
 fn with_open_umask(args: &[&str]) -> Command {
     let mut command = Command::new("sh");
     command.args(["-c", "umask 000; exec \"$@\"", "sh", PROGRAM]).args(args).env("VESTIBULE_LOG", "error,openraft=off");
     command
 }
 
-/// A path, if it is there, and all below it.
+/// Lists a path and its descendants, if it exists.
 fn all(path: &Path) -> Vec<PathBuf> {
     let below = std::fs::read_dir(path).into_iter().flatten().filter_map(Result::ok);
     let below = below.flat_map(|entry| all(&entry.path()));
@@ -50,7 +50,7 @@ fn key_files_are_readable_only_by_the_owner() {
     assert!(["/wal/", "/checkpoint/slabs/", "/identity", "demo.json"].into_iter().all(is_there), "{files:#?}");
     assert_private(data.as_ref());
 
-    // A draft that an earlier attempt left, which everybody can read.
+    // A world-readable temporary file left by an earlier attempt.
     std::fs::write(format!("{backup}.draft"), "").expect("it can be written");
     std::fs::set_permissions(format!("{backup}.draft"), Permissions::from_mode(0o666)).expect("it is ours");
     for args in [vec!["ctl", "backup", "--nodes", &node, "--out", &backup], vec!["ctl", "certs", &certs, "--node", "1"]]

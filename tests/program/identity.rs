@@ -1,4 +1,4 @@
-//! Keys turn by an operator's certificate only, and a restored cluster repeats erasures.
+//! Key rotation requires an operator certificate, and a restored cluster reapplies erasures.
 
 use crate::support::{Cluster, ask, eventually, refusal};
 use serde_json::{Value, json};
@@ -40,7 +40,7 @@ async fn gateway_cannot_rotate_keys_or_become_an_operator() {
         let says = refusal(&[&["ctl"], command, &["--nodes", &nodes], &security].concat());
         assert!(says.contains("operator"), "{command:?}: {says}");
     }
-    // The nodes refuse it too, to a gateway that does not keep to the rules.
+    // The nodes also refuse these commands if a gateway bypasses its own checks.
     let [authority, certificate, key] = [1, 3, 5].map(|at| std::fs::read(&security[at]).expect("it is there"));
     let tls = Tls::from_pem(&authority, &certificate, &key).expect("they fit");
     let nodes: Arc<dyn vestibule_cluster::Cluster> = GrpcCluster::new(vec![nodes], Arc::new(TlsConnector(tls)));

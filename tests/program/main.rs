@@ -1,4 +1,4 @@
-//! The real program, in processes of its own. One test program, since each takes long to build.
+//! End-to-end tests that run the real binary. They share one test target, because each target is slow to build.
 
 #[path = "../support/mod.rs"]
 mod support;

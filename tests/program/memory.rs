@@ -1,4 +1,4 @@
-//! Nodes that run short of memory say so, take in nothing new that stays, and sell on.
+//! Nodes that are low on memory report it, refuse new long-lived data and keep selling.
 
 use crate::support::{Cluster, ask, clean_report, eventually, vestibule};
 use std::process::Output;
@@ -24,7 +24,7 @@ fn sales_continue_while_a_node_is_low_on_memory() {
     });
     assert!(cluster.ctl(&["status"]).output().expect("it runs").status.success());
 
-    // The program alone takes more than this.
+    // Restart with a memory limit below the process's baseline usage.
     cluster.stop_node(3);
     cluster.start_node_with(3, &["--memory-mib", "20"]);
     let status = eventually("the status names it", || {
@@ -42,7 +42,7 @@ fn sales_continue_while_a_node_is_low_on_memory() {
     let told: Vec<&str> = log.lines().filter(|line| line.contains("of 20 MiB of memory")).collect();
     assert!(told.len() == 1 && told[0].contains("what is on sale sells on"), "{told:?}");
 
-    // An organiser is told why at once.
+    // An organiser gets an immediate refusal with the reason.
     let refused = eventually("something new is refused", || {
         let args = ["ctl", "sell", "--url", &cluster.urls()[0], "--token", &token];
         let output = vestibule(&args).output().expect("it runs");
@@ -57,7 +57,7 @@ fn sales_continue_while_a_node_is_low_on_memory() {
         assert_eq!(client.join(&ann, &line).await.expect("it is hers").ticket_id, ticket.ticket_id);
     });
 
-    // With more memory all is as before.
+    // With more memory, normal service resumes.
     cluster.stop_node(3);
     cluster.start_node(3);
     eventually("all is well", || cluster.ctl(&["status"]).output().expect("it runs").status.success().then_some(()));

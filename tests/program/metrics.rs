@@ -36,7 +36,7 @@ pub(crate) fn health(address: SocketAddr, what: &str) -> bool {
     vestibule(&["ctl", "health", &url]).output().expect("the binary runs").status.success()
 }
 
-/// The names in the tables of `docs/operations/metrics.md`: those of relays, or all others.
+/// The metric names in `docs/operations/metrics.md`: either the relay's or all others.
 pub(crate) fn documented(of_relays: bool) -> BTreeSet<String> {
     let page = include_str!("../../docs/operations/metrics.md");
     let rows = page.lines().filter_map(|line| line.strip_prefix("| `vestibule_"));
@@ -65,7 +65,7 @@ fn metrics_are_documented_and_accurate() {
     let applied = sum("vestibule_node_proposals_total{result=\"applied\"}");
     assert!(applied >= 160.0, "80 buyers joined and claimed at least, {applied} commands were applied");
     assert!(sum("vestibule_node_batch_commands_sum") >= applied, "ticks are commands too");
-    // Every entry is appended and applied on all three nodes, and at most as many syncs were made.
+    // Every entry is appended and applied on all three nodes, with at most one sync per append.
     let entries = sum("vestibule_node_batch_commands_count");
     assert!(sum("vestibule_node_apply_seconds_count") >= entries * 2.0);
     assert!(sum("vestibule_node_log_append_seconds_count") >= entries);
@@ -81,7 +81,7 @@ fn metrics_are_documented_and_accurate() {
         assert_eq!(peers.count(), led.count() * 2, "a leader knows how far its two followers are");
     }
 
-    // A node that is left alone is live, but not ready: its groups have no leader.
+    // The last running node is live but not ready, because its groups have no leader.
     for id in 1..=3 {
         assert!(health(cluster.metrics_address(id), "live"));
         eventually("the node is ready", || health(cluster.metrics_address(id), "ready").then_some(()));

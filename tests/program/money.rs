@@ -1,4 +1,4 @@
-//! Money on the demo: a crowd that pays on the page of the sandbox, and a buyer who pays by transfer.
+//! Payments on the demo: a load test through the sandbox's payment page, and a bank transfer.
 
 use crate::support::{Process, clean_report};
 use serde_json::Value;

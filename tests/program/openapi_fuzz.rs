@@ -1,5 +1,6 @@
-//! Schemathesis makes up requests from the description of the API, and sends them to the demo as each kind of caller. No answer
-//! may be a 500, or outside the description. Its settings are in `described.toml`, its hooks in `described.py`.
+//! API fuzzing: Schemathesis generates requests from the OpenAPI document and sends them to the demo as each kind of
+//! caller. No response may be a 500 or violate the document. The settings are in `described.toml`, the hooks in
+//! `described.py`.
 
 use crate::support::{Process, ask, eventually, vestibule};
 use serde_json::{Value, json};
@@ -9,12 +10,12 @@ use std::process::Command;
 use std::sync::atomic::{AtomicU32, Ordering};
 use vestibule_auth::totp;
 
-/// Who asks.
+/// A kind of API caller.
 struct Caller {
     name: &'static str,
-    /// The bearer token, made just before its run.
+    /// Creates the bearer token, just before this caller's run.
     token: fn(&Demo) -> Option<String>,
-    /// Whether the places, holds and orders that the requests name are theirs. Otherwise they are a guest's.
+    /// Whether this caller owns the queue tickets, holds and orders in the requests. Otherwise a guest owns them.
     buys: bool,
 }
 
@@ -27,12 +28,12 @@ const CALLERS: &[Caller] = &[
     Caller { name: "staff", token: |demo| Some(demo.member("staff")), buys: false },
     Caller { name: "finance", token: |demo| Some(demo.member("finance")), buys: false },
     Caller { name: "organizer", token: |demo| Some(demo.member("organizer")), buys: false },
-    // Those who can invite come last: a house sends only so many invitations in an hour.
+    // Roles that can invite come last, because an organisation's invitations are rate-limited per hour.
     Caller { name: "admin", token: |demo| Some(demo.member("admin")), buys: false },
     Caller { name: "operator", token: |demo| Some(demo.ctl_token(&["--admin"])), buys: false },
 ];
 
-/// In the short form the others send only the examples of the description. These reach every handler between them.
+/// The callers that a short run fuzzes; together they reach every handler. The others send only the OpenAPI examples.
 const FUZZED: [&str; 3] = ["account", "admin", "operator"];
 
 #[test]
@@ -55,7 +56,7 @@ struct Demo {
     _process: Process,
     http: SocketAddr,
     node: String,
-    /// The only address that webhooks get. Nobody answers there.
+    /// The only target address for webhooks. It never responds.
     webhook: TcpListener,
 }
 
@@ -78,7 +79,7 @@ impl Demo {
         let buyer = token.clone().filter(|_| caller.buys).unwrap_or_else(|| self.guest());
         let (staff, webhook) =
             (self.ctl_token(&[]), format!("http://{}/", self.webhook.local_addr().expect("it is bound")));
-        // A house has only a few endpoints, and earlier callers have added some.
+        // An organisation's endpoints are limited, and earlier callers have added some.
         for old in
             self.call(&staff, "GET", "/webhook-endpoints", &Value::Null)["items"].as_array().into_iter().flatten()
         {
@@ -113,7 +114,7 @@ impl Demo {
         output.status.success()
     }
 
-    /// One of everything that a path can name, by the name of its parameter.
+    /// One resource for each path parameter, keyed by parameter name.
     fn things(&self, staff: &str, buyer: &str, webhook: &str) -> Value {
         let make = |token: &str, path: &str, body: Value, id: &str| text(&self.post(token, path, &body)[id]);
         let seat = |number: u32| json!({"category": "Stalls", "position": {"x": 50 * number, "y": 0}, "seat_guid": format!("A-{number}"), "seat_number": number.to_string()});
@@ -155,7 +156,7 @@ impl Demo {
         })
     }
 
-    /// The same of teams, with the token of the member.
+    /// Creates the team resources that a path can name, with the member's token.
     fn people(&self, name: &str) -> Value {
         let (staff, member) = (self.ctl_token(&[]), self.invited(name, "door").0);
         let invitation =
@@ -175,7 +176,7 @@ impl Demo {
         session
     }
 
-    /// The same of one who has accepted an invitation, and their membership.
+    /// The session and membership of a new account that accepted an invitation.
     fn invited(&self, name: &str, role: &str) -> (Value, Value) {
         let (session, body) = (self.account(name), json!({"email": format!("{name}@example.org"), "role": role}));
         let (_, token) = self.mailed("/invitations/", || self.post(&self.ctl_token(&[]), "/invitations", &body));
@@ -183,7 +184,7 @@ impl Demo {
         (session, membership)
     }
 
-    /// The token of a new member, for the house.
+    /// A new member's token for the organisation.
     fn member(&self, role: &str) -> String {
         let ((session, membership), secret) = (self.invited(role, role), b"12345678901234567890");
         let step = jiff::Timestamp::now().as_second().unsigned_abs() / 30;
@@ -193,14 +194,15 @@ impl Demo {
         text(&self.post("", "/auth/refresh", &body)["accessToken"])
     }
 
-    /// A key with all scopes that a key can have.
+    /// An API key with all available scopes.
     fn api_key(&self) -> Value {
         let scopes = ["door", "orders", "money", "reports", "sales", "post", "audit", "privacy", "buyers"];
         let end = format!("{:.0}", jiff::Timestamp::now() + jiff::SignedDuration::from_hours(24));
         self.post(&self.ctl_token(&[]), "/api-keys", &json!({"name": "Shop", "scopes": scopes, "expiresAt": end}))
     }
 
-    /// The answer to a call, and as a body the token of the link below `path` that is mailed because of it.
+    /// Runs a call that triggers an email. Returns its response, and a request body with the token from the emailed
+    /// link under `path`.
     fn mailed(&self, path: &str, call: impl FnOnce() -> Value) -> (Value, Value) {
         let page = |at: &str| {
             ask(self.http, &format!("GET /mailbox{at} HTTP/1.1\r\nHost: localhost"), "").replace("&#x2f;", "/")
@@ -223,7 +225,7 @@ impl Demo {
         text(&self.post("", "/auth/guest", &Value::Null)["accessToken"])
     }
 
-    /// The token of the demo's organiser, or with `--admin` of an operator.
+    /// A token for the demo's organiser, or for an operator with `--admin`.
     fn ctl_token(&self, more: &[&str]) -> String {
         let args = [&["ctl", "token", "--nodes", &self.node], more].concat();
         let output = vestibule(&args).output().expect("the binary runs");
@@ -235,7 +237,7 @@ impl Demo {
         self.call(token, "POST", path, body)
     }
 
-    /// A call below `/api/v1` that must succeed, if need be after a 503. An empty token is none.
+    /// Sends a request under `/api/v1` that must succeed, retrying on 503. An empty token means no authentication.
     fn call(&self, token: &str, method: &str, path: &str, body: &Value) -> Value {
         static KEYS: AtomicU32 = AtomicU32::new(0);
         let key = KEYS.fetch_add(1, Ordering::Relaxed);

@@ -1,5 +1,4 @@
-//! Operator commands on a cluster that sells: nodes are drained and taken back, added and removed, and leaderships are
-//! transferred.
+//! Operator commands during a sale: draining, reactivating, adding and removing nodes, and transferring leadership.
 
 use crate::support::{Cluster, GROUPS, Origin, Process, ask, clean_report, eventually, free_addresses};
 use serde_json::Value;
@@ -36,7 +35,7 @@ fn groups_of(cluster: &Cluster, id: usize) -> (Vec<u64>, usize, usize) {
     )
 }
 
-/// A rush that is under way and goes on for a while.
+/// Starts a long-running load test.
 fn rush(cluster: &Cluster, seed: &str) -> (Process, u64) {
     let token = cluster.token();
     let showtime = cluster.sell(&token, &["--rate-per-minute", "600", "--hold-seconds", "5"]);
@@ -63,7 +62,7 @@ fn long_node_is_drained_under_load_and_reactivated() {
     let drained = cluster.leader(group);
     let record = granted(operate(&cluster, &["drain", &drained.to_string()]));
     assert_eq!((&record["node"], &record["state"]), (&drained.into(), &"draining".into()), "{record}");
-    // Every node hosts the directory. A drained one leads nothing and votes in nothing.
+    // Every node hosts the directory. A drained node is neither leader nor voter in any group.
     eventually("the node is empty", || (groups_of(&cluster, drained) == (vec![0], 0, 0)).then_some(()));
     assert!(cluster.node(drained).is_running(), "a drained node goes on");
     // Without this node, too few active ones would be left.
@@ -84,7 +83,7 @@ fn long_node_is_drained_under_load_and_reactivated() {
     assert!(groups.len() > 1 && votes > 0, "node {drained} has {groups:?} and votes in {votes}");
 }
 
-/// The words of each line of the table that `ctl status` prints, and whether it reports that all is well.
+/// The words of each row in the `ctl status` table, and whether the cluster is reported healthy.
 fn table(cluster: &Cluster) -> (Vec<Vec<String>>, bool) {
     let printed = cluster.ctl(&["status"]).output().expect("the binary runs");
     let text = String::from_utf8(printed.stdout).expect("text");
@@ -116,7 +115,7 @@ fn long_leadership_transfers_to_the_requested_node() {
         let leader = cluster.leader(group);
         let to = leader % 3 + 1;
         let transferred = cluster.ctl(&["transfer", &name, &to.to_string(), "--json"]).output();
-        // It answers once that node leads.
+        // The command returns once the target node is the leader.
         assert_eq!(granted(transferred.expect("the binary runs"))["leader"], to);
         assert_eq!(cluster.leader(group), to);
     }
@@ -145,7 +144,7 @@ fn long_membership_changes_work_with_mutual_tls() {
     let joined = cluster.start_another(Origin::Joins);
     eventually("the node is known", || cluster.status().iter().any(|node| node["node"] == joined).then_some(()));
     let added = cluster.start_another(Origin::Waits);
-    // Its certificate names it, so a wrong number is refused.
+    // The certificate identifies the node, so a wrong node id is refused.
     let address = cluster.node_address(added);
     let says = refused(operate(&cluster, &["add-node", "9", &address]));
     assert!(says.contains(&format!("node {added} listens at")), "{says}");
@@ -157,20 +156,20 @@ fn long_membership_changes_work_with_mutual_tls() {
     for (id, command) in [(1, "drain"), (1, "remove-node")] {
         granted(operate(&cluster, &[command, &id.to_string()]));
     }
-    // The removed node is notified, and ends.
+    // The removed node is notified and exits.
     assert!(!cluster.node_ends(1).success());
     cluster.stop_node(joined);
     cluster.start_node(joined);
     eventually("all is well again", || table(&cluster).1.then_some(()));
     clean_report(rush.finish());
 
-    // Now the cluster needs the added nodes.
+    // Now quorum depends on the added nodes.
     cluster.kill_node(2);
     let showtime = cluster.sell(&token, &["--hold-seconds", "5"]);
     clean_report(cluster.start_rush(&showtime, "60", &["--seed", "75"]).finish());
 }
 
-/// A call of operators at a gateway: its status line, and the JSON of its answer.
+/// Calls a gateway's operator API. Returns the status line and the JSON body.
 fn call(gateway: SocketAddr, token: &str, call: &str) -> (String, Value) {
     let answer = ask(gateway, &format!("{call} HTTP/1.1\r\nAuthorization: Bearer {token}"), "");
     let (head, body) = answer.split_once("\r\n\r\n").expect("a head and a body");
@@ -193,7 +192,7 @@ fn gateway_needs_an_operator_certificate_to_change_the_cluster() {
     let (status, refused) = call(looks, &token, "POST /api/v1/admin/nodes/4/drain");
     assert_eq!((status.as_str(), &refused["code"]), ("HTTP/1.1 403 Forbidden", &"only_operators".into()), "{refused}");
 
-    // Another gateway has an operator's certificate beside its own.
+    // A second gateway has an operator certificate in addition to its own.
     let changes = free_addresses(1)[0];
     let (http, nodes, operator) = (changes.to_string(), cluster.node_list(), cluster.security("operator"));
     let mut args = vec!["gateway", "--http", &http, "--nodes", &nodes, "--admin-cert", &operator[3], "--admin-key"];

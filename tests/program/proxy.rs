@@ -1,4 +1,4 @@
-//! HAProxy with `deploy/haproxy.cfg` before two gateways.
+//! HAProxy with `deploy/haproxy.cfg` in front of two gateways.
 
 use crate::support::{Cluster, TIMEOUT, Process, ask, eventually, free_addresses};
 use serde_json::Value;
@@ -32,7 +32,7 @@ fn proxy_forwards_streams_and_fails_over_between_gateways() {
     let _haproxy = Process::spawn("haproxy", command);
     wait_until_serving(proxy);
 
-    // A stream never ends, so a proxy that waited for its end or for more bytes would pass no event on.
+    // A stream never ends, so a buffering proxy would forward no events.
     let mut events = open(proxy, &format!("/api/v1/showtimes/{showtime}/queue/live"), "");
     read_until(&mut events, "event: status");
     cluster.call(&new_guest(proxy), "POST", &format!("/showtimes/{showtime}/queue/entries"), &Value::Null);
@@ -43,7 +43,7 @@ fn proxy_forwards_streams_and_fails_over_between_gateways() {
     read_until(&mut seats, "\"sequence\"");
     drop((events, seats));
 
-    // These come before the health check has noticed.
+    // These requests arrive before the health check detects the failure.
     second.kill();
     for _ in 0..10 {
         new_guest(proxy);

@@ -1,4 +1,4 @@
-//! The relay with real servers: bounces, and settings that it refuses.
+//! The relay with real servers: email bounces and invalid settings.
 
 use crate::support::relay::{Relay, mail_table};
 use crate::support::{Cluster, ask, eventually, free_addresses, refusal};
@@ -7,12 +7,12 @@ use tokio::runtime::Runtime;
 use vestibule_client::{BestSeats, Client, HoldRequest, Settings};
 use vestibule_servers::{ImapServer, SmtpServer};
 
-/// It has a thread of its own, on which the proxies before the servers run.
+/// A runtime with a worker thread, which runs the proxies in front of the servers.
 pub(crate) fn runtime() -> Runtime {
     tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a runtime")
 }
 
-/// Buys two seats, and gives the id of the order.
+/// Buys two seats, and returns the id of the order.
 pub(crate) async fn buy(cluster: &Cluster, showtime: &str, email: &str) -> String {
     let client = Client::new(cluster.urls(), Settings::default(), 1).expect("a client");
     let access = &client.guest().await.expect("a guest").access_token;
@@ -23,7 +23,7 @@ pub(crate) async fn buy(cluster: &Cluster, showtime: &str, email: &str) -> Strin
     order.order_id.0
 }
 
-/// Signs in as a browser does, and gives the header with the organiser's cookies.
+/// Signs in as a browser does, and returns the header with the organiser's cookies.
 fn sign_in(cluster: &Cluster) -> String {
     let url = &cluster.urls()[0];
     let output = cluster.ctl(&["sign-in", "--public-url", url]).output().expect("the binary runs");
@@ -58,7 +58,8 @@ fn bounces_appear_on_their_orders_unless_forged() {
         .map(|email| (runtime.block_on(buy(&cluster, &showtime, email)), email));
     let mail_to = |email| eventually("the mail arrives", || smtp.mails().into_iter().find(|it| it.recipient == email));
 
-    // The forged one names the right order, and has one digit of its seal wrong. It is read before the real one.
+    // The forged bounce names the right order, but one digit of its signature is wrong. It is read before the real
+    // bounce.
     let mail = mail_to(arrived.1);
     let tag = mail.sender.split(['+', '@']).nth(1).expect("the sender has a tag");
     let forged = format!("{}{}", &tag[..tag.len() - 1], if tag.ends_with('0') { '1' } else { '0' });

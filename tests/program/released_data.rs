@@ -1,5 +1,5 @@
-//! Data of released versions under today's program: it is undamaged, gives the same answers, also once the groups were
-//! raised to today's level, and its log replays to the same state.
+//! Data written by released versions must work with the current version: it passes verification, gives the same
+//! responses before and after the level is raised, and its log replays to the same state.
 
 use crate::support::released::{FIRST, Release, SECOND, THIRD};
 use crate::support::{Cluster, TIMEOUT, ask, eventually, hex, vestibule};
@@ -27,8 +27,8 @@ use vestibule_raft::wal::{EntryBody, WalGroup};
 const CLUSTER: &str = "demo";
 const ORGANISATION: &str = "Demo House";
 
-/// A clock that goes on from the day on which the data was stored, so that nothing expires that was still valid when
-/// the API's answers were recorded.
+/// A clock that starts on the day when the data was stored, so that everything that was valid in the recorded responses
+/// is still valid.
 #[derive(Clone, Copy)]
 struct RecordingDayClock {
     since: Instant,
@@ -54,8 +54,8 @@ impl Connector for RemappingConnector {
     }
 }
 
-/// The released cluster under the program of today, in this process, because addresses and clock can only be replaced
-/// there.
+/// A released cluster's data running on the current code. It runs in-process, so that addresses and clock can be
+/// replaced.
 struct World {
     runtime: Runtime,
     nodes: Vec<(Node, DataDir)>,
@@ -93,7 +93,7 @@ impl World {
                     owner: directory.owner(),
                 };
                 let config = NodeConfig::new(id, CLUSTER, peers.clone(), groups);
-                // No older program is connected that the groups would have to wait for.
+                // No older client is connected, so the groups need not wait before raising their level.
                 let version = Version { client_memory: Duration::ZERO, ..Version::default() };
                 let node = Node::start_as(version, config, seams, TcpListenerStream::new(listener)).await;
                 nodes.push((node.expect("the node starts on what was released"), directory));
@@ -105,7 +105,7 @@ impl World {
             tokio::spawn(serve(listener, gateway.clone(), std::future::pending()));
             let token = tokio::time::timeout(TIMEOUT, async {
                 loop {
-                    // It asks for as long as a request may take; meanwhile the groups elect their leaders.
+                    // Each attempt lasts up to the request timeout, while the groups elect leaders.
                     if let Ok(organiser) = gateway.organizer_token(ORGANISATION).await {
                         return organiser.token;
                     }
@@ -118,18 +118,18 @@ impl World {
     }
 }
 
-/// Today's answer of the API to an organiser.
+/// The current API's response to an organiser.
 fn says(http: SocketAddr, token: &str, path: &str) -> Value {
     let head = format!("GET /api/v1{path} HTTP/1.1\r\nAuthorization: Bearer {token}");
     eventually("the API answers", || {
-        // Meanwhile the groups elect their leaders.
+        // Retry while the groups elect leaders.
         let answer = ask(http, &head, "");
         let (_, body) = answer.split_once("\r\n\r\n").filter(|_| answer.starts_with("HTTP/1.1 200"))?;
         Some(serde_json::from_str(body).expect("JSON"))
     })
 }
 
-/// Where today's answer differs from the recorded one. A field that only today's answer has is new, and no difference.
+/// The differences between the current and the recorded response. Added fields are ignored.
 fn differences(place: &str, then: &Value, today: &Value) -> Vec<String> {
     match (then, today) {
         (Value::Object(then), Value::Object(today)) => {
@@ -148,7 +148,7 @@ fn differences(place: &str, then: &Value, today: &Value) -> Vec<String> {
     }
 }
 
-/// The digest of a group's state after each entry of its log, applied by today's rules from the first one on.
+/// Replays a group's whole log with the current code, and returns the state digest after each entry.
 async fn replay<M: StateMachine>(log: &WalGroup) -> BTreeMap<u64, [u8; 32]> {
     assert_eq!(log.purged(), None, "the log reaches back to the beginning");
     let end = log.last().expect("the group was formed").index + 1;
@@ -177,10 +177,10 @@ fn ctl(args: &[&str], path: &Path) -> Value {
 fn check_answers(release: Release, world: &World) {
     let mut wrong = Vec::new();
     for (path, mut then) in release.answers() {
-        // The speed of the line is measured anew once the group is raised.
+        // Raising the group's level restarts the measurement of queue speed.
         then.as_object_mut().expect("an object").remove("rateAchieved");
         let mut today = says(world.http, &world.token, &path);
-        // The sequence is that of the group, which has gone on for the other showtimes of the third release.
+        // The sequence number is per group, and the third release's other showtimes have advanced it.
         if release == THIRD && path.ends_with("/seats") && today["sequence"].as_u64() > then["sequence"].as_u64() {
             today["sequence"] = then["sequence"].clone();
         }
@@ -200,7 +200,7 @@ fn check_account(recorded: &Value, http: SocketAddr) {
     assert_eq!(says(http, token, "/account/orders")["items"][0]["order"]["orderId"], recorded["accountOrder"]);
 }
 
-/// Opens the data, has all groups raised to today's level, and replays the log.
+/// Opens the data, raises all groups to the current level, and replays the log.
 fn check_data(release: Release) {
     let root = tempfile::tempdir().expect("a temporary directory");
     let (data, backup) = (release.data(root.path()), release.backup(root.path()));
@@ -245,7 +245,7 @@ fn check_data(release: Release) {
     }
 }
 
-/// A recorded answer as it is once all holds and unpaid orders have expired. Sold seats stay sold.
+/// Adjusts a recorded response for the expiry of all holds and unpaid orders. Sold seats stay sold.
 fn without_holds(then: &Value) -> Value {
     match then {
         Value::Object(fields) => {
@@ -264,7 +264,7 @@ fn without_holds(then: &Value) -> Value {
     }
 }
 
-/// Makes another cluster of the backup.
+/// Restores a new cluster from the release's backup.
 fn check_backup(release: Release) {
     let root = tempfile::tempdir().expect("a temporary directory");
     let cluster = Cluster::restore(&release.backup(root.path()), "restored", 1);

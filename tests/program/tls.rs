@@ -1,4 +1,4 @@
-//! Certificates: who may speak to whom, and who may not.
+//! Mutual TLS: authentication and authorisation by certificate.
 
 use crate::support::{Cluster, ask, clean_report, eventually, refusal, vestibule};
 use futures::StreamExt;
@@ -35,13 +35,12 @@ impl Pair {
         Self { certificate: read("pem"), key: read("key") }
     }
 
-    /// A node's certificate, signed with the key of the authority called `authority`, that ends with the year before
-    /// `until`.
+    /// A node certificate signed by the CA named `authority`, expiring at the end of the year before `until`.
     fn signed(authority: &str, key: KeyPair, node: u64, until: i32) -> Self {
         Self::signed_until(authority, key, node, rcgen::date_time_ymd(until, 1, 1))
     }
 
-    /// The same that ends then.
+    /// A node certificate that expires at `until`.
     fn signed_until(authority: &str, key: KeyPair, node: u64, until: OffsetDateTime) -> Self {
         let mut signer = CertificateParams::new(Vec::new()).expect("no names");
         signer.distinguished_name.push(DnType::CommonName, authority);
@@ -58,7 +57,7 @@ impl Pair {
     }
 }
 
-/// The name and the key of the authority that `ctl certs` made.
+/// The name and key of the CA that `ctl certs` created.
 fn authority(directory: &Path) -> (&'static str, KeyPair) {
     let key = KeyPair::from_pem(&Pair::read(directory, "ca").key).expect("the authority's key");
     ("Vestibule cluster authority", key)
@@ -85,7 +84,7 @@ impl Caller {
         endpoint.tls_config(tls).expect("the certificates can be used").connect_lazy()
     }
 
-    /// Asks node 1 as node `from` for a vote in a group that it does not host.
+    /// Sends node 1 a vote request as node `from`, for a group that node 1 does not host.
     async fn vote(&self, from: u64) -> Status {
         vote(self.channel(), from, &self.incarnation).await
     }
@@ -106,7 +105,7 @@ async fn vote(channel: Channel, from: u64, incarnation: &str) -> Status {
     ConsensusClient::new(channel).vote(request).await.expect_err("there is no such group")
 }
 
-/// Whether the call was let in: then it fails only because there is no such group.
+/// Whether the call was authorised, in which case it fails only because the group does not exist.
 fn is_let_in(status: &Status) -> bool {
     status.code() == Code::Unavailable && status.message().contains("does not host")
 }
@@ -131,7 +130,7 @@ async fn certificates_determine_identity_and_permissions() {
     };
     let own = |who| with(Some(Pair::read(directory, who)));
 
-    // Between nodes: only a node, and only as itself.
+    // Peer RPCs require a node certificate that matches the sender's id.
     let status = own("node-2").vote(2).await;
     assert!(is_let_in(&status), "{status:?}");
     for (who, from) in [("node-2", 3), ("node-2", 1), ("gateway", 2), ("operator", 2)] {
@@ -155,7 +154,7 @@ async fn certificates_determine_identity_and_permissions() {
         assert_eq!(status.code(), Code::PermissionDenied, "{who}: {status:?}");
     }
 
-    // So are commands that change the cluster itself. Nodes may send them too.
+    // Commands that change the cluster require an operator or node certificate.
     for (who, is_allowed) in [("operator", true), ("node-2", true), ("gateway", false)] {
         let Pair { certificate, key } = Pair::read(directory, who);
         let tls = Tls::from_pem(authority.as_bytes(), certificate.as_bytes(), key.as_bytes()).expect("they fit");
@@ -178,7 +177,7 @@ async fn certificates_determine_identity_and_permissions() {
         }
     }
 
-    // A request that a node sends on to the leader has the rights of its sender, not those of the node.
+    // A request forwarded to the leader has its sender's permissions, not those of the forwarding node.
     let elsewhere = (1..=4).find(|group| cluster.leader(*group) != 1).expect("node 1 does not lead all");
     let limits = || {
         codec::encode(&Envelope::<ShardCommand> {
@@ -219,7 +218,7 @@ async fn certificates_determine_identity_and_permissions() {
     assert_eq!(kind(&ask("gateway", sender(true)).await), Some(Kind::Forbidden), "nobody gives themselves rights");
     assert_eq!(kind(&ask("node-2", sender(true)).await), Some(Kind::NotLeader), "it is not sent on twice");
 
-    // Certificates that the authority did not sign, and expired ones, are refused.
+    // Expired certificates and those not signed by the CA are refused.
     let ca_key = || KeyPair::from_pem(&Pair::read(directory, "ca").key).expect("the authority's key");
     let name = "Vestibule cluster authority";
     let same = Pair::signed(name, ca_key(), 2, 2999);
@@ -258,7 +257,7 @@ fn unusable_certificates_are_reported_at_startup() {
     let make =
         |mut command: std::process::Command| assert!(command.output().expect("the binary runs").status.success());
     make(made);
-    // A second run signs what is missing with the same authority, and keeps the rest.
+    // A second run signs the missing certificates with the same CA and keeps the rest.
     let before = std::fs::read(file("node-1.pem")).expect("it is there");
     make(vestibule(&["ctl", "certs", &file(""), "--node", "1", "--node", "3"]));
     assert_eq!(std::fs::read(file("node-1.pem")).expect("it is there"), before);
@@ -357,13 +356,13 @@ fn certificate_reload_rejects_invalid_files() {
     assert!(matches!(renew(&first_ca, &expired), Err(TlsError::Unacceptable(_))));
     assert_eq!(tls.terms(), before, "what was there stays");
 
-    // An authority that would end before a certificate that it signs is renewed, with the same key.
+    // A CA that would expire before a certificate it signs is renewed with the same key.
     certs(&["--renew"]);
     assert_eq!(ca(), first_ca);
     certs(&["--renew", "--days", "3650"]);
     assert_ne!(ca(), first_ca);
     assert_eq!(renew(&ca(), &Pair::read(directory, "node-1")), Ok(true));
-    // The authority ends in whole seconds, and was made a moment ago.
+    // The CA's expiry is in whole seconds, and the CA was created a moment ago.
     assert!(clone.terms().own > before.own && clone.terms().authority >= before.authority, "clones share them");
     Tls::from_pem(ca().as_bytes(), other.certificate.as_bytes(), other.key.as_bytes())
         .and_then(|tls| tls.check(now))
@@ -409,7 +408,7 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
     eventually("all certificates are named", || Some(status()).filter(|said| named.iter().all(|it| said.contains(it))));
     eventually("node 1 leads something", || leads().then_some(()));
 
-    // A certificate that is good for half a minute takes the place of the first.
+    // Replace the certificate with one that is valid for 30 seconds.
     let directory = cluster.certificates().to_owned();
     let (name, ca_key) = authority(&directory);
     let short = Pair::signed_until(name, ca_key, 1, OffsetDateTime::now_utc() + Duration::from_secs(30));
@@ -427,7 +426,7 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
     assert!(seconds_left() <= 30);
     eventually("others lead in its place", || (!leads()).then_some(()));
 
-    // It has expired. Open connections stay; new ones are refused, with the reason.
+    // After expiry, existing connections stay open, and new ones are refused with the reason.
     assert_eq!(logged(1, "a certificate has expired")["level"], "ERROR");
     eventually("its last second is over", || (seconds_left() < -1).then_some(()));
     let Pair { certificate, key } = Pair::read(&directory, "operator");
@@ -444,7 +443,7 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
     logged(2, "a node is not connected to: its certificate has expired");
     clean_report(cluster.start_rush(&showtime, "60", &["--seed", "37"]).finish());
 
-    // A key alone changes nothing.
+    // Replacing only the key has no effect.
     write("key", &Pair::read(&directory, "node-2").key);
     logged(1, "those that were read before stay");
     write("key", &short.key);

@@ -1,11 +1,11 @@
-//! `ctl verify-data` on the data of a real node: a running node is left alone, and damage to sled's files is always
-//! noticed.
+//! `ctl verify-data` on a real node's data: it does not touch a running node, and always detects corruption in sled's
+//! files.
 
 use crate::support::{Cluster, clean_report, vestibule};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 
-/// Positions tried in the files of the checkpoint.
+/// The number of offsets to corrupt in the checkpoint files.
 const FLIPS: usize = 24;
 
 fn files(directory: &Path) -> Vec<PathBuf> {
@@ -18,7 +18,7 @@ fn files(directory: &Path) -> Vec<PathBuf> {
     found
 }
 
-/// Runs the tool: whether it succeeded, and its report.
+/// Runs `ctl verify-data`. Returns whether it succeeded, and its report.
 fn look(directory: &Path) -> (bool, Value) {
     let directory = directory.to_str().expect("plain names");
     let args = ["ctl", "verify-data", directory, "--patience-seconds", "5", "--json"];
@@ -67,8 +67,8 @@ fn checkpoint_corruption_is_detected_or_repaired() {
     assert_eq!(look(&data).1, whole);
 }
 
-/// sled runs the program `sync`, which writes everything that waits for any disk of the machine. However long that
-/// takes, good checkpoints must not count as damaged.
+/// sled runs `sync`, which flushes every disk on the machine. However long that takes, intact checkpoints must not be
+/// reported as corrupt.
 #[test]
 fn slow_sync_does_not_fail_checkpoint_verification() {
     let mut cluster = Cluster::without_nodes(1, 1, &["--segment-mib", "1", "--ballast-mib", "1"]);

@@ -13,7 +13,7 @@ pub(crate) fn describe(program: &Path) -> BTreeSet<String> {
     lines
 }
 
-/// The lines that are gone, and the arguments that a released command did not require.
+/// The removed lines, and the newly required arguments of released commands.
 pub(crate) fn breaking_changes(released: &BTreeSet<String>, today: &BTreeSet<String>) -> Vec<String> {
     let removed = released.difference(today).filter(|line| !line.ends_with(REQUIRED));
     let is_released = |line: &&String| line.split_once(": ").is_some_and(|(command, _)| released.contains(command));

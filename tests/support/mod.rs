@@ -1,4 +1,4 @@
-//! Runs the binary as a user does, and looks after the processes it started.
+//! Test support: runs the binary as a user would, and manages the processes.
 
 #![allow(dead_code, reason = "each test file uses a part of this")]
 
@@ -15,7 +15,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-/// Nothing that a test waits for may take longer.
+/// The timeout for every wait in a test.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(120);
 
 /// Shard groups of a test's cluster.
@@ -31,8 +31,7 @@ pub(crate) fn turn() -> MutexGuard<'static, ()> {
     TURN.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// How many times a test repeats its faults: `in_full` times if `VESTIBULE_CHAOS=full`, which `just chaos` sets,
-/// and `usually` times otherwise.
+/// How often a test repeats its faults: `in_full` times under `just chaos`, otherwise `usually` times.
 pub(crate) fn repetitions(usually: usize, in_full: usize) -> usize {
     match std::env::var("VESTIBULE_CHAOS") {
         Ok(how) if how == "full" => in_full,
@@ -56,7 +55,7 @@ pub(crate) fn vestibule_of(program: &Path, args: &[&str]) -> Command {
     command
 }
 
-/// The same in a network namespace. The process is the binary's own.
+/// The binary in a network namespace. The child process is the binary itself.
 pub(crate) fn vestibule_in(namespace: &str, args: &[&str]) -> Command {
     let mut command = Command::new("ip");
     command.args(["netns", "exec", namespace, PROGRAM]).args(args);
@@ -64,7 +63,7 @@ pub(crate) fn vestibule_in(namespace: &str, args: &[&str]) -> Command {
     command
 }
 
-/// The same with a delay before every sync. The process is the binary's own, and `strace` watches it.
+/// The binary with a delay before every sync. The child process is the binary itself, traced by `strace`.
 pub(crate) fn vestibule_with_slow_disk(delay: Duration, args: &[&str]) -> Command {
     let mut command = Command::new("strace");
     command.args(["-D", "-f", "--seccomp-bpf", "-qq", "-o", "/dev/null", "-e", "signal=none"]);
@@ -86,13 +85,13 @@ impl Process {
         Self::spawn(name, vestibule(args))
     }
 
-    /// The same with any other command.
+    /// Starts any command, with output handled as in [`Self::start`].
     pub(crate) fn spawn(name: &str, mut command: Command) -> Self {
         let child = command.stdout(Stdio::piped()).spawn().expect("the binary starts");
         Self { child, name: name.to_owned() }
     }
 
-    /// The first line it prints.
+    /// The first line of the process's output.
     pub(crate) fn first_line(&mut self) -> String {
         let stdout = self.child.stdout.take().expect("it is read once");
         let mut line = String::new();
@@ -101,18 +100,18 @@ impl Process {
         line
     }
 
-    /// Whether it still runs.
+    /// Whether the process is still running.
     pub(crate) fn is_running(&mut self) -> bool {
         self.child.try_wait().expect("its state can be read").is_none()
     }
 
-    /// As `kill -9` does.
+    /// Sends SIGKILL.
     pub(crate) fn kill(&mut self) {
         self.child.kill().expect("it can be killed");
         self.child.wait().expect("it ends");
     }
 
-    /// As Ctrl-C does.
+    /// Sends SIGINT, like Ctrl-C.
     pub(crate) fn interrupt(&self) {
         self.signal("INT");
     }
@@ -123,7 +122,7 @@ impl Process {
         assert!(status.expect("kill is there").success());
     }
 
-    /// Waits for its end.
+    /// Waits for the process to exit.
     pub(crate) fn wait(&mut self) -> ExitStatus {
         let deadline = Instant::now() + TIMEOUT;
         loop {
@@ -135,7 +134,7 @@ impl Process {
         }
     }
 
-    /// Waits for its end and gives all that it printed.
+    /// Waits for the process to exit, and returns its output.
     pub(crate) fn finish(mut self) -> (ExitStatus, String) {
         let mut text = String::new();
         let mut stdout = self.child.stdout.take().expect("it is read once");
@@ -146,17 +145,16 @@ impl Process {
 
 impl Drop for Process {
     fn drop(&mut self) {
-        // It may have ended already.
+        // The process may have exited already.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
 }
 
-/// Ports of loopback that were free a moment ago. Each is returned only once, and none is from the range that the
-/// system uses for outgoing connections.
+/// Loopback ports that were free a moment ago. Each is returned only once, and none is in the ephemeral range.
 pub(crate) fn free_addresses(count: usize) -> Vec<SocketAddr> {
     static GIVEN: AtomicU32 = AtomicU32::new(0);
-    // Test programs that run at the same time begin at other ports.
+    // Concurrent test binaries start from different ports.
     let first = std::process::id().wrapping_mul(97);
     let ports = std::iter::repeat_with(|| {
         let port = first.wrapping_add(GIVEN.fetch_add(1, Ordering::Relaxed)) % 20_000;
@@ -168,15 +166,15 @@ pub(crate) fn free_addresses(count: usize) -> Vec<SocketAddr> {
 /// How a node gets into the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Origin {
-    /// It forms the cluster together with the others of its kind.
+    /// The node bootstraps the cluster with the other founders.
     Founder,
-    /// It joins through the founders.
+    /// The node joins through the founders.
     Joins,
-    /// It knows no other node, and waits to be added.
+    /// The node starts without peers and waits to be added.
     Waits,
 }
 
-/// A cluster of processes: nodes and gateways started by hand.
+/// A cluster whose nodes and gateways are separate processes.
 pub(crate) struct Cluster {
     node_addresses: Vec<SocketAddr>,
     origins: Vec<Origin>,
@@ -191,11 +189,11 @@ pub(crate) struct Cluster {
     name: String,
     /// See [`Self::ask_from`].
     asked_from: Option<usize>,
-    /// The shard groups that it begins with.
+    /// The initial number of shard groups.
     groups: u64,
-    /// More arguments of every node.
+    /// Extra arguments for every node.
     more: Vec<String>,
-    /// More arguments of every gateway.
+    /// Extra arguments for every gateway.
     more_of_gateways: &'static [&'static str],
     /// The network namespace of each node, if nodes have their own.
     namespaces: Vec<String>,
@@ -227,7 +225,7 @@ impl Cluster {
         Self::start_with(nodes, gateways, false)
     }
 
-    /// The same with the program of another version. The nodes have some more arguments.
+    /// Starts a cluster of another version, with extra node arguments.
     pub(crate) fn start_version(program: &Path, nodes: usize, gateways: usize, more: &[&str]) -> Self {
         let mut cluster = Self::prepare(nodes, gateways);
         cluster.program = program.into();
@@ -236,7 +234,7 @@ impl Cluster {
         cluster
     }
 
-    /// The same with so many shard groups.
+    /// Starts a cluster with the given number of shard groups.
     pub(crate) fn start_with_groups(program: &Path, nodes: usize, gateways: usize, groups: u64) -> Self {
         let mut cluster = Self::prepare(nodes, gateways);
         (cluster.program, cluster.groups) = (program.into(), groups);
@@ -244,12 +242,13 @@ impl Cluster {
         cluster
     }
 
-    /// The same with certificates for all, made as a user makes them.
+    /// Starts a cluster with mutual TLS, creating the certificates as a user would.
     pub(crate) fn start_secured(nodes: usize, gateways: usize) -> Self {
         Self::start_with(nodes, gateways, true)
     }
 
-    /// A node and a gateway, and the public address of that. Browsers make no passkeys for `127.0.0.1`.
+    /// Starts a node and a gateway, and returns the gateway's public URL on `localhost`. Browsers do not create
+    /// passkeys for `127.0.0.1`.
     pub(crate) fn start_at_localhost() -> (Self, String) {
         let mut cluster = Self::prepare(1, 1);
         let site = format!("http://localhost:{}", cluster.http_address().port());
@@ -258,7 +257,7 @@ impl Cluster {
         (cluster, site)
     }
 
-    /// Nodes and a gateway that takes endpoints for webhooks on loopback.
+    /// Starts nodes and a gateway that allows webhook endpoints on loopback.
     pub(crate) fn start_for_webhooks(nodes: usize) -> Self {
         let mut cluster = Self::prepare(nodes, 1);
         cluster.more_of_gateways = &["--webhook-hosts", "127.0.0.1"];
@@ -266,12 +265,12 @@ impl Cluster {
         cluster
     }
 
-    /// A new cluster made of a backup, with one gateway.
+    /// Restores a new cluster from a backup, with one gateway.
     pub(crate) fn restore(backup: &Path, name: &str, nodes: usize) -> Self {
         Self::restore_with(backup, name, nodes, &[])
     }
 
-    /// The same with more options for `ctl restore`.
+    /// Like [`Self::restore`], with extra options for `ctl restore`.
     pub(crate) fn restore_with(backup: &Path, name: &str, nodes: usize, more: &[&str]) -> Self {
         let mut cluster = Self::prepare(nodes, 1);
         cluster.name = name.to_owned();
@@ -297,7 +296,7 @@ impl Cluster {
         cluster
     }
 
-    /// Makes certificates for nodes, and for the gateway and the operator unless they have theirs.
+    /// Issues certificates for these nodes, and for the gateway and the operator if missing.
     fn certify(&self, nodes: std::ops::RangeInclusive<usize>) {
         let ids: Vec<String> = nodes.flat_map(|id| ["--node".to_owned(), id.to_string()]).collect();
         let mut args = vec!["ctl", "certs", text(self.certificates()), "--gateway", "--operator"];
@@ -305,7 +304,7 @@ impl Cluster {
         assert!(vestibule(&args).stdout(Stdio::null()).status().expect("the binary runs").success());
     }
 
-    /// Nodes and a gateway; the nodes write a log of JSON, of what passes the filter.
+    /// Starts nodes and a gateway. The nodes write JSON logs with this filter.
     pub(crate) fn start_logging(nodes: usize, filter: &str) -> Self {
         let mut cluster = Self::prepare(nodes, 1);
         cluster.node_log = Some(filter.to_owned());
@@ -328,12 +327,12 @@ impl Cluster {
         self.http_addresses[0]
     }
 
-    /// Nodes that are started from now on write a log in JSON, of what passes the filter.
+    /// Enables JSON logs with this filter for nodes started from now on.
     pub(crate) fn log_nodes(&mut self, filter: &str) {
         self.node_log = Some(filter.to_owned());
     }
 
-    /// Starts the gateways only. The nodes will have some more arguments.
+    /// Starts only the gateways. Nodes started later get the extra arguments `more`.
     pub(crate) fn without_nodes(nodes: usize, gateways: usize, more: &[&str]) -> Self {
         let mut cluster = Self::prepare(nodes, gateways);
         cluster.more = more.iter().map(|&arg| arg.to_owned()).collect();
@@ -349,7 +348,7 @@ impl Cluster {
         cluster
     }
 
-    /// The same as [`Self::without_nodes`], with the nodes' data below another directory.
+    /// Like [`Self::without_nodes`], with the nodes' data in another directory.
     pub(crate) fn with_data_at(nodes: usize, gateways: usize, data: PathBuf) -> Self {
         let mut cluster = Self::prepare(nodes, gateways);
         cluster.data_root = Some(data);
@@ -364,7 +363,7 @@ impl Cluster {
         }
     }
 
-    /// A cluster of which nothing runs yet.
+    /// Configures a cluster without starting any process.
     fn prepare(nodes: usize, gateways: usize) -> Self {
         let mut addresses = free_addresses(2 * nodes + gateways);
         let http_addresses = addresses.split_off(2 * nodes);
@@ -395,7 +394,7 @@ impl Cluster {
         self.gateways = self.http_addresses.iter().map(|http| self.gateway_at(*http)).collect();
     }
 
-    /// Ends all gateways.
+    /// Kills all gateways.
     pub(crate) fn kill_gateways(&mut self) {
         self.gateways.clear();
     }
@@ -432,7 +431,7 @@ impl Cluster {
         self.node_addresses[id - 1].to_string()
     }
 
-    /// The options with which `who` shows its certificate.
+    /// The TLS options for authenticating as `who`.
     pub(crate) fn security(&self, who: &str) -> Vec<String> {
         let Some(directory) = &self.certificates else {
             // The addresses are not loopback ones, but still on this machine.
@@ -445,19 +444,19 @@ impl Cluster {
         options.flat_map(|(option, name)| [option.to_owned(), file(name)]).collect()
     }
 
-    /// `vestibule ctl` with the given arguments and the operator's certificate, about this cluster.
+    /// A `vestibule ctl` command for this cluster, with the given arguments and the operator's certificate.
     pub(crate) fn ctl(&self, args: &[&str]) -> Command {
         self.ctl_of(Path::new(PROGRAM), args)
     }
 
-    /// The same of another version.
+    /// Like [`Self::ctl`], with another version's binary.
     pub(crate) fn ctl_of(&self, program: &Path, args: &[&str]) -> Command {
         let mut command = vestibule_of(program, &["ctl"]);
         command.args(args).args(["--nodes", &self.node_list()]).args(self.security("operator"));
         command
     }
 
-    /// The addresses of the first nodes, as `--nodes` takes them. They know all nodes that came later.
+    /// The initial nodes' addresses, formatted for `--nodes`. Clients discover later nodes through them.
     pub(crate) fn node_list(&self) -> String {
         let first = self.founders().map(|(_, address)| address);
         let asked: Vec<_> = match self.asked_from {
@@ -467,7 +466,7 @@ impl Cluster {
         asked.into_iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
     }
 
-    /// From now on, tools and new gateways are given the nodes from this one on.
+    /// Makes `ctl` and new gateways use only the nodes numbered `id` and higher as seeds.
     pub(crate) fn ask_from(&mut self, id: usize) {
         self.asked_from = Some(id);
     }
@@ -477,7 +476,7 @@ impl Cluster {
         all.filter(|(_, origin)| **origin == Origin::Founder).map(|(node, _)| node)
     }
 
-    /// Starts one more node, with a certificate if the others have one, and gives its number.
+    /// Starts one more node, with a certificate if the others have one, and returns its number.
     pub(crate) fn start_another(&mut self, origin: Origin) -> usize {
         let mut addresses = free_addresses(2);
         self.metrics_addresses.extend(addresses.pop());
@@ -507,7 +506,7 @@ impl Cluster {
         self.start_node_with(id, &[]);
     }
 
-    /// The same with more arguments.
+    /// Starts a node with extra arguments.
     pub(crate) fn start_node_with(&mut self, id: usize, more: &[&str]) {
         let mut args = self.node_args(id);
         args.extend(more.iter().map(|&arg| arg.to_owned()));
@@ -519,7 +518,7 @@ impl Cluster {
         self.spawn_node(id, command);
     }
 
-    /// The same with a delay before every sync of its disk.
+    /// Starts a node with a delay before every disk sync.
     pub(crate) fn start_node_with_slow_disk(&mut self, id: usize, delay: Duration) {
         let args = self.node_args(id);
         let args: Vec<&str> = args.iter().map(String::as_str).collect();
@@ -566,7 +565,7 @@ impl Cluster {
         args
     }
 
-    /// `kill -9` of a node.
+    /// Kills a node with SIGKILL.
     pub(crate) fn kill_node(&mut self, id: usize) {
         self.nodes[id - 1].take().expect("it runs").kill();
     }
@@ -584,12 +583,12 @@ impl Cluster {
         assert!(status.success(), "node {id}: {status}");
     }
 
-    /// Waits until a node ends by itself. Returns its exit status.
+    /// Waits for a node to exit by itself, and returns its exit status.
     pub(crate) fn node_ends(&mut self, id: usize) -> ExitStatus {
         self.nodes[id - 1].take().expect("it runs").wait()
     }
 
-    /// `kill -9` of everything, and then all nodes and gateways again.
+    /// Kills all nodes and gateways with SIGKILL, and restarts them.
     pub(crate) fn kill_all_and_restart(&mut self) {
         for id in 1..=self.nodes.len() {
             self.kill_node(id);
@@ -612,7 +611,8 @@ impl Cluster {
         })
     }
 
-    /// A call below `/api/v1` that must succeed, if need be after a 503. Returns its body, or `null` if it has none.
+    /// Sends a request under `/api/v1` that must succeed, retrying on 503. Returns the response body, or `null` if it
+    /// is empty.
     pub(crate) fn call(&self, token: &str, method: &str, path: &str, body: &Value) -> Value {
         static KEYS: AtomicU32 = AtomicU32::new(0);
         let head = format!(
@@ -629,7 +629,7 @@ impl Cluster {
         if body.is_empty() { Value::Null } else { serde_json::from_str(body).expect("JSON") }
     }
 
-    /// Puts a showtime on sale and gives its id. Its wheelchair spaces are open to everybody, because buyers in tests
+    /// Puts a showtime on sale and returns its id. Its wheelchair spaces are open to everybody, because buyers in tests
     /// take any seat.
     pub(crate) fn sell(&self, token: &str, more: &[&str]) -> String {
         let url = self.urls()[0].clone();
@@ -645,14 +645,14 @@ impl Cluster {
         );
         eventually("any seat is for everybody", || {
             let answer = ask(self.http_address(), &head, r#"{"accessibleOpensHours": null}"#);
-            // Older gateways, and groups at level 1, keep no wheelchair spaces.
+            // Older gateways and level 1 groups do not reserve wheelchair spaces.
             let is_so = ["HTTP/1.1 200", "unknown_field", "upgrading"].iter().any(|sign| answer.contains(sign));
             is_so.then_some(())
         });
         showtime
     }
 
-    /// Puts an arena on sale, without a line, and with holds that outlive any test. Returns the showtime's id.
+    /// Puts an arena on sale, without a queue, and with holds that outlive any test. Returns the showtime's id.
     pub(crate) fn sell_arena(&self, token: &str, seats: usize) -> String {
         let plan = self.root.path().join("arena.json");
         let output = vestibule(&["plan", "arena", "--seats", &seats.to_string()]).output().expect("the binary runs");
@@ -685,7 +685,7 @@ impl Cluster {
         })
     }
 
-    /// Whether a node has applied that much of every group, and knows who leads it.
+    /// Whether a node has applied the target index and has a leader in every group.
     pub(crate) fn has_reached(&self, id: usize, targets: &[u64]) -> bool {
         let status = self.status();
         let Some(node) = status.iter().find(|node| node["node"] == id) else { return false };
@@ -696,7 +696,7 @@ impl Cluster {
         (0..).zip(targets).all(has_come)
     }
 
-    /// Waits until a node has applied in every group what the cluster has applied by now, and knows who leads it.
+    /// Waits until a node has reached the cluster's current applied index and has a leader in every group.
     pub(crate) fn wait_until_caught_up(&self, id: usize) {
         let targets = self.targets();
         eventually("the node has caught up", || self.has_reached(id, &targets).then_some(()));
@@ -714,7 +714,7 @@ impl Cluster {
         })
     }
 
-    /// Starts a rush of the given size against all gateways.
+    /// Starts a `rush` load test of the given size against all gateways.
     pub(crate) fn start_rush(&self, showtime: &str, buyers: &str, more: &[&str]) -> Process {
         let urls = self.urls().join(",");
         let mut args = vec!["rush", "--url", &urls, "--showtime", showtime, "--buyers", buyers, "--json"];
@@ -773,7 +773,7 @@ fn text(path: &Path) -> &str {
 pub(crate) fn refusal(args: &[&str]) -> String {
     let mut child = vestibule(args).stderr(Stdio::piped()).stdout(Stdio::null()).spawn().expect("the binary starts");
     let mut stderr = child.stderr.take().expect("it is piped");
-    // One that does not refuse is killed when the time is up.
+    // If the command keeps running instead, it is killed at the timeout.
     let mut process = Process { child, name: args.join(" ") };
     assert!(!process.wait().success(), "{args:?} was not refused");
     let mut says = String::new();
@@ -793,7 +793,7 @@ pub(crate) fn eventually<T>(what: &str, mut attempt: impl FnMut() -> Option<T>) 
     }
 }
 
-/// The report of a rush that has to be clean.
+/// Asserts that a load test succeeded, and returns its report.
 pub(crate) fn clean_report((status, text): (ExitStatus, String)) -> Value {
     let report: Value = serde_json::from_str(&text).unwrap_or_else(|error| panic!("{error}: {text}"));
     assert!(status.success(), "{status}: {}", report["violations"]);

@@ -1,4 +1,4 @@
-//! A relay as a process of its own.
+//! Runs a relay as a separate process.
 
 use super::{Cluster, Process, ask, eventually, free_addresses, text, vestibule_of};
 use std::collections::BTreeMap;
@@ -7,12 +7,12 @@ use std::net::{SocketAddr, TcpStream};
 /// A relay that may call endpoints on loopback. It is killed when this is dropped.
 pub(crate) struct Relay {
     pub(crate) process: Process,
-    /// Where it serves metrics and health.
+    /// The address for metrics and health checks.
     pub(crate) metrics: SocketAddr,
 }
 
 impl Relay {
-    /// Starts one with this text as its settings, and waits until the groups keep their events for it.
+    /// Starts a relay with these settings, and waits until the groups have registered its sinks.
     pub(crate) fn start(cluster: &Cluster, settings: &str) -> Self {
         let metrics = free_addresses(1)[0];
         let file = cluster.root.path().join(format!("relay{}.toml", metrics.port()));
@@ -29,14 +29,14 @@ impl Relay {
         relay
     }
 
-    /// The samples of its metrics, named without `vestibule_relay_`.
+    /// The relay's metric samples, without the `vestibule_relay_` prefix.
     pub(crate) fn figures(&self) -> BTreeMap<String, u64> {
         let answer = ask(self.metrics, "GET /metrics HTTP/1.1", "");
         let samples = answer.lines().filter_map(|line| line.strip_prefix("vestibule_relay_")?.rsplit_once(' '));
         samples.map(|(name, value)| (name.to_owned(), value.parse().expect("a count"))).collect()
     }
 
-    /// One of those.
+    /// The value of one metric sample.
     pub(crate) fn figure(&self, sample: &str) -> u64 {
         let all = self.figures();
         *all.get(sample).unwrap_or_else(|| panic!("no {sample} among {all:?}"))

@@ -1,7 +1,8 @@
-//! Released versions: what they stored, what their APIs said about it, snapshots of their interfaces, and their programs.
+//! Fixtures of released versions: stored data, recorded API responses, interface snapshots and binaries.
 //!
-//! The stored data lies in `tests/released`, one directory for each release, packed with zstd. Programs are too large for
-//! the repository. They are outside, in the directory `VESTIBULE_SHARED`, or else in `../shared` beside the repository.
+//! The stored data is in `tests/released`, one directory per release, compressed with zstd. The binaries are too large
+//! for the repository. They are in the directory `VESTIBULE_SHARED`, which defaults to `../shared` beside the
+//! repository.
 
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -39,19 +40,19 @@ impl Release {
         Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released").join(self.0).join(name)
     }
 
-    /// The content of a packed file.
+    /// The content of a compressed file.
     fn unpacked(self, name: &str) -> impl io::Read {
         let packed = File::open(self.file(name)).expect("it is part of the repository");
         zstd::stream::read::Decoder::new(packed).expect("it is packed with zstd")
     }
 
-    /// A recorded answer of its API; `None` if that one was not recorded.
+    /// A recorded API response, or `None` if it was not recorded.
     pub(crate) fn recorded_response(self, name: &str) -> Option<Value> {
         let text = std::fs::read(self.file(&format!("{name}.json"))).ok()?;
         Some(serde_json::from_slice(&text).expect("JSON"))
     }
 
-    /// The answers that its API gave to the organiser, by path.
+    /// The recorded API responses to the organiser, by path.
     pub(crate) fn answers(self) -> BTreeMap<String, Value> {
         if let Some(mut answers) = self.recorded_response("answers") {
             return serde_json::from_value(answers["asOrganiser"].take()).expect("answers by path");
@@ -61,12 +62,12 @@ impl Release {
         ANSWER_FILES.iter().filter_map(|(name, path)| Some((path.replace("SHOWTIME", id), self.recorded_response(name)?))).collect()
     }
 
-    /// Its OpenAPI document.
+    /// The release's OpenAPI document.
     pub(crate) fn openapi(self) -> Value {
         serde_json::from_reader(io::BufReader::new(self.unpacked("openapi.json.zst"))).expect("JSON")
     }
 
-    /// The lines of its snapshot `NAME.txt`.
+    /// The lines of the release's snapshot `NAME.txt`.
     pub(crate) fn lines(self, name: &str) -> BTreeSet<String> {
         let file = self.file(&format!("{name}.txt"));
         let text = std::fs::read_to_string(&file).unwrap_or_else(|error| panic!("{}: {error}", file.display()));
@@ -98,12 +99,13 @@ impl Release {
         assert!(new.is_empty(), "this breaks programs written for {}:\n{}", self.0, new.join("\n"));
     }
 
-    /// Unpacks its program into a directory, and returns the path. The test is skipped if the program is not available.
+    /// Extracts the release's binary into a directory, and returns the path. Skips the test if the binary is
+    /// unavailable.
     pub(crate) fn program(self, directory: &Path) -> Option<PathBuf> {
         program(self, directory).map_err(vestibule_servers::skip_test).ok()
     }
 
-    /// Puts its backup into a directory, and gives the path.
+    /// Writes the release's backup into a directory, and returns the path.
     pub(crate) fn backup(self, directory: &Path) -> PathBuf {
         let path = directory.join("backup");
         let mut file = File::create(&path).expect("a file");
@@ -111,7 +113,7 @@ impl Release {
         path
     }
 
-    /// Unpacks the data of its three nodes into a directory. Returns the path that contains one directory for each node.
+    /// Extracts the data of the release's three nodes into a directory. Returns the parent of the node directories.
     pub(crate) fn data(self, directory: &Path) -> PathBuf {
         let mut command = Command::new("tar");
         let mut tar = command.arg("--extract").current_dir(directory).stdin(Stdio::piped()).spawn().expect("tar runs");
@@ -137,7 +139,7 @@ fn program(release: Release, directory: &Path) -> Result<PathBuf, String> {
     if runs { Ok(program) } else { Err("the released program does not run here".to_owned()) }
 }
 
-/// A command that prints a released program, which is packed with xz.
+/// A command that decompresses a released binary from xz to standard output.
 fn unpacking(release: Release) -> Result<Command, String> {
     const PYTHON: &str = "import lzma, shutil, sys; shutil.copyfileobj(lzma.open(sys.argv[1]), sys.stdout.buffer)";
     let beside = || Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared");

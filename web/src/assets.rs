@@ -1,5 +1,5 @@
-//! The files that pages use. All of them are under one hash, so scripts import each other by relative addresses, and
-//! always get files of the same version.
+//! Embedded static assets. All share one content hash in their URL, so scripts that import each other by relative path
+//! always get the same version.
 
 use rust_embed::RustEmbed;
 use sha2::{Digest, Sha256};
@@ -9,7 +9,7 @@ use std::{borrow::Cow, fmt::Write, sync::LazyLock};
 #[folder = "assets"]
 struct Files;
 
-/// Pages ask for one style sheet. It is written in parts, which are in this folder.
+/// Pages load one style sheet, concatenated from the files in `SHEET_PARTS`.
 const SHEET: &str = "style.css";
 const SHEET_PARTS: &str = "css/";
 
@@ -24,7 +24,7 @@ static WHOLE_SHEET: LazyLock<(Vec<u8>, String)> = LazyLock::new(|| {
     (bytes, etag)
 });
 
-/// A file that pages refer to.
+/// A static asset.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Asset {
     /// Its content.
@@ -54,7 +54,8 @@ pub fn asset_paths() -> Vec<Cow<'static, str>> {
     paths
 }
 
-/// The folder of all files: `/assets/{hash}`. The hash changes with any of them, so browsers may cache them for ever.
+/// The base URL of all assets: `/assets/{hash}`. The hash changes whenever an asset does, so browsers may cache them
+/// indefinitely.
 pub fn assets_url() -> &'static str {
     static URL: LazyLock<String> = LazyLock::new(|| {
         let mut all = Sha256::new();

@@ -1,4 +1,4 @@
-//! Numbers and money as a language writes them.
+//! Locale-aware formatting of numbers and money.
 
 use crate::Language;
 
@@ -44,7 +44,7 @@ pub fn minor_digits(currency: &str) -> u32 {
     iso_currency::Currency::from_code(currency).and_then(iso_currency::Currency::exponent).map_or(2, u32::from)
 }
 
-/// Well-known signs; other currencies are written by their code.
+/// Well-known currency symbols. Other currencies use their ISO code.
 fn symbol(currency: &str) -> Option<&'static str> {
     Some(match currency {
         "EUR" => "€",

@@ -1,4 +1,4 @@
-//! Chooses the language of a page.
+//! Language negotiation for pages.
 
 use crate::Language;
 use fluent_langneg::{NegotiationStrategy, negotiate_languages, parse_accepted_languages};
@@ -8,11 +8,11 @@ impl Language {
     /// All languages, the default first.
     pub const ALL: [Self; 3] = [Self::English, Self::German, Self::Arabic];
 
-    /// Those in which there are pages, the default first.
+    /// The languages that have translations, the default first.
     pub const OFFERED: [Self; 2] = [Self::English, Self::German];
 
-    /// The language that was chosen (`?lang=`, then the cookie), or else the best one that the browser accepts
-    /// (`Accept-Language`).
+    /// Returns the explicitly chosen language (`?lang=`, then the cookie), or else the best match for
+    /// `Accept-Language`.
     pub fn choose(chosen: Option<&str>, accepted: Option<&str>) -> Self {
         let all = Self::OFFERED.map(Self::id);
         let wanted = match chosen.and_then(Self::from_code).filter(|language| Self::OFFERED.contains(language)) {
@@ -31,7 +31,7 @@ impl Language {
         Self::ALL.into_iter().find(|language| language.code() == code)
     }
 
-    /// Its code in HTML and addresses.
+    /// The language code used in HTML and URLs.
     pub const fn code(self) -> &'static str {
         match self {
             Self::English => "en",

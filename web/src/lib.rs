@@ -1,19 +1,20 @@
-//! The pages that buyers, organisers and operators see. The gateway fills a [`View`] and a [`Frame`], and [`render`]
-//! turns them into HTML. This crate knows nothing of clusters, requests or cookies, and reads neither clock nor files.
+//! HTML pages for buyers, organisers and operators. The gateway fills a [`View`] and a [`Frame`], and [`render`] turns
+//! them into HTML. This crate does not depend on clusters, requests or cookies, and reads neither the clock nor files.
 //!
 //! ```text
 //!   View, Frame ──▶ render ──▶ templates/*.html ──▶ HTML
-//!                                  │  texts/*/*.ftl   words, in every language
+//!                                  │  texts/*/*.ftl   Fluent translations
 //!                                  └─ formats         money, times, numbers
 //! ```
 //!
 //! In reading order:
 //!
-//! - [`views`]: what each page shows, as plain data.
+//! - [`views`]: the view model of each page, as plain data.
 //! - `render`: the template of each view, and the functions that templates can call.
-//! - `texts`: the texts of a language; `phrases`: translates English messages of other crates. `formats`, `times`:
-//!   numbers, money and times as a language writes them. `codes`: QR codes. [`Words`]: the same as plain text, for mails.
-//! - [`Asset`]: the style sheet, the icon and the scripts. Their addresses change with their content.
+//! - `texts`: Fluent messages. `phrases`: translations of other crates' English messages.
+//! - `formats`, `times`: locale-aware numbers, money and times. `qr`: QR codes.
+//! - [`Words`]: messages and formats as plain text, for emails.
+//! - [`Asset`]: the style sheet, icon and scripts, with content-hashed URLs.
 //!
 //! `cargo run -p vestibule-web --example gallery` shows every page in every state.
 

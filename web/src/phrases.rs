@@ -1,8 +1,8 @@
-//! Translates English messages of other crates: those about seating plans and seat lists.
+//! Translates the English import messages for seating plans and seat lists, which come from other crates.
 //!
-//! `phrases/{language}.txt` has a line for each message: the English text, ` = `, and the translation. `{name}` stands
-//! for a value, which is copied. A value in capitals, such as `{WHAT}`, is a message itself, and is translated too. The
-//! first matching line counts; a message without one stays English.
+//! `phrases/{language}.txt` has one line per message: the English text, ` = `, and the translation. `{name}` is a
+//! placeholder whose value is copied. An upper-case placeholder, such as `{WHAT}`, is a nested message and is
+//! translated too. The first matching line wins; a message without a match stays in English.
 
 use crate::Language;
 use rust_embed::RustEmbed;
@@ -12,7 +12,7 @@ use std::sync::LazyLock;
 #[folder = "phrases"]
 struct Files;
 
-/// A message as fixed text and names of values.
+/// A message as a sequence of literals and placeholders.
 type Pattern = Vec<Piece>;
 
 enum Piece {
@@ -46,7 +46,7 @@ fn pattern(text: &str) -> Pattern {
     pieces
 }
 
-/// The values in a message; `None` if it does not match the pattern.
+/// Extracts the placeholder values. `None` if the text does not match the pattern.
 fn match_pattern<'a>(pattern: &'a [Piece], text: &'a str) -> Option<Vec<(&'a str, &'a str)>> {
     match pattern {
         [] => text.is_empty().then(Vec::new),
@@ -54,7 +54,7 @@ fn match_pattern<'a>(pattern: &'a [Piece], text: &'a str) -> Option<Vec<(&'a str
         [Piece::Placeholder(name)] => (!text.is_empty()).then(|| vec![(name.as_str(), text)]),
         [Piece::Placeholder(name), rest @ ..] => {
             let [Piece::Literal(next), ..] = rest else { return None };
-            // Tries all positions, since a value may contain the next words too.
+            // Try every position, since a value may itself contain the next literal.
             text.match_indices(next.as_str()).filter(|(at, _)| *at > 0).find_map(|(at, _)| {
                 let mut found = match_pattern(rest, &text[at..])?;
                 found.push((name, &text[..at]));
@@ -69,7 +69,7 @@ pub(crate) fn translate(text: &str, language: Language) -> String {
     if language == Language::German { to_german(text, 0).unwrap_or_else(|| text.to_owned()) } else { text.to_owned() }
 }
 
-/// `depth`: how many messages contain this one.
+/// `depth` is the nesting depth of this message.
 fn to_german(text: &str, depth: usize) -> Option<String> {
     if depth > 4 {
         return None;

@@ -1,4 +1,4 @@
-//! Texts, times and money as plain text: for mails and files, which are no pages.
+//! Localised messages, times and money as plain text, for emails and documents.
 
 use crate::texts::Texts;
 use crate::times::Local;
@@ -9,13 +9,13 @@ use std::sync::LazyLock;
 static TEXTS: LazyLock<[Option<Texts>; 2]> =
     LazyLock::new(|| Language::OFFERED.map(|language| Texts::new(language).ok()));
 
-/// The words of a language. Nothing in them is escaped, so only messages without HTML are for this. One that is missing
-/// reads as its id.
+/// Plain-text localisation for one language. Nothing is escaped, so use it only for messages without HTML. A missing
+/// message falls back to its id.
 #[derive(Debug, Clone, Copy)]
 pub struct Words(Language);
 
 impl Words {
-    /// Those of a language, or English ones if there are no pages in it.
+    /// Selects a language, falling back to English if it has no translations.
     pub fn of(language: Language) -> Self {
         Self(Language::choose(Some(language.code()), None))
     }
@@ -24,12 +24,12 @@ impl Words {
         TEXTS.iter().flatten().find(|texts| texts.language == self.0).and_then(write)
     }
 
-    /// A message with its variables.
+    /// Formats a message with variables.
     pub fn say(self, id: &str, values: &[(&str, &str)]) -> String {
         self.with(|texts| texts.with(id, &values.iter().copied().collect()).ok()).unwrap_or_else(|| id.to_owned())
     }
 
-    /// A message without any.
+    /// Formats a message without variables.
     pub fn word(self, id: &str) -> String {
         self.say(id, &[])
     }

@@ -3,7 +3,7 @@
 use qrcode::{Color, EcLevel, QrCode};
 use std::fmt::Write;
 
-/// White modules around a code; scanners need four. The style sheet adds the same around codes within pages.
+/// The quiet zone around a code: scanners need four modules. For inline codes, the style sheet adds it.
 const MARGIN: usize = 4;
 
 /// A QR code of a text, as `image/svg+xml`. `None` if the text is too long for a code (about 2,900 bytes).
@@ -15,7 +15,7 @@ pub fn qr_svg(text: &str) -> Option<String> {
     ))
 }
 
-/// The number of modules on each side, and a path of the dark ones.
+/// The number of modules per side, and an SVG path of the dark modules.
 pub(crate) fn path(text: &str, level: EcLevel) -> Option<(usize, String)> {
     let code = QrCode::with_error_correction_level(text, level).ok()?;
     let size = code.width();

@@ -1,4 +1,4 @@
-//! The template of each view, and the functions that templates can call.
+//! Template rendering: selects each view's template and defines the functions that templates can call.
 
 mod about;
 pub(crate) mod email;
@@ -28,7 +28,7 @@ use std::{
 pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; \
      connect-src 'self'; frame-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
-/// A page could not be rendered. That is a bug of ours, never the visitor's fault.
+/// A page could not be rendered. This is always a bug, never caused by the visitor.
 #[derive(Debug, Clone, thiserror::Error)]
 #[error("a page could not be made: {0}")]
 pub struct RenderError(String);
@@ -38,13 +38,13 @@ pub fn render(view: &View, frame: &Frame) -> Result<String, RenderError> {
     render_with(view, frame, &Details::default())
 }
 
-/// The same with more facts.
+/// Like [`render`], with optional [`Details`].
 pub fn render_with(view: &View, frame: &Frame, details: &Details) -> Result<String, RenderError> {
     let template = pages(language_of(view, frame))?.get_template(template(view, details)).map_err(RenderError::new)?;
     template.render(context(view, frame, details)).map_err(RenderError::new)
 }
 
-/// A text that has no variables, such as a column header of an export.
+/// Looks up a message without variables, such as a column header of an export.
 pub fn word(id: &str, language: Language) -> Result<String, RenderError> {
     pages(language)?.render_str("{{ t(id) }}", context! { id }).map_err(RenderError::new)
 }
@@ -110,7 +110,7 @@ fn template(view: &View, details: &Details) -> &'static str {
     }
 }
 
-/// What programmers read is in English.
+/// The API reference is always in English.
 fn language_of(view: &View, frame: &Frame) -> Language {
     if matches!(view, View::Api(_)) { Language::English } else { frame.language }
 }
@@ -187,7 +187,7 @@ fn data(view: &View) -> Value {
     }
 }
 
-/// After how many seconds a page reloads without scripts, and which address it loads.
+/// The delay and URL of a page's automatic refresh when scripts are disabled.
 fn auto_refresh(view: &View, frame: &Frame, path: &str) -> Option<Value> {
     let (seconds, path) = match view {
         View::Problem(Problem::PaymentUnknown { order_href, retry_after }) => (Some(*retry_after), order_href.as_str()),
@@ -227,7 +227,7 @@ fn environment(language: Language) -> Result<Environment<'static>, RenderError> 
     Ok(pages)
 }
 
-/// Text in which something stands between backticks, as HTML.
+/// Escapes text as HTML and wraps spans between backticks in `<code>`.
 fn render_inline_code(text: &str) -> String {
     text.split('`').enumerate().fold(String::new(), |mut html, (position, part)| {
         let part = HtmlEscape(part);
@@ -246,7 +246,7 @@ fn add_globals(pages: &mut Environment<'static>, texts: &Texts) {
     pages.add_global("languages", others.collect::<Value>());
 }
 
-/// The functions that templates can call. `t` is the only way to texts, so that a test sees which are used.
+/// Registers the template functions. Templates get messages only through `t`, so that a test can track which are used.
 fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     let with = |texts: &Arc<Texts>| Arc::clone(texts);
 
@@ -272,7 +272,7 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
 
     pages.add_filter("code", |text: &str| Value::from_safe_string(render_inline_code(text)));
 
-    // Whether whoever looks at a page of a house has this scope.
+    // Whether the member viewing an organiser page has this scope.
     pages.add_function("may", |state: &State<'_, '_>, scope: &str| -> Result<bool, Error> {
         let colleague = state.lookup("details").unwrap_or_default().get_attr("colleague")?;
         Ok(colleague.is_none() || colleague.get_attr("scopes")?.try_iter()?.any(|own| own.as_str() == Some(scope)))
@@ -287,7 +287,7 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     pages.add_function("clock", move |at: Value| moment(&at).map(|at| at.clock(&words)));
     let words = with(texts);
     pages.add_function("seconds", move |at: Value| moment(&at).map(|at| at.seconds(&words)));
-    // Today needs no date.
+    // Omits the date for times that are today.
     let words = with(texts);
     pages.add_function("when", move |at: Value, seconds: Option<u64>| -> Result<String, Error> {
         let at = moment(&at)?;
@@ -324,7 +324,7 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     let language = texts.language;
     pages.add_function("of_file", move |text: &str| phrases::translate(text, language));
     pages.add_function("qr", |text: &str, label: Value, is_for_banks: Option<bool>| -> Result<Value, Error> {
-        // The standard for banking apps prescribes its level of error correction.
+        // The EPC standard for payment QR codes requires error correction level M.
         let level = if is_for_banks == Some(true) { EcLevel::M } else { EcLevel::L };
         let (size, path) = qr::path(text, level).ok_or_else(|| template_error("a text too long for a code"))?;
         Ok(Value::from_safe_string(format!(
@@ -334,8 +334,8 @@ fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     });
 }
 
-/// A number of seconds that scripts count down. `then`: the address to load at 0; `spread`: waits up to this many more
-/// seconds, at random, before it does.
+/// Renders a countdown for scripts to update. `then` is the URL to load at 0, after a random jitter of up to `spread`
+/// seconds.
 fn countdown(seconds: u64, args: Kwargs) -> Result<Value, Error> {
     let class = args.get::<Option<&str>>("class")?.unwrap_or("num");
     let mut html = format!(r#"<strong class="{class}" data-left="{seconds}""#);

@@ -1,4 +1,4 @@
-//! Rules for all pages: they render, all their texts exist, and texts from outside stay text.
+//! Tests for all pages: they render, all messages exist, and untrusted text is escaped (XSS).
 
 use crate::{
     Frame, Language, View, render,
@@ -14,7 +14,7 @@ fn page(sample: &Sample) -> String {
     crate::render_with(&sample.view, &sample.frame, &sample.details).expect("a page").replace("&#x2f;", "/")
 }
 
-/// Slashes in values are escaped, which would make addresses hard to read here.
+/// Unescapes slashes, to keep URLs in assertions readable.
 fn html(view: &View, frame: &Frame) -> String {
     render(view, frame).expect("a page").replace("&#x2f;", "/")
 }
@@ -47,7 +47,7 @@ fn every_text_is_used_and_every_language_has_it() {
     seen.extend(["span-hours".to_owned(), "span-seconds".to_owned(), "clock-utc".to_owned()]);
     assert!(!seen.iter().any(|id| id.starts_with("export-")), "a page uses a frozen text of the exports");
     seen.extend(english.iter().filter(|id| id.starts_with("export-")).cloned());
-    // Mails are put together, and tested, in `vestibule-notifications`.
+    // Emails are composed and tested in `vestibule-notifications`.
     seen.extend(english.iter().filter(|id| id.starts_with("letter-")).cloned());
     assert_eq!(seen.difference(&english).collect::<Vec<_>>(), Vec::<&String>::new(), "used, but missing");
     assert_eq!(english.difference(&seen).collect::<Vec<_>>(), Vec::<&String>::new(), "exists, but is never used");
@@ -72,7 +72,7 @@ fn pages_comply_with_csp() {
                 assert!(script.starts_with(r#" type="module" src="/assets/"#), "{name}: {script:.60}");
             }
             assert!(!between(&page, "<title>", "</title>").contains('<'), "{name} has tags in its title");
-            // What is in a template is shown later, in place of something else.
+            // The content of a `<template>` is shown later, replacing other content.
             let shown =
                 page.split("<template").map(|part| part.split_once("</template>").map_or(part, |(_, rest)| rest));
             assert_eq!(shown.map(|part| part.matches("<h1").count()).sum::<usize>(), 1, "{name} has one headline");
@@ -90,7 +90,7 @@ fn pages_comply_with_csp() {
 
 const XSS_PAYLOAD: &str = "\"'><script>alert(1)</script>&amp; \u{202e}{{ 7919*7919 }} { $seat } عرض</title>";
 
-/// Puts the same text wherever a text comes from outside.
+/// Puts `text` into every field that holds untrusted input.
 fn with_texts(mut view: View, text: &str) -> View {
     let other = || text.to_owned();
     match &mut view {

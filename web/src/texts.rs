@@ -1,7 +1,7 @@
-//! The texts of a language: the messages in `texts/{language}/*.ftl`.
+//! Localisation (i18n): the Fluent messages in `texts/{language}/*.ftl`.
 //!
-//! Messages are our own HTML; values in them are escaped. A number selects the plural form, and is written with the
-//! separators of the language.
+//! Messages are trusted HTML; their arguments are escaped. A numeric argument selects the plural form and is formatted
+//! with the language's separators.
 
 use crate::{Language, formats};
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
@@ -13,7 +13,7 @@ use std::{borrow::Cow, collections::HashMap, fmt::Write};
 #[folder = "texts"]
 struct Files;
 
-/// The texts of a language.
+/// The Fluent messages of one language.
 pub(crate) struct Texts {
     pub(crate) language: Language,
     bundle: FluentBundle<FluentResource>,
@@ -32,7 +32,7 @@ pub(crate) struct TextError {
 impl Texts {
     pub(crate) fn new(language: Language) -> Result<Self, TextError> {
         let mut bundle = FluentBundle::new_concurrent(vec![language.id()]);
-        // Pages are HTML: `isolated` adds marks only where needed.
+        // `isolated` adds bidi isolation marks only where needed.
         bundle.set_use_isolating(false);
         bundle.set_formatter(Some(match language {
             Language::German => |value, _| grouped(value, '.'),
@@ -88,7 +88,7 @@ impl Texts {
         }
     }
 
-    /// The value of a variable in a message.
+    /// Converts a template value to a Fluent argument.
     pub(crate) fn argument(&self, value: &Value) -> FluentValue<'static> {
         if let Some(number) = value.as_i64() {
             return number.into();
@@ -100,7 +100,8 @@ impl Texts {
         }
     }
 
-    /// A text from outside, escaped, and isolated so that it cannot change the direction of the sentence around it.
+    /// Escapes untrusted text and applies bidi isolation, so that it cannot change the direction of the surrounding
+    /// sentence.
     fn isolated(&self, text: &str) -> String {
         let has_bidi = text.chars().any(|c| matches!(c, '\u{590}'..='\u{8ff}' | '\u{200e}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{fb1d}'..='\u{fefc}' | '\u{10800}'..='\u{1efff}'));
         let mut escaped = String::with_capacity(text.len() + 8);
@@ -126,7 +127,7 @@ fn read(path: &str) -> Option<String> {
     }
 }
 
-/// Texts only have whole numbers as variables.
+/// Numeric arguments are always integers.
 fn grouped(value: &FluentValue<'_>, separator: char) -> Option<String> {
     match value {
         FluentValue::Number(number) => Some(formats::grouped(number.value as i64, separator)),
@@ -136,7 +137,7 @@ fn grouped(value: &FluentValue<'_>, separator: char) -> Option<String> {
 
 #[cfg(test)]
 impl Texts {
-    /// The ids of all messages that a language has itself.
+    /// The ids of all messages defined for a language.
     pub(crate) fn ids(language: Language) -> std::collections::BTreeSet<String> {
         let own = Files::iter().filter(|path| path.starts_with(language.code()));
         own.flat_map(|path| {

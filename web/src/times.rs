@@ -1,4 +1,4 @@
-//! Times, dates and durations as a language writes them.
+//! Locale-aware formatting of times, dates and durations.
 
 use crate::{texts::Texts, views::Moment};
 use fluent_bundle::FluentArgs;
@@ -55,7 +55,7 @@ impl Local {
         fill(texts, "date", parts)
     }
 
-    /// Whether it was already the same day this many seconds earlier.
+    /// Whether this time and `seconds_before` earlier fall on the same local date.
     pub(crate) fn is_same_day(&self, seconds_before: u64) -> bool {
         let now = self.at.timestamp().as_second().saturating_sub(seconds_before.try_into().unwrap_or(i64::MAX));
         Timestamp::from_second(now)
@@ -67,7 +67,7 @@ impl Local {
     }
 }
 
-/// A duration that somebody has set: `2 minutes`, `90 seconds`, `24 hours`.
+/// Formats a configured duration: `2 minutes`, `90 seconds`, `24 hours`.
 pub(crate) fn span(seconds: u64, texts: &Texts) -> String {
     let (id, count) = match seconds {
         0..120 if seconds != 60 => ("span-seconds", seconds),
@@ -79,8 +79,8 @@ pub(crate) fn span(seconds: u64, texts: &Texts) -> String {
     texts.with(id, &args).unwrap_or_default()
 }
 
-/// The estimated length of a wait, as a range from 0.8 to 1.25 times the estimate: in whole minutes, above an hour in
-/// tens of minutes, above three hours in hours.
+/// Formats an estimated wait as a range from 0.8 to 1.25 times the estimate. Rounds to minutes, to ten minutes above
+/// one hour, and to hours above three hours.
 pub(crate) fn wait(seconds: u64, texts: &Texts) -> String {
     let (low, high) = (seconds.saturating_mul(4) / 5 / 60, seconds.saturating_mul(5).div_ceil(4).div_ceil(60));
     let (id, from, to) = match high {

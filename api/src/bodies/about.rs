@@ -1,23 +1,23 @@
-//! What buyers are told of an event, its venues and its seller.
+//! Public information about an event, its venues and its seller.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::Profile;
 
-/// What buyers are told of an event. What its organiser has not said is `null`.
+/// Public information about an event. Fields that the organiser has not set are `null`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct AboutBody<'a> {
-    /// With its intervals.
+    /// Running time, including intervals.
     pub length_minutes: Option<u32>,
-    /// 0 if there is none.
+    /// 0 if there is no interval.
     pub interval_minutes: Option<u32>,
     /// How long before the start the doors open.
     pub doors_minutes: Option<u32>,
     /// 0 for all ages.
     pub age_min: Option<u32>,
     pub picture: Option<PictureBody<'a>>,
-    /// Those of its showtimes.
+    /// The venues of the event's showtimes.
     pub venues: Vec<VenueAboutBody<'a>>,
     pub seller: SellerBody<'a>,
 }
@@ -30,11 +30,11 @@ pub struct PictureBody<'a> {
     pub small_url: String,
     /// At most 1,280 pixels a side.
     pub large_url: String,
-    /// What it shows, for those who cannot see it.
+    /// Alt text.
     pub text: Option<&'a str>,
 }
 
-/// A venue, and the way there.
+/// A venue with its address and accessibility information.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct VenueAboutBody<'a> {
@@ -47,14 +47,14 @@ pub struct VenueAboutBody<'a> {
     pub access: Option<&'a str>,
 }
 
-/// Who sells, and on which terms.
+/// The seller's contact details and terms.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SellerBody<'a> {
     pub name: &'a str,
     pub email: Option<&'a str>,
     pub phone: Option<&'a str>,
-    /// Whether tickets can be returned. Buyers read it before they order.
+    /// The returns policy, shown to buyers before they order.
     pub returns: Option<&'a str>,
     pub terms_url: Option<&'a str>,
     pub imprint_url: Option<&'a str>,
@@ -62,14 +62,14 @@ pub struct SellerBody<'a> {
     pub accessibility_url: Option<&'a str>,
 }
 
-/// All facts of an event. What is left out is not told any more.
+/// Replaces all facts of an event. Omitted fields are cleared.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct FactsInput {
-    /// With its intervals.
+    /// Running time, including intervals.
     #[schema(maximum = 10_080)]
     length_minutes: Option<u32>,
-    /// 0 if there is none.
+    /// 0 if there is no interval.
     #[schema(maximum = 600)]
     interval_minutes: Option<u32>,
     /// How long before the start the doors open.
@@ -78,48 +78,48 @@ pub struct FactsInput {
     /// 0 for all ages.
     #[schema(maximum = 99)]
     age_min: Option<u32>,
-    /// What its picture shows, for those who cannot see it.
+    /// Alt text for the event's picture.
     picture_text: Option<String>,
 }
 
-/// Any part of a venue but its seats. An empty `address` or `access` is removed.
+/// A partial update of a venue, excluding its seats. An empty `address` or `access` clears that field.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct VenuePatch {
     pub name: Option<String>,
     pub city: Option<String>,
-    /// An IANA name, such as `Europe/Vienna`. Showtimes keep their moments, so their times of day change.
+    /// An IANA name, such as `Europe/Vienna`. Showtimes keep their UTC times, so their local times change.
     pub time_zone: Option<String>,
     address: Option<String>,
     /// For disabled visitors: steps, lifts, hearing loops.
     access: Option<String>,
 }
 
-/// Any part of what buyers read of the seller. An empty text is removed.
+/// A partial update of the seller's public profile. An empty string clears a field.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct SellerInput {
     email: Option<String>,
     phone: Option<String>,
-    /// Whether tickets can be returned. Buyers read it before they order.
+    /// The returns policy, shown to buyers before they order.
     returns: Option<String>,
     terms_url: Option<String>,
     imprint_url: Option<String>,
     privacy_url: Option<String>,
     accessibility_url: Option<String>,
-    /// The name under which the bank knows the account for transfers.
+    /// The holder of the bank account that receives transfers.
     account_holder: Option<String>,
     iban: Option<String>,
     bic: Option<String>,
 }
 
-/// Those of the texts that are given.
+/// Builds a profile from the fields that are set.
 fn build_profile<const N: usize>(texts: [(&str, &Option<String>); N]) -> Profile {
     texts.into_iter().filter_map(|(name, text)| Some((name.to_owned(), text.clone()?))).collect()
 }
 
 impl FactsInput {
-    /// As texts by the names of the members. Those that were left out are empty.
+    /// Returns profile entries keyed by JSON field name. Omitted fields are empty strings.
     pub fn texts(&self) -> Profile {
         let text = |number: Option<u32>| Some(number.map(|number| number.to_string()).unwrap_or_default());
         build_profile([
@@ -133,14 +133,14 @@ impl FactsInput {
 }
 
 impl VenuePatch {
-    /// What it says for the venue's profile, by the names of the members.
+    /// Returns the changes to the venue's profile, keyed by JSON field name.
     pub fn texts(&self) -> Profile {
         build_profile([("address", &self.address), ("access", &self.access)])
     }
 }
 
 impl SellerInput {
-    /// By the names of the members.
+    /// Returns the changes to the seller's profile, keyed by JSON field name.
     pub fn texts(&self) -> Profile {
         build_profile([
             ("email", &self.email),

@@ -1,4 +1,4 @@
-//! Accounts and their sessions. Bodies with secrets cannot be printed.
+//! Accounts and sessions. Bodies that contain secrets do not implement `Debug`.
 
 use crate::bodies::orders::OrderBody;
 use crate::time::Time;
@@ -21,9 +21,9 @@ pub struct RegisterInput {
 pub struct LoginInput {
     pub email: String,
     pub password: String,
-    /// That of the authenticator app, or a recovery code.
+    /// A TOTP code or a recovery code.
     pub code: Option<String>,
-    /// The house for which the access token is to act. That needs a second factor.
+    /// The organisation to scope the access token to. Requires a second factor.
     pub organisation_id: Option<String>,
 }
 
@@ -33,7 +33,7 @@ pub struct LoginInput {
 pub struct LinkInput {
     /// The last part of the link.
     pub token: String,
-    /// That of the authenticator app, or a recovery code.
+    /// A TOTP code or a recovery code.
     pub code: Option<String>,
 }
 
@@ -42,7 +42,7 @@ pub struct LinkInput {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RefreshInput {
     pub refresh_token: String,
-    /// The house for which the access token is to act.
+    /// The organisation to scope the access token to.
     pub organisation_id: Option<String>,
 }
 
@@ -67,7 +67,7 @@ pub struct MailInput {
 pub struct ConfirmInput {
     /// The last part of the link.
     pub token: String,
-    /// Needed unless the call has an access token of the account.
+    /// Required unless the request has an access token for the account.
     pub password: Option<String>,
 }
 
@@ -80,7 +80,7 @@ pub struct ResetInput {
     pub password: String,
 }
 
-/// A token that was mailed.
+/// A token received by email.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct TokenInput {
@@ -88,7 +88,7 @@ pub struct TokenInput {
     pub token: String,
 }
 
-/// An e-mail address.
+/// An email address.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct AddressInput {
@@ -106,7 +106,7 @@ pub struct PasswordInput {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ProofInput {
-    /// A code if the account has a second factor, and else its password.
+    /// A code if the account has a second factor, otherwise the password.
     pub secret: String,
 }
 
@@ -116,11 +116,11 @@ pub struct ProofInput {
 pub struct AuthenticatorInput {
     /// 20 random bytes in base 32.
     pub secret: String,
-    /// The code that they give now, by RFC 6238 with SHA-1, six digits and 30 seconds.
+    /// The current TOTP code for the secret (RFC 6238 with SHA-1, six digits and 30 seconds).
     pub code: String,
 }
 
-/// What is left out stays as it is.
+/// A partial update of an account. Omitted fields are unchanged.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct AccountPatch {
@@ -131,15 +131,15 @@ pub struct AccountPatch {
     pub messages: Option<bool>,
 }
 
-/// A session that has begun, or goes on.
+/// A new or refreshed session.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SignedInBody {
     pub user: UserBody,
     pub access_token: String,
-    /// It works once, and 30 days after the sign-in at most.
+    /// Single-use. Expires at most 30 days after sign-in.
     pub refresh_token: String,
-    /// That of the access token, in seconds.
+    /// The lifetime of the access token, in seconds.
     pub expires_in: u64,
 }
 
@@ -150,23 +150,23 @@ pub struct UserBody {
     pub user_id: String,
     pub email: Option<String>,
     pub email_confirmed: bool,
-    /// The address that waits to be confirmed instead.
+    /// A new email address that is awaiting confirmation.
     pub new_email: Option<String>,
     pub name: String,
     pub language: String,
-    /// Whether a mail reminds of a show on the day before.
+    /// Whether to email a reminder on the day before a showtime.
     pub reminders: bool,
-    /// Whether the messages of organisers are mailed.
+    /// Whether to email announcements from organisers.
     pub messages: bool,
     pub has_password: bool,
     pub has_authenticator: bool,
     pub passkeys: Vec<PasskeyBody>,
-    /// The services at which it can sign in.
+    /// The identity providers linked to the account.
     pub providers: Vec<String>,
     pub created_at: Time,
 }
 
-/// A passkey. They are made on the page of the account.
+/// A passkey. Passkeys are created on the account page.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct PasskeyBody {
@@ -174,17 +174,17 @@ pub struct PasskeyBody {
     pub added_at: Time,
 }
 
-/// A sign-in.
+/// A signed-in session.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SessionBody {
     pub session_id: String,
     pub device: String,
-    /// Whether it is that of this call.
+    /// Whether this session made the request.
     pub current: bool,
     pub two_factors: bool,
     pub began_at: Time,
-    /// Its last sign-in or refresh.
+    /// The time of the last sign-in or refresh.
     pub used_at: Time,
 }
 
@@ -195,7 +195,7 @@ pub struct SessionList {
     pub items: Vec<SessionBody>,
 }
 
-/// A house for which somebody works.
+/// A user's membership of an organisation.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MembershipBody {
@@ -204,14 +204,14 @@ pub struct MembershipBody {
     pub role: &'static str,
 }
 
-/// The houses for which somebody works.
+/// The organisations that a user belongs to.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MembershipList {
     pub items: Vec<MembershipBody>,
 }
 
-/// Codes that work once each, in place of a second factor.
+/// Single-use recovery codes that replace a second factor.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RecoveryBody {
@@ -224,7 +224,8 @@ pub struct RecoveryBody {
 #[serde(rename_all = "camelCase")]
 pub struct OwnOrderBody {
     pub order: OrderBody,
-    /// Set if the order only has the account's address: the access token does not open it, and this link does.
+    /// Set if the order is linked to the account only by email address. The access token cannot read such an order; use
+    /// this link.
     pub tickets_url: Option<String>,
 }
 
@@ -233,11 +234,11 @@ pub struct OwnOrderBody {
 #[serde(rename_all = "camelCase")]
 pub struct OwnOrderList {
     pub items: Vec<OwnOrderBody>,
-    /// `false` while a part of the cluster does not answer.
+    /// `false` while part of the cluster is unreachable.
     pub complete: bool,
 }
 
-/// All that is stored about a person. Of passwords and codes only hashes are stored, which are left out.
+/// A personal data export: everything stored about a user, except the hashes of passwords and codes.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ExportBody {
@@ -245,11 +246,11 @@ pub struct ExportBody {
     pub sessions: Vec<SessionBody>,
     pub memberships: Vec<MembershipBody>,
     pub orders: Vec<OwnOrderBody>,
-    /// The showtimes in which they wait or hold seats.
+    /// The showtimes for which the user is queuing or holds seats.
     pub queues: Vec<String>,
 }
 
-/// What a mailed link is to do.
+/// The purpose of an emailed link.
 #[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum MailPurpose {

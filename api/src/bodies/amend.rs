@@ -1,4 +1,4 @@
-//! Correcting a showtime that is on sale, and calling it off.
+//! Rescheduling, repricing and cancelling a showtime that is on sale.
 
 use crate::serde_helpers::each_once;
 use crate::money::{MoneyBody, MoneyInput, Prices};
@@ -11,7 +11,7 @@ use vestibule_engine::RefundProgress;
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct CancelInput {
-    /// Buyers read it.
+    /// Shown to buyers.
     #[schema(min_length = 1, max_length = 200)]
     pub reason: String,
 }
@@ -21,11 +21,11 @@ pub struct CancelInput {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct MoveInput {
     pub starts_at: Time,
-    /// Buyers read it.
+    /// Shown to buyers.
     #[serde(default)]
     #[schema(max_length = 200)]
     pub reason: String,
-    /// With `true` it may begin less than an hour before or after another show of its venue.
+    /// Allows a start less than an hour before or after another showtime at the same venue.
     #[serde(default)]
     pub alongside: bool,
 }
@@ -34,46 +34,46 @@ pub struct MoveInput {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct PricesInput {
-    /// By the names of the venue's categories. Others keep their prices.
+    /// Keyed by category name. Omitted categories keep their prices.
     #[serde(deserialize_with = "each_once")]
     #[schema(value_type = BTreeMap<String, MoneyInput>)]
     pub prices: Prices<MoneyInput>,
 }
 
-/// That a showtime was called off.
+/// The cancellation of a showtime.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct CancellationBody {
     pub at: Time,
     pub reason: String,
 }
 
-/// That a showtime has another start than it had.
+/// The rescheduling of a showtime.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct MovedBody {
-    /// Its start before.
+    /// The previous start time.
     pub from: Time,
-    /// When it was moved.
+    /// When the showtime was rescheduled.
     pub at: Time,
     pub reason: String,
 }
 
-/// How far the buyers of a showtime have got their money back. Each order that was paid counts once.
+/// Refund progress for a showtime. Each paid order counts once.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RepaymentBody {
     /// Orders that still have their seats.
     waiting: u64,
-    /// Those whose money is due.
+    /// Orders with a refund due.
     under_way: u64,
-    /// Those whose last refund has failed. It is tried again, after ever longer pauses.
+    /// Orders whose last refund failed. These refunds are retried with backoff.
     failed: u64,
-    /// Those that have got everything back.
+    /// Fully refunded orders.
     refunded: u64,
-    /// What has gone back.
+    /// The amount refunded.
     returned: MoneyBody,
-    /// What has not.
+    /// The amount not yet refunded.
     outstanding: MoneyBody,
-    /// The first 100 of those that have failed.
+    /// The first 100 orders with a failed refund.
     failures: Vec<FailedRefundBody>,
 }
 

@@ -3,7 +3,7 @@
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// The answer to `POST /auth/guest`.
+/// The response to `POST /auth/guest`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct GuestToken {
@@ -15,7 +15,7 @@ pub struct GuestToken {
 
 /// Public keys as a JSON Web Key Set (RFC 7517).
 #[derive(ToSchema)]
-// Only a schema: keys are written where they are kept.
+// Schema only: the code that owns the keys serialises them.
 pub struct KeySet {
     #[schema(value_type = Vec<Object>)]
     pub keys: Vec<serde_json::Value>,

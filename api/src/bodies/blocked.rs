@@ -1,4 +1,4 @@
-//! Seats and places that are not for everybody: blocks, codes of channels, areas.
+//! Inventory that is not on general sale: blocked seats, channel access codes and area capacity.
 
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
@@ -13,23 +13,23 @@ pub struct BlockInput {
     pub seats: Vec<String>,
     #[schema(min_length = 1, max_length = 200)]
     pub reason: String,
-    /// For whom they are kept: those with a code of this channel can hold them.
+    /// The channel to reserve the seats for. Buyers with its access code can hold them.
     #[schema(min_length = 1, max_length = 100)]
     pub channel: Option<String>,
-    /// Keeps back what is free, and names the others in `taken`. Without it, seats that somebody has refuse the call.
+    /// Blocks the available seats and lists the others in `taken`. By default, a held or sold seat fails the request.
     #[serde(default)]
     pub only_free: bool,
 }
 
-/// The seats that a call was about.
+/// The seats affected by a request.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SeatsNamed {
     pub seats: Vec<String>,
-    /// Seats that stay as they are, because somebody has them.
+    /// Seats left unchanged because they are held or sold.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
     pub taken: Vec<String>,
-    /// Seats that were kept back for something else, with the reason that they had.
+    /// Seats that were already blocked, with their previous reason.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     #[schema(required = false)]
     pub moved: BTreeMap<String, String>,
@@ -43,22 +43,22 @@ pub struct UnblockInput {
     pub seats: Vec<String>,
 }
 
-/// The answer to `GET /showtimes/{id}/blocks`.
+/// The response to `GET /showtimes/{id}/blocks`.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct BlockList<'a> {
     pub items: Vec<BlockBody<'a>>,
 }
 
-/// Seats that are kept back for one reason.
+/// Seats that are blocked for the same reason.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct BlockBody<'a> {
     pub reason: &'a str,
-    /// For whom they are kept.
+    /// The channel that the seats are reserved for.
     pub channel: Option<&'a str>,
     pub seats: Vec<&'a str>,
 }
 
-/// The body of `POST /showtimes/{id}/channels/{name}/codes`, if there is one.
+/// The optional body of `POST /showtimes/{id}/channels/{name}/codes`.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct CodeInput {
@@ -67,14 +67,14 @@ pub struct CodeInput {
     pub expires_at: Option<Time>,
 }
 
-/// A code that opens a channel.
+/// An access code for a channel.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct CodeBody {
     pub code: String,
     pub channel: String,
     pub expires_at: Time,
-    /// The page of the showtime with the code in it.
+    /// A link to the showtime's page that includes the code.
     pub url: String,
 }
 
@@ -84,12 +84,12 @@ pub struct AreaList {
     pub items: Vec<AreaFigures>,
 }
 
-/// The places of an area.
+/// The inventory of a standing area.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct AreaFigures {
     pub area: String,
-    /// The sum of the other four.
+    /// The sum of `keptBack`, `available`, `held` and `sold`.
     pub capacity: u32,
     pub kept_back: u32,
     pub available: u32,
@@ -97,15 +97,15 @@ pub struct AreaFigures {
     pub sold: u32,
 }
 
-/// The body of `PATCH /showtimes/{id}/areas`. What is left out stays as it is.
+/// The body of `PATCH /showtimes/{id}/areas`. Omitted fields are unchanged.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct AreaChange {
-    /// Its name.
+    /// The name of the area.
     pub area: String,
-    /// All its places: at least those that are held, sold and kept back.
+    /// The total number of places. Must cover those that are held, sold or blocked.
     #[schema(maximum = 1000000)]
     pub capacity: Option<u32>,
-    /// Places that are not on sale.
+    /// The number of blocked places.
     pub kept_back: Option<u32>,
 }

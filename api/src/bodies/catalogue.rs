@@ -27,7 +27,7 @@ pub struct EventInput {
     pub performers: Vec<String>,
 }
 
-/// The answer to `POST /events`.
+/// The response to `POST /events`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MadeEvent {
@@ -35,7 +35,7 @@ pub struct MadeEvent {
     pub version: u64,
 }
 
-/// Any part of an event.
+/// A partial update of an event.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct EventPatch {
@@ -57,7 +57,7 @@ pub struct EventPatch {
 pub struct EventBody<'a> {
     pub event_id: String,
     pub organisation_id: String,
-    /// Counts the changes. The same number as in the `ETag`.
+    /// Incremented on each change. Also sent in the `ETag`.
     pub version: u64,
     pub title: &'a str,
     pub description: &'a str,
@@ -82,7 +82,7 @@ impl<'a> EventBody<'a> {
     }
 }
 
-/// The answer to `GET /events`.
+/// The response to `GET /events`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct EventList<'a> {
@@ -105,7 +105,7 @@ pub struct ShowtimeOfEvent {
     pub showtime_id: String,
     pub venue_id: String,
     pub starts_at: Time,
-    /// When its line opens.
+    /// When the queue opens.
     pub opens_at: Option<Time>,
     #[schema(value_type = ShowtimeStates)]
     pub state: &'static str,
@@ -117,5 +117,5 @@ impl From<EventInput> for EventDetails {
     }
 }
 
-/// The most characters that the search fields of the pages take. The API accepts longer texts.
+/// The maximum length of the pages' search fields, in characters. The API accepts longer queries.
 pub const SEARCH_LEN_MAX: usize = 200;

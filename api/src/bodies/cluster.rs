@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use utoipa::ToSchema;
 use vestibule_engine::NodeRecord;
 
-/// The answer to `GET /admin/cluster`.
+/// The response to `GET /admin/cluster`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ClusterBody {
@@ -16,19 +16,19 @@ pub struct ClusterBody {
     pub may_change: bool,
     pub nodes: Vec<NodeBody>,
     pub groups: Vec<GroupBody>,
-    /// What is wrong in the cluster.
+    /// Current problems in the cluster.
     pub troubles: Vec<String>,
-    /// What keeps the cluster on an older level. Normal during an upgrade.
+    /// Reasons why the cluster version (level) cannot advance. Normal during an upgrade.
     pub outdated: Vec<String>,
 }
 
-/// A node. Its own report is left out while it does not answer.
+/// A node. Its status report is omitted while it is unreachable.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct NodeBody {
     pub id: u64,
     pub address: String,
-    /// Its state in the directory: `active`, `draining` or `leaving`.
+    /// The state recorded in the metadata group: `active`, `draining` or `leaving`.
     #[schema(value_type = NodeState)]
     pub state: String,
     #[serde(flatten)]
@@ -38,32 +38,32 @@ pub struct NodeBody {
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ReportBody {
-    /// The groups of which it has a replica, and how many of them it leads.
+    /// The number of groups with a replica on this node. `leads` counts those that the node leads.
     pub groups: usize,
     pub leads: usize,
     pub version: String,
-    /// The newest level that its program supports.
+    /// The highest cluster version (level) that the node's binary supports.
     pub level_max: u32,
     pub clock_ahead_ms: i64,
     pub clock_is_wild: bool,
     pub disk_full: bool,
-    /// `None` if the node does not know it.
+    /// `null` if unknown.
     pub disk_free_bytes: Option<u64>,
     pub disk_size_bytes: Option<u64>,
     pub log_sync_micros: u64,
-    /// `None` if the node does not know it.
+    /// `null` if unknown.
     pub memory_used_bytes: Option<u64>,
     pub memory_limit_bytes: Option<u64>,
-    /// Whether it has too little memory for new venues, drafts and shows.
+    /// Whether the node has too little memory for new venues, drafts and showtimes.
     pub memory_short: bool,
 }
 
-/// A group. The report of its leader is left out while it has none.
+/// A Raft group. The leader's report is omitted while there is no leader.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct GroupBody {
     pub id: u32,
-    /// The nodes on which the directory places it; empty while the directory does not answer.
+    /// The nodes that the group is assigned to. Empty while the metadata group is unavailable.
     pub wanted: Vec<u64>,
     pub leader: Option<u64>,
     #[serde(flatten)]
@@ -74,12 +74,12 @@ pub struct GroupBody {
 #[serde(rename_all = "camelCase")]
 pub struct LedBody {
     pub term: u64,
-    /// The level that it follows.
+    /// The group's active cluster version (level).
     pub level: u32,
     pub last_log_index: u64,
     pub voters: Vec<u64>,
     pub learners: Vec<u64>,
-    /// How many entries the slowest follower lacks.
+    /// The replication lag of the slowest follower, in log entries.
     pub lag: u64,
     pub followers: Vec<FollowerBody>,
 }
@@ -88,11 +88,11 @@ pub struct LedBody {
 #[serde(rename_all = "camelCase")]
 pub struct FollowerBody {
     pub node: u64,
-    /// How many entries it lacks.
+    /// Replication lag, in log entries.
     pub lag: u64,
 }
 
-/// The state of a node in the directory.
+/// The state of a node as recorded in the metadata group.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct WantedNode {
     pub id: u64,
@@ -111,14 +111,14 @@ impl From<NodeRecord> for WantedNode {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct NodeInput {
-    /// Nodes are numbered from 1. A number never comes back.
+    /// Node ids start at 1 and are never reused.
     #[schema(minimum = 1)]
     pub id: u64,
-    /// Where the other nodes reach it: host and port.
+    /// The host and port that other nodes connect to.
     pub address: String,
 }
 
-/// The answer to `POST /admin/rebalance`.
+/// The response to `POST /admin/rebalance`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RebalancedBody {
@@ -132,7 +132,7 @@ pub struct RebalancedBody {
 #[derive(Debug, Serialize, ToSchema)]
 pub struct MovedGroup {
     pub id: u32,
-    /// The nodes that it is to be on.
+    /// The target nodes.
     pub wanted: Vec<u64>,
 }
 
@@ -140,14 +140,14 @@ pub struct MovedGroup {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TransferInput {
-    /// The node that is to lead.
+    /// The node to transfer leadership to.
     pub to: u64,
 }
 
-/// The answer to it.
+/// The result of a leadership transfer.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct TransferredBody {
     pub id: u32,
-    /// The node that leads it now.
+    /// The new leader.
     pub leader: u64,
 }

@@ -1,8 +1,7 @@
-//! The compact form of a layout: columns over all seats instead of one object for each seat.
+//! The compact seat map: a columnar encoding instead of one object per seat.
 //!
-//! A column has a number for each seat, in the order of the seat ids, as the difference to the previous seat. Seats in
-//! a row have equal distances and consecutive numbers, so most differences repeat, and a run of equal ones is written
-//! once.
+//! A column has one number per seat, in seat id order, and is delta- and run-length encoded. Seats in a row are evenly
+//! spaced and consecutively numbered, so most deltas repeat.
 
 use super::seat_map::{areas, categories};
 use crate::bodies::seat_map::{MapArea, MapCategory};
@@ -29,13 +28,13 @@ pub struct CompactSeatMap<'a> {
     pub plan: &'a str,
     pub categories: Vec<MapCategory<'a>>,
     pub areas: Vec<MapArea<'a>>,
-    /// How many there are in all.
+    /// The total number of seats.
     pub seats: usize,
     /// Divide `x` and `y` by this to get plan units.
     pub per_unit: u32,
     pub sections: Vec<CompactSection<'a>>,
     pub number: Column,
-    /// Numbers of seats that are not plain integers, by seat id.
+    /// Seat numbers that are not plain integers, by seat id.
     pub numbers: BTreeMap<u32, &'a str>,
     pub x: Column,
     pub y: Column,
@@ -52,7 +51,7 @@ pub struct CompactSection<'a> {
     pub seats: Vec<usize>,
 }
 
-/// One number for each seat: a difference to the previous seat, and for how many seats it repeats.
+/// One number per seat, encoded as pairs of a delta from the previous seat and a run length.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Column {
     steps: Vec<(i64, u32)>,
@@ -139,7 +138,7 @@ fn section(section: &vestibule_engine::Section) -> CompactSection<'_> {
     CompactSection { name, rows: rows.iter().map(|row| row.name.as_str()).collect(), seats }
 }
 
-/// The number, if the text is exactly how it is written: not `012`, nor `12A`.
+/// Parses a seat number in canonical decimal form. Rejects `012` and `12A`.
 fn parse_canonical_number(text: &str) -> Option<u32> {
     let number: u32 = text.parse().ok()?;
     (number.to_string() == text && number <= i32::MAX as u32).then_some(number)

@@ -1,4 +1,4 @@
-//! Drafts: showtimes that are only planned.
+//! Drafts: unpublished showtimes.
 
 use crate::bodies::catalogue::EventInput;
 use crate::bodies::sale::{SaleBody, SaleInput};
@@ -26,29 +26,30 @@ impl Times {
     }
 }
 
-/// Any part of a draft.
+/// The fields of a draft, all optional.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct DraftInput {
-    /// `true` on `POST /showtimes`, or it is put on sale at once.
+    /// Must be `true` on `POST /showtimes`; otherwise the showtime is published immediately.
     #[serde(default)]
     pub draft: bool,
-    /// The event of which it is another showtime.
+    /// An existing event to add the showtime to.
     pub event_id: Option<String>,
-    /// A new event. It joins the catalogue when the draft is published.
+    /// A new event, added to the catalogue when the draft is published.
     pub event: Option<EventInput>,
     pub venue_id: Option<String>,
     /// Several times become one showtime each.
     pub starts_at: Option<Times>,
-    /// By the names of the venue's categories.
+    /// Keyed by category name.
     #[serde(default, deserialize_with = "prices")]
     #[schema(value_type = BTreeMap<String, MoneyInput>)]
     pub prices: Option<Prices<MoneyInput>>,
     #[serde(default)]
     pub sale: SaleInput,
-    /// How many people are expected at the opening. From 10,000 on, the showtime gets a group of the cluster for itself.
+    /// The number of buyers expected at the opening. At 10,000 or more, the showtime gets a dedicated Raft group.
     pub expected_buyers: Option<u64>,
-    /// Whether it gets a group for itself, whatever `expectedBuyers` says. At most half of all groups are given away.
+    /// Whether the showtime gets a dedicated Raft group, overriding `expectedBuyers`. At most half of all groups can be
+    /// dedicated.
     pub own_group: Option<bool>,
 }
 
@@ -56,17 +57,18 @@ fn prices<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Prices<Mo
     each_once(deserializer).map(Some)
 }
 
-/// The body of `POST /showtimes/{id}/publish`, which may be left out.
+/// The optional body of `POST /showtimes/{id}/publish`.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(default, rename_all = "camelCase", deny_unknown_fields)]
 pub struct PublishInput {
     /// Opens the sale at once, if the planned opening has passed since the draft was last changed.
     pub open_now: bool,
-    /// Showtimes that take place as well: others of the venue that begin less than an hour before or after. With it, even
-    /// empty, all of them have to be named. Without it, only the same event at the same moment is refused.
+    /// Acknowledges overlapping showtimes: those at the same venue that start less than an hour before or after. If
+    /// present, even empty, the list must name all of them. If omitted, only the same event at the same time is
+    /// refused.
     #[schema(max_items = 100)]
     pub alongside: Option<Vec<String>>,
-    /// Showtimes that this one replaces. Their sales end. What was sold there stays valid, and is not sold again.
+    /// Showtimes that this one replaces. Their sales end. Seats sold for them stay valid and are not sold again.
     #[schema(max_items = 100)]
     pub replaces: Vec<String>,
 }
@@ -78,7 +80,7 @@ pub struct CopyInput {
     pub starts_at: Times,
 }
 
-/// The answer to `GET /drafts`.
+/// The response to `GET /drafts`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct DraftList {
@@ -86,16 +88,16 @@ pub struct DraftList {
     pub next_cursor: Option<String>,
 }
 
-/// A showtime that is only planned.
+/// An unpublished showtime.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct DraftBody {
     pub showtime_id: String,
     /// Always `true`.
     pub draft: bool,
-    /// The event of which it is another showtime.
+    /// The existing event that the showtime belongs to.
     pub event_id: Option<String>,
-    /// The new event, where it is none of the catalogue.
+    /// The new event, if it is not in the catalogue yet.
     #[schema(value_type = Option<EventDetailsBody>)]
     pub event: Option<EventDetails>,
     pub venue_id: Option<String>,
@@ -103,29 +105,29 @@ pub struct DraftBody {
     /// The first of `dates`.
     pub starts_at: Option<Time>,
     pub dates: Vec<Time>,
-    /// By the names of the venue's categories.
+    /// Keyed by category name.
     #[schema(value_type = BTreeMap<String, MoneyBody>)]
     pub prices: Prices<MoneyBody>,
     pub sale: SaleBody,
     /// How many seats the venue has.
     pub seats: Option<usize>,
-    /// What has to be said before it can be published.
+    /// Fields that must be set before publishing.
     pub missing: Vec<MissingBody>,
     pub changed_at: Time,
-    /// Counts the changes. The same number as in the `ETag`.
+    /// Incremented on each change. Also sent in the `ETag`.
     pub version: u64,
     /// How many people are expected at the opening.
     pub expected_buyers: Option<u64>,
-    /// Whether it is to get a group for itself. Then its showtime may get another id and group when it is published.
+    /// Whether the showtime will get a dedicated Raft group. If so, its id and group may change on publication.
     pub own_group: bool,
-    /// The group of the cluster that will sell it.
+    /// The Raft group that will host the showtime.
     pub group: u32,
 }
 
-/// What is told about an event.
+/// The public details of an event.
 #[derive(ToSchema)]
 #[schema(as = EventDetails)]
-// The engine's type in the words of a schema.
+// The OpenAPI schema for the engine's type.
 pub struct EventDetailsBody {
     pub title: String,
     pub description: String,
@@ -134,7 +136,7 @@ pub struct EventDetailsBody {
     pub performers: Vec<String>,
 }
 
-/// A member that a draft still needs.
+/// A required field that a draft lacks.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct MissingBody {
     pub field: String,

@@ -7,28 +7,28 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::{BeaconPlan, DrawBundle, DrawTimes, Entrants, Inclusion, Timestamp};
 
-/// What is public about a draw. Members that are not known yet are left out.
+/// The public record of a draw. Fields that are not known yet are omitted.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct DrawBody {
     /// SHA-256 of the secret, published before anybody joins.
     #[schema(value_type = Hex)]
     pub commitment: String,
-    /// When the line opens. A draw closes then, and never earlier.
+    /// When the queue opens. A draw closes then, and never earlier.
     pub opens_at: Option<Time>,
-    /// For a line in join order: only those who join by then are drawn.
+    /// For a FIFO queue: only buyers who join by this time enter the draw.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub lots_until: Option<Time>,
-    /// When the list of those who take part was closed.
+    /// When the list of entrants was closed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub closed_at: Option<Time>,
-    /// The latest opening that was announced, if it was moved to an earlier time.
+    /// The latest announced opening time, if the opening was brought forward.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub moved_from: Option<Time>,
-    /// When it was moved.
+    /// When the opening was brought forward.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub moved_at: Option<Time>,
@@ -47,13 +47,13 @@ pub struct BeaconPlanBody {
     pub round: u64,
 }
 
-/// What is known before the randomness is published.
+/// The entrants, fixed before the randomness is published.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct EntrantsBody {
     /// How many tickets take part.
     pub entrants: u64,
-    /// The root of the tree over all of them.
+    /// The Merkle root over all entrants.
     #[schema(value_type = Hex)]
     pub merkle_root: String,
 }
@@ -62,13 +62,13 @@ pub struct EntrantsBody {
 pub struct DrawnBody {
     #[schema(value_type = Hex)]
     pub secret: String,
-    /// What the source published for the planned round.
+    /// The beacon's value for the planned round.
     #[schema(value_type = Option<Hex>)]
     pub beacon: Option<String>,
-    /// What the order of the tickets follows from.
+    /// The seed that determines the order of the tickets.
     #[schema(value_type = Hex)]
     pub seed: String,
-    /// How often tickets are swapped.
+    /// The number of shuffle rounds.
     pub rounds: u8,
 }
 
@@ -84,7 +84,7 @@ impl From<BeaconPlan> for BeaconPlanBody {
     }
 }
 
-/// The proof that a ticket takes part.
+/// The Merkle inclusion proof for a queue ticket in a draw.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ReceiptBody {
@@ -99,12 +99,12 @@ pub struct ReceiptBody {
     pub proof: Vec<String>,
     #[schema(value_type = Hex)]
     pub merkle_root: String,
-    /// `null` until it is drawn.
+    /// The queue position. `null` before the draw.
     pub place: Option<u64>,
 }
 
 impl ReceiptBody {
-    /// `place` is the place in line, once it is drawn.
+    /// `place` is the queue position, known after the draw.
     pub fn new(inclusion: Inclusion, place: Option<u64>) -> Self {
         let Inclusion { number, subject_hash, leaf, proof, merkle_root } = inclusion;
         Self {
@@ -123,28 +123,28 @@ impl ReceiptBody {
 #[serde(deny_unknown_fields)]
 #[schema(as = RandomnessInput)]
 pub struct BeaconInput {
-    /// The round that the sale plans.
+    /// The beacon round planned for the sale.
     pub round: u64,
-    /// What the source published for that round, in hex. For drand that is the signature, followed by the previous one
-    /// if the round signs that too.
+    /// The beacon's value for that round, in hex. For drand, this is the signature, followed by the previous signature
+    /// if the round is chained.
     #[serde(deserialize_with = "from_hex")]
     #[schema(value_type = Hex)]
     pub randomness: Vec<u8>,
 }
 
-/// What is public about a draw.
+/// The public record of a draw.
 pub struct PublicDraw {
     /// SHA-256 of the secret.
     pub commitment: [u8; 32],
-    /// The public randomness that it waits for, or was made with.
+    /// The beacon round that the draw will use, or has used.
     pub plan: Option<BeaconPlan>,
     /// The planned opening.
     pub opens_at: Option<Timestamp>,
-    /// When the entrants are to be fixed, if that is earlier: only those who join first are drawn.
+    /// The entry deadline, if earlier than the opening: only buyers who join by then enter the draw.
     pub lots_until: Option<Timestamp>,
-    /// When they were fixed, and whether that was moved.
+    /// When entry closed, and whether that time was moved.
     pub times: DrawTimes,
-    /// Who takes part, once that is fixed.
+    /// The entrants, once entry has closed.
     pub entrants: Option<Entrants>,
     /// All data of the draw, once it is made.
     pub bundle: Option<Box<DrawBundle>>,

@@ -1,19 +1,19 @@
-//! How a gateway is.
+//! Gateway health checks.
 
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// How the gateway is.
+/// The health of the gateway.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct HealthBody {
     pub status: HealthStatus,
-    /// The numbers of nodes that this gateway cannot reach. What they lead is sold through the others.
+    /// The ids of nodes that this gateway cannot reach. Requests for the groups they lead go through other nodes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub unreached_nodes: Vec<u64>,
 }
 
-/// Whether it runs, or can serve as well.
+/// The health check that passed: liveness, readiness or serving.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum HealthStatus {

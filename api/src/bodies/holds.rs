@@ -1,4 +1,4 @@
-//! Holds: seats kept for a buyer for a while.
+//! Holds: temporary seat reservations.
 
 use crate::bodies::seating::{PlacesBody, Seating};
 use crate::money::MoneyBody;
@@ -7,31 +7,31 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::HoldView;
 
-/// Exactly one of `seats`, `best`, or `area` with `quantity`. Seats of a channel need its `code`, or the token of
-/// somebody who works for the house, with the name of the `channel`. `accessible` goes with `seats`: it confirms that a
-/// wheelchair space among them, or the seat beside it, is needed.
+/// Exactly one of `seats`, `best`, or `area` with `quantity`. Seats in a channel require the channel's `code`, or a
+/// staff token and the `channel` name. Use `accessible` with `seats` to confirm that a requested wheelchair space or
+/// companion seat is needed.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct HoldInput {
-    /// Exactly these seats, by the names that people say: `Stalls-C-12`.
+    /// Specific seats by label, such as `Stalls-C-12`.
     #[schema(max_items = 100)]
     pub seats: Option<Vec<String>>,
-    /// The best seats that are free.
+    /// The best available seats.
     pub best: Option<BestInput>,
     /// The name of an area without numbered seats. Needs `quantity`.
     pub area: Option<String>,
     /// How many places in the area.
     #[schema(minimum = 1, maximum = 100)]
     pub quantity: Option<u32>,
-    /// Seats that are kept for this channel. For those who work for the house.
+    /// Holds seats that are reserved for this channel. Staff only.
     pub channel: Option<String>,
-    /// A code that opens a channel.
+    /// An access code for a channel.
     pub code: Option<String>,
-    /// Beside `seats`: somebody needs a wheelchair space among them.
+    /// With `seats`: confirms that a requested wheelchair space is needed.
     pub accessible: Option<bool>,
 }
 
-/// What the best seats have to be like.
+/// Criteria for the best available seats.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct BestInput {
@@ -41,13 +41,13 @@ pub struct BestInput {
     pub category: Option<String>,
     /// Only seats of this section.
     pub section: Option<String>,
-    /// With a wheelchair space.
+    /// Include a wheelchair space.
     #[serde(default)]
     pub accessible: bool,
-    /// With a companion seat beside it.
+    /// Include a companion seat next to the wheelchair space.
     #[serde(default)]
     pub companion: bool,
-    /// Side by side, or none at all.
+    /// Fail unless the seats are adjacent.
     #[serde(default)]
     pub together: bool,
 }
@@ -60,7 +60,7 @@ pub struct ChangeInput {
     pub remove: Option<HoldInput>,
 }
 
-/// A hold: seats kept for a buyer for a while.
+/// A hold: a temporary seat reservation.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct HoldBody {
@@ -71,7 +71,7 @@ pub struct HoldBody {
     pub total: MoneyBody,
     /// After this time the seats are free again.
     pub expires_at: Time,
-    /// The order that was made of it.
+    /// The order created from this hold.
     pub order_id: Option<String>,
 }
 

@@ -5,7 +5,7 @@ use crate::time::Time;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-/// The answer to `GET /ledger`.
+/// The response to `GET /ledger`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct LedgerBody {
@@ -19,44 +19,44 @@ pub struct LedgerBody {
     pub sums: Vec<LedgerSums>,
 }
 
-/// Money that has moved.
+/// A ledger entry.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct LedgerLineBody {
     pub at: Time,
-    /// `payment`, `refund`, `bounce` (a refund came back), `dispute`, `disputeWon`, `outsideRefund` or `offset` (the counterpart of a
-    /// refund that moves no money, since a dispute or an outside refund has moved it before).
+    /// `payment`, `refund`, `bounce` (a refund was returned), `dispute`, `disputeWon`, `outsideRefund` or `offset`
+    /// (balances a refund that moves no money, because a dispute or an external refund already returned it).
     pub kind: &'static str,
     pub way: String,
-    /// Above 0 if it came to the house.
+    /// Positive if the organisation received the money.
     pub amount: MoneyBody,
     pub order_id: String,
     pub showtime_id: String,
     pub payment_id: String,
-    /// The provider's, or what staff have typed. It may be empty.
+    /// The provider's reference, or one entered by staff. May be empty.
     pub reference: String,
 }
 
-/// The sums of one currency.
+/// Totals for one currency.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct LedgerSums {
-    /// `null` for all ways together.
+    /// The payment method or account. `null` for the overall total.
     pub way: Option<String>,
     /// Over all time, the sum of `captured` in the reports of the showtimes.
     pub paid: MoneyBody,
-    /// Over all time, the sum of their `refunded`.
+    /// Over all time, the sum of `refunded` in the reports of the showtimes.
     pub refunded: MoneyBody,
-    /// By disputes, and by refunds in the provider's own pages. Reports do not have these.
+    /// The amount lost to disputes and to refunds issued in the provider's dashboard. Not included in reports.
     pub withdrawn: MoneyBody,
     pub net: MoneyBody,
 }
 
-/// The answer to `POST /statements`.
+/// The response to `POST /statements`.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct StatementBody {
-    /// The money that has arrived, in the order of the file.
+    /// Incoming payments, in file order.
     pub items: Vec<StatementLineBody>,
-    /// How many lines are something else: money that has left, or is not booked yet.
+    /// The number of other lines: outgoing or pending transactions.
     pub others: u64,
 }
 
@@ -69,18 +69,18 @@ pub struct StatementLineBody {
     pub amount: MoneyBody,
     pub payer: String,
     pub text: String,
-    /// `paid`, `overpaid`, `part`, `toReturn` (the order was paid or has ended), or `bookedBefore`. Not booked are
-    /// `unknown`, and `doubtful`: its order has a transfer that may be the same money.
+    /// Booked: `paid`, `overpaid`, `part`, `toReturn` (the order was already paid or has ended) or `bookedBefore`. Not
+    /// booked: `unknown`, or `doubtful` (possibly a duplicate of a transfer recorded for the order).
     pub result: &'static str,
     pub order_id: Option<String>,
 }
 
-/// The answer to `POST /payouts`.
+/// The response to `POST /payouts`.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct PayoutBody {
     /// In the order of the file.
     pub items: Vec<PayoutLineBody>,
-    /// Lines of the ledger that the list lacks, between the first and the last that it has.
+    /// Ledger entries that are missing from the payout list, between its first and last entry.
     pub missing: Vec<LedgerLineBody>,
     /// One for each currency. Payouts themselves do not count.
     pub sums: Vec<PayoutSums>,
@@ -89,14 +89,14 @@ pub struct PayoutBody {
 /// A line of a payout list.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct PayoutLineBody {
-    /// Its line in the file.
+    /// The line number in the file.
     pub line: u64,
     pub label: String,
     pub gross: MoneyBody,
     pub fee: MoneyBody,
     /// `same`, `differs`, `unknown`, or `account` for fees and payouts.
     pub result: &'static str,
-    /// Its line of the ledger.
+    /// The matching ledger entry.
     pub ours: Option<LedgerLineBody>,
 }
 

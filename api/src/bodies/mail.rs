@@ -1,24 +1,24 @@
-//! Mail to buyers: what a house changes about it, and what it sends itself.
+//! Emails to buyers: an organisation's templates and announcements.
 
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-/// How somebody in line hears of their turn. Each way works only where the operator has set it up.
+/// Where to notify a queuing buyer of their turn. Each channel works only if the operator has configured it.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ContactInput {
     #[schema(max_length = 254)]
     pub email: Option<String>,
-    /// For an SMS, with its country: `+447700900123`.
+    /// For SMS, with the country code: `+447700900123`.
     #[schema(max_length = 40)]
     pub phone: Option<String>,
-    /// What the operator's service for push messages knows the device by.
+    /// The device token for the operator's push notification service.
     #[schema(max_length = 500)]
     pub push: Option<String>,
 }
 
-/// How somebody in line hears of their turn, as it is stored.
+/// The stored contact details for notifying a queuing buyer of their turn.
 #[derive(Debug, Default, Serialize, ToSchema)]
 pub struct ContactBody {
     pub email: Option<String>,
@@ -26,25 +26,25 @@ pub struct ContactBody {
     pub push: Option<String>,
 }
 
-/// The mails of a house.
+/// An organisation's email settings and templates.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct MailsBody {
-    /// Whether mail is sent at all.
+    /// Whether email delivery is enabled.
     pub sent: bool,
-    /// That of its mails and tickets, as `#rrggbb`.
+    /// The brand colour of emails and tickets, as `#rrggbb`.
     pub colour: String,
-    /// Each kind in each language.
+    /// One template per kind and language.
     pub items: Vec<WordingBody>,
 }
 
-/// The subject and the opening of a mail.
+/// An email template: the subject and the opening text.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct WordingBody {
     pub kind: &'static str,
     pub language: &'static str,
     pub subject: String,
     pub text: String,
-    /// Whether the house has changed them.
+    /// Whether the organisation has customised the template.
     pub own: bool,
 }
 
@@ -91,17 +91,17 @@ pub struct HolderMessageBody {
     pub text: String,
 }
 
-/// The mails of an order that have not arrived, the oldest first.
+/// An order's bounced emails, oldest first.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct BounceList {
     pub items: Vec<BounceBody>,
 }
 
-/// A mail that has not arrived.
+/// A bounced email.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct BounceBody {
     pub at: Time,
     pub email: String,
-    /// What the mail server said.
+    /// The mail server's response.
     pub reason: String,
 }

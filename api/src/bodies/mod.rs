@@ -1,6 +1,6 @@
-//! The bodies of requests and responses, one file for each kind of resource.
+//! Request and response bodies, one file per resource.
 //!
-//! The comment of a type or a member is its description in the OpenAPI document.
+//! The doc comment of a type or field is its description in the OpenAPI document.
 
 #![allow(missing_docs, reason = "a member whose name says it all has no description in the document")]
 

@@ -1,4 +1,4 @@
-//! Payments that take their time, transfers, and the sandbox.
+//! Asynchronous payments, bank transfers and the payment sandbox.
 
 use crate::bodies::orders::OrderBody;
 use crate::money::{MoneyBody, MoneyInput};
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::{Transaction, TransactionKind, TransactionState};
 
-/// The answer to `POST /orders/{id}/payments` while the outcome is open.
+/// The response to `POST /orders/{id}/payments` while the payment is in progress.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct PaymentUnderWayBody {
@@ -17,13 +17,13 @@ pub struct PaymentUnderWayBody {
     pub status: PaymentProgress,
     /// With `requiresAction`: where the buyer pays.
     pub redirect_url: Option<String>,
-    /// With `awaitingTransfer`: what the buyer has to send.
+    /// With `awaitingTransfer`: the bank transfer instructions.
     pub transfer: Option<TransferBody>,
     pub amount: MoneyBody,
     pub order: OrderBody,
 }
 
-/// What a payment waits for: the buyer at the provider's page, a bank, or a transfer.
+/// The step that a payment is waiting for: the buyer on the provider's page, a bank, or a transfer.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum PaymentProgress {
@@ -32,7 +32,7 @@ pub enum PaymentProgress {
     AwaitingTransfer,
 }
 
-/// A transfer that an order waits for, until its `payBy`.
+/// Instructions for a bank transfer, due by the order's `payBy`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TransferBody {
@@ -41,13 +41,13 @@ pub struct TransferBody {
     pub bic: Option<String>,
     /// A creditor reference (ISO 11649).
     pub reference: String,
-    /// What has not arrived yet.
+    /// The outstanding amount.
     pub amount: MoneyBody,
     /// The text of a QR code for banking apps (EPC, level M). Only for euros.
     pub code: Option<String>,
 }
 
-/// The answer to `GET /orders/{id}/transactions`.
+/// The response to `GET /orders/{id}/transactions`.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct TransactionList {
     /// The oldest first.
@@ -63,17 +63,18 @@ pub struct TransactionBody {
     pub payment_id: String,
     pub kind: Kind,
     pub state: State,
-    /// The name of the account at a provider, `transfer`, `cash`, or `offset` for a refund of money that was taken back before.
+    /// The name of the provider account, `transfer`, `cash`, or `offset` for a refund of money that was already
+    /// withdrawn.
     pub way: String,
     pub amount: MoneyBody,
     pub begun_at: Time,
     /// When the money moved.
     pub moved_at: Option<Time>,
-    /// What the provider calls it. Only organisers are told.
+    /// The provider's reference. Visible only to organisers.
     pub reference: Option<String>,
 }
 
-/// What a transaction is. An `outsideRefund` was made in the provider's own pages.
+/// The type of a transaction. An `outsideRefund` was issued in the provider's dashboard.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = TransactionKind)]
@@ -84,7 +85,7 @@ pub enum Kind {
     OutsideRefund,
 }
 
-/// How far a transaction is. One that has `ended` was given up or has expired, or is a dispute that was won.
+/// The state of a transaction. `ended` means abandoned, expired or, for a dispute, won.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = TransactionState)]
@@ -128,11 +129,11 @@ impl TransactionBody {
 pub struct TransferTermsInput {
     #[schema(minimum = 1, maximum = 90)]
     pub days: u32,
-    /// No order waits longer. From a day before, buyers are no longer offered a transfer.
+    /// The final deadline for all orders. Bank transfer is no longer offered from one day before.
     pub until: Time,
 }
 
-/// Whether a sale takes transfers. If not, both are `null`.
+/// A sale's bank transfer terms. Both fields are `null` if transfers are not accepted.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct TransferTermsBody {
     pub days: Option<u32>,
@@ -148,7 +149,7 @@ pub struct ArrivedInput {
     pub day: Option<String>,
     #[schema(max_length = 200)]
     pub note: Option<String>,
-    /// Of the line of a statement that this is. Then that line is never booked again.
+    /// The id of the matching bank statement line. Prevents that line from being booked again.
     pub line_id: Option<String>,
 }
 
@@ -160,12 +161,12 @@ pub struct OwnRefundInput {
     pub way: OwnWay,
     /// When it was paid, such as `2027-01-31`. Default: today.
     pub day: Option<String>,
-    /// The house's own.
+    /// The organisation's own reference.
     #[schema(max_length = 200)]
     pub reference: Option<String>,
 }
 
-/// How a house pays money back itself.
+/// The payment method of a manual refund.
 #[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum OwnWay {
@@ -173,15 +174,15 @@ pub enum OwnWay {
     Cash,
 }
 
-/// What is chosen on the page of the sandbox.
+/// The options chosen on the sandbox's payment page.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SandboxInput {
     /// `pay`, `decline`, `later` (the bank answers after 20 seconds) or `cancel`.
     pub action: String,
-    /// `atOnce` (default), `late`, `twice`, `outOfOrder` or `never`.
+    /// How provider webhooks are sent: `atOnce` (default), `late`, `twice`, `outOfOrder` or `never`.
     pub notices: Option<String>,
-    /// What becomes of its first refund: `arrive` (default), `hang`, `fail` or `bounce`.
+    /// The outcome of the payment's first refund: `arrive` (default), `hang`, `fail` or `bounce`.
     pub refunds: Option<String>,
 }
 
@@ -189,8 +190,9 @@ pub struct SandboxInput {
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SandboxBody {
-    /// `pending`, `paid`, `failed` or `expired`. The first choice counts, and a payment that was ended stays so.
+    /// `pending`, `paid`, `failed` or `expired`. Only the first choice applies, and an ended payment cannot be
+    /// reopened.
     pub status: &'static str,
-    /// Where the buyer's browser would go now.
+    /// The URL that the buyer's browser would be redirected to.
     pub return_url: String,
 }

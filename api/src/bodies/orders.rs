@@ -13,7 +13,7 @@ use vestibule_engine::OrderView;
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct OrderInput {
     pub hold_id: String,
-    /// Where the tickets go.
+    /// The address to send the tickets to.
     #[schema(min_length = 3, max_length = 254)]
     pub email: String,
     /// The buyer's name, for the list of guests.
@@ -30,7 +30,7 @@ pub struct OrderBody {
     pub showtime_id: String,
     #[schema(value_type = OrderStates)]
     pub state: &'static str,
-    /// Where the tickets go.
+    /// The address that the tickets are sent to.
     pub email: String,
     /// The buyer's name, if it was given.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -42,11 +42,11 @@ pub struct OrderBody {
     pub placed_at: Time,
     /// An order that is not paid by then expires.
     pub pay_by: Time,
-    /// Money taken, including what was refunded.
+    /// The amount captured, before refunds.
     pub captured: MoneyBody,
-    /// Money that still has to go back.
+    /// The amount still to be refunded.
     pub refund_due: MoneyBody,
-    /// Money that went back.
+    /// The amount refunded.
     pub refunded: MoneyBody,
     pub payments: Vec<PaymentBody>,
 }
@@ -60,7 +60,7 @@ pub struct PaymentBody {
     pub status: &'static str,
     pub amount: MoneyBody,
     pub at: Time,
-    /// Whether money went back.
+    /// Whether this is a refund.
     pub refund: bool,
 }
 
@@ -92,7 +92,7 @@ impl OrderBody {
     }
 }
 
-/// The answer to `GET /orders`.
+/// The response to `GET /orders`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct OrderList {
@@ -104,7 +104,7 @@ pub struct OrderList {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct OrderChange {
-    /// Where the tickets go from now on.
+    /// The new address to send the tickets to.
     #[schema(min_length = 3, max_length = 254)]
     pub email: Option<String>,
     #[schema(min_length = 1, max_length = 200)]
@@ -118,23 +118,23 @@ pub struct PaymentInput {
     pub method: PaymentMethod,
 }
 
-/// How it is paid.
+/// The payment method.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(tag = "type", rename_all = "camelCase", deny_unknown_fields)]
 pub enum PaymentMethod {
     /// By card.
     Card {
-        /// Without it, the buyer pays on the provider's page. With it, that card is charged at once, where the provider
-        /// takes tokens. The sandbox knows `tok_ok` and `tok_declined`.
+        /// A card token to charge immediately, if the provider supports tokens. If omitted, the buyer pays on the
+        /// provider's page. The sandbox accepts `tok_ok` and `tok_declined`.
         #[serde(default)]
         #[schema(nullable = false)]
         token: Option<String>,
     },
-    /// By bank transfer, where the sale takes that.
+    /// By bank transfer, if the sale accepts transfers.
     Transfer {},
 }
 
-/// The answer to `POST /orders/{id}/payments`.
+/// The response to `POST /orders/{id}/payments`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct PaidBody {
@@ -151,15 +151,15 @@ pub struct PaidBody {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RefundInput {
-    /// Only these seats.
+    /// Refunds only these seats.
     pub seats: Option<Vec<String>>,
-    /// Only so many places of an area.
+    /// Refunds only this many places in an area.
     pub places: Option<PlacesInput>,
-    /// Only so much money. The buyer keeps all seats.
+    /// Refunds only this amount. The buyer keeps all seats.
     pub amount: Option<MoneyInput>,
-    /// The money goes back, and the buyer keeps the seats all the same. Default `false`.
+    /// Refunds the money but lets the buyer keep the seats. Default `false`.
     pub keep_seats: Option<bool>,
-    /// For the books. It may be empty.
+    /// For accounting. May be empty.
     #[schema(max_length = 200)]
     pub reason: String,
 }
@@ -178,11 +178,11 @@ pub struct PlacesInput {
 pub struct RefundedBody {
     #[serde(flatten)]
     pub order: OrderBody,
-    /// Who sends the money: the payment provider, or, where the provider cannot, the organizer by hand.
+    /// The payment provider, or the organiser if the refund must be paid manually.
     pub paid_back_by: Payer,
 }
 
-/// Who sends money back.
+/// The party that pays a refund.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum Payer {

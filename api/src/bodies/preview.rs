@@ -1,29 +1,29 @@
-//! What would be made from a seating plan or a seat list.
+//! The import preview of a seating plan or seat list.
 
 use crate::bodies::venues::{AreaOnSale, PlanRemark};
 use serde::Serialize;
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
-/// What was understood of a file.
+/// The result of parsing an uploaded file.
 #[derive(Serialize, ToSchema)]
 pub struct Preview<'a> {
     pub name: Option<&'a str>,
-    /// How many there are in all.
+    /// The total number of seats.
     pub seats: usize,
     pub sections: Vec<PreviewSection<'a>>,
     pub categories: Vec<PreviewCategory<'a>>,
     pub areas: Vec<AreaOnSale<'a>>,
-    /// What is wrong with the file, and where.
+    /// Errors in the file, with their locations.
     pub problems: Vec<PlanRemark>,
-    /// What the file says about seats that is not understood. Send it again with `answers` to decide otherwise.
+    /// Seat annotations that were not recognised. Resend the file with `answers` to override their interpretation.
     pub questions: Vec<SeatQuestion<'a>>,
-    /// The plan that `POST /venues` takes. `null` where something is wrong.
+    /// The plan to send to `POST /venues`. `null` if the file has errors.
     #[schema(value_type = Option<Object>)]
     pub plan: Option<&'a RawValue>,
 }
 
-/// A section with how many seats there are of each kind that is not sold like the others.
+/// A section with its counts of wheelchair, companion and blocked seats.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct PreviewSection<'a> {
@@ -35,20 +35,20 @@ pub struct PreviewSection<'a> {
     pub rows: Vec<PreviewRow<'a>>,
 }
 
-/// One kind of remark, flag or column.
+/// An unrecognised remark, flag or column.
 #[derive(Serialize, ToSchema)]
 pub struct SeatQuestion<'a> {
-    /// For `answers`.
+    /// Identifies the question in `answers`.
     pub number: usize,
-    /// The title of the column, or the name of the member.
+    /// The column heading or field name.
     pub source: &'a str,
-    /// What stands there.
+    /// The value in the file.
     pub text: &'a str,
-    /// How many seats it concerns.
+    /// The number of affected seats.
     pub count: usize,
-    /// All of them, by row.
+    /// All affected seats, by row.
     pub seats: &'a [String],
-    /// What they are in `plan`: `keepBack`, `sell`, `wheelchair`, `companion` or `restrictedView`.
+    /// How `plan` treats these seats: `keepBack`, `sell`, `wheelchair`, `companion` or `restrictedView`.
     pub answer: &'a str,
 }
 
@@ -59,7 +59,7 @@ pub struct PreviewRow<'a> {
     pub seats: usize,
 }
 
-/// A category with its seats, and what the file says that one costs.
+/// A category with its seat count and the price given in the file.
 #[derive(Serialize, ToSchema)]
 pub struct PreviewCategory<'a> {
     pub name: &'a str,
@@ -67,7 +67,7 @@ pub struct PreviewCategory<'a> {
     pub price: Option<PreviewPrice<'a>>,
 }
 
-/// In minor units. Where the file names no currency, of one with two decimals.
+/// A price in minor units. If the file names no currency, two decimals are assumed.
 #[derive(Serialize, ToSchema)]
 pub struct PreviewPrice<'a> {
     pub amount: i64,

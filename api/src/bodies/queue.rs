@@ -1,4 +1,4 @@
-//! Tickets, and the status of a line.
+//! Queue tickets and queue status.
 
 use crate::bodies::sale::SaleMethod;
 use crate::hex::hex;
@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::{Method, Millis, QueueState, ShowtimeView, TicketId, TicketView};
 
-/// A ticket: a place in line.
+/// A queue ticket.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TicketBody {
@@ -21,26 +21,26 @@ pub struct TicketBody {
     pub number: u64,
     #[schema(value_type = TicketStates)]
     pub state: &'static str,
-    /// Its place in line, from 1. `null` before the line opens.
+    /// The queue position, starting at 1. `null` before the queue opens.
     pub place: Option<u64>,
-    /// How many places are called before it. `null` before the line opens.
+    /// The number of positions ahead of this ticket. `null` before the queue opens.
     pub ahead: Option<u64>,
-    /// In how many seconds it will probably be called.
+    /// The estimated time until the ticket is called.
     pub eta_seconds: Option<u64>,
-    /// Once it is called: claim it before this time.
+    /// The deadline for claiming the ticket, once it is called.
     pub claim_by: Option<Time>,
-    /// Once it is claimed: the time to choose seats ends then.
+    /// The deadline for choosing seats, once the ticket is claimed.
     pub session_expires_at: Option<Time>,
-    /// Ask again after so many seconds.
+    /// How long to wait before polling again.
     pub poll_after_seconds: u64,
-    /// A token that opens only this ticket. Given on joining.
+    /// A token scoped to this ticket. Returned on joining.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub ticket_token: Option<String>,
 }
 
 impl TicketBody {
-    /// `wait` is for how long nothing can happen to the ticket, if that is known from more than its own ETA.
+    /// `wait` is the time during which the ticket cannot change, if the caller knows more than the ticket's own ETA.
     pub fn new(ticket: &TicketView, wait: Option<Millis>, ticket_token: Option<String>) -> Self {
         Self {
             ticket_id: TicketId { showtime: ticket.showtime, number: ticket.number }.to_string(),
@@ -58,7 +58,7 @@ impl TicketBody {
     }
 }
 
-/// The public status of a line. It is the same for everybody, on every gateway with the same data.
+/// The public status of a queue. Identical for all callers, and on all gateways that have the same data.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = LineStatus)]
@@ -72,37 +72,37 @@ pub struct StatusBody<'a> {
     pub prequeue_at: Option<Time>,
     pub opens_at: Option<Time>,
     pub closes_at: Option<Time>,
-    /// Tickets taken before the opening: in a draw, those that take part. 0 before the opening.
+    /// Tickets issued before the opening: in a draw, the entrants. 0 until the opening.
     pub entrants: u64,
-    /// Tickets taken in all, including those given up.
+    /// All tickets issued, including abandoned ones.
     pub joined: u64,
-    /// The last place that was called. Places are called in order from 1.
+    /// The last queue position called. Positions are called in order from 1.
     pub cursor: u64,
     /// Buyers called or choosing seats now.
     pub active: u64,
-    /// Whether the line stands still because nothing is free. Once something is, the first in line are called.
+    /// Whether the queue is stalled because no seats are available. It resumes from the front when seats are released.
     pub waits_for_seats: bool,
-    /// Buyers called per minute at most.
+    /// The maximum number of buyers called per minute.
     pub rate_per_minute: u32,
-    /// Buyers really called per minute of late.
+    /// The recently measured number of buyers called per minute.
     pub rate_achieved: u32,
-    /// What the organiser tells everybody in line.
+    /// The organiser's message to everyone in the queue.
     pub message: Option<&'a str>,
     pub availability: Vec<AvailabilityBody<'a>>,
     /// SHA-256 of the draw's secret, published before anybody joins.
     #[schema(value_type = Hex)]
     pub commitment: String,
-    /// Names the history that `sequence` counts in. It changes when a cluster is restored from a backup.
+    /// Identifies the event history that `sequence` refers to. Changes when a cluster is restored from a backup.
     #[schema(value_type = Hex)]
     pub history: String,
     /// The last event that this status includes.
     pub sequence: u64,
     pub last_updated: Time,
-    /// Ask again after so many seconds. The more people wait, the longer.
+    /// How long to wait before polling again. Grows with the length of the queue.
     pub refresh_interval_seconds: u64,
 }
 
-/// What is left of a price category.
+/// The availability of a price category.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct AvailabilityBody<'a> {
     pub category: &'a str,
@@ -110,7 +110,7 @@ pub struct AvailabilityBody<'a> {
     pub price: MoneyBody,
 }
 
-/// Whether a line stands still because nothing is free.
+/// Whether the queue is stalled because no seats are available.
 fn waits_for_seats(view: &ShowtimeView) -> bool {
     let has_queue = matches!(view.sale.method, Method::Draw | Method::Fifo);
     let is_free = view.availability.iter().any(|counts| counts.available > 0);
@@ -149,17 +149,17 @@ impl<'a> StatusBody<'a> {
     }
 }
 
-/// The answer to a claim, and to a request for more time.
+/// The response to a claim or a session extension.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct AdmissionGrant {
-    /// For `Authorization: Bearer`. It makes holds in this showtime.
+    /// For `Authorization: Bearer`. Authorises holds for this showtime.
     pub admission_token: String,
     /// When the time to choose seats ends.
     pub expires_at: Time,
 }
 
-/// A link that opens something on another device, until it ends.
+/// An expiring link for continuing on another device.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct LinkBody {
@@ -171,7 +171,7 @@ pub struct LinkBody {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct MessageInput {
-    /// `null` takes the message away.
+    /// `null` clears the message.
     #[serde(deserialize_with = "Option::deserialize")]
     #[schema(required, max_length = 500)]
     pub text: Option<String>,

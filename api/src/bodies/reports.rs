@@ -1,4 +1,4 @@
-//! What was sold, and who comes.
+//! Sales reports, statistics and guest lists.
 
 use crate::money::MoneyBody;
 use crate::time::Time;
@@ -7,7 +7,7 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use utoipa::ToSchema;
 
-/// The answer to `GET /showtimes/{id}/report`.
+/// The response to `GET /showtimes/{id}/report`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SaleReport<'a> {
@@ -16,11 +16,11 @@ pub struct SaleReport<'a> {
     /// How many orders are in each state.
     #[schema(value_type = BTreeMap<OrderStates, u64>)]
     pub orders: BTreeMap<&'a str, u64>,
-    /// Money taken, including what was refunded.
+    /// The amount captured, before refunds.
     pub captured: MoneyBody,
-    /// Money that still has to go back.
+    /// The amount still to be refunded.
     pub refund_due: MoneyBody,
-    /// Money that went back.
+    /// The amount refunded.
     pub refunded: MoneyBody,
     /// How many holds there are now.
     pub holds: u64,
@@ -29,7 +29,7 @@ pub struct SaleReport<'a> {
     pub queue: LineReport,
 }
 
-/// Seats and places of one price category, and what those sold cost.
+/// The inventory and revenue of one price category.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct CategoryReport<'a> {
     pub category: &'a str,
@@ -46,43 +46,43 @@ pub struct CategoryReport<'a> {
 #[serde(rename_all = "camelCase")]
 pub struct LetInReport {
     pub last_minute: u64,
-    /// When the first step began.
+    /// The start of the first interval.
     pub since: Time,
-    /// How long a step is.
+    /// The length of an interval.
     pub step_seconds: u64,
-    /// How many were called in each step.
+    /// The number of buyers called in each interval.
     pub counts: Vec<u64>,
 }
 
-/// Figures of a line.
+/// Queue statistics.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct LineReport {
-    /// Tickets taken.
+    /// Tickets issued.
     pub joined: u64,
     pub called: u64,
     pub claimed: u64,
-    /// Buyers who bought.
+    /// Buyers who completed a purchase.
     pub done: u64,
-    /// Tickets given up.
+    /// Buyers who left the queue.
     pub left: u64,
     /// Tickets that nobody claimed in time.
     pub missed: u64,
-    /// Buyers whose time ended before they bought.
+    /// Buyers whose session expired before they bought.
     pub expired: u64,
 }
 
-/// The answer to `GET /showtimes/{id}/sales`.
+/// The response to `GET /showtimes/{id}/sales`.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SalesBody<'a> {
     pub items: Vec<SoldBody<'a>>,
-    /// Money that went back, or is on its way.
+    /// Completed and pending refunds.
     pub returned: Vec<ReturnedBody<'a>>,
-    /// The books: each payment and refund counts on its own day. These add up; `items` and `returned` both leave out the
-    /// price of returned seats.
+    /// Daily totals for accounting: each payment and refund counts on its own day. Use these for sums, because `items`
+    /// and `returned` both deduct the price of returned seats.
     pub days: Vec<MoneyOfDay>,
 }
 
-/// The money that moved on one day. Refunds that are on their way count for today.
+/// The payments and refunds of one day. Pending refunds count towards today.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct MoneyOfDay {
     #[schema(format = Date)]
@@ -92,20 +92,20 @@ pub struct MoneyOfDay {
     pub net: MoneyBody,
 }
 
-/// What was sold on one day, through one channel, of one category.
+/// Sales for one day, channel and category.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SoldBody<'a> {
-    /// On the calendar of the venue.
+    /// In the venue's time zone.
     #[schema(format = Date)]
     pub day: String,
     pub channel: Option<&'a str>,
     pub category: Option<&'a str>,
-    /// Without what was returned.
+    /// Excludes returns.
     pub quantity: u64,
     pub revenue: MoneyBody,
 }
 
-/// Money that goes back, by the day and the channel of the order.
+/// Refunds, by the day and channel of the order.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct ReturnedBody<'a> {
     #[schema(format = Date)]
@@ -114,15 +114,15 @@ pub struct ReturnedBody<'a> {
     pub amount: MoneyBody,
 }
 
-/// The answer to `GET /showtimes/{id}/guests`.
+/// The response to `GET /showtimes/{id}/guests`.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct GuestList<'a> {
     pub items: Vec<GuestOfShow<'a>>,
-    /// `false` where the list is cut off.
+    /// `false` if the list is truncated.
     pub complete: bool,
 }
 
-/// Somebody who comes, with the places of one order.
+/// A guest list entry: the seats and standing places of one order.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct GuestOfShow<'a> {
@@ -140,24 +140,24 @@ pub struct PlacesInArea<'a> {
     pub quantity: u32,
 }
 
-/// The answer to `GET /figures`.
+/// The response to `GET /figures`.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct FiguresList {
     /// In the order of the request.
     pub items: Vec<FiguresBody>,
 }
 
-/// The answer to `GET /showtimes/{id}/figures`: how far buyers got, and how fast the showtime sold.
+/// The response to `GET /showtimes/{id}/figures`: the conversion funnel and sales speed.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct FiguresBody {
     pub showtime_id: String,
     pub title: String,
     pub starts_at: Time,
-    /// In the order in which buyers take them. With a queue they count its tickets, so a buyer who joins again counts again.
-    /// Without one they count buyers, and begin with `ordered`. `chose` is missing for sales that began before it was counted.
+    /// The funnel steps, in order. With a queue they count queue tickets, so a buyer who rejoins counts again. Without
+    /// a queue they count buyers and start at `ordered`. `chose` is missing for sales that predate that counter.
     pub steps: Vec<FiguresStep>,
-    /// Buyers who paid without a ticket in a sale with a queue. They are not in `steps`.
+    /// Buyers who paid without a queue ticket in a sale with a queue. Not included in `steps`.
     pub paid_outside_queue: u64,
     /// Seats and places that are free, held or sold. Blocked ones do not count.
     pub for_sale: u64,
@@ -165,26 +165,26 @@ pub struct FiguresBody {
     pub sold: u64,
     /// `null` before the opening.
     pub opened_at: Option<Time>,
-    /// What was sold in the first ten minutes, the first hour and the first day.
+    /// The quantity sold in the first ten minutes, hour and day.
     pub sold_within: Vec<SoldWithin>,
     /// How long it took to sell 25, 50, 90 and 100 per cent of `forSale`.
     pub sold_after: Vec<SoldAfter>,
     pub gross: MoneyBody,
-    /// Refunded, or on its way.
+    /// Completed and pending refunds.
     pub returned: MoneyBody,
     pub net: MoneyBody,
 }
 
-/// A step on the way to a ticket. `reached` is `still` plus `gaveUp` plus the `reached` of the next step.
+/// A funnel step. `reached` is `still` plus `gaveUp` plus the `reached` of the next step.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct FiguresStep {
     /// `queued`, `called`, `entered`, `chose`, `ordered` or `paid`.
     pub step: &'static str,
     pub reached: u64,
-    /// Those who are at this step now.
+    /// Buyers currently at this step.
     pub still: u64,
-    /// Those who left at this step, or whose time ran out.
+    /// Buyers who left or timed out at this step.
     pub gave_up: u64,
 }
 
@@ -199,6 +199,6 @@ pub struct SoldWithin {
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SoldAfter {
     pub percent: u64,
-    /// `null` while less is sold.
+    /// `null` until that share is sold.
     pub seconds: Option<u64>,
 }

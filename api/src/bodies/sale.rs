@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use vestibule_engine::{Admission, Method, Millis, Sale, SalePatch};
 
-/// The settings of a sale, all of them.
+/// The complete settings of a sale.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SaleBody {
@@ -25,13 +25,13 @@ pub struct SaleBody {
     pub waitlist: bool,
     pub beacon: Option<BeaconBody>,
     pub accessible_opens_hours: Option<u32>,
-    /// Missing if it is not switched on.
+    /// Omitted when `false`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     pub limit_by_address: bool,
 }
 
-/// How fast the line moves.
+/// The admission rate and limits of a queue.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct AdmissionBody {
@@ -60,7 +60,7 @@ impl From<&Admission> for AdmissionBody {
 }
 
 impl SaleBody {
-    /// The settings, and the accessible hours, which are stored apart from them.
+    /// `accessible_opens_hours` is a separate argument because it is not stored in `Sale`.
     pub fn new(sale: &Sale, accessible_opens_hours: Option<u32>) -> Self {
         Self {
             method: sale.method.to_string(),
@@ -81,29 +81,29 @@ impl SaleBody {
         }
     }
 
-    /// With the setting for e-mail addresses, which is stored apart as well.
+    /// Sets the per-email limit flag, which is not stored in `Sale`.
     pub fn limited_by_address(self, limit_by_address: bool) -> Self {
         Self { limit_by_address, ..self }
     }
 }
 
-/// Any part of the settings of a sale. `null` clears a time or the beacon; for other members it is refused.
+/// A partial update of a sale's settings. `null` clears a time or the beacon; for other fields it is rejected.
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct SaleInput {
-    /// How buyers get to the seats. Fixed once the line has opened. Default `fifo`.
+    /// How buyers are admitted. Cannot change once the queue has opened. Default `fifo`.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false)]
     pub method: Option<SaleMethod>,
-    /// When joining begins. `null`: at once for a draw, at the opening for other lines.
+    /// When buyers can start joining. `null`: immediately for a draw, otherwise at the opening.
     #[serde(default, deserialize_with = "clearable")]
     #[schema(value_type = Option<Time>)]
     pub prequeue_at: Option<Option<Time>>,
-    /// When the line opens. `null`: by `POST …/queue/open`.
+    /// When the queue opens. `null`: manually, with `POST …/queue/open`.
     #[serde(default, deserialize_with = "clearable")]
     #[schema(value_type = Option<Time>)]
     pub opens_at: Option<Option<Time>>,
-    /// When the sale closes. `null`: by `POST …/queue/close`.
+    /// When the sale closes. `null`: manually, with `POST …/queue/close`.
     #[serde(default, deserialize_with = "clearable")]
     #[schema(value_type = Option<Time>)]
     pub closes_at: Option<Option<Time>>,
@@ -126,15 +126,15 @@ pub struct SaleInput {
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false, minimum = 1, maximum = 100)]
     pub max_seats_per_hold: Option<u32>,
-    /// Held and sold, in this showtime. Default 6.
+    /// Counts held and sold seats of this showtime. Default 6.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false, minimum = 1, maximum = 10000)]
     pub max_seats_per_buyer: Option<u32>,
-    /// Refuse a choice that leaves a single free seat alone. Default `false`.
+    /// Rejects a selection that would leave a single isolated seat. Default `false`.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false)]
     pub prevent_orphans: Option<bool>,
-    /// Only `false`: nobody can join a waitlist yet. Seats that come back go to the first in line.
+    /// Must be `false`: waitlists are not supported yet. Released seats go to the front of the queue.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false)]
     pub waitlist: Option<bool>,
@@ -147,16 +147,16 @@ pub struct SaleInput {
     #[serde(default, deserialize_with = "clearable")]
     #[schema(value_type = Option<u32>, maximum = 8760)]
     pub accessible_opens_hours: Option<Option<u32>>,
-    /// Whether `maxSeatsPerBuyer` also holds for all orders with one e-mail address together. Not for drafts: switch it
-    /// on once the showtime is on sale. Default `false`.
+    /// Whether `maxSeatsPerBuyer` also applies across all orders with the same email address. Not available for drafts:
+    /// enable it after publishing. Default `false`.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false)]
     pub limit_by_address: Option<bool>,
 }
 
 impl SaleInput {
-    /// The change that it makes, without the public randomness, whose round also depends on the opening, and without
-    /// what is stored apart from the settings.
+    /// Converts to the engine's patch. Omits the beacon, whose round also depends on the opening time, and the settings
+    /// that are stored separately.
     pub fn settings(&self) -> SalePatch {
         let time = |time: Option<Option<Time>>| time.map(|time| time.map(|time| time.0));
         let span = |secs: Option<u64>| secs.map(Millis::from_secs);
@@ -187,29 +187,29 @@ impl SaleInput {
     }
 }
 
-/// How fast the line moves, and how many buyers are inside at once.
+/// The admission rate of a queue and its limit on concurrent buyers.
 #[derive(Debug, Clone, Copy, Default, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct AdmissionInput {
-    /// Buyers called per minute at most. Default 600.
+    /// The maximum number of buyers called per minute. Default 600.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false, minimum = 1, maximum = 60000000)]
     pub rate_per_minute: Option<u32>,
-    /// Buyers called or choosing seats at once. Default 500.
+    /// The maximum number of buyers who are called or choosing seats at the same time. Default 500.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false, minimum = 1, maximum = 10000000)]
     pub max_active: Option<u32>,
-    /// How long a called buyer has to claim the place. Default 120.
+    /// How long a called buyer has to claim the queue ticket. Default 120.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false, minimum = 1, maximum = 86400)]
     pub claim_seconds: Option<u64>,
-    /// How long a buyer may choose seats after that. Default 600.
+    /// How long a buyer has to choose seats after claiming. Default 600.
     #[serde(default, deserialize_with = "some")]
     #[schema(nullable = false, minimum = 1, maximum = 86400)]
     pub session_seconds: Option<u64>,
 }
 
-/// How buyers get to the seats: drawn by lot, in the order of joining, without a line, or not at all.
+/// How buyers are admitted: by random draw, in join order, without a queue, or not at all.
 #[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum SaleMethod {
@@ -224,10 +224,10 @@ pub enum SaleMethod {
 #[serde(deny_unknown_fields)]
 #[schema(as = BeaconInput)]
 pub struct RoundInput {
-    /// `drand`, a chain of it (`drand:quicknet`), or any other source that people understand.
+    /// `drand`, a drand chain (`drand:quicknet`), or a human-readable name of another source.
     #[schema(min_length = 1, max_length = 200)]
     pub source: String,
-    /// Without it: the first round of drand after the opening. Other sources need it.
+    /// Defaults to the first drand round after the opening. Required for other sources.
     #[serde(default)]
     pub round: Option<u64>,
 }

@@ -18,7 +18,7 @@ pub struct SeatMapBody<'a> {
     pub name: &'a str,
     pub city: &'a str,
     pub country: &'a str,
-    /// What the plan is called.
+    /// The name of the seating plan.
     pub plan: &'a str,
     pub categories: Vec<MapCategory<'a>>,
     pub sections: Vec<MapSection<'a>>,
@@ -58,9 +58,9 @@ pub struct MapRow<'a> {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MapSeat<'a> {
-    /// The name that people say, unique in the venue: `Stalls-C-12`.
+    /// The human-readable id, unique within the venue: `Stalls-C-12`.
     pub id: Option<&'a str>,
-    /// What is written on the seat.
+    /// The number printed on the seat.
     pub label: &'a str,
     /// In units of the plan.
     pub x: f64,
@@ -71,7 +71,7 @@ pub struct MapSeat<'a> {
     pub gap_after: bool,
 }
 
-/// What people with special needs have to know of a seat.
+/// An accessibility attribute of a seat.
 #[derive(Clone, Copy, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum Accessibility {

@@ -5,7 +5,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use vestibule_engine::{CategoryId, Money, Places, SeatIndex, SeatMap};
 
-/// What gives the seats and areas of a showtime their names and prices.
+/// The data needed to look up the names and prices of a showtime's seats and areas.
 #[derive(Debug, Clone, Copy)]
 pub struct Seating<'a> {
     pub map: &'a SeatMap,
@@ -26,13 +26,13 @@ pub struct PlacesBody {
 /// A seat with its price.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct SeatBody {
-    /// The name that people say: `Stalls-C-12`. Of an area: its name.
+    /// The seat's label, such as `Stalls-C-12`, or the area's name.
     pub id: String,
     pub category: String,
     pub price: Option<MoneyBody>,
 }
 
-/// Places in an area, with the price of one.
+/// Places in an area, with the unit price.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct AreaBody {
     pub area: String,

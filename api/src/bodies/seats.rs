@@ -1,4 +1,4 @@
-//! Which seats of a showtime are free.
+//! Seat availability for a showtime.
 
 use crate::words::{Hex, SeatStates};
 use serde::Serialize;
@@ -6,17 +6,18 @@ use std::collections::BTreeMap;
 use utoipa::ToSchema;
 use vestibule_engine::{AreaCounts, SeatState, Sequence};
 
-/// The seats of a showtime by their names. Written by hand, since a venue is large and changes often: this is its schema.
+/// Seat availability by seat label. This type is only the schema: the body is serialised by hand, because it is large
+/// and changes often.
 #[derive(ToSchema)]
 #[schema(rename_all = "camelCase")]
 pub struct SeatsBody {
     pub showtime_id: String,
-    /// Names the history that `sequence` counts in.
+    /// Identifies the event history that `sequence` refers to.
     #[schema(value_type = Hex)]
     pub history: String,
     /// The last event that this includes.
     pub sequence: u64,
-    /// The event since which only changes are told. `null`: everything is.
+    /// If set, the body contains only changes after this event. `null` for a full snapshot.
     pub since: Option<u64>,
     pub counts: SeatCounts,
     /// By name. With `since`, only those that changed.
@@ -26,28 +27,28 @@ pub struct SeatsBody {
     pub areas: BTreeMap<String, AreaStates>,
 }
 
-/// The seats of a showtime by their numbers: all states, or only what changed.
+/// Seat availability by numeric seat id, as a full snapshot or a delta.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct CompactSeats<'a> {
     pub showtime_id: String,
-    /// The version of the map that the numbers are of.
+    /// The seat map version that the seat ids refer to.
     pub seat_map_version: u32,
-    /// Names the history that `sequence` counts in.
+    /// Identifies the event history that `sequence` refers to.
     #[schema(value_type = Hex)]
     pub history: String,
     /// The last event that this includes.
     #[schema(value_type = u64)]
     pub sequence: Sequence,
-    /// The event since which only changes are told. `null`: everything is.
+    /// If set, the body contains only changes after this event. `null` for a full snapshot.
     #[schema(value_type = Option<u64>)]
     pub since: Option<Sequence>,
     pub counts: SeatCounts,
-    /// The states of all seats, base64 of two bits a seat.
+    /// The states of all seats, two bits per seat, in base64.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub states: Option<String>,
-    /// In a body of changes: the ids of the changed seats, by their new state.
+    /// In a delta: the ids of the changed seats, by their new state.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = BTreeMap<SeatStates, Vec<u32>>, nullable = false)]
     pub changes: Option<BTreeMap<&'static str, Vec<u32>>>,

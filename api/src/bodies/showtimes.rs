@@ -17,37 +17,39 @@ pub struct ShowtimeInput {
     pub event_id: String,
     pub venue_id: String,
     pub starts_at: Time,
-    /// By the names of the venue's categories. Each needs one.
+    /// Keyed by category name. Every category needs a price.
     #[serde(deserialize_with = "each_once")]
     #[schema(value_type = BTreeMap<String, MoneyInput>)]
     pub prices: Prices<MoneyInput>,
     #[serde(default)]
     pub sale: SaleInput,
-    /// Showtimes that take place as well: others of the venue that begin less than an hour before or after. With it, even
-    /// empty, all of them have to be named. Without it, only the same event at the same moment is refused.
+    /// Acknowledges overlapping showtimes: those at the same venue that start less than an hour before or after. If
+    /// present, even empty, the list must name all of them. If omitted, only the same event at the same time is
+    /// refused.
     #[schema(max_items = 100)]
     pub alongside: Option<Vec<String>>,
-    /// Showtimes that this one replaces. Their sales end. What was sold there stays valid, and is not sold again.
+    /// Showtimes that this one replaces. Their sales end. Seats sold for them stay valid and are not sold again.
     #[serde(default)]
     #[schema(max_items = 100)]
     pub replaces: Vec<String>,
-    /// How many people are expected at the opening. From 10,000 on, the showtime gets a group of the cluster for itself.
+    /// The number of buyers expected at the opening. At 10,000 or more, the showtime gets a dedicated Raft group.
     pub expected_buyers: Option<u64>,
-    /// Whether it gets a group for itself, whatever `expectedBuyers` says. At most half of all groups are given away.
+    /// Whether the showtime gets a dedicated Raft group, overriding `expectedBuyers`. At most half of all groups can be
+    /// dedicated.
     pub own_group: Option<bool>,
-    /// With `true` it is only planned, and the body is that of a draft.
-    // The gateway looks at it before it chooses the type of the body.
+    /// If `true`, a draft is created and the body follows the draft schema.
+    // The gateway reads this field first, to choose the body type.
 
     #[serde(default)]
     pub draft: bool,
 }
 
-/// The answer to `POST /showtimes`.
+/// The response to `POST /showtimes`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MadeShowtime {
     pub showtime_id: String,
-    /// The group of the cluster that sells it.
+    /// The Raft group that hosts the showtime.
     pub group: u32,
     /// `true` for a draft.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -61,7 +63,7 @@ impl MadeShowtime {
     }
 }
 
-/// A showtime that is on sale, or was.
+/// A published showtime.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ShowtimeBody {
@@ -69,10 +71,10 @@ pub struct ShowtimeBody {
     pub event_id: String,
     pub venue_id: String,
     pub organisation_id: String,
-    /// The version of the venue's layout that it is sold by.
+    /// The version of the venue's seat map that the showtime uses.
     pub seat_map_version: u32,
     pub starts_at: Time,
-    /// By the names of the venue's categories.
+    /// Keyed by category name.
     #[schema(value_type = BTreeMap<String, MoneyBody>)]
     pub prices: Prices<MoneyBody>,
     pub sale: SaleBody,
@@ -80,11 +82,11 @@ pub struct ShowtimeBody {
     pub state: &'static str,
     /// How many seats the venue has.
     pub seats: usize,
-    /// The group of the cluster that sells it.
+    /// The Raft group that hosts the showtime.
     pub group: u32,
-    /// Set if it has another start than it had.
+    /// Set if the showtime was rescheduled.
     pub moved: Option<MovedBody>,
-    /// Set if it was called off.
+    /// Set if the showtime was cancelled.
     pub cancellation: Option<CancellationBody>,
 }
 
@@ -92,21 +94,21 @@ pub struct ShowtimeBody {
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct OwnGroupInput {
-    /// Whether the showtime is to have a group for itself.
+    /// Whether the showtime should have a dedicated Raft group.
     pub own: bool,
 }
 
-/// The group of the cluster that sells a showtime.
+/// The Raft group that hosts a showtime.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct OwnGroupBody {
-    /// Another than before, if the showtime was moved.
+    /// A new id if the showtime moved to another group.
     pub showtime_id: String,
     pub group: u32,
-    /// Whether new showtimes go to other groups.
+    /// Whether the group is dedicated, so that new showtimes go to other groups.
     pub own: bool,
-    /// Until when they do: a week after the opening, or until the show begins.
+    /// When the group stops being dedicated: a week after the opening, or when the showtime starts.
     pub until: Option<Time>,
-    /// Other showtimes of the group that have not begun, and drafts.
+    /// The number of other upcoming showtimes and drafts in the group.
     pub others: u64,
 }

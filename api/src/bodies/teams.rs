@@ -1,4 +1,4 @@
-//! The members, keys, log and privacy of a house; who may take part in its sales; organisations.
+//! Organisations, with their members, API keys, audit log, data retention and sale entry rules.
 
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
@@ -22,7 +22,7 @@ pub struct MemberPatch {
     pub role: RoleName,
 }
 
-/// Somebody who works for a house.
+/// A member of an organisation.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MemberBody {
@@ -33,7 +33,7 @@ pub struct MemberBody {
     pub since: Time,
 }
 
-/// An invitation that is open.
+/// A pending invitation.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct InvitationBody {
@@ -43,7 +43,7 @@ pub struct InvitationBody {
     pub expires_at: Time,
 }
 
-/// Who works for a house, and who is invited to.
+/// An organisation's members and pending invitations.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct TeamBody {
@@ -56,11 +56,12 @@ pub struct TeamBody {
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct ApiKeyInput {
     pub name: String,
-    /// Of `shows`, `door`, `orders`, `money`, `reports`, `sales`, `post`, `audit`, `privacy`, `buyers` and `openid`.
+    /// Any of `shows`, `door`, `orders`, `money`, `reports`, `sales`, `post`, `audit`, `privacy`, `buyers` and
+    /// `openid`.
     pub scopes: Vec<String>,
-    /// Within a year.
+    /// At most one year ahead.
     pub expires_at: Time,
-    /// If there are any, it opens only calls whose path names one of them, or one of their orders.
+    /// If not empty, restricts the key to requests whose path names one of these showtimes or one of their orders.
     #[serde(default)]
     pub showtime_ids: Vec<String>,
     /// For the scope `openid`.
@@ -68,26 +69,26 @@ pub struct ApiKeyInput {
     pub redirect_uris: Vec<String>,
 }
 
-/// The key of a program.
+/// An API key.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ApiKeyBody {
-    /// Also its `client_id`.
+    /// Also the OAuth `client_id`.
     pub key_id: String,
     pub name: String,
     pub scopes: Vec<&'static str>,
     pub showtime_ids: Vec<String>,
     pub redirect_uris: Vec<String>,
     pub expires_at: Time,
-    /// To ten minutes.
+    /// Accurate to ten minutes.
     pub last_used_at: Option<Time>,
-    /// Only in the answer that makes it. It is a bearer token, and also the `client_secret`.
+    /// Returned only on creation. Used as a bearer token and as the OAuth `client_secret`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub key: Option<String>,
 }
 
-/// The keys of a house.
+/// An organisation's API keys.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ApiKeyList {
@@ -98,21 +99,21 @@ pub struct ApiKeyList {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct VouchInput {
-    /// What your shop knows the buyer by, 1 to 255 bytes. It is not stored.
+    /// The buyer's id in your shop, 1 to 255 bytes. Not stored.
     pub subject: String,
-    /// Where `url` leads.
+    /// The showtime that the returned `url` leads to.
     pub showtime_id: Option<String>,
 }
 
-/// A buyer for whom a shop vouches.
+/// A buyer authenticated by an external shop.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct VouchedBody {
-    /// The same for the same subject.
+    /// Stable for a given subject.
     pub user_id: String,
     pub access_token: String,
     pub expires_in: u64,
-    /// For ten minutes, a browser that opens it can go on as this buyer.
+    /// A link that signs a browser in as this buyer. Valid for ten minutes.
     pub url: String,
 }
 
@@ -128,10 +129,10 @@ pub struct AuditEntryBody {
     pub actor_name: Option<String>,
     /// Such as `refund`, `block`, `prices`, `role` or `add-key`.
     pub action: String,
-    /// The ids of what it was done to.
+    /// The ids of the affected resources.
     pub subjects: Vec<String>,
     pub detail: Vec<String>,
-    /// `false` if it was begun, and its outcome is not known.
+    /// `false` if the action started but its outcome is unknown.
     pub done: bool,
 }
 
@@ -148,39 +149,40 @@ pub struct AuditEntryList {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct RetentionInput {
-    /// Without it, they stay.
+    /// If omitted, personal data is kept indefinitely.
     #[schema(minimum = 1, maximum = 120)]
     pub months: Option<u16>,
 }
 
-/// When names and addresses leave past orders.
+/// The retention period for names and email addresses in past orders.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct RetentionBody {
-    /// So many months after the show; and after four weeks where nobody has paid.
+    /// Months after the showtime. Unpaid orders are anonymised after four weeks.
     pub months: Option<u16>,
 }
 
-/// What an erasure has done.
+/// The result of a personal data erasure.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct ErasedBody {
     pub orders: u64,
-    /// If not, the rest follows by itself: once its money has moved, or its group answers.
+    /// If `false`, the remaining orders are erased automatically once their transactions complete or their group is
+    /// reachable.
     pub complete: bool,
 }
 
-/// The body of `PATCH /showtimes/{showtime}/entry`. What is left out stays as it is.
+/// The body of `PATCH /showtimes/{showtime}/entry`. Omitted fields are unchanged.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct EntryInput {
     pub admits: Option<AdmitsName>,
-    /// Its name in the settings of the gateways, for `provider`.
+    /// For `provider`: the identity provider's name in the gateway configuration.
     pub provider: Option<String>,
     pub proof_of_work: Option<bool>,
 }
 
-/// Who may take part in a sale.
+/// The entry rules of a sale.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct EntryBody {
@@ -193,10 +195,10 @@ pub struct EntryBody {
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct CodesInput {
-    /// So many are made.
+    /// The number of codes to generate.
     #[serde(default)]
     pub count: u32,
-    /// Your own, of 8 letters or digits or more. Case, spaces and dashes do not count.
+    /// Custom codes of at least 8 letters or digits. Case, spaces and dashes are ignored.
     #[serde(default)]
     pub codes: Vec<String>,
 }
@@ -205,7 +207,7 @@ pub struct CodesInput {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct CodesBody {
-    /// Those that this call has made. They cannot be shown again.
+    /// The codes generated by this request. They cannot be retrieved again.
     pub codes: Vec<String>,
     pub total: u64,
     pub used: u64,
@@ -217,7 +219,7 @@ pub struct CodesBody {
 pub struct PassInput {
     /// An invitation code.
     pub code: Option<String>,
-    /// The challenge with its solution, in base 64, as ALTCHA's widget and libraries make it.
+    /// The solved challenge in base64, as produced by ALTCHA's widget and libraries.
     pub altcha: Option<String>,
 }
 
@@ -228,12 +230,12 @@ pub struct OrganisationInput {
     pub name: String,
 }
 
-/// What is left out stays as it is.
+/// A partial update of an organisation. Omitted fields are unchanged.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct OrganisationPatch {
     pub name: Option<String>,
-    /// Closing removes its members and keys. Its past orders stay.
+    /// Closing removes the organisation's members and API keys. Past orders are kept.
     pub closed: Option<bool>,
 }
 
@@ -271,8 +273,8 @@ impl From<RoleName> for vestibule_engine::MemberRole {
     }
 }
 
-/// Who may take part: anybody, accounts with a confirmed address, those with an invitation code, accounts that sign in at one
-/// provider, or those for whom the shop of the house vouches.
+/// The buyers who may enter a sale: anybody, accounts with a confirmed email address, holders of an invitation code,
+/// accounts of one identity provider, or buyers authenticated by the organisation's shop.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum AdmitsName {

@@ -1,4 +1,4 @@
-//! Venues, and what there is to say of their plans.
+//! Venues, and validation messages for their seating plans.
 
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
@@ -16,21 +16,21 @@ pub struct VenueInput {
     pub city: String,
     #[schema(max_length = 200)]
     pub country: String,
-    /// A seating plan in JSON: zones, rows and seats. `POST /venues/preview` makes one of a seat list.
+    /// A seating plan in JSON: zones, rows and seats. `POST /venues/preview` converts a seat list into one.
     #[schema(value_type = Object)]
     pub plan: Box<RawValue>,
-    /// Areas without numbered seats that the plan does not have.
+    /// Unnumbered areas to add to those in the plan.
     #[serde(default)]
     #[schema(value_type = Vec<AreaInput>)]
     pub areas: Vec<ExtraArea>,
-    /// Such as `Europe/Vienna`. Times are shown in it.
+    /// The time zone for displaying times, such as `Europe/Vienna`.
     #[serde(default, rename = "timeZone")]
     pub time_zone: Option<String>,
 }
 
 /// An area without numbered seats.
 #[derive(ToSchema)]
-// The engine's type in the words of a schema.
+// The OpenAPI schema for the engine's type.
 pub struct AreaInput {
     pub name: String,
     /// Places on sale.
@@ -40,16 +40,16 @@ pub struct AreaInput {
     pub category: String,
 }
 
-/// Something to say of a plan, for people.
+/// A human-readable error or warning about a seating plan.
 #[derive(Debug, Clone, Serialize, ToSchema)]
 pub struct PlanRemark {
-    /// Where in the plan or file.
+    /// The location in the plan or file.
     pub place: String,
     pub message: String,
     pub severity: Severity,
 }
 
-/// Whether a plan can be used all the same.
+/// An error makes a plan unusable; a warning does not.
 #[derive(Debug, Clone, Copy, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum Severity {
@@ -57,7 +57,7 @@ pub enum Severity {
     Warning,
 }
 
-/// What there is to say of a plan, for people.
+/// Converts a plan's problems into human-readable messages.
 pub fn remarks(problems: &PlanProblems, severity: Severity) -> Vec<PlanRemark> {
     let say =
         |place: &str, message: &str| PlanRemark { place: place.to_owned(), message: message.to_owned(), severity };
@@ -82,7 +82,7 @@ pub fn areas_on_sale(map: &SeatMap) -> Vec<AreaOnSale<'_>> {
         .collect()
 }
 
-/// The answer to `POST /venues`.
+/// The response to `POST /venues`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct MadeVenue<'a> {
@@ -90,16 +90,16 @@ pub struct MadeVenue<'a> {
     /// The version of its layout.
     pub version: u32,
     pub time_zone: Option<String>,
-    /// How many there are.
+    /// The number of seats.
     pub seats: usize,
     pub areas: Vec<AreaOnSale<'a>>,
     /// The price categories, by name.
     pub categories: Vec<&'a str>,
-    /// What looks wrong in the plan.
+    /// Possible mistakes in the plan.
     pub warnings: Vec<PlanRemark>,
 }
 
-/// The answer to `GET /venues`.
+/// The response to `GET /venues`.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct VenueList<'a> {

@@ -1,4 +1,4 @@
-//! Endpoints for webhooks, and what relays could not deliver.
+//! Webhook endpoints, deliveries and the dead-letter queue.
 
 use crate::time::Time;
 use serde::{Deserialize, Serialize};
@@ -11,21 +11,21 @@ pub use crate::compat::bodies_webhooks::*;
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct EndpointInput {
-    /// With `https`, on the public internet.
+    /// A publicly reachable `https` URL.
     #[schema(max_length = 2000)]
     pub url: String,
     /// Types such as `orders.completed`, `orders.*` or `*`.
     pub events: Vec<String>,
 }
 
-/// What is left out stays as it is.
+/// A partial update of a webhook endpoint. Omitted fields are unchanged.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct EndpointPatch {
     #[schema(max_length = 2000)]
     pub url: Option<String>,
     pub events: Option<Vec<String>>,
-    /// While it is `false`, the endpoint misses new events for good.
+    /// Events that occur while the endpoint is disabled are never delivered to it.
     pub enabled: Option<bool>,
 }
 
@@ -33,12 +33,12 @@ pub struct EndpointPatch {
 #[derive(Debug, Default, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct SecretInput {
-    /// With `true` the last secret signs nothing any more: for one that has leaked.
+    /// Revokes the previous secret immediately. Use this if the secret has leaked.
     #[serde(default)]
     pub end_former: bool,
 }
 
-/// An endpoint for webhooks.
+/// A webhook endpoint.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct EndpointBody {
@@ -46,104 +46,104 @@ pub struct EndpointBody {
     pub url: String,
     pub events: Vec<String>,
     pub enabled: bool,
-    /// Why it is not enabled: `byHand`, `gone` after a 410, or `failing`.
+    /// Why the endpoint is disabled: `byHand`, `gone` after a 410, or `failing`.
     pub disabled_because: Option<&'static str>,
     pub created_at: Time,
-    /// Only in the answer that makes it.
+    /// Returned only when the secret is created.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     pub secret: Option<String>,
-    /// Until when the secret before signs too.
+    /// Webhooks are also signed with the previous secret until this time.
     pub former_secret_until: Option<Time>,
 }
 
-/// The endpoints of a house, the oldest first.
+/// An organisation's webhook endpoints, oldest first.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct EndpointList {
     pub items: Vec<EndpointBody>,
 }
 
-/// What was sent to an endpoint lately.
+/// Recent deliveries to an endpoint.
 #[derive(Debug, Serialize, ToSchema)]
 pub struct DeliveryList {
-    /// Up to 100 tries, the newest first.
+    /// Up to 100 attempts, newest first.
     pub items: Vec<DeliveryBody>,
-    /// How many events are parked for it.
+    /// The number of dead-lettered events for the endpoint.
     pub waiting: u64,
 }
 
-/// One try.
+/// A delivery attempt.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct DeliveryBody {
-    /// The same for all tries of one event.
+    /// Shared by all attempts for one event.
     pub delivery_id: String,
-    /// Its `webhook-id`.
+    /// The value of the `webhook-id` header.
     pub event_id: String,
     pub r#type: &'static str,
     pub at: Time,
     pub milliseconds: u32,
     pub delivered: bool,
-    /// The status of the answer, or why there was none.
+    /// The response status, or the reason why there was no response.
     pub result: String,
 }
 
-/// How far relays have come, and what they could not deliver.
+/// Outbox progress and the dead-letter queue.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct DeadLettersBody {
     pub sinks: Vec<SinkBody>,
-    /// Up to 50 of each sink.
+    /// Up to 50 per sink.
     pub lanes: Vec<LaneBody>,
-    /// Groups that gave no answer, and are missing from the figures.
+    /// Unreachable groups, which the counts do not include.
     pub silent_groups: Vec<u32>,
 }
 
-/// One kind of receiver, in all groups.
+/// The outbox for one kind of receiver, summed over all groups.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct SinkBody {
     pub sink: String,
-    /// When the oldest event happened that is neither delivered nor parked.
+    /// The time of the oldest event that is neither delivered nor dead-lettered.
     pub waiting_since: Option<Time>,
-    /// How many deliveries are parked.
+    /// The number of dead-lettered deliveries.
     pub parked: u64,
-    /// How many of those are not tried again by themselves.
+    /// The number of dead-lettered deliveries that are no longer retried automatically.
     pub given_up: u64,
 }
 
-/// Deliveries that wait behind one that has failed.
+/// A lane: ordered deliveries that are waiting behind a failed one.
 #[derive(Debug, Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct LaneBody {
     pub lane_id: String,
     pub sink: String,
     pub showtime_id: Option<String>,
-    /// Of a mail about an order.
+    /// Set for an email about an order.
     pub order_id: Option<String>,
-    /// Of a webhook.
+    /// Set for a webhook.
     pub endpoint_id: Option<String>,
-    /// That of the first event.
+    /// The type of the first event.
     pub r#type: String,
-    /// When that happened.
+    /// The time of the first event.
     pub since: Time,
     pub parked: u64,
     pub reason: String,
-    /// `null`: only when somebody asks for that.
+    /// `null` if the lane is only retried manually.
     pub next_try_at: Option<Time>,
 }
 
-/// Which dead letters are meant, and what is to be done.
+/// An action to apply to dead letters.
 #[derive(Debug, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schema(as = MendInput)]
 pub struct DeadLetterActionInput {
     pub action: DeadLetterActionName,
-    /// Without it: all lanes of the sink.
+    /// If omitted, the action applies to all lanes of the sink.
     pub lane_id: Option<String>,
 }
 
-/// `skip` drops only the first of a lane, and retries the rest.
+/// An action on dead letters. `skip` drops the first delivery of a lane and retries the rest.
 #[derive(Debug, Clone, Copy, Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = MendAction)]
@@ -153,7 +153,7 @@ pub enum DeadLetterActionName {
     Skip,
 }
 
-/// What was done.
+/// The result of an action on dead letters.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = MendedBody)]
 pub struct DeadLetterActionBody {

@@ -1,4 +1,4 @@
-//! What organisers change of a show that is on sale, what they tell buyers about it, and links to tickets.
+//! OpenAPI operations for amending published showtimes, event information and ticket links.
 
 use super::call::{Call, Group, call, file};
 use crate::bodies::about::{AboutBody, FactsInput, SellerInput, VenuePatch};

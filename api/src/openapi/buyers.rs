@@ -1,4 +1,4 @@
-//! What buyers do: see what is on, stand in line, hold seats, order and pay.
+//! OpenAPI operations for buyers: catalogue, queue, holds, orders and payments.
 
 use super::call::{Call, Group, JSON, call, number, text};
 use super::schemas::Schemas;
@@ -32,7 +32,6 @@ pub(super) const GROUPS: &[Group] = &[
     Group { name: "Orders", about: "Order what is held, pay, and get the passes.", calls: orders },
 ];
 
-/// The parameter `token` of streams.
 const STREAM_TOKEN_DESCRIPTION: &str = "The buyer's token, for clients that cannot send `Authorization`. The buyer counts as present while the stream is open. \
      An invalid token is ignored.";
 

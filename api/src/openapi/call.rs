@@ -1,4 +1,4 @@
-//! What an entry of the description can say of a call, and what follows from its route.
+//! A builder for OpenAPI operations. Path parameters, security and common errors are derived from the route.
 
 use super::problems;
 use super::schemas::Schemas;
@@ -15,28 +15,28 @@ use utoipa::openapi::schema::{KnownFormat, ObjectBuilder, Schema, SchemaFormat, 
 use utoipa::openapi::{ContentBuilder, Object, RefOr, Required, ResponseBuilder, SecurityRequirement};
 use vestibule_engine::{EventId, HoldId, OrderId, ShowtimeId, TicketId, VenueId};
 
-/// The names of the ways to say who asks.
+/// The names of the security schemes.
 pub(super) const TOKEN: &str = "token";
 pub(super) const BUYER: &str = "buyerCookie";
 pub(super) const ORGANISER: &str = "organiserCookie";
 
 pub(super) const JSON: &str = "application/json";
 
-/// Adds the schemas of a body to those of the document, and gives what stands for it.
+/// Registers a body's schemas in the document and returns the schema or a reference to it.
 pub(super) type SchemaOf = fn(&mut Schemas) -> RefOr<Schema>;
 
-/// Calls that belong together.
+/// Operations that share an OpenAPI tag.
 pub(super) struct Group {
     pub(super) name: &'static str,
     pub(super) about: &'static str,
     pub(super) calls: fn() -> Vec<Call>,
 }
 
-/// One call.
+/// The description of one API operation.
 pub(super) struct Call {
     pub(super) id: &'static str,
     pub(super) method: &'static str,
-    /// Below `/api/v1`, but for what stands at fixed places.
+    /// Relative to `/api/v1`, except for well-known, health and metrics paths.
     short_path: &'static str,
     summary: &'static str,
     about: &'static str,
@@ -54,7 +54,7 @@ struct ResponseSpec {
     schema: Option<SchemaOf>,
 }
 
-/// A call: its name, `METHOD /path`, and what it does in one sentence.
+/// Starts an operation from its id, `METHOD /path` and one-sentence summary.
 pub(super) fn call(id: &'static str, route: &'static str, summary: &'static str) -> Call {
     let (method, short_path) = route.split_once(' ').unwrap_or_default();
     Call {
@@ -72,27 +72,27 @@ pub(super) fn call(id: &'static str, route: &'static str, summary: &'static str)
 }
 
 impl Call {
-    /// What else there is to know.
+    /// Sets the long description.
     pub(super) fn about(self, about: &'static str) -> Self {
         Self { about, ..self }
     }
 
-    /// It takes an `Idempotency-Key`.
+    /// Declares an optional `Idempotency-Key`.
     pub(super) fn takes_idempotency_key(self) -> Self {
         Self { key: Some(Required::False), ..self }
     }
 
-    /// It is refused without an `Idempotency-Key`.
+    /// Declares a required `Idempotency-Key`.
     pub(super) fn requires_idempotency_key(self) -> Self {
         Self { key: Some(Required::True), ..self }
     }
 
-    /// It takes a JSON body such as this one.
+    /// Declares a required JSON request body.
     pub(super) fn takes<T: ToSchema>(self, example: Value) -> Self {
         self.takes_as(JSON, Schemas::request::<T>, example)
     }
 
-    /// It takes a JSON body that may be left out.
+    /// Declares an optional JSON request body.
     pub(super) fn takes_optional<T: ToSchema>(self, example: Value) -> Self {
         Self { body: Some((Schemas::request::<T>, JSON, Required::False, example)), ..self }
     }
@@ -101,12 +101,12 @@ impl Call {
         Self { body: Some((schema, media, Required::True, example)), ..self }
     }
 
-    /// It answers with this JSON.
+    /// Declares a JSON response.
     pub(super) fn returns<T: ToSchema>(self, status: u16, about: &'static str) -> Self {
         self.returns_as(status, JSON, Some(Schemas::response::<T>), about)
     }
 
-    /// It answers without a body.
+    /// Declares a response without a body.
     pub(super) fn returns_empty(self, status: u16, about: &'static str) -> Self {
         self.returns_as(status, "", None, about)
     }
@@ -122,17 +122,17 @@ impl Call {
         self
     }
 
-    /// A parameter of the query string.
+    /// Declares a query parameter.
     pub(super) fn query(self, name: &'static str, schema: impl Into<RefOr<Schema>>, about: &'static str) -> Self {
         self.parameter(ParameterIn::Query, name, schema, about)
     }
 
-    /// A header.
+    /// Declares a request header.
     pub(super) fn header(self, name: &'static str, about: &'static str) -> Self {
         self.parameter(ParameterIn::Header, name, text(), about)
     }
 
-    /// It can be guarded against a change since something was read.
+    /// Declares `If-Match`, for optimistic concurrency control.
     pub(super) fn takes_if_match(self) -> Self {
         let about = "The `ETag` that you read. If somebody has changed it since, nothing is done.";
         self.header("If-Match", about).errors(&[Code::VersionMismatch, Code::MalformedRequest])
@@ -150,13 +150,13 @@ impl Call {
         self
     }
 
-    /// The codes of problems that it has beside those that follow from the rest.
+    /// Declares error codes beyond those derived from the route and parameters.
     pub(super) fn errors(mut self, codes: &[Code]) -> Self {
         self.problems.extend(codes);
         self
     }
 
-    /// The whole path.
+    /// The full path, including any `/api/v1` prefix.
     pub(super) fn path(&self) -> String {
         let is_fixed = ["/.well-known", "/health", "/metrics"].iter().any(|base| self.short_path.starts_with(base));
         if is_fixed { self.short_path.to_owned() } else { format!("/api/v1{}", self.short_path) }
@@ -171,7 +171,7 @@ impl Call {
         }
     }
 
-    /// All that the document says of it.
+    /// Builds the OpenAPI operation.
     pub(super) fn operation(self, tag: &str, right: &Right, schemas: &mut Schemas) -> Operation {
         let codes = self.codes(right.who);
         let mut operation = OperationBuilder::new()
@@ -229,7 +229,7 @@ impl Call {
         operation.build()
     }
 
-    /// The codes of its problems, but for [those of every call](problems::GENERAL).
+    /// The operation's error codes, excluding [those of every operation](problems::GENERAL).
     pub(super) fn codes(&self, who: Who) -> Vec<Code> {
         let is_change = self.method != "GET";
         let mut codes = self.problems.clone();
@@ -267,7 +267,7 @@ impl Call {
     }
 }
 
-/// Who may ask, in words.
+/// Describes the permitted callers, for `x-who`.
 const fn describe_callers(who: Who) -> &'static str {
     match who {
         Who::Anybody => "Anybody, without a token",
@@ -287,16 +287,15 @@ const fn security_schemes(who: Who) -> &'static [&'static str] {
     }
 }
 
-/// The names of the parts of a path that stand in braces.
+/// The names of the `{…}` parameters in a path.
 fn path_param_names(path: &'static str) -> impl Iterator<Item = &'static str> {
     path.split('/').filter_map(|part| part.strip_prefix('{')?.strip_suffix('}'))
 }
 
-/// A part of a path.
 struct PathParam {
     about: &'static str,
     example: Value,
-    /// The code of the problem when there is none of this name.
+    /// The error code for an unknown value.
     absent: Option<Code>,
     is_number: bool,
 }
@@ -343,27 +342,27 @@ fn path_param(name: &str, path: &str) -> PathParam {
     }
 }
 
-/// A text.
+/// A string schema.
 pub(super) fn text() -> Object {
     Object::with_type(Type::String)
 }
 
-/// A whole number within these bounds.
+/// An integer schema with inclusive bounds.
 pub(super) fn number(min: u32, max: u32) -> ObjectBuilder {
     ObjectBuilder::new().schema_type(Type::Integer).minimum(Some(f64::from(min))).maximum(Some(f64::from(max)))
 }
 
-/// One of these.
+/// A string enum schema.
 pub(super) fn one_of(names: &[&str]) -> ObjectBuilder {
     ObjectBuilder::new().schema_type(Type::String).enum_values(Some(names.iter().copied()))
 }
 
-/// `true` or `false`.
+/// A boolean schema.
 pub(super) fn flag() -> Object {
     Object::with_type(Type::Boolean)
 }
 
-/// A file, or lines that are no JSON.
+/// The schema of a file or other non-JSON body.
 pub(super) fn file(_: &mut Schemas) -> RefOr<Schema> {
     let binary = SchemaFormat::KnownFormat(KnownFormat::Binary);
     ObjectBuilder::new().schema_type(Type::String).format(Some(binary)).into()

@@ -1,4 +1,4 @@
-//! Accounts, teams, programs, and who may take part in a sale.
+//! OpenAPI operations for accounts, teams, OAuth clients and sale entry rules.
 
 use super::call::{Call, Group, call, number, text};
 use super::schemas::Schemas;
@@ -27,10 +27,10 @@ const EMAIL: &str = "buyer@example.org";
 const PASSWORD: &str = "plums ripen in october";
 const TOKEN: &str = "AAGswN5e7QAAAAAAAAAAAQAAAAAAAAAAAAAAAAAAAAI";
 const FORM: &str = "application/x-www-form-urlencoded";
-/// What a call for a house can answer besides.
+/// Additional errors when requesting a token scoped to an organisation.
 const ORGANISATION_ERRORS: [Code; 4] = [Code::SecondFactorRequired, Code::SignInAgain, Code::WrongOrganisation, Code::SessionOver];
 
-/// An object whose members a standard names.
+/// A free-form object whose fields are defined by an external standard.
 fn object(_: &mut Schemas) -> RefOr<Schema> {
     Object::builder()
         .schema_type(Type::Object)

@@ -1,10 +1,10 @@
-//! What the calls are, for programs: an OpenAPI 3.1 document, made from the bodies that the handlers read and write.
+//! The OpenAPI 3.1 document, generated from the body types that the handlers use.
 //!
-//! Who may ask stands in the tables of the gateway's routes alone, which is why [`document`] takes them. The tests of the
-//! gateway hold its routes and every answer against this document.
+//! Permissions are defined only in the gateway's route tables, so [`document`] takes them as input. The gateway's tests
+//! validate its routes and every response against this document.
 //!
-//! `buyers`, `organisers`, `amend`, `money`, `post`, `people`, `operators`: one entry a call. `call`: what an entry can say. `problems`: the codes of a call.
-//! `schemas`: from the types' schemas to those of the document.
+//! `buyers`, `organisers`, `amend`, `money`, `notifications`, `identity` and `operators` list the operations. `call` is
+//! their builder, `problems` builds error responses, and `schemas` collects the component schemas.
 
 mod amend;
 mod buyers;
@@ -28,7 +28,7 @@ use utoipa::openapi::security::{ApiKey, ApiKeyValue, HttpAuthScheme, HttpBuilder
 use utoipa::openapi::tag::TagBuilder;
 use utoipa::openapi::{ComponentsBuilder, InfoBuilder, License, OpenApi, OpenApiBuilder, Paths, Server};
 
-/// What holds for all calls: a heading, and what there is to know.
+/// Conventions that apply to all operations, as pairs of heading and text.
 pub const RULES: &[(&str, &str)] = &[
     (
         "Buying a seat",
@@ -77,7 +77,7 @@ fn calls() -> impl Iterator<Item = Call> {
     GROUPS.iter().copied().flatten().flat_map(|group| (group.calls)())
 }
 
-/// The method and the path of every call that has an entry.
+/// The method and path of every documented operation.
 pub fn routes() -> Vec<(&'static str, String)> {
     calls().map(|call| (call.method, call.path())).collect()
 }
@@ -89,7 +89,7 @@ pub fn document(rights: &[Right]) -> OpenApi {
     for group in GROUPS.iter().copied().flatten() {
         tags.push(TagBuilder::new().name(group.name).description(Some(group.about)).build());
         for call in (group.calls)() {
-            // One without a route has nobody who may ask: a test finds it.
+            // An operation without a route has no permissions and is skipped. A test catches this.
             let right = rights.iter().find(|right| right.method == call.method && right.path == call.path());
             if let Some(right) = right {
                 paths.add_path_operation(

@@ -1,4 +1,4 @@
-//! Transfers, the books, and what payment providers call.
+//! OpenAPI operations for bank transfers, the ledger and provider webhooks.
 
 use super::call::{Call, Group, call, file, one_of, text};
 use crate::bodies::ledger::{LedgerBody, PayoutBody, StatementBody};

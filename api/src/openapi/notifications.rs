@@ -1,4 +1,4 @@
-//! What leaves the house: files, mail and webhooks.
+//! OpenAPI operations for ticket downloads, email, webhooks and the dead-letter queue.
 
 use super::call::{Call, Group, call, file, flag};
 use crate::bodies::mail::{

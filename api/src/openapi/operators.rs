@@ -1,4 +1,4 @@
-//! Tokens and keys, the cluster, and what watches a gateway.
+//! OpenAPI operations for tokens and keys, cluster administration and monitoring.
 
 use super::call::{Call, Group, call, file, flag};
 use super::schemas::AnyObject;

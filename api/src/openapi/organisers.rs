@@ -1,4 +1,4 @@
-//! What organisers do: make venues, events and showtimes, steer the sale, and look after orders.
+//! OpenAPI operations for organisers: venues, events, showtimes, queue control, box office and reports.
 
 use super::call::{Call, Group, JSON, call, file, number, one_of, text};
 use super::schemas::Schemas;
@@ -174,7 +174,7 @@ fn showtimes() -> Vec<Call> {
 
 fn showtime_or_draft(schemas: &mut Schemas) -> RefOr<Schema> {
     let (on_sale, draft) = (schemas.request::<ShowtimeInput>(), schemas.request::<DraftInput>());
-    // Whoever plans with everything in place sends what both take.
+    // `anyOf`, because a complete draft matches both schemas.
     AnyOfBuilder::new().item(on_sale).item(draft).into()
 }
 

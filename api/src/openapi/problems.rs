@@ -1,4 +1,4 @@
-//! The problems of a call, as the document lists them.
+//! The error responses of an OpenAPI operation.
 
 use super::schemas::public_ref;
 use crate::code::Code;
@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use utoipa::openapi::extensions::ExtensionsBuilder;
 use utoipa::openapi::{ContentBuilder, RefOr, Response, ResponseBuilder};
 
-/// Problems that any call can have. They stand in no list of a single call.
+/// Errors that any operation can return. They are not listed per operation.
 pub const GENERAL: &[Code] = &[
     Code::Overloaded,
     Code::Unavailable,
@@ -22,7 +22,7 @@ pub const GENERAL: &[Code] = &[
     Code::Internal,
 ];
 
-/// Problems that follow from what a call takes. The page tells them once.
+/// Errors implied by an operation's inputs. The API reference page lists them once.
 pub const COMMON: &[Code] = &[
     Code::MalformedRequest,
     Code::UnknownField,
@@ -41,7 +41,7 @@ pub const COMMON: &[Code] = &[
     Code::ForeignOrigin,
 ];
 
-/// The responses with these codes, by status, and the one for all others.
+/// Builds one response per status for these codes, plus the `default` response.
 pub(super) fn responses(codes: &[Code]) -> impl Iterator<Item = (String, Response)> {
     let mut by_status = BTreeMap::<u16, Vec<&str>>::new();
     for code in codes {

@@ -1,8 +1,8 @@
-//! The schemas of the document, made of those that the types of bodies have.
+//! Collects and normalises the component schemas of the OpenAPI document.
 //!
-//! A type's own schema does not know whether it is read or written, and points to other types for the least thing. Here a
-//! member of an answer that can be `null` is always there, times stand where they are used, and a body that is written into
-//! another one is part of it.
+//! Derived schemas do not distinguish requests from responses, and use a `$ref` even for trivial types. This module
+//! marks nullable response fields as required, inlines simple types such as times, and merges flattened bodies into
+//! their parent.
 
 use crate::problem::ProblemBody;
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,24 +10,24 @@ use utoipa::openapi::schema::{AdditionalProperties, ArrayItems, ObjectBuilder, S
 use utoipa::openapi::{Object, Ref, RefOr};
 use utoipa::{PartialSchema, ToSchema};
 
-/// The schemas that were asked for so far, by their names in the document.
+/// The schemas registered so far, by their names in the document.
 #[derive(Default)]
 pub(super) struct Schemas {
     found: BTreeMap<String, RefOr<Schema>>,
     request: BTreeSet<String>,
     response: BTreeSet<String>,
-    /// Names that two types have.
+    /// Names shared by two different schemas.
     pub(super) clashes: BTreeSet<String>,
 }
 
 const BASE: &str = "#/components/schemas/";
 
-/// The name without what only tells our own types apart.
+/// Strips the `Body` suffix, which only distinguishes the Rust types.
 fn public_name(name: &str) -> &str {
     name.strip_suffix("Body").unwrap_or(name)
 }
 
-/// What points to a schema of the document.
+/// A `$ref` to a component schema.
 pub(super) fn public_ref(name: &str) -> Ref {
     Ref::from_schema_name(public_name(name))
 }
@@ -38,14 +38,14 @@ pub fn name_of(to: &Ref) -> &str {
 }
 
 impl Schemas {
-    /// The body of a request.
+    /// Registers a request body.
     pub(super) fn request<T: ToSchema>(&mut self) -> RefOr<Schema> {
         let to = self.add::<T>();
         self.request.insert(name_of(&to).to_owned());
         to.into()
     }
 
-    /// The body of an answer.
+    /// Registers a response body.
     pub(super) fn response<T: ToSchema>(&mut self) -> RefOr<Schema> {
         let to = self.add::<T>();
         self.response.insert(name_of(&to).to_owned());
@@ -70,10 +70,10 @@ impl Schemas {
         public_ref(&T::name())
     }
 
-    /// All that the document needs.
+    /// Returns the normalised schemas that the document references.
     pub(super) fn finish(mut self) -> BTreeMap<String, RefOr<Schema>> {
         self.response::<ProblemBody>();
-        // Problems have members that depend on the code.
+        // Problems have extra fields that depend on the code.
         if let Some(RefOr::T(Schema::Object(problem))) = self.found.get_mut("Problem") {
             problem.additional_properties = Some(Box::new(AdditionalProperties::FreeForm(true)));
         }
@@ -111,7 +111,7 @@ impl PartialSchema for AnyObject {
 
 impl ToSchema for AnyObject {}
 
-/// Does something with each part of a schema, the inner ones first.
+/// Visits each subschema in post-order.
 fn visit_mut(schema: &mut RefOr<Schema>, change: &mut dyn FnMut(&mut RefOr<Schema>)) {
     match schema {
         RefOr::T(Schema::Object(object)) => {
@@ -133,7 +133,7 @@ fn visit_mut(schema: &mut RefOr<Schema>, change: &mut dyn FnMut(&mut RefOr<Schem
     change(schema);
 }
 
-/// Whether a schema is no longer than what would point to it.
+/// Whether a schema is small enough to inline.
 fn is_simple(schema: &RefOr<Schema>) -> bool {
     match schema {
         RefOr::T(Schema::Object(object)) => {
@@ -144,19 +144,19 @@ fn is_simple(schema: &RefOr<Schema>) -> bool {
     }
 }
 
-/// Puts a simple schema where something points to it.
+/// Replaces a reference to a simple schema with the schema itself.
 fn inline_simple(part: &mut RefOr<Schema>, simple: &BTreeMap<String, RefOr<Schema>>) {
     if let RefOr::Ref(to) = part
         && let Some(found) = simple.get(name_of(to))
     {
         let mut found = found.clone();
         if let RefOr::T(Schema::Object(object)) = &mut found {
-            // What is said of the type says nothing of the member.
+            // Use the field's description, not the type's.
             object.description = Some(to.description.clone()).filter(|about| !about.is_empty());
         }
         *part = found;
     }
-    // A simple one or `null` is a schema with two types.
+    // Collapse `oneOf: [null, simple]` into one schema with two types.
     if let RefOr::T(Schema::OneOf(either)) = part
         && let [none, RefOr::T(Schema::Object(object))] = &either.items[..]
         && is_null(none)
@@ -186,7 +186,7 @@ pub fn is_nullable(schema: &RefOr<Schema>) -> bool {
     }
 }
 
-/// What an answer leaves out is never `null`, so what can be `null` is always there.
+/// Marks nullable response fields as required: a field is either omitted when empty or nullable, never both.
 fn require_nullable(part: &mut RefOr<Schema>) {
     if let RefOr::T(Schema::Object(object)) = part {
         for (name, member) in &object.properties {
@@ -197,12 +197,12 @@ fn require_nullable(part: &mut RefOr<Schema>) {
     }
 }
 
-/// Makes one object of a body and those that are written into it.
+/// Merges a body and its flattened parts (`allOf`) into one object.
 fn merge_all_of(schema: &mut RefOr<Schema>, parts: &BTreeMap<String, RefOr<Schema>>) {
     let RefOr::T(Schema::AllOf(all)) = schema else { return };
     let mut joined = Object::new();
     joined.description = all.description.clone();
-    // The own members come last in the schema, and first for whoever reads it.
+    // The derived schema lists the type's own fields last. Readers expect them first.
     let own = all.items.iter().filter(|item| matches!(item, RefOr::T(Schema::Object(_))));
     let others = all.items.iter().filter(|item| !matches!(item, RefOr::T(Schema::Object(_))));
     for item in own.chain(others) {
@@ -222,7 +222,7 @@ fn merge_all_of(schema: &mut RefOr<Schema>, parts: &BTreeMap<String, RefOr<Schem
     *schema = joined.into();
 }
 
-/// What is said of a member where it is read holds where it is written.
+/// Copies field descriptions from each `…Input` schema to the undocumented fields of its response schema.
 fn share_descriptions(found: &mut BTreeMap<String, RefOr<Schema>>) {
     let inputs = found.clone();
     for (name, schema) in found {
@@ -239,7 +239,7 @@ fn share_descriptions(found: &mut BTreeMap<String, RefOr<Schema>>) {
     }
 }
 
-/// What is said of a schema.
+/// The description of a schema.
 pub fn description(schema: &RefOr<Schema>) -> Option<&str> {
     let about = match schema {
         RefOr::Ref(to) => Some(&to.description),
@@ -261,7 +261,7 @@ fn set_description(schema: &mut RefOr<Schema>, about: &str) {
     }
 }
 
-/// The names that these ones lead to, and they themselves.
+/// The names of all schemas reachable from `from`, including `from` itself.
 fn reachable_from(found: &BTreeMap<String, RefOr<Schema>>, from: &BTreeSet<String>) -> BTreeSet<String> {
     let (mut reached, mut next) = (BTreeSet::new(), from.iter().cloned().collect::<Vec<_>>());
     while let Some(name) = next.pop() {

@@ -1,4 +1,4 @@
-//! Names in the description tell calls and bodies apart.
+//! Operation ids and schema names are unique.
 
 use super::calls;
 use super::schemas::Schemas;

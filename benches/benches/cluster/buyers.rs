@@ -1,4 +1,4 @@
-//! Showtimes, and buyers who hold their seats and give them back.
+//! Benchmark fixtures: showtimes, and buyers who hold and release seats.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -17,7 +17,7 @@ pub(crate) fn layout() -> Arc<SeatMap> {
     layout_of(ROWS)
 }
 
-/// The same with so many rows of a hundred seats.
+/// A layout with `rows` rows of 100 seats.
 pub(crate) fn layout_of(rows: usize) -> Arc<SeatMap> {
     let seat = |row: usize, number: usize| Seat {
         number: number.to_string(),

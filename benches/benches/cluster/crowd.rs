@@ -1,4 +1,4 @@
-//! People with browsers, who come whether or not those before them have their answers.
+//! Open-loop load generator: browsers arrive on schedule, regardless of earlier responses.
 
 use crate::buyers::next_request;
 use crate::gateway::{Gateway, OnSale};
@@ -12,10 +12,10 @@ use tokio::time::{Instant, sleep, sleep_until};
 
 /// The connections of a proxy to each gateway.
 const CONNECTIONS: usize = 2_048;
-/// What a browser says of a request from one of our pages.
+/// The headers of a same-origin browser request.
 pub(crate) const FROM_A_PAGE: &str = "sec-fetch-site: same-origin\r\naccept-encoding: gzip\r\n";
 
-/// The way to the gateways, and what happened on it.
+/// Connection pools to the gateways, and request statistics.
 pub(crate) struct Crowd {
     proxies: Vec<Proxy>,
     steps: Mutex<BTreeMap<&'static str, Step>>,
@@ -30,7 +30,7 @@ struct Step {
     statuses: BTreeMap<u16, usize>,
 }
 
-/// One of them.
+/// One simulated browser user.
 pub(crate) struct Person {
     pub(crate) number: usize,
     /// What their browser sends with each request.
@@ -43,7 +43,7 @@ impl Crowd {
         Arc::new(Self { proxies, steps: Mutex::default() })
     }
 
-    /// Sends a request that was `due`, and repeats it for as long as the gateway says to. `None` after [`PATIENCE`].
+    /// Sends a request that was `due`, and repeats it for as long as the gateway says to. `None` after [`TIMEOUT`].
     pub(crate) async fn ask(
         &self,
         step: &'static str,
@@ -73,8 +73,8 @@ impl Crowd {
         step.times.extend(took);
     }
 
-    /// So many people come for the first time, so many a second, and send the form that joins the line. Returns those
-    /// who got a cookie and were told that they have a place.
+    /// Submits the queue's join form for `count` new users at `per_second`. Returns the users who got a cookie and a
+    /// queue position.
     pub(crate) async fn arrive(self: &Arc<Self>, sale: &OnSale, count: usize, per_second: f64) -> Vec<Person> {
         let path: Arc<str> = format!("/showtimes/{}/join", sale.showtime).into();
         let begun = Instant::now();
@@ -114,7 +114,7 @@ impl Crowd {
         ([0.5, 0.99, 1.0].map(|share| quantile(&step.times, share)), answers.collect::<Vec<_>>().join(", "))
     }
 
-    /// Whether a step was taken, and always got this answer unless it was told to come again.
+    /// Whether the step ran and always returned `status`, ignoring responses that request a retry.
     pub(crate) fn is_always(&self, step: &str, status: u16) -> bool {
         let steps = self.steps.lock().expect("no holder of this lock panics");
         steps.get(step).is_some_and(|step| step.statuses.get(&status) == Some(&step.times.len()))

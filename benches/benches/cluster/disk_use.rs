@@ -1,5 +1,5 @@
-//! How the data directories grow with the number of commands: the log is bounded by its segments, the checkpoint by the
-//! state, which remembers requests and events up to their bounds.
+//! Disk usage by number of commands. The log is bounded by its segments. The checkpoint is bounded by the state, which
+//! retains a limited number of requests and events.
 
 use crate::buyers::{Buyer, open_showtime};
 use crate::processes::{NODES, Nodes, disk_use};
@@ -15,7 +15,7 @@ pub(crate) struct Sizes {
     /// How many commands.
     #[arg(long, default_value_t = 200_000)]
     commands: u64,
-    /// Lines of the table.
+    /// Number of rows in the table.
     #[arg(long, default_value_t = 10)]
     samples: u64,
     /// Shard groups, each with a showtime.

@@ -1,5 +1,5 @@
-//! From the death of a leader to the next hold that is accepted: three processes, of which the one that leads a
-//! showtime's group is killed, started again, and so on.
+//! Failover benchmark: the time from killing a leader to the next accepted hold. The leader among three processes is
+//! repeatedly killed and restarted.
 
 use crate::buyers::{Buyer, open_showtime};
 use crate::processes::Nodes;
@@ -18,7 +18,7 @@ const ASKING: u32 = 8;
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
-    /// How many leaders die.
+    /// Number of leaders to kill.
     #[arg(long, default_value_t = 10)]
     kills: usize,
     /// Shard groups. All are on the three nodes.

@@ -1,5 +1,5 @@
-//! A whole night over HTTP: many people are inside at once, and choose, hold and pay, while many more wait and ask how far
-//! the line is. At the end the organiser's report must say what the buyers were told.
+//! End-to-end sale benchmark over HTTP: admitted buyers choose, hold and pay while many more poll the queue status. The
+//! organiser's final report must match the buyers' responses.
 
 use crate::crowd::{Crowd, HEADING, Person};
 use crate::gateway::{Gateway, OnSale};
@@ -15,16 +15,16 @@ use tokio::time::{Instant, sleep_until};
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
-    /// People who are inside at once, and buy two seats each.
+    /// Concurrently admitted buyers. Each buys two seats.
     #[arg(long, default_value_t = 20_000)]
     buyers: usize,
-    /// People who wait meanwhile.
+    /// Buyers who wait in the queue meanwhile.
     #[arg(long, default_value_t = 100_000)]
     waiting: usize,
     /// The longest that a buyer thinks before each step, in seconds.
     #[arg(long, default_value_t = 10)]
     think: u64,
-    /// Those who wait ask once in so many seconds.
+    /// Polling interval of waiting buyers, in seconds.
     #[arg(long, default_value_t = 20)]
     poll: u64,
 }
@@ -105,7 +105,7 @@ impl Buyer {
         Bought { seats, amount: order["total"]["amount"].as_i64().expect("an order has a total") }
     }
 
-    /// Thinks, and asks. The answer must be a yes.
+    /// Waits for the think time, then sends a request that must succeed.
     async fn step(&mut self, step: &'static str, method: &str, path: String, body: &str) -> Answer {
         self.steps += 1;
         let due = Instant::now() + self.think.mul_f64(share(self.person.number as u64 * 8 + self.steps));

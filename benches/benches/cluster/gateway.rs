@@ -1,4 +1,4 @@
-//! A gateway as a process of its own, and something on sale there.
+//! Starts a gateway process and sets up a sale.
 
 use crate::peers::servers::free_address;
 use crate::processes::{Nodes, TIMEOUT, memory, target_directory};
@@ -35,9 +35,9 @@ impl Gateway {
         let address = free_address();
         let mut command = nodes.command();
         command.args(["gateway", "--http", &address.to_string(), "--nodes", &nodes.addresses()]).args(options);
-        // One guest holds seats as fast as it can. Its requests are counted, since that costs something, and never refused.
+        // One guest holds seats at full speed. Rate limiting stays on so that its cost is measured, but never rejects.
         command.envs(["VESTIBULE_SUBJECT_LIMIT", "VESTIBULE_HOUSE_LIMIT"].map(|name| (name, "1000000000")));
-        // It logs as it does when it sells, since that costs something.
+        // Log as in production, so that the cost of logging is measured.
         let log = fs::File::create(target_directory().join("bench-gateway.log")).expect("a file");
         command.env_remove("VESTIBULE_LOG").stderr(log);
         let process = command.stdout(Stdio::null()).spawn().expect("the binary starts");
@@ -93,12 +93,12 @@ pub(crate) struct OnSale {
 }
 
 impl OnSale {
-    /// Whoever comes may hold seats.
+    /// Creates a sale without a queue.
     pub(crate) async fn without_line(nodes: &Nodes, gateway: &Gateway, seats: usize) -> Self {
         Self::new(nodes, gateway, seats, &["--method", "passthrough"]).await
     }
 
-    /// With an open line, which lets so many in at once.
+    /// Creates a sale with an open queue that admits `inside` buyers at a time.
     pub(crate) async fn with_line(nodes: &Nodes, gateway: &Gateway, seats: usize, inside: usize) -> Self {
         Self::new(nodes, gateway, seats, &["--rate-per-minute", "600000", "--max-active", &inside.to_string()]).await
     }

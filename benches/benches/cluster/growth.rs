@@ -1,5 +1,5 @@
-//! Memory and time at the usual size and at ten times that. Where something grows linearly, each of them costs as much in
-//! both, and the ratio is 1.
+//! Scaling benchmark: memory and time at the usual size and at ten times that size. With linear growth, the ratio of
+//! the costs per item is 1.
 
 use crate::buyers::{create, layout_of, open_showtime};
 use crate::gateway::{Gateway, OnSale, printed};
@@ -17,7 +17,7 @@ use vestibule_engine::*;
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
-    /// What grows; without any, one after the other.
+    /// Dimensions to scale. Defaults to all, in turn.
     #[arg(value_enum)]
     parts: Vec<Part>,
     /// Measures one size only, and prints bytes and microseconds for each.
@@ -27,17 +27,17 @@ pub(crate) struct Sizes {
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
 enum Part {
-    /// People in one line, in the engine: the time of a join.
+    /// Buyers in one queue, in the engine: time per join.
     Waiting,
     /// Seats of a showtime, in the engine: the time to put each on sale, and to hold it as the best one.
     Seats,
-    /// Showtimes of one house with 1,000 seats, in the engine: the time to put one on sale, and hold a seat.
+    /// Showtimes of one venue with 1,000 seats, in the engine: time to put one on sale and hold a seat.
     Showtimes,
-    /// Showtimes of one house with 20,000 seats, on one of three nodes with eight groups: the time to put one on sale.
+    /// Showtimes of one venue with 20,000 seats, on one of three nodes with eight groups: time to put one on sale.
     Dates,
     /// Groups with a showtime of 20,000 seats each, on one of three nodes: the processor time of an idle second.
     Groups,
-    /// Open streams of a line, over four gateways: the processor time to open one.
+    /// Open queue streams across four gateways: CPU time to open one.
     Streams,
     /// Events, in a gateway: the time that each adds to a search that finds nothing.
     Events,
@@ -56,7 +56,7 @@ impl Part {
     }
 }
 
-/// What all of them cost together.
+/// The total cost of all items.
 struct Cost {
     bytes: f64,
     time: Duration,
@@ -229,7 +229,7 @@ async fn events(count: usize) -> Cost {
     announce(&*cluster, count).await;
     let gateway = Gateway::start(&nodes).await;
     let before = gateway.memory();
-    // The first search makes the copy. Each asks for something else, since answers are kept.
+    // The first search loads the catalogue cache. Each query differs, because results are cached.
     let mut times = Vec::new();
     for number in 0..100 {
         let path = format!("/api/v1/events?q=evening+nowhere{number}");

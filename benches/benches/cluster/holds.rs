@@ -1,5 +1,5 @@
-//! Durable holds through three processes, over the stream that gateways use: each buyer holds a seat, gives it back and
-//! begins again. One showtime, which one group decides alone, and one in each of several groups.
+//! Throughput and latency of durable holds on three processes, over the gateways' gRPC stream. Each buyer holds and
+//! releases a seat in a loop. Runs with one showtime in one group, then with one in each of several groups.
 
 use crate::buyers::{Buyer, open_showtime};
 use crate::processes::{NODES, Nodes, bare_syncs, cpu_time};

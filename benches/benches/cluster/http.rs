@@ -14,7 +14,7 @@ use tokio::sync::Semaphore;
 pub(crate) struct Request<'a> {
     pub(crate) method: &'a str,
     pub(crate) path: &'a str,
-    /// Whole lines, each with its end.
+    /// Header lines, each with its line ending.
     pub(crate) headers: &'a str,
     /// The idempotency key.
     pub(crate) key: Option<u64>,

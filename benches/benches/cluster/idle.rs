@@ -6,13 +6,13 @@ use std::time::{Duration, Instant};
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
-    /// Shard groups; the directory comes on top.
+    /// Number of shard groups, excluding the metadata group.
     #[arg(long, value_delimiter = ',', default_values_t = [1, 64])]
     groups: Vec<u32>,
     /// How long each number of groups is measured.
     #[arg(long, default_value_t = 20)]
     seconds: u64,
-    /// How many times.
+    /// Number of rounds.
     #[arg(long, default_value_t = 2)]
     rounds: u32,
 }

@@ -38,7 +38,7 @@ const AFTERMATH: Duration = Duration::from_secs(3);
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
-    /// Waiting places.
+    /// Number of buyers in the queue.
     #[arg(long, default_value_t = 5_000_000)]
     places: u64,
     /// How often the node is restarted.
@@ -168,7 +168,7 @@ fn buckets(node: &Node, name: &str) -> Vec<(f64, u64)> {
     node.metrics().render().lines().filter_map(bucket).collect()
 }
 
-/// The lowest bound that no value exceeds of those added between the two.
+/// The upper bound of the highest bucket that grew between two histogram snapshots.
 fn slowest(before: &[(f64, u64)], after: &[(f64, u64)]) -> f64 {
     let added: Vec<(f64, u64)> =
         after.iter().zip(before).map(|((bound, after), (_, before))| (*bound, after - before)).collect();

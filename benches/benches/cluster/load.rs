@@ -1,4 +1,4 @@
-//! Clients that ask again as soon as they have their answer, and what they measured.
+//! Closed-loop load generator: each client sends its next request as soon as it has a response.
 
 use crate::buyers::{Buyer, next_request};
 use crate::gateway::{Gateway, OnSale};

@@ -1,6 +1,5 @@
-//! A whole cluster: three nodes as processes of their own, on the disk that holds the build, and a client as gateways
-//! use it. `cargo bench -p vestibule-benches --bench cluster -- --help` lists what is measured; without a name, all that
-//! is brief.
+//! Cluster benchmarks: three node processes on the build disk, driven by the gateway's cluster client. `cargo bench -p
+//! vestibule-benches --bench cluster -- --help` lists them. Without a name, all short benchmarks run.
 
 mod buyers;
 mod crowd;
@@ -45,7 +44,7 @@ struct Args {
 enum What {
     /// Durable holds, from one command in flight to many.
     Holds(holds::Sizes),
-    /// From the death of a leader to the next hold that is accepted.
+    /// Time from killing a leader to the next accepted hold.
     Failover(failover::Sizes),
     /// The CPU that idle groups cost.
     Idle(idle::Sizes),
@@ -53,25 +52,25 @@ enum What {
     DiskUse(disk_use::Sizes),
     /// A group with millions of waiting users: its restart, and applying while its checkpoint streams to another node.
     Places(large_queue::Sizes),
-    /// What open streams cost a gateway, and how soon all readers know of a change.
+    /// Gateway memory per open stream, and fan-out latency.
     Streams(streams::Sizes),
-    /// What searches for events cost buyers.
+    /// Effect of event searches on hold latency.
     Searches(searches::Sizes),
     /// The same work on etcd, PostgreSQL, Redis and a bare axum.
     Peers(peers::Sizes),
-    /// Where the processor time of a hold goes.
+    /// CPU profile of a hold.
     Profile(profile::Sizes),
     /// The first seconds of an on-sale.
     Opening(opening::Sizes),
     /// Sign-ins by password, alone and beside an opening.
     SignIns(sign_ins::Sizes),
-    /// A whole sale, while many wait.
+    /// A complete sale with a long queue.
     Night(full_sale::Sizes),
     /// Memory and time at ten times the usual size.
     Growth(growth::Sizes),
     /// The processor time of a hold, a join and a status with more and more nodes.
     Scale(scale::Sizes),
-    /// What a relay costs a sale, while its receivers have troubles.
+    /// Overhead of a relay on a sale, with unreliable receivers.
     Relay(relay::Sizes),
     /// Serves as the bare axum of `peers`.
     #[command(hide = true)]

@@ -1,6 +1,6 @@
-//! The first seconds of an on-sale: people arrive at two gateways, each with a cookie to be made and a place to be
-//! taken. Times count from when somebody meant to ask. After the crowd that is named, others search for the highest
-//! rate at which 99 of 100 have their place within a second.
+//! On-sale spike benchmark: new users arrive at two gateways, get a cookie and join the queue. Latency counts from the
+//! scheduled send time. After the requested load, further runs search for the highest rate with a p99 within one
+//! second.
 
 use crate::crowd::{Crowd, HEADING, Person};
 use crate::gateway::{Gateway, OnSale};
@@ -17,10 +17,10 @@ use vestibule_engine::{Shard, ShardAnswer, ShardQuery, UserId};
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
-    /// How many come.
+    /// Number of arriving users.
     #[arg(long, default_value_t = 100_000)]
     people: usize,
-    /// Within so many seconds.
+    /// Length of the arrival window, in seconds.
     #[arg(long, default_value_t = 10)]
     seconds: u64,
     /// How many other rates are tried, each for as long.
@@ -29,7 +29,7 @@ pub(crate) struct Sizes {
 }
 
 const P99_MAX: Duration = Duration::from_secs(1);
-/// Questions at once, when places are counted.
+/// Concurrent queries when counting queue positions.
 const AT_ONCE: usize = 512;
 
 /// Measures and prints.
@@ -63,7 +63,7 @@ pub(crate) async fn run(args: &Sizes) {
     }
 }
 
-/// How many different places these people have, as the nodes know it.
+/// Counts these users' distinct queue positions, as stored on the nodes.
 async fn places(cluster: &dyn Cluster, sale: &OnSale, people: &[Person]) -> usize {
     let place = async |person: &Person| {
         let query = ShardQuery::TicketOf { showtime: sale.showtime, user: user_of(person)? };
@@ -75,7 +75,7 @@ async fn places(cluster: &dyn Cluster, sale: &OnSale, people: &[Person]) -> usiz
     found.into_iter().flatten().collect::<BTreeSet<_>>().len()
 }
 
-/// Whom the cookie names.
+/// The user id in the cookie.
 fn user_of(person: &Person) -> Option<UserId> {
     let claims = BASE64_URL_SAFE_NO_PAD.decode(person.headers.split('.').nth(1)?).ok()?;
     serde_json::from_slice::<Value>(&claims).ok()?["sub"].as_str()?.parse().ok()

@@ -80,17 +80,17 @@ impl Nodes {
         Self::built_with(groups, &[])
     }
 
-    /// The same of a binary that has the names of its functions.
+    /// Starts a cluster from a binary with symbols.
     pub(crate) fn with_symbols(groups: u32) -> Self {
         Self::built_with(groups, &["--config", "profile.release.package.vestibule.strip=false"])
     }
 
-    /// The same with more options for `cargo build`.
+    /// Starts a cluster built with extra `cargo build` options.
     pub(crate) fn built_with(groups: u32, options: &[&str]) -> Self {
         Self::many(NODES, groups, options)
     }
 
-    /// The same with so many nodes.
+    /// Starts a cluster of `count` nodes.
     pub(crate) fn many(count: usize, groups: u32, options: &[&str]) -> Self {
         let root = directory();
         let binary = build(root.path(), options);
@@ -178,7 +178,7 @@ impl Nodes {
         self.wait(client, 0).await;
     }
 
-    /// The same under load: a few entries may be in flight.
+    /// Waits for the nodes to catch up under load, allowing a few entries in flight.
     pub(crate) async fn caught_up(&self, client: &GrpcCluster) {
         self.wait(client, 20).await;
     }

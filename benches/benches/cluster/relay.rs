@@ -19,7 +19,7 @@ pub(crate) struct Sizes {
     /// People who buy in each sale.
     #[arg(long, default_value_t = 3_000)]
     buyers: u32,
-    /// How often each kind of sale is played. The median counts.
+    /// Number of runs of each kind of sale. The median is reported.
     #[arg(long, default_value_t = 3)]
     rounds: u32,
     /// Leave the brokers out, and do not build their clients into the binary.

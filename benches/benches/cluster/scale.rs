@@ -1,6 +1,6 @@
-//! What a hold, a join and a status cost as the cluster gets more nodes. On one machine more nodes cannot be faster, but a
-//! request must not cost more. The same number of clients goes to one show after the other, so that entries have as many
-//! commands at every size. What the processes use while nothing happens is measured apart, and subtracted.
+//! CPU cost of a hold, a join and a status request as nodes are added. On one machine more nodes cannot be faster, but
+//! a request must not cost more. A fixed number of clients loads one showtime at a time, so batch sizes stay equal.
+//! Idle usage is measured separately and subtracted.
 
 use crate::buyers::next_request;
 use crate::crowd::FROM_A_PAGE;
@@ -30,7 +30,7 @@ pub(crate) struct Sizes {
     seconds: u64,
 }
 
-/// Sends the form of a line, each time as somebody new.
+/// Submits the queue's join form, each time as a new user.
 struct Joiner {
     connection: Connection,
     path: String,

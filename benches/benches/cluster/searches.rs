@@ -1,4 +1,4 @@
-//! What searches for events cost buyers: how long a hold takes while nobody searches, and while some people do.
+//! Hold latency with and without concurrent event searches.
 
 use crate::buyers::next_request;
 use crate::gateway::{Gateway, OnSale};
@@ -25,7 +25,7 @@ pub(crate) struct Sizes {
     /// Holds of each round.
     #[arg(long, default_value_t = 300)]
     holds: usize,
-    /// Rounds. In each, nobody searches first, then people do.
+    /// Number of rounds. Each measures first without searches, then with them.
     #[arg(long, default_value_t = 3)]
     rounds: usize,
 }
@@ -73,7 +73,7 @@ async fn search(searched: Searched, gateway: &Gateway, cluster: &dyn Cluster) {
     match searched {
         Searched::Nobody => {}
         Searched::Gateway => {
-            // Each asks for something else, since answers are kept.
+            // Each query differs, because results are cached.
             let path = format!("/api/v1/events?q=evening+{NOWHERE}{:x}", next_request().0);
             let (status, found) = gateway.ask("GET", &path, "", "").await.expect("an answer");
             assert_eq!((status, found.contains(r#""items":[]"#)), (200, true), "{found}");

@@ -1,4 +1,4 @@
-//! What a sign-in by password costs, and what a storm of them costs those who join a line at the same gateway.
+//! Cost of password sign-ins, and their effect on queue joins at the same gateway.
 
 use crate::crowd::{Crowd, HEADING};
 use crate::gateway::{Gateway, OnSale};
@@ -13,13 +13,13 @@ use vestibule_servers::FakeSmtp;
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
-    /// How many try to sign in at once. Who is turned away tries again after a second.
+    /// Concurrent sign-in attempts. Rejected attempts are retried after a second.
     #[arg(long, default_value_t = 1_000)]
     storm: usize,
-    /// How many join the line in a second.
+    /// Queue joins per second.
     #[arg(long, default_value_t = 5_000)]
     joins: usize,
-    /// For so many seconds.
+    /// Duration in seconds.
     #[arg(long, default_value_t = 10)]
     seconds: usize,
 }

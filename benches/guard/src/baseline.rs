@@ -7,7 +7,7 @@ use std::path::Path;
 
 /// A count may be so many percent above the baseline.
 const ABOVE_PERCENT_MAX: f64 = 2.0;
-/// A count may be so many percent below it. A gain that the baseline does not follow could be lost unnoticed.
+/// The tolerance below the baseline, in percent. An improvement that is not recorded could later be lost unnoticed.
 const BELOW_PERCENT_MAX: f64 = 5.0;
 
 /// The instructions of one request of each case. It prints as the file of the baseline.

@@ -60,7 +60,7 @@ async fn hold(sale: &Sale, buyers: &[Buyer]) -> Result<()> {
             .header("content-type", "application/json");
         requests.push(request.body(json!({"seats": seats(number)}).to_string().into())?);
     }
-    // Once somebody has seen the seats, the gateway keeps its copy of them up to date. That is a cost of every hold.
+    // After the first seat request, the gateway keeps its seat cache up to date, which adds to the cost of every hold.
     let seats_path = format!("/api/v1/showtimes/{showtime}/seats");
     sale.send(Request::get(seats_path).body(Body::empty())?).await?.text(StatusCode::OK)?;
     for (number, answer) in count(sale, HOLD, requests).await?.iter().enumerate() {

@@ -116,7 +116,7 @@ impl Answer {
         Ok(serde_json::from_str(self.text(status)?)?)
     }
 
-    /// Fails unless the answer is what was `expected`: an error is cheap, and would pass for a gain.
+    /// Fails on an unexpected response: errors are cheap and would look like a speed-up.
     pub(crate) fn require(&self, is_so: bool, expected: &str) -> Result<()> {
         if is_so {
             return Ok(());

@@ -1,4 +1,4 @@
-//! What is on: events, showtimes and their seats.
+//! The catalogue: events, showtimes and their seats.
 
 use crate::client::{Call, Connector};
 use crate::path::segments;
@@ -9,14 +9,14 @@ use crate::{
 use bytes::Bytes;
 use serde_json::Value;
 
-/// What is on, for everybody.
+/// The public catalogue.
 impl<C: Connector> Client<C> {
-    /// The catalogue.
+    /// Lists events.
     pub async fn events(&self, filter: &EventFilter) -> Result<Page, Error> {
         self.fetch_json(events_call(filter, None)).await
     }
 
-    /// The catalogue, in a chosen order and with a type for its events.
+    /// Lists events in a chosen order, with a typed response.
     pub async fn search_events(&self, search: &EventSearch) -> Result<List<Event>, Error> {
         self.fetch_json(events_call(&search.filter, search.next_first.then_some("next"))).await
     }
@@ -26,7 +26,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["events", event])).await
     }
 
-    /// The same as [`event`](Self::event), with a type for all that the API says.
+    /// Like [`event`](Self::event), with a fully typed response.
     pub async fn event_details(&self, event: &EventId) -> Result<EventDetails, Error> {
         self.fetch_json(Call::get(segments!["events", event])).await
     }
@@ -36,7 +36,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["showtimes", showtime])).await
     }
 
-    /// The same as [`showtime`](Self::showtime), with a type for all that the API says.
+    /// Like [`showtime`](Self::showtime), with a fully typed response.
     pub async fn showtime_details(&self, showtime: &ShowtimeId) -> Result<Showtime, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime])).await
     }
@@ -46,7 +46,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["venues", venue, "seatmap"]).token(token)).await
     }
 
-    /// The same as [`seat_map`](Self::seat_map), with a type for all that the API says.
+    /// Like [`seat_map`](Self::seat_map), with a fully typed response.
     pub async fn seat_map_details(&self, venue: &VenueId) -> Result<SeatMap, Error> {
         self.fetch_json(Call::get(segments!["venues", venue, "seatmap"])).await
     }
@@ -61,7 +61,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "seats"]).query("since", since)).await
     }
 
-    /// The same as [`seats`](Self::seats), but not parsed: for callers that ask often and read only a part.
+    /// Like [`seats`](Self::seats), but unparsed, for callers that poll often and read only a part.
     pub async fn seats_bytes(&self, showtime: &ShowtimeId, since: Option<u64>) -> Result<Bytes, Error> {
         Ok(self.send(seats_call(showtime, since)).await?.body)
     }

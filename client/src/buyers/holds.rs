@@ -8,7 +8,7 @@ use serde_json::json;
 
 /// Holds of buyers.
 impl<C: Connector> Client<C> {
-    /// Holds seats, all or none. `token` is the admission token, or the access token where the sale has no line.
+    /// Holds seats atomically. `token` is the admission token, or the access token if the sale has no queue.
     pub async fn hold(
         &self,
         token: &Token,
@@ -19,7 +19,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["showtimes", showtime, "holds"]).token(token).key(key).json(request)).await
     }
 
-    /// The same as [`hold`](Self::hold), also for the seats of a channel and for wheelchair spaces.
+    /// Like [`hold`](Self::hold), with support for channels and wheelchair spaces.
     pub async fn hold_with(
         &self,
         token: &Token,
@@ -35,7 +35,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["holds", hold]).token(token)).await
     }
 
-    /// The same as [`get_hold`](Self::get_hold), with a type for all that the API says.
+    /// Like [`get_hold`](Self::get_hold), with a fully typed response.
     pub async fn hold_details(&self, token: &Token, hold: &HoldId) -> Result<HoldDetails, Error> {
         self.fetch_json(Call::get(segments!["holds", hold]).token(token)).await
     }
@@ -45,8 +45,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["holds", hold, "extend"]).token(token).key(key)).await
     }
 
-    /// Adds seats to a hold and removes others, all or nothing. The ones to remove are given by name, or as places of
-    /// an area.
+    /// Adds and removes seats atomically. `remove` names specific seats, or places in an area.
     pub async fn change_hold(
         &self,
         token: &Token,
@@ -59,7 +58,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::new(Method::PATCH, segments!["holds", hold]).token(token).key(key).json(&body)).await
     }
 
-    /// The same as [`change_hold`](Self::change_hold), also for the seats of a channel and for wheelchair spaces.
+    /// Like [`change_hold`](Self::change_hold), with support for channels and wheelchair spaces.
     pub async fn change_hold_with(
         &self,
         token: &Token,

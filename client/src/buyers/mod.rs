@@ -1,4 +1,4 @@
-//! The calls of buyers: the catalogue, the line, holds, orders and payments.
+//! Buyer endpoints: the catalogue, queue, holds, orders and payments.
 
 mod catalogue;
 mod holds;

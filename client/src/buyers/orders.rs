@@ -12,7 +12,7 @@ use serde_json::json;
 
 /// Orders of buyers.
 impl<C: Connector> Client<C> {
-    /// Makes an order from a hold.
+    /// Creates an order from a hold.
     pub async fn order(
         &self,
         access: &Token,
@@ -24,7 +24,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/orders").token(access).key(key).json(&body)).await
     }
 
-    /// The same as [`order`](Self::order), with the buyer's name.
+    /// Like [`order`](Self::order), with the buyer's name.
     pub async fn place_order(
         &self,
         access: &Token,
@@ -34,17 +34,17 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/orders").token(access).key(key).json(order)).await
     }
 
-    /// An order as it is now.
+    /// Fetches an order.
     pub async fn get_order(&self, access: &Token, order: &OrderId) -> Result<Order, Error> {
         self.fetch_json(Call::get(segments!["orders", order]).token(access)).await
     }
 
-    /// The same as [`get_order`](Self::get_order), with a type for all that the API says.
+    /// Like [`get_order`](Self::get_order), with a fully typed response.
     pub async fn order_details(&self, access: &Token, order: &OrderId) -> Result<OrderDetails, Error> {
         self.fetch_json(Call::get(segments!["orders", order]).token(access)).await
     }
 
-    /// The passes of a paid order, one for each seat or place: with them buyers enter the venue.
+    /// The admission passes of a paid order, one per seat or standing place.
     pub async fn passes(&self, access: &Token, order: &OrderId) -> Result<Vec<Pass>, Error> {
         #[derive(Deserialize)]
         struct Passes {
@@ -54,19 +54,19 @@ impl<C: Connector> Client<C> {
         Ok(passes.items)
     }
 
-    /// The same as [`passes`](Self::passes), with a type for all that the API says.
+    /// Like [`passes`](Self::passes), with a fully typed response.
     pub async fn passes_details(&self, access: &Token, order: &OrderId) -> Result<Vec<PassDetails>, Error> {
         let list: List<_> = self.fetch_json(Call::get(segments!["orders", order, "passes"]).token(access)).await?;
         Ok(list.items)
     }
 
-    /// The valid passes of a paid order as a PDF, a page each. As a `gift` it has no name and no prices.
+    /// The valid passes of a paid order as a PDF, one per page. `gift` omits the name and prices.
     pub async fn passes_pdf(&self, access: &Token, order: &OrderId, gift: bool) -> Result<Bytes, Error> {
         let call = Call::get(segments!["orders", order, "passes.pdf"]).query("gift", gift.then_some("true"));
         Ok(self.send(call.token(access)).await?.body)
     }
 
-    /// The show of a paid order for a calendar (iCalendar).
+    /// An iCalendar entry for a paid order.
     pub async fn calendar(&self, access: &Token, order: &OrderId) -> Result<Bytes, Error> {
         Ok(self.send(Call::get(segments!["orders", order, "calendar.ics"]).token(access)).await?.body)
     }
@@ -76,7 +76,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["orders", order, "cancel"]).token(access).key(key)).await
     }
 
-    /// Pays an order with a card that the payment provider knows as `card`.
+    /// Pays an order. `card` is the payment provider's card token.
     pub async fn pay(
         &self,
         access: &Token,
@@ -87,7 +87,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(pay_call(access, order, card, key)).await
     }
 
-    /// The same as [`pay`](Self::pay), with a type for all that the API says.
+    /// Like [`pay`](Self::pay), with a fully typed response.
     pub async fn pay_order(
         &self,
         access: &Token,

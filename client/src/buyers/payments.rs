@@ -6,13 +6,13 @@ use crate::{Client, Error, IdempotencyKey, OrderId, PaymentStage, SandboxChoice,
 use http::StatusCode;
 use serde_json::json;
 
-/// Payments that take their time.
+/// Asynchronous payments.
 impl<C: Connector> Client<C> {
-    /// Opens a payment on the provider's page: send the buyer to its `redirect_url`. With the same key again, it asks the
-    /// provider how the payment stands. After a failure, try again with a new key.
+    /// Starts a payment on the provider's page: send the buyer to the returned `redirect_url`. Repeating the call with
+    /// the same key queries the payment's status. After a failure, retry with a new key.
     ///
-    /// `payment_refused` means that the provider does not take this payment, and `provider_unavailable` that it cannot be
-    /// reached. Nothing was charged then.
+    /// `payment_refused` means that the provider rejected the payment, and `provider_unavailable` that the provider is
+    /// unreachable. In both cases nothing was charged.
     pub async fn pay_by_redirect(
         &self,
         access: &Token,
@@ -22,7 +22,7 @@ impl<C: Connector> Client<C> {
         self.pay_by("card", access, order, key).await
     }
 
-    /// Keeps an order open for a bank transfer, and tells what to send.
+    /// Keeps an order open for a bank transfer, and returns the transfer instructions.
     pub async fn pay_by_transfer(
         &self,
         access: &Token,
@@ -37,8 +37,8 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["orders", order, "transactions"]).token(token)).await
     }
 
-    /// Does what a buyer does on the page of the sandbox. The first choice counts; later ones tell how the payment stands.
-    /// `reference` is from [`sandbox_reference`](crate::PaymentUnderWay::sandbox_reference).
+    /// Simulates a buyer's action on the sandbox page. Only the first choice applies; later calls return the payment's
+    /// status. `reference` is from [`sandbox_reference`](crate::PaymentUnderWay::sandbox_reference).
     pub async fn play_sandbox(&self, reference: &str, choice: &SandboxChoice) -> Result<SandboxPayment, Error> {
         self.fetch_json(Call::post(segments!["sandbox", "payments", reference]).json(choice)).await
     }

@@ -1,4 +1,4 @@
-//! Guests, the line and the waitlist.
+//! Guests, the queue and the waitlist.
 
 use crate::client::{Call, Connector};
 use crate::path::segments;
@@ -9,30 +9,30 @@ use crate::{
 use http::Method;
 use serde_json::Value;
 
-/// Buyers in line.
+/// Queue operations for buyers.
 impl<C: Connector> Client<C> {
     /// Creates a new guest.
     pub async fn guest(&self) -> Result<Guest, Error> {
         self.fetch_json(Call::post("/auth/guest")).await
     }
 
-    /// A new token for the same guest, before the old one expires.
+    /// Renews a guest's token before it expires.
     pub async fn renew_guest(&self, access: &Token) -> Result<Guest, Error> {
         self.fetch_json(Call::post("/auth/guest/renew").token(access)).await
     }
 
-    /// Joins the line. Joining again gives the same ticket.
+    /// Joins the queue. Joining again returns the same ticket.
     pub async fn join(&self, access: &Token, showtime: &ShowtimeId) -> Result<Ticket, Error> {
         let key = self.new_key();
         self.fetch_json(Call::post(segments!["showtimes", showtime, "queue", "entries"]).token(access).key(&key)).await
     }
 
-    /// The ticket as it is now.
+    /// The current status of a queue ticket.
     pub async fn ticket(&self, access: &Token, showtime: &ShowtimeId, ticket: &TicketId) -> Result<Ticket, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "queue", "entries", ticket]).token(access)).await
     }
 
-    /// The same as [`ticket`](Self::ticket), with a type for all that the API says.
+    /// Like [`ticket`](Self::ticket), with a fully typed response.
     pub async fn ticket_details(
         &self,
         access: &Token,
@@ -42,12 +42,13 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "queue", "entries", ticket]).token(access)).await
     }
 
-    /// How the buyer hears of their turn.
+    /// The contact details for notifying the buyer of their turn.
     pub async fn contact(&self, access: &Token, showtime: &ShowtimeId, ticket: &TicketId) -> Result<Contact, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "queue", "entries", ticket, "contact"]).token(access)).await
     }
 
-    /// Asks for a message when the ticket is called. It replaces the last contact; an empty one removes that.
+    /// Requests a notification when the ticket is called. Replaces the previous contact details; empty details remove
+    /// them.
     pub async fn set_contact(
         &self,
         access: &Token,
@@ -67,7 +68,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(path).token(access).key(&key)).await
     }
 
-    /// Gives a buyer who has claimed more time to choose seats, and a token for it.
+    /// Extends an admitted buyer's session and returns a new admission token.
     pub async fn extend_ticket(
         &self,
         access: &Token,
@@ -85,7 +86,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(path).token(access)).await
     }
 
-    /// Gives up the place in line.
+    /// Leaves the queue.
     pub async fn leave(&self, access: &Token, showtime: &ShowtimeId, ticket: &TicketId) -> Result<(), Error> {
         let path = segments!["showtimes", showtime, "queue", "entries", ticket];
         self.send_no_content(Call::new(Method::DELETE, path).token(access)).await
@@ -97,7 +98,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(path).token(access)).await
     }
 
-    /// The same as [`receipt`](Self::receipt), with a type for all that the API says.
+    /// Like [`receipt`](Self::receipt), with a fully typed response.
     pub async fn receipt_details(
         &self,
         access: &Token,
@@ -108,12 +109,12 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(path).token(access)).await
     }
 
-    /// The public status of the line, the same for everybody.
+    /// The public status of the queue.
     pub async fn queue_status(&self, showtime: &ShowtimeId) -> Result<QueueStatus, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "queue"])).await
     }
 
-    /// The same as [`queue_status`](Self::queue_status), with a type for all that the API says.
+    /// Like [`queue_status`](Self::queue_status), with a fully typed response.
     pub async fn queue_details(&self, showtime: &ShowtimeId) -> Result<QueueDetails, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "queue"])).await
     }
@@ -123,7 +124,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "queue", "draw"])).await
     }
 
-    /// The same as [`draw`](Self::draw), with a type for all that the API says.
+    /// Like [`draw`](Self::draw), with a fully typed response.
     pub async fn draw_details(&self, showtime: &ShowtimeId) -> Result<Draw, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "queue", "draw"])).await
     }
@@ -139,7 +140,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["showtimes", showtime, "waitlist"]).token(access).key(key).json(request)).await
     }
 
-    /// A waitlist entry as it is now.
+    /// Fetches a waitlist entry.
     pub async fn waitlist_entry(&self, access: &Token, showtime: &ShowtimeId, entry: &EntryId) -> Result<Value, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "waitlist", entry]).token(access)).await
     }

@@ -1,4 +1,4 @@
-//! Correcting what is on sale, and what buyers are told about it.
+//! Amending published showtimes and their public information.
 
 use crate::client::{Call, Connector};
 use crate::path::segments;
@@ -11,9 +11,9 @@ use http::Method;
 use serde_json::json;
 use std::collections::BTreeMap;
 
-/// Corrections; `token` is that of an organiser.
+/// Amendments. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
-    /// Gives a showtime another start. Tickets stay valid.
+    /// Reschedules a showtime. Tickets stay valid.
     pub async fn move_showtime(
         &self,
         token: &Token,
@@ -24,7 +24,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["showtimes", showtime, "move"]).token(token).key(key).json(start)).await
     }
 
-    /// Changes the prices of these categories. Holds and orders that exist keep theirs.
+    /// Changes the prices of these categories. Existing holds and orders keep their original prices.
     pub async fn change_prices(
         &self,
         token: &Token,
@@ -36,7 +36,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(call.token(token).key(key).json(&json!({ "prices": prices }))).await
     }
 
-    /// Calls a showtime off, for good. Everybody is refunded, and reads the reason.
+    /// Cancels a showtime permanently. All buyers are refunded and shown the reason.
     pub async fn cancel_showtime(
         &self,
         token: &Token,
@@ -48,7 +48,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(call.token(token).key(key).json(&json!({ "reason": reason }))).await
     }
 
-    /// How far the buyers of a showtime have got their money back.
+    /// The refund progress of a showtime.
     pub async fn repayment(&self, token: &Token, showtime: &ShowtimeId) -> Result<Repayment, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "repayment"]).token(token)).await
     }
@@ -64,7 +64,7 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::post(segments!["events", event, "facts"]).token(token).key(key).json(facts)).await
     }
 
-    /// Gives an event the picture in a JPEG, PNG or WebP file.
+    /// Uploads an event's picture as JPEG, PNG or WebP.
     pub async fn set_picture(
         &self,
         token: &Token,
@@ -75,12 +75,12 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::post(segments!["events", event, "picture"]).token(token).key(key).file(file)).await
     }
 
-    /// Takes the picture of an event away.
+    /// Deletes an event's picture.
     pub async fn remove_picture(&self, token: &Token, event: &EventId, key: &IdempotencyKey) -> Result<(), Error> {
         self.send_no_content(Call::new(Method::DELETE, segments!["events", event, "picture"]).token(token).key(key)).await
     }
 
-    /// Changes any part of a venue but its seats.
+    /// Updates a venue, excluding its seats.
     pub async fn change_venue(
         &self,
         token: &Token,
@@ -91,22 +91,22 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::new(Method::PATCH, segments!["venues", venue]).token(token).key(key).json(change)).await
     }
 
-    /// Changes how buyers reach the organisation, and its terms.
+    /// Updates the organisation's contact details and terms.
     pub async fn change_seller(&self, token: &Token, change: &SellerChange, key: &IdempotencyKey) -> Result<(), Error> {
         self.send_no_content(Call::new(Method::PATCH, "/seller").token(token).key(key).json(change)).await
     }
 
-    /// What buyers are told of an event. It needs no token.
+    /// The public information about an event. Needs no token.
     pub async fn about(&self, event: &EventId) -> Result<About, Error> {
         self.fetch_json(Call::get(segments!["events", event, "about"])).await
     }
 
-    /// The short link to the tickets of an order. Its buyer may ask too.
+    /// The short link to an order's tickets. Also accepts the buyer's token.
     pub async fn short_link(&self, token: &Token, order: &OrderId) -> Result<ShortLink, Error> {
         self.fetch_json(Call::get(segments!["orders", order, "short-link"]).token(token)).await
     }
 
-    /// Replaces that link: the old one opens nothing any more.
+    /// Replaces an order's short link. The old link stops working.
     pub async fn renew_short_link(
         &self,
         token: &Token,

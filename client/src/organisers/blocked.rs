@@ -1,4 +1,4 @@
-//! Keeping seats and places from the sale, or for those who have a code.
+//! Blocking seats and standing places, and reserving seats for channels.
 
 use crate::client::{Call, Connector};
 use crate::path::segments;
@@ -11,9 +11,9 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use time::OffsetDateTime;
 
-/// Seats that are kept back; `token` is that of an organiser.
+/// Blocked seats. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
-    /// The seats that are kept back, by reason.
+    /// Lists blocked seats, grouped by reason.
     pub async fn blocks(&self, token: &Token, showtime: &ShowtimeId) -> Result<Vec<Block>, Error> {
         let list: List<_> = self.fetch_json(Call::get(segments!["showtimes", showtime, "blocks"]).token(token)).await?;
         Ok(list.items)
@@ -32,7 +32,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["showtimes", showtime, "blocks"]).token(token).key(key).json(&body)).await
     }
 
-    /// The same as [`block_seats`](Self::block_seats), also for a channel.
+    /// Like [`block_seats`](Self::block_seats), with support for channels.
     pub async fn create_block(
         &self,
         token: &Token,
@@ -49,7 +49,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(call.token(token).json(&json!({"seats": seats}))).await
     }
 
-    /// The same as [`unblock_seats`](Self::unblock_seats), and works behind proxies that drop the body of a `DELETE`.
+    /// Like [`unblock_seats`](Self::unblock_seats), but works behind proxies that drop the body of a `DELETE`.
     pub async fn release_seats(
         &self,
         token: &Token,
@@ -61,7 +61,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(path).token(token).key(key).json(&json!({"seats": seats}))).await
     }
 
-    /// Makes a code for the seats of a channel. Without `expires_at` it expires when the show begins.
+    /// Creates an access code for a channel. By default the code expires when the showtime starts.
     pub async fn create_code(
         &self,
         token: &Token,
@@ -79,13 +79,13 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(path).token(token).json(&Body { expires_at })).await
     }
 
-    /// The areas of a showtime, with their places.
+    /// Lists a showtime's standing areas with their inventory.
     pub async fn areas(&self, token: &Token, showtime: &ShowtimeId) -> Result<Vec<AreaPlaces>, Error> {
         let list: List<_> = self.fetch_json(Call::get(segments!["showtimes", showtime, "areas"]).token(token)).await?;
         Ok(list.items)
     }
 
-    /// Changes the places of an area, or keeps some back. Returns all areas.
+    /// Sets an area's capacity or blocked places. Returns all areas.
     pub async fn change_area(
         &self,
         token: &Token,

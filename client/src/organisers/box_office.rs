@@ -10,7 +10,7 @@ use http::Method;
 use serde::Serialize;
 use serde_json::json;
 
-/// The box office; `token` is that of an organiser.
+/// The box office. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
     /// Finds orders of the organisation, the newest first.
     pub async fn orders(&self, token: &Token, filter: &OrderFilter) -> Result<List<OrderDetails>, Error> {
@@ -23,7 +23,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(call.page(filter.limit, filter.cursor.as_deref())).await
     }
 
-    /// Changes the address of an order, or the buyer's name.
+    /// Changes an order's email address or buyer name.
     pub async fn change_order(
         &self,
         token: &Token,
@@ -78,7 +78,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["orders", order, "refunds"]).token(token).key(key).json(&body)).await
     }
 
-    /// Refunds an order or a part of it, and says who sends the money.
+    /// Refunds an order in full or in part. The result names the party that pays the refund.
     pub async fn refund_order(
         &self,
         token: &Token,

@@ -7,7 +7,7 @@ use http::Method;
 use serde::Deserialize;
 use serde_json::Value;
 
-/// Events; `token` is that of an organiser.
+/// Events. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
     /// Creates an event.
     pub async fn create_event(&self, token: &Token, event: &NewEvent, key: &IdempotencyKey) -> Result<EventId, Error> {
@@ -20,7 +20,7 @@ impl<C: Connector> Client<C> {
         Ok(created.event_id)
     }
 
-    /// The same as [`create_event`](Self::create_event), and returns the version as well.
+    /// Like [`create_event`](Self::create_event), but also returns the version.
     pub async fn add_event(
         &self,
         token: &Token,
@@ -35,7 +35,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::new(Method::PATCH, segments!["events", event]).token(token).json(change)).await
     }
 
-    /// Changes parts of an event. With `version`, nothing is done if it has changed since.
+    /// Updates an event. If `version` is set, fails unless the event is still at that version.
     pub async fn change_event(
         &self,
         token: &Token,
@@ -55,7 +55,7 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::new(Method::DELETE, segments!["events", event]).token(token)).await
     }
 
-    /// Deletes an event that has no showtimes. With `version`, nothing is done if it has changed since.
+    /// Deletes an event that has no showtimes. If `version` is set, fails unless the event is still at that version.
     pub async fn remove_event(
         &self,
         token: &Token,

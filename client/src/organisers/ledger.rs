@@ -5,14 +5,14 @@ use crate::client::{Call, Connector};
 use crate::{Client, Error, FileFormat, Ledger, LedgerFilter, Payout, Token};
 use bytes::Bytes;
 
-/// The books; `token` is that of an organiser.
+/// Accounting. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
-    /// All money of the organisation that moved in a span of days.
+    /// The organisation's ledger for a date range.
     pub async fn ledger(&self, token: &Token, filter: &LedgerFilter) -> Result<Ledger, Error> {
         self.fetch_json(filtered(Call::get("/ledger"), filter).token(token)).await
     }
 
-    /// The same as [`ledger`](Self::ledger), as a file for a spreadsheet.
+    /// Exports [`ledger`](Self::ledger) as a spreadsheet file.
     pub async fn ledger_file(&self, token: &Token, filter: &LedgerFilter, format: FileFormat) -> Result<Bytes, Error> {
         Ok(self.send(filtered(file_call("/ledger".to_owned(), format), filter).token(token)).await?.body)
     }

@@ -1,4 +1,4 @@
-//! The words and the colour of mails, messages to ticket holders, and tickets once more.
+//! Email templates and branding, announcements to ticket holders, and resending tickets.
 
 use crate::client::{Call, Connector};
 use crate::path::segments;
@@ -8,19 +8,19 @@ use crate::{
 use http::Method;
 use serde_json::json;
 
-/// Mail; `token` is that of an organiser. A call that sends some is refused with `not_relayed` where no relay does that.
+/// Email. These calls require an organiser's token. Sending fails with `not_relayed` if no relay delivers email.
 impl<C: Connector> Client<C> {
-    /// The words and the colour of the organisation's mails.
+    /// The organisation's email templates and brand colour.
     pub async fn mails(&self, token: &Token) -> Result<Mails, Error> {
         self.fetch_json(Call::get("/mails").token(token)).await
     }
 
-    /// Sets the colour of mails and tickets, such as `#7a1f3d`.
+    /// Sets the brand colour of emails and tickets, such as `#7a1f3d`.
     pub async fn set_colour(&self, token: &Token, colour: &str, key: &IdempotencyKey) -> Result<(), Error> {
         self.send_no_content(Call::new(Method::PATCH, "/mails").token(token).key(key).json(&json!({"colour": colour}))).await
     }
 
-    /// Sets the subject and the opening of a mail. [`mails`](Self::mails) lists the kinds and languages.
+    /// Sets an email's subject and opening text. [`mails`](Self::mails) lists the kinds and languages.
     pub async fn set_wording(
         &self,
         token: &Token,
@@ -32,7 +32,7 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::post(segments!["mails", kind, language]).token(token).key(key).json(wording)).await
     }
 
-    /// Goes back to the usual words.
+    /// Restores the default email template.
     pub async fn reset_wording(
         &self,
         token: &Token,
@@ -43,7 +43,7 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::new(Method::DELETE, segments!["mails", kind, language]).token(token).key(key)).await
     }
 
-    /// Sends a mail with sample facts to an address, up to 30 an hour.
+    /// Sends a test email with sample data. Limited to 30 an hour.
     pub async fn test_mail(
         &self,
         token: &Token,
@@ -62,7 +62,8 @@ impl<C: Connector> Client<C> {
         Ok(list.items)
     }
 
-    /// Writes to all who have tickets now, up to 20 times. They cannot unsubscribe, so it is not for advertising.
+    /// Emails all current ticket holders, up to 20 times per showtime. Recipients cannot unsubscribe, so do not use
+    /// this for marketing.
     pub async fn write_to_holders(
         &self,
         token: &Token,
@@ -78,7 +79,7 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::post(segments!["orders", order, "resend"]).token(token).key(key)).await
     }
 
-    /// The mails of an order that have not arrived, the oldest first.
+    /// An order's bounced emails, oldest first.
     pub async fn bounces(&self, token: &Token, order: &OrderId) -> Result<Vec<Bounce>, Error> {
         let list: List<_> = self.fetch_json(Call::get(segments!["orders", order, "bounces"]).token(token)).await?;
         Ok(list.items)

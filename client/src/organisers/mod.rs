@@ -1,4 +1,4 @@
-//! The calls of organisers: venues, events, showtimes, control of the line, the box office, money, reports, mail and webhooks.
+//! Organiser endpoints: venues, events, showtimes, queue control, box office, accounting, reports, email and webhooks.
 
 mod amend;
 mod box_office;

@@ -1,13 +1,13 @@
-//! Steering a line.
+//! Queue control: opening, pausing and closing a queue.
 
 use crate::client::{Call, Connector};
 use crate::path::segments;
 use crate::{Client, Error, IdempotencyKey, QueueDetails, QueueOrder, QueueStatus, ShowtimeId, Token};
 use serde_json::json;
 
-/// Control of a line; `token` is that of an organiser.
+/// Queue control. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
-    /// Pauses, resumes, opens or closes a line.
+    /// Pauses, resumes, opens or closes a queue.
     pub async fn order_queue(
         &self,
         token: &Token,
@@ -24,7 +24,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["showtimes", showtime, "queue", word]).token(token).key(key)).await
     }
 
-    /// Has a line that was opened early wait for its time again.
+    /// Makes a queue that was opened early wait for its opening time again.
     pub async fn await_opening(
         &self,
         token: &Token,
@@ -34,7 +34,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["showtimes", showtime, "queue", "wait"]).token(token).key(key)).await
     }
 
-    /// Shows a message to everybody in line.
+    /// Shows a message to everyone in the queue.
     pub async fn queue_message(
         &self,
         token: &Token,
@@ -46,7 +46,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(path).token(token).key(key).json(&json!({"text": text}))).await
     }
 
-    /// Takes the message of a line away.
+    /// Clears the queue's message.
     pub async fn clear_queue_message(
         &self,
         token: &Token,
@@ -57,8 +57,8 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(path).token(token).key(key).json(&json!({"text": null}))).await
     }
 
-    /// Records the public randomness for which the line waits. For drand it is the signature of the round, followed by
-    /// the previous signature if the round signs that too.
+    /// Submits the public randomness for a draw. For drand, this is the round's signature, followed by the previous
+    /// signature if the round is chained.
     pub async fn record_beacon(
         &self,
         token: &Token,

@@ -1,4 +1,4 @@
-//! What was sold, and who comes.
+//! Sales reports, statistics and guest lists.
 
 use crate::client::{Call, Connector};
 use crate::path::segments;
@@ -8,34 +8,34 @@ use crate::{
 use bytes::Bytes;
 use serde_json::Value;
 
-/// Reports; `token` is that of an organiser.
+/// Reports. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
     /// Counts and revenue of a showtime.
     pub async fn report(&self, token: &Token, showtime: &ShowtimeId) -> Result<Value, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "report"]).token(token)).await
     }
 
-    /// The same as [`report`](Self::report), with a type for all that the API says.
+    /// Like [`report`](Self::report), with a fully typed response.
     pub async fn report_details(&self, token: &Token, showtime: &ShowtimeId) -> Result<Report, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "report"]).token(token)).await
     }
 
-    /// What was sold, by day, channel and category.
+    /// Sales by day, channel and category.
     pub async fn sales(&self, token: &Token, showtime: &ShowtimeId) -> Result<SalesReport, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "sales"]).token(token)).await
     }
 
-    /// The same as [`sales`](Self::sales), as a file for a spreadsheet.
+    /// Exports [`sales`](Self::sales) as a spreadsheet file.
     pub async fn sales_file(&self, token: &Token, showtime: &ShowtimeId, format: FileFormat) -> Result<Bytes, Error> {
         Ok(self.send(file_call(segments!["showtimes", showtime, "sales"], format).token(token)).await?.body)
     }
 
-    /// How far buyers got, where they gave up, and how fast a showtime sold.
+    /// A showtime's conversion funnel and sales speed.
     pub async fn showtime_figures(&self, token: &Token, showtime: &ShowtimeId) -> Result<ShowtimeFigures, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "figures"]).token(token)).await
     }
 
-    /// The same as [`showtime_figures`](Self::showtime_figures), as a file for a spreadsheet.
+    /// Exports [`showtime_figures`](Self::showtime_figures) as a spreadsheet file.
     pub async fn showtime_figures_file(
         &self,
         token: &Token,
@@ -45,12 +45,12 @@ impl<C: Connector> Client<C> {
         Ok(self.send(file_call(segments!["showtimes", showtime, "figures"], format).token(token)).await?.body)
     }
 
-    /// The [`showtime_figures`](Self::showtime_figures) of up to 20 showtimes. Without any: those of the next 20.
+    /// The [`showtime_figures`](Self::showtime_figures) of up to 20 showtimes. An empty list selects the next 20.
     pub async fn compare_figures(&self, token: &Token, showtimes: &[ShowtimeId]) -> Result<FiguresList, Error> {
         self.fetch_json(Call::get(segments!["figures"]).query("showtimeIds", Some(&join_ids(showtimes))).token(token)).await
     }
 
-    /// The same as [`compare_figures`](Self::compare_figures), as a file for a spreadsheet.
+    /// Exports [`compare_figures`](Self::compare_figures) as a spreadsheet file.
     pub async fn figures_file(
         &self,
         token: &Token,
@@ -61,12 +61,12 @@ impl<C: Connector> Client<C> {
         Ok(self.send(call.token(token)).await?.body)
     }
 
-    /// Who comes, by last name.
+    /// The guest list, sorted by last name.
     pub async fn guests(&self, token: &Token, showtime: &ShowtimeId) -> Result<GuestList, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "guests"]).token(token)).await
     }
 
-    /// The same as [`guests`](Self::guests), as a file for a spreadsheet.
+    /// Exports [`guests`](Self::guests) as a spreadsheet file.
     pub async fn guests_file(&self, token: &Token, showtime: &ShowtimeId, format: FileFormat) -> Result<Bytes, Error> {
         Ok(self.send(file_call(segments!["showtimes", showtime, "guests"], format).token(token)).await?.body)
     }

@@ -11,7 +11,7 @@ use http::Method;
 use serde::Serialize;
 use time::OffsetDateTime;
 
-/// Showtimes and drafts; `token` is that of an organiser.
+/// Showtimes and drafts. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
     /// Puts a showtime on sale.
     pub async fn create_showtime(
@@ -23,7 +23,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/showtimes").token(token).key(key).json(showtime)).await
     }
 
-    /// Puts a showtime on sale in a venue that has others at that time.
+    /// Publishes a showtime that overlaps others at the same venue.
     pub async fn create_showtime_among(
         &self,
         token: &Token,
@@ -41,7 +41,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/showtimes").token(token).key(key).json(&Among { showtime, others })).await
     }
 
-    /// The same as [`create_showtime`](Self::create_showtime), with all settings of a sale.
+    /// Like [`create_showtime`](Self::create_showtime), with support for all sale settings.
     pub async fn put_on_sale(
         &self,
         token: &Token,
@@ -56,8 +56,8 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::new(Method::PATCH, segments!["showtimes", showtime, "sale"]).token(token).json(change)).await
     }
 
-    /// Changes any settings of a sale, and returns all of them. `version` is for drafts: nothing is done if the draft
-    /// has changed since.
+    /// Updates a sale's settings and returns all of them. `version` applies to drafts: the call fails unless the draft
+    /// is still at that version.
     pub async fn change_sale(
         &self,
         token: &Token,
@@ -70,7 +70,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(call.token(token).key(key).version(version).json(change)).await
     }
 
-    /// Plans a showtime. It may lack anything until it is published.
+    /// Creates a draft showtime. Any field may be omitted until the draft is published.
     pub async fn create_draft(
         &self,
         token: &Token,
@@ -97,7 +97,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get(segments!["showtimes", showtime]).token(token)).await
     }
 
-    /// Changes parts of a draft. With `version`, nothing is done if it has changed since.
+    /// Updates a draft. If `version` is set, fails unless the draft is still at that version.
     pub async fn change_draft(
         &self,
         token: &Token,
@@ -115,8 +115,8 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::new(Method::DELETE, segments!["showtimes", showtime]).token(token).key(key)).await
     }
 
-    /// Puts a draft on sale, one showtime for each of its dates, and returns the first. With `version`, nothing is done
-    /// if the draft has changed since.
+    /// Publishes a draft as one showtime per date, and returns the first. If `version` is set, fails unless the draft
+    /// is still at that version.
     pub async fn publish_draft(
         &self,
         token: &Token,
@@ -129,7 +129,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(path).token(token).key(key).version(version).json(how)).await
     }
 
-    /// Makes a draft of the same showtime at other times.
+    /// Copies a showtime to a draft with other dates.
     pub async fn copy_showtime(
         &self,
         token: &Token,
@@ -147,13 +147,13 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(path).token(token).key(key).json(&Body { starts_at })).await
     }
 
-    /// Whether a showtime has a group of the cluster for itself.
+    /// Whether a showtime has a dedicated Raft group.
     pub async fn own_group(&self, token: &Token, showtime: &ShowtimeId) -> Result<OwnGroup, Error> {
         self.fetch_json(Call::get(segments!["showtimes", showtime, "group"]).token(token)).await
     }
 
-    /// Gives a showtime a group for itself, or takes that back. If it moves for that, it gets a new id. One that buyers
-    /// have come to does not move (`cannot_move`).
+    /// Assigns or releases a dedicated Raft group. A showtime that moves to another group gets a new id. A showtime
+    /// that already has buyers cannot move (`cannot_move`).
     pub async fn choose_own_group(
         &self,
         token: &Token,

@@ -1,4 +1,4 @@
-//! Taking bank transfers, and booking what the house pays back itself.
+//! Bank transfers and manual refunds.
 
 use crate::client::{Call, Connector};
 use crate::path::segments;
@@ -9,7 +9,7 @@ use crate::{
 use bytes::Bytes;
 use http::Method;
 
-/// Transfers; `token` is that of an organiser.
+/// Bank transfers. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
     /// Whether a sale takes bank transfers.
     pub async fn transfer_terms(&self, token: &Token, showtime: &ShowtimeId) -> Result<TransferTerms, Error> {
@@ -27,7 +27,7 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::post(segments!["showtimes", showtime, "transfer"]).token(token).key(key).json(offer)).await
     }
 
-    /// Offers no more transfers. Orders that wait for one keep their deadline.
+    /// Stops offering bank transfer. Orders already awaiting a transfer keep their deadline.
     pub async fn stop_transfers(
         &self,
         token: &Token,
@@ -37,7 +37,7 @@ impl<C: Connector> Client<C> {
         self.send_no_content(Call::new(Method::DELETE, segments!["showtimes", showtime, "transfer"]).token(token).key(key)).await
     }
 
-    /// Books a transfer that has arrived. Parts add up, and what is too much is owed to the buyer.
+    /// Records a received transfer. Partial payments accumulate, and overpayments are owed back to the buyer.
     pub async fn confirm_transfer(
         &self,
         token: &Token,
@@ -48,13 +48,13 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post(segments!["orders", order, "transfers"]).token(token).key(key).json(transfer)).await
     }
 
-    /// Books the transfers in a bank statement (CAMT.053, MT940 or CSV), each line once. `currency` is for a table that
-    /// names none; by default it is EUR. Any other file is refused with `unreadable_file`.
+    /// Imports a bank statement (CAMT.053, MT940 or CSV), booking each transfer once. `currency` applies if the file
+    /// names none, and defaults to EUR. Other formats fail with `unreadable_file`.
     pub async fn load_statement(&self, token: &Token, file: Bytes, currency: Option<&str>) -> Result<Statement, Error> {
         self.fetch_json(Call::post("/statements").query("currency", currency).token(token).file(file)).await
     }
 
-    /// Books money that the house has paid back itself.
+    /// Records a refund that the organisation paid manually.
     pub async fn book_own_refund(
         &self,
         token: &Token,

@@ -1,4 +1,4 @@
-//! Making venues from seating plans and seat lists.
+//! Creating venues from seating plans and seat lists.
 
 use crate::client::{Call, Connector};
 use crate::{
@@ -8,7 +8,7 @@ use crate::{
 use bytes::Bytes;
 use serde::Serialize;
 
-/// Venues; `token` is that of an organiser.
+/// Venues. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
     /// The venues of the organisation. Without `limit`, all of them.
     pub async fn venues(
@@ -20,7 +20,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::get("/venues").token(token).page(limit, cursor)).await
     }
 
-    /// Makes a venue from a seating plan.
+    /// Creates a venue from a seating plan.
     pub async fn create_venue(
         &self,
         token: &Token,
@@ -30,7 +30,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/venues").token(token).key(key).json(venue)).await
     }
 
-    /// The same, with the IANA name of the venue's time zone, such as `Europe/Vienna`.
+    /// Like [`create_venue`](Self::create_venue), with an IANA time zone such as `Europe/Vienna`.
     pub async fn create_venue_in_zone(
         &self,
         token: &Token,
@@ -41,8 +41,7 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/venues").token(token).key(key).json(&VenueWithTimeZone { venue, time_zone: Some(time_zone) })).await
     }
 
-    /// The same as [`create_venue_in_zone`](Self::create_venue_in_zone), with a type for all that the API says, such as
-    /// warnings.
+    /// Like [`create_venue_in_zone`](Self::create_venue_in_zone), with a fully typed response that includes warnings.
     pub async fn add_venue(
         &self,
         token: &Token,
@@ -53,14 +52,14 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::post("/venues").token(token).key(key).json(&VenueWithTimeZone { venue, time_zone })).await
     }
 
-    /// Shows what would be made from a file: a seating plan, or a seat list as CSV or XLSX. Nothing is stored. The
-    /// result has the plan for [`create_venue`](Self::create_venue).
+    /// Previews the import of a seating plan, or of a CSV or XLSX seat list. Nothing is stored. The result contains the
+    /// plan for [`create_venue`](Self::create_venue).
     pub async fn preview_venue(&self, token: &Token, file: impl Into<Bytes>) -> Result<VenuePreview, Error> {
         self.fetch_json(Call::post("/venues/preview").token(token).file(file.into())).await
     }
 
-    /// The same as [`preview_venue`](Self::preview_venue), with the questions about the file. `answers` answers those
-    /// of an earlier preview by their numbers: `(1, "sell")`.
+    /// Like [`preview_venue`](Self::preview_venue), but also returns questions about the file. `answers` refers to an
+    /// earlier preview's questions by number: `(1, "sell")`.
     pub async fn preview_details(
         &self,
         token: &Token,

@@ -1,4 +1,4 @@
-//! Endpoints for webhooks, their secrets, and what was sent to them.
+//! Webhook endpoints, signing secrets and deliveries.
 
 use crate::client::{Call, Connector};
 use crate::path::segments;
@@ -9,9 +9,9 @@ use crate::{
 use http::{Method, StatusCode};
 use serde_json::json;
 
-/// Webhooks; `token` is that of an organiser.
+/// Webhooks. These calls require an organiser's token.
 impl<C: Connector> Client<C> {
-    /// Adds an endpoint, up to 10. Only this answer has its secret.
+    /// Adds an endpoint, up to 10. The signing secret is returned only here.
     pub async fn add_endpoint(
         &self,
         token: &Token,
@@ -27,12 +27,13 @@ impl<C: Connector> Client<C> {
         Ok(list.items)
     }
 
-    /// An endpoint as it is now.
+    /// Fetches an endpoint.
     pub async fn endpoint(&self, token: &Token, endpoint: &EndpointId) -> Result<Endpoint, Error> {
         self.fetch_json(Call::get(segments!["webhook-endpoints", endpoint]).token(token)).await
     }
 
-    /// Changes an endpoint. If it is on, what waits for it is tried at once. So an empty change is a retry.
+    /// Updates an endpoint. If it is enabled, pending deliveries are retried immediately, so an empty update triggers a
+    /// retry.
     pub async fn change_endpoint(
         &self,
         token: &Token,
@@ -42,12 +43,12 @@ impl<C: Connector> Client<C> {
         self.fetch_json(Call::new(Method::PATCH, segments!["webhook-endpoints", endpoint]).token(token).json(change)).await
     }
 
-    /// Removes an endpoint, with all that waits for it.
+    /// Deletes an endpoint and its pending deliveries.
     pub async fn remove_endpoint(&self, token: &Token, endpoint: &EndpointId) -> Result<(), Error> {
         self.send_no_content(Call::new(Method::DELETE, segments!["webhook-endpoints", endpoint]).token(token)).await
     }
 
-    /// Gives an endpoint a new secret. The last one signs too for a day, unless `end_former` ends it now.
+    /// Rotates an endpoint's secret. The previous secret also signs for one day, unless `end_former` revokes it now.
     pub async fn renew_secret(
         &self,
         token: &Token,
@@ -59,8 +60,8 @@ impl<C: Connector> Client<C> {
         self.fetch_json(call.token(token).key(key).json(&json!({"endFormer": end_former}))).await
     }
 
-    /// Sends an event of the type `webhooks.test`, once. With `None` there is no result yet: it will be among the
-    /// [`deliveries`](Self::deliveries).
+    /// Sends one `webhooks.test` event. Returns `None` if there is no result yet: check
+    /// [`deliveries`](Self::deliveries) later.
     pub async fn test_endpoint(
         &self,
         token: &Token,
@@ -72,12 +73,12 @@ impl<C: Connector> Client<C> {
         (answer.status != StatusCode::ACCEPTED).then(|| answer.json()).transpose()
     }
 
-    /// What was sent to an endpoint lately.
+    /// Recent deliveries to an endpoint.
     pub async fn deliveries(&self, token: &Token, endpoint: &EndpointId) -> Result<Deliveries, Error> {
         self.fetch_json(Call::get(segments!["webhook-endpoints", endpoint, "deliveries"]).token(token)).await
     }
 
-    /// Sends one of those again, under the id that it had.
+    /// Resends a delivery with its original id.
     pub async fn replay_delivery(
         &self,
         token: &Token,

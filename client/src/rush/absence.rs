@@ -1,17 +1,17 @@
-//! Buyers who leave before they hold a seat, and those who come late.
+//! Simulated buyers who drop out before holding a seat, or miss their call.
 
 use super::Percent;
 use super::script::BuyerRng;
 
-/// The shares of buyers, 0 to 1, who are not there when it matters. By default everybody is.
+/// The shares of buyers, 0 to 1, who drop out or miss their call. All are 0 by default.
 #[derive(Debug, Clone, Copy, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Absences {
-    /// Leave before they hold a seat, without a word.
+    /// Buyers who disconnect silently before holding a seat.
     pub gone: f64,
-    /// Give up their place before they hold a seat.
+    /// Buyers who explicitly leave the queue before holding a seat.
     pub leave: f64,
-    /// Miss their call, and join again.
+    /// Buyers who miss their call and rejoin.
     pub late: f64,
 }
 
@@ -19,13 +19,13 @@ pub struct Absences {
 #[derive(Debug, Clone, clap::Args)]
 #[non_exhaustive]
 pub struct AbsenceArgs {
-    /// Share of buyers who leave before they hold a seat, without a word: in line, when called, or inside.
+    /// Share of buyers who disconnect silently before holding a seat: while queuing, when called, or after admission.
     #[arg(long, default_value = "2%")]
     pub gone: Percent,
-    /// Share of buyers who give up their place before they hold a seat.
+    /// Share of buyers who explicitly leave the queue before holding a seat.
     #[arg(long, default_value = "1%")]
     pub leave: Percent,
-    /// Share of buyers who miss their call and join again. The rush lasts longer than the time to claim a call.
+    /// Share of buyers who miss their call and rejoin. Makes the load test outlast the claim timeout.
     #[arg(long, default_value = "0%")]
     pub late: Percent,
 }
@@ -40,15 +40,15 @@ impl AbsenceArgs {
 /// How a buyer is absent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Absence {
-    /// Leaves at this point without a word.
+    /// Disconnects silently at this point.
     Gone(DropoutPoint),
-    /// Gives up the place at this point.
+    /// Explicitly leaves the queue at this point.
     Leaves(DropoutPoint),
-    /// Is away from the call until it is over.
+    /// Lets the call expire, then rejoins.
     Late,
 }
 
-/// How far a buyer comes who does not stay.
+/// The stage at which a buyer drops out.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum DropoutPoint {
     Queued,
@@ -57,7 +57,8 @@ pub(super) enum DropoutPoint {
 }
 
 impl Absences {
-    /// How a buyer is absent, if it is: `dice` are for this alone. Without a line, everybody is inside at once.
+    /// Picks a buyer's absence, if any, from a dedicated random stream. Without a queue, every buyer starts out
+    /// admitted.
     pub(super) fn draw(&self, mut rng: BuyerRng, has_queue: bool) -> Option<Absence> {
         let roll = rng.roll();
         let point = [DropoutPoint::Queued, DropoutPoint::Called, DropoutPoint::Admitted][if has_queue { rng.below(3) } else { 2 }];

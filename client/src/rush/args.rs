@@ -9,7 +9,7 @@ use std::fmt;
 use std::str::FromStr;
 use std::time::Duration;
 
-/// Sends a crowd of buyers to a showtime, and checks afterwards that what was sold and paid adds up.
+/// Load-tests a showtime with simulated buyers, then checks that sales and payments are consistent.
 #[derive(Debug, Clone, clap::Args)]
 pub struct RushArgs {
     /// URL of a gateway; with several, buyers fail over from one to the next.
@@ -21,7 +21,7 @@ pub struct RushArgs {
     /// Number of buyers.
     #[arg(long, default_value_t = 2_000)]
     pub buyers: u32,
-    /// Requests in flight at once; buyers waiting in line do not count.
+    /// Maximum requests in flight; buyers waiting in the queue do not count.
     #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u32).range(1..=20_000))]
     pub concurrency: u32,
     /// Share of buyers who give up their seats: half release them, half leave them to expire.
@@ -30,16 +30,17 @@ pub struct RushArgs {
     /// Share of buyers whose card is declined: half try another card, half cancel.
     #[arg(long, default_value = "5%")]
     pub decline: Percent,
-    /// Seed of all random choices. With the same seed, buyers want the same; a random seed is reported.
+    /// Seed for all random choices; the same seed gives the same buyer behaviour. If omitted, a random seed is used and
+    /// reported.
     #[arg(long)]
     pub seed: Option<u64>,
     /// Seconds to wait for held seats to become free again, while buying and at the end; 0 does not wait.
     #[arg(long, default_value_t = 90)]
     pub wait_expiry: u64,
-    /// Seconds after which buyers who are not done have to stop.
+    /// Seconds after which unfinished buyers are stopped.
     #[arg(long, default_value_t = 1_800)]
     pub time_limit: u64,
-    /// Other people buy at the same time, or organisers refund orders: what they do with seats is no violation.
+    /// Allow for concurrent purchases and refunds by others: their seat changes are not violations.
     #[arg(long)]
     pub not_alone: bool,
     /// Print the report as one JSON object, and no progress bar.
@@ -63,12 +64,12 @@ impl RushArgs {
         }
     }
 
-    /// Runs the rush over TCP, with a progress bar unless JSON is wanted. `Err` if it could not start.
+    /// Runs the load test over TCP, with a progress bar unless `json` is set. Returns `Err` if it could not start.
     pub async fn execute(&self) -> Result<RushReport, Box<dyn std::error::Error + Send + Sync>> {
         self.execute_with(Absences::default()).await
     }
 
-    /// The same with buyers who do not stay, or come late.
+    /// Like [`execute`](Self::execute), with buyers who drop out or miss their call.
     pub async fn execute_with(
         &self,
         absences: Absences,
@@ -76,13 +77,13 @@ impl RushArgs {
         Ok(self.execute_with_redirects(absences, Redirects::default()).await?.rush)
     }
 
-    /// The same with buyers who pay on the provider's page.
+    /// Like [`execute_with`](Self::execute_with), with buyers who pay on the provider's page.
     pub async fn execute_with_redirects(
         &self,
         absences: Absences,
         redirects: Redirects,
     ) -> Result<RedirectReport, Box<dyn std::error::Error + Send + Sync>> {
-        // An `async fn` is compiled in the crate that awaits it. Behind this function and its box, that is this crate.
+        // An `async fn` is compiled in the crate that awaits it. Boxing the future here keeps that work in this crate.
         fn boxed(args: &RushArgs, absences: Absences, redirects: Redirects) -> BoxFuture<'_, RushResult> {
             Box::pin(args.run(absences, redirects))
         }
@@ -106,7 +107,7 @@ impl RushArgs {
 
 type RushResult = Result<RedirectReport, Box<dyn std::error::Error + Send + Sync>>;
 
-/// How long the checks may take after the last buyer. If the cluster does not answer by then, they are given up.
+/// The timeout for the final checks after the last buyer finishes.
 const RECONCILE_MAX: Duration = Duration::from_secs(180);
 
 /// A share in per cent, 0 to 100; the sign is optional.

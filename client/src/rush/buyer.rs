@@ -1,4 +1,4 @@
-//! One buyer, from joining to the end.
+//! One simulated buyer, from joining the queue to checkout.
 
 use super::absence::{Absence, DropoutPoint};
 use super::record::{Claim, HoldEnd, HoldRecord, Join, OrderRecord, Probe, Rejoin, Vanished};
@@ -12,20 +12,20 @@ use crate::{
 use std::sync::Arc;
 use std::time::Duration;
 
-/// After how many conflicts over seats a buyer gives up.
+/// The number of seat conflicts after which a buyer gives up.
 const CONFLICTS_MAX: u32 = 40;
 /// The shortest and longest pause between two polls of a ticket, whatever the server proposes.
 const POLL_MIN: Duration = Duration::from_millis(200);
 const POLL_MAX: Duration = Duration::from_secs(90);
 /// The pause before a buyer looks again when no seat was free.
 const NO_SEATS_PAUSE: Duration = Duration::from_secs(1);
-/// How many buyers try to hold seats while they wait in line.
+/// The number of buyers who try to hold seats while still queuing.
 const QUEUE_JUMPERS: u32 = 10;
-/// How often a buyer joins again after missing the call.
+/// The maximum number of times that a buyer rejoins after missing a call.
 const REJOINS_MAX: u32 = 3;
-/// How long after the end of its call a late buyer comes back.
+/// The delay between a call's expiry and a late buyer's return.
 const LATE_BY: Duration = Duration::from_secs(1);
-/// Cards of the sandbox.
+/// The sandbox's test cards.
 const GOOD_CARD: &str = "tok_ok";
 const DECLINED_CARD: &str = "tok_declined";
 
@@ -42,7 +42,7 @@ impl From<Outcome> for Stop {
     }
 }
 
-/// Runs the buyer with this number to its end.
+/// Runs the buyer with this number to completion.
 pub(super) async fn run<C: Connector>(rush: Arc<Rush<C>>, number: u32) -> Outcome {
     let options = &rush.options;
     let mut script = Script::draw(options.seed, number, options.abandon, options.decline);
@@ -78,7 +78,7 @@ impl<C: Connector> Buyer<'_, C> {
         self.finish(hold, record).await
     }
 
-    /// Ends here if this buyer comes no further than to this point.
+    /// Stops the buyer if this is their dropout point.
     async fn maybe_drop_out(&mut self, point: DropoutPoint) -> Result<(), Stop> {
         match self.absence {
             Some(Absence::Gone(at)) if at == point => Err(Outcome::Gone.into()),
@@ -104,7 +104,7 @@ impl<C: Connector> Buyer<'_, C> {
         self.maybe_drop_out(DropoutPoint::Queued).await?;
         let mut ticket = ticket;
         let mut jumped = false;
-        // Since the last return.
+        // `back` is the index of the latest rejoin in the record.
         let (mut returns, mut back) = (0, None);
         loop {
             match ticket.state {
@@ -130,7 +130,7 @@ impl<C: Connector> Buyer<'_, C> {
                         }
                         // The gateway that answered the poll had newer data than the one that answered the claim.
                         Err(error) if error.code() == Some("not_called_yet") => {}
-                        // The next poll shows it.
+                        // The next poll shows that the ticket has expired.
                         Err(error) if status_of(&error) == Some(410) => {}
                         Err(error) => return Err(Stop::Failed("claim", error)),
                     }
@@ -169,7 +169,7 @@ impl<C: Connector> Buyer<'_, C> {
             self.record_if_moved(&ticket, &now);
             {
                 let mut record = self.rush.record();
-                // The cursor has passed the place of somebody who came back.
+                // Skip buyers who rejoined: the cursor has already passed their position.
                 if back.is_none() {
                     record.check_implied_cursor(&now, asked, self.rush.options.staleness_max);
                 }
@@ -185,7 +185,7 @@ impl<C: Connector> Buyer<'_, C> {
         }
     }
 
-    /// Joins again after missing the call. Returns the ticket, which must be the old one, and the position of the record.
+    /// Rejoins after a missed call. Returns the ticket, which must be unchanged, and the rejoin's index in the record.
     async fn rejoin(&mut self, ticket: &Ticket) -> Result<(Ticket, Option<usize>), Stop> {
         let showtime = &self.rush.options.showtime;
         self.rush.record().rejoins += 1;
@@ -199,7 +199,7 @@ impl<C: Connector> Buyer<'_, C> {
         Ok((now, Some(back)))
     }
 
-    /// Records a ticket that has another number, or another place than it had.
+    /// Records a violation if the ticket's number or position changed.
     fn record_if_moved(&self, ticket: &Ticket, now: &Ticket) {
         if now.number != ticket.number || (ticket.place.is_some() && now.place != ticket.place) {
             let before = format!("number {} place {:?}", ticket.number, ticket.place);
@@ -240,7 +240,7 @@ impl<C: Connector> Buyer<'_, C> {
         self.rush.record().probes.push(Probe { with, refused });
     }
 
-    /// Looks at the seats, and tries until it holds some.
+    /// Fetches seat availability and retries until a hold succeeds.
     async fn find_seats(&mut self, token: &Token) -> Result<(Hold, usize), Stop> {
         let showtime = &self.rush.options.showtime;
         let mut party = self.script.party;
@@ -318,7 +318,7 @@ impl<C: Connector> Buyer<'_, C> {
         }
     }
 
-    /// Does with its seats what its script says.
+    /// Pays for, releases or abandons the hold, according to the buyer's script.
     async fn finish(&mut self, hold: Hold, record: usize) -> Result<Outcome, Stop> {
         match self.script.ending {
             Ending::Vanish => {
@@ -451,7 +451,7 @@ impl<C: Connector> Buyer<'_, C> {
         self.rush.record().holds[record].end = end;
     }
 
-    /// Gives up the place in line, if there is one.
+    /// Leaves the queue, if the buyer has a queue ticket.
     async fn leave(&mut self) -> Result<(), Stop> {
         let Some(ticket) = self.ticket.take() else { return Ok(()) };
         let showtime = &self.rush.options.showtime;
@@ -461,7 +461,7 @@ impl<C: Connector> Buyer<'_, C> {
     }
 }
 
-/// After a lost response, or too late, the server answers that it is gone. That is fine.
+/// Treats "already gone" as success, which is expected after a lost response or an expiry.
 fn ignore_gone(error: Error, step: &'static str) -> Result<(), Stop> {
     match status_of(&error) {
         Some(404 | 409 | 410) => Ok(()),
@@ -473,7 +473,7 @@ fn status_of(error: &Error) -> Option<u16> {
     error.problem().map(|problem| problem.status)
 }
 
-/// Tries to hold seats with tokens that were never admitted, before the first buyer comes. It must be refused.
+/// Before the buyers start, tries to hold seats with tokens that were never admitted. Every attempt must be refused.
 pub(super) async fn probe_admission_control<C: Connector>(rush: &Rush<C>) -> Result<(), Error> {
     if !rush.has_queue {
         return Ok(());

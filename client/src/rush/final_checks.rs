@@ -1,4 +1,4 @@
-//! After the last buyer: waits until abandoned holds have expired, then reads all seats and orders again.
+//! The final phase of a load test: waits for abandoned holds to expire, then rereads all seats and orders.
 
 use super::reconcile::{CheckInput, reconcile};
 use super::record::{FoundOrder, HoldEnd, Record, Vanished};
@@ -12,13 +12,13 @@ use std::time::{Duration, SystemTime};
 use time::OffsetDateTime;
 use tokio::time::{Instant, sleep};
 
-/// How long after its `expiresAt` a hold may still exist: clocks differ, and an idle leader takes a moment to notice
-/// that something is due.
+/// The grace period after a hold's `expiresAt`. It allows for clock skew and for an idle leader's delay in processing
+/// expiries.
 const EXPIRY_MARGIN: Duration = Duration::from_secs(5);
-/// The pause between two final checks, while gateways may still have old data.
+/// The pause before repeating the final checks, while gateways may still serve stale data.
 const RECHECK_PAUSE: Duration = Duration::from_millis(500);
 
-/// Waits until the holds of vanished buyers are gone, as long as the options allow.
+/// Waits for abandoned holds to expire, for at most `wait_expiry`.
 pub(super) async fn wait_for_expiry<C: Connector>(rush: &Rush<C>) {
     let give_up = Instant::now() + rush.options.wait_expiry;
     loop {
@@ -129,16 +129,16 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &Rush<C>, buying: Durat
     }
 }
 
-/// What the public API says after the rush.
+/// The state that the public API reports after the load test.
 #[derive(Debug, Clone)]
 pub(super) struct FinalSnapshot {
-    /// Whether it could be read.
+    /// Whether the snapshot could be fetched.
     pub(super) complete: bool,
     pub(super) states: BTreeMap<String, SeatState>,
     /// The counts in the same response, unless they include places in areas.
     pub(super) counts: Option<Counts>,
     pub(super) cursor: u64,
-    /// The seats according to the changes alone, if that is known for the same sequence.
+    /// The seat states built from deltas alone, if available at the same sequence.
     pub(super) from_deltas: Option<BTreeMap<String, SeatState>>,
     pub(super) now: OffsetDateTime,
 }

@@ -1,28 +1,27 @@
-//! The load generator: a crowd of real HTTP clients, and checks that everything they were told adds up.
+//! The load generator: simulated buyers over real HTTP, with consistency checks on all responses.
 //!
 //! ```text
 //!   buyers ─┬─ guest ─ join ─ poll … poll ─ claim ─ look ─ hold ─ order ─ pay     each a task over HTTP
-//!           └──────────────── record of all responses ──┐
+//!           └──────────────── record of all responses ──────┐
 //!   monitor ── public status, twice a second ───────────────┼──▶ reconcile ──▶ RushReport
-//!   before and after ── every seat, every paid order ────────┘
+//!   before and after ── every seat, every paid order ───────┘
 //! ```
 //!
-//! All buyers come at once, and **`concurrency` is how many requests are in flight at once**, not how many buyers there
-//! are: a buyer who waits in line between two polls has no request in flight. So 10,000 buyers make a line of 10,000
-//! however small the concurrency is, as in a real sale. The time spent waiting for a free slot is not part of a step's
-//! time.
+//! All buyers start at once, and **`concurrency` limits the requests in flight**, not the number of buyers: a queuing
+//! buyer has no request in flight between polls. So 10,000 buyers form a queue of 10,000 at any concurrency, as in a
+//! real sale. Time spent waiting for a request slot does not count towards a step's latency.
 //!
-//! What a buyer wants (how many seats, and whether to pay, be declined or give up) is drawn from the seed and its
-//! number alone; the result depends on the others. Buyers who vanish leave hold and session to expire. With
-//! [`Absences`], some leave before they hold a seat, and some miss their call and come back. With [`Redirects`],
-//! buyers pay on the page of the sandbox, whose notices misbehave, and some walk away before or after they pay.
+//! A buyer's script (how many seats, and whether to pay, be declined or give up) depends only on the seed and the
+//! buyer's number; the outcome also depends on other buyers. Buyers who vanish leave their hold and session to expire.
+//! With [`Absences`], some drop out before holding a seat, and some miss their call and rejoin. With [`Redirects`],
+//! buyers pay on the sandbox's page, provider webhooks are unreliable, and some buyers leave before or after paying.
 //!
-//! After the rush, the responses that buyers got are compared with what the public API says. Each check reports how
-//! many facts it looked at, because a check without any facts proves nothing.
+//! Afterwards, the recorded responses are compared with the public API. Each check reports how many observations it
+//! examined, because a check without any proves nothing.
 //!
-//! In reading order: [`options`](RushOptions), `script` (what a buyer wants), `absence` (who does not stay), `redirect`
-//! (who pays on the page), `buyer` and `page` (their steps), `stock` (the seats as far as known), `record` (all responses),
-//! `settling` and `closing` (the last look), `reconcile` and `audit` (check them), `report` and `redirect_report`.
+//! In reading order: [`options`](RushOptions); `script`, `absence` and `redirect` (buyer behaviour); `buyer` and
+//! `payment_page` (their steps); `stock` (known seat states); `record` (all responses); `settling` and `final_checks`
+//! (the final state); `reconcile` and `payment_checks` (the invariants); `report` and `redirect_report`.
 
 mod absence;
 mod args;
@@ -63,13 +62,13 @@ use tokio::sync::{Semaphore, watch};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep};
 
-/// The pause between two looks at the seats before the first buyer comes.
+/// The pause between seat snapshots before the buyers start.
 const INITIAL_SNAPSHOT_PAUSE: Duration = Duration::from_secs(1);
-/// The pause after a call that failed with all its retries. It doubles up to the maximum.
+/// The initial backoff after a call has exhausted its own retries. It doubles up to the maximum.
 const RETRY_PAUSE_MIN: Duration = Duration::from_millis(500);
 const RETRY_PAUSE_MAX: Duration = Duration::from_secs(4);
 
-/// Options of a rush.
+/// Load test options.
 #[derive(Debug, Clone)]
 pub struct RushOptions {
     /// The showtime.
@@ -84,20 +83,20 @@ pub struct RushOptions {
     pub decline: f64,
     /// The seed of all random choices.
     pub seed: u64,
-    /// How long buyers, and the rush at its end, wait for held seats to become free again.
+    /// How long buyers, and the final checks, wait for held seats to be released.
     pub wait_expiry: Duration,
-    /// After this time, buyers who are not done have to stop.
+    /// Unfinished buyers are stopped after this time.
     pub time_limit: Duration,
     /// How long a buyer retries while no gateway answers.
     pub outage_max: Duration,
-    /// How old a gateway's data may be when it answers a query. Commands never use old data.
+    /// The maximum staleness of a gateway's reads. Commands never use stale data.
     pub staleness_max: Duration,
-    /// Others buy too: seats held by or sold to them are no violation.
+    /// Allows for concurrent purchases by others: their held or sold seats are not violations.
     pub not_alone: bool,
 }
 
 impl RushOptions {
-    /// A rush of 2,000 for a showtime.
+    /// The default options, with 2,000 buyers.
     pub fn new(showtime: ShowtimeId) -> Self {
         Self {
             showtime,
@@ -114,7 +113,7 @@ impl RushOptions {
         }
     }
 
-    /// Client settings with enough patience for an election.
+    /// Client settings with timeouts long enough for a leader election.
     pub fn client_settings(&self) -> Settings {
         Settings {
             attempt_timeout: Duration::from_secs(10),
@@ -136,8 +135,8 @@ pub fn progress_bar(buyers: u32) -> ProgressBar {
     bar
 }
 
-/// Runs a rush in which everybody stays, and checks the results. `Err` means that it could not start; everything that
-/// goes wrong later is in the report.
+/// Runs a load test without dropouts and checks the results. `Err` means that it could not start; later failures are in
+/// the report.
 pub async fn run<C: Connector>(
     client: Client<C>,
     options: RushOptions,
@@ -146,7 +145,7 @@ pub async fn run<C: Connector>(
     run_with(client, options, Absences::default(), progress).await
 }
 
-/// The same with buyers who do not stay, or come late.
+/// Like [`run`], with buyers who drop out or miss their call.
 pub async fn run_with<C: Connector>(
     client: Client<C>,
     options: RushOptions,
@@ -156,7 +155,7 @@ pub async fn run_with<C: Connector>(
     Ok(run_with_redirects(client, options, absences, Redirects::default(), progress).await?.rush)
 }
 
-/// The same with buyers who pay on the provider's page.
+/// Like [`run_with`], with buyers who pay on the provider's page.
 pub async fn run_with_redirects<C: Connector>(
     client: Client<C>,
     options: RushOptions,
@@ -165,7 +164,7 @@ pub async fn run_with_redirects<C: Connector>(
     progress: ProgressBar,
 ) -> Result<RedirectReport, Error> {
     let rush = Rush::start(client, options, absences, redirects, progress).await?;
-    // A wrong token shows before anything is bought.
+    // Fail on an invalid organiser token before anything is bought.
     settling::fetch_ledger_snapshot(&rush).await?;
     buyer::probe_admission_control(&rush).await?;
     let monitor = tokio::spawn(monitor::watch(rush.clone()));
@@ -191,9 +190,9 @@ struct Rush<C> {
     redirects: Redirects,
     progress: ProgressBar,
     started: Instant,
-    /// Whether the sale has a line.
+    /// Whether the sale has a queue.
     has_queue: bool,
-    /// Whether places in line follow the order of joining.
+    /// Whether queue positions follow join order.
     fifo: bool,
     request_slots: Semaphore,
     stock: Mutex<Stock>,
@@ -202,7 +201,7 @@ struct Rush<C> {
     outcomes: Mutex<BTreeMap<Outcome, u64>>,
     /// True once the time limit is reached: waiting buyers stop.
     closing: watch::Sender<bool>,
-    /// True once the rush is over: the monitor stops.
+    /// True once the load test is over: the monitor stops.
     stop: watch::Sender<bool>,
 }
 
@@ -253,7 +252,7 @@ impl<C: Connector> Rush<C> {
         Ok(stock)
     }
 
-    /// Runs all buyers to their end, or to the time limit.
+    /// Runs all buyers until they finish or the time limit is reached.
     async fn run_buyers(self: &Arc<Self>) {
         let mut buyers = JoinSet::new();
         for number in 0..self.options.buyers {
@@ -285,8 +284,8 @@ impl<C: Connector> Rush<C> {
         self.progress.inc(1);
     }
 
-    /// Makes the call of a step: waits for a free slot, then measures. Returns the answer, and when it was sent and
-    /// received.
+    /// Waits for a request slot, then makes the call and records its latency. Returns the result with its send and
+    /// receive times.
     async fn step<T>(&self, step: Step, call: impl Future<Output = T>) -> (T, Instant, Instant) {
         // The semaphore is never closed.
         let slot = self.request_slots.acquire().await;
@@ -298,8 +297,8 @@ impl<C: Connector> Rush<C> {
         (answer, sent, acked)
     }
 
-    /// Like [`step`](Self::step), but retries while no gateway answers, with growing pauses and never sooner than a
-    /// gateway asks for. The time counts from the first attempt.
+    /// Like [`step`](Self::step), but retries transient errors with exponential backoff, respecting `Retry-After`. The
+    /// returned send time is that of the first attempt.
     async fn step_with_retry<T, F>(&self, step: Step, mut call: impl FnMut() -> F) -> (Result<T, Error>, Instant, Instant)
     where
         F: Future<Output = Result<T, Error>>,
@@ -308,7 +307,7 @@ impl<C: Connector> Rush<C> {
         let (mut out_since, mut pause) = (first_sent, RETRY_PAUSE_MIN);
         while let Err(error) = &answer {
             let problem = error.problem();
-            // A gateway that refuses because this machine sends too much is there, and will answer.
+            // Rate limiting shows that the gateway is up, so it does not count as an outage.
             if problem.is_some_and(|problem| problem.status == 429) {
                 out_since = Instant::now();
             }
@@ -342,7 +341,7 @@ impl<C: Connector> Rush<C> {
         lock(&self.record)
     }
 
-    /// Whether waiting for a seat is useless: all are sold, or none has become free for longer than buyers wait.
+    /// Whether buyers should stop waiting: all seats are sold, or none has been available for `wait_expiry`.
     fn is_sold_out(&self) -> bool {
         let stock = self.stock();
         let counts = stock.counts();
@@ -351,7 +350,7 @@ impl<C: Connector> Rush<C> {
     }
 }
 
-/// After a panic elsewhere, the recorded facts are still true.
+/// Ignores poisoning: the recorded data is still valid after a panic elsewhere.
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

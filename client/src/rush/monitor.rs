@@ -1,4 +1,4 @@
-//! Watches the public status and the seats while the rush runs.
+//! Samples the public queue status and the seats during a load test.
 
 use super::Rush;
 use super::record::Sample;
@@ -11,7 +11,7 @@ use tokio::time::{Instant, sleep};
 /// The time between two samples.
 const INTERVAL: Duration = Duration::from_millis(500);
 
-/// Takes samples until the rush is over, and a last one then.
+/// Takes samples until the load test is over, then one final sample.
 pub(super) async fn watch<C: Connector>(rush: Arc<Rush<C>>) {
     let mut stop = rush.stop.subscribe();
     loop {

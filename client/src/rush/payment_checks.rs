@@ -1,4 +1,4 @@
-//! Checks the money of a rush by redirect: what the sandbox took, against orders, the ledger and the report.
+//! Payment checks for a load test with redirects: compares sandbox charges with orders, the ledger and the report.
 
 use super::reconcile::Findings;
 use super::record::PaymentVisit;
@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 const PAYMENTS: &[&str] = &["payment"];
 const REFUNDS: &[&str] = &["refund", "bounce"];
 
-/// Runs every check of the money. Those of the ledger have nothing to look at without `accounts`.
+/// Runs all payment checks. Without `accounts`, the ledger checks have no data.
 pub(super) fn check_payments(visits: &[PaymentVisit], accounts: Option<&LedgerSnapshot>, findings: &mut Findings) {
     check_fulfilled_or_refunded(visits, findings);
     check_charged_once(visits, findings);
@@ -19,7 +19,7 @@ pub(super) fn check_payments(visits: &[PaymentVisit], accounts: Option<&LedgerSn
     findings.add("the ledger adds up to the report", looked_at, true, found);
 }
 
-/// Every payment that the sandbox took has bought tickets, or went back.
+/// Every sandbox charge resulted in tickets or was refunded.
 fn check_fulfilled_or_refunded(visits: &[PaymentVisit], findings: &mut Findings) {
     let paid = || visits.iter().filter(|visit| !visit.paid.is_empty());
     let found = paid().filter(|visit| !visit.is_settled()).map(|PaymentVisit { order, found, .. }| match found {
@@ -32,7 +32,7 @@ fn check_fulfilled_or_refunded(visits: &[PaymentVisit], findings: &mut Findings)
     findings.add("a payment has its tickets or went back", paid().count(), false, found.collect());
 }
 
-/// The sandbox took at most one payment for an order, and the order has booked no more than that.
+/// The sandbox charged each order at most once, and the order captured no more than that charge.
 fn check_charged_once(visits: &[PaymentVisit], findings: &mut Findings) {
     let mut found = Vec::new();
     for visit in visits {
@@ -51,7 +51,7 @@ fn check_charged_once(visits: &[PaymentVisit], findings: &mut Findings) {
     findings.add("nobody pays twice, or without the page", visits.len(), false, found);
 }
 
-/// For every order, the ledger has what the sandbox took.
+/// For every order, the ledger matches the sandbox's charges.
 fn check_ledger_matches_charges(visits: &[PaymentVisit], accounts: &LedgerSnapshot) -> (usize, Vec<String>) {
     let mut booked = BTreeMap::new();
     for line in accounts.ledger.items.iter().filter(|line| PAYMENTS.contains(&line.kind.as_str())) {
@@ -64,7 +64,7 @@ fn check_ledger_matches_charges(visits: &[PaymentVisit], accounts: &LedgerSnapsh
     (visits.len(), found.collect())
 }
 
-/// The lines of the showtime add up to its report, and all lines to the sums of the ledger.
+/// The showtime's ledger entries add up to its report, and all entries add up to the ledger's totals.
 fn check_ledger_matches_report(accounts: &LedgerSnapshot) -> (usize, Vec<String>) {
     let LedgerSnapshot { ledger, reports } = accounts;
     let mut found = Vec::new();
@@ -88,7 +88,7 @@ fn check_ledger_matches_report(accounts: &LedgerSnapshot) -> (usize, Vec<String>
     (ours.len(), found)
 }
 
-/// What these lines have paid and refunded, in the currency of `like`.
+/// The paid and refunded totals of these entries, in the currency of `like`.
 fn sums_of(lines: &[&LedgerLine], like: &Money) -> [i64; 2] {
     let sum = |kinds: &[&str]| -> i64 {
         let lines = lines.iter().filter(|line| line.amount.currency == like.currency);
@@ -109,8 +109,8 @@ mod tests {
     use crate::{OrderState, SandboxNotices, Token};
     use serde_json::{from_value, json};
 
-    /// The checks that fail for an order of 10 that was paid on so many `pages`. The pairs are payments and refunds: as
-    /// the order, the ledger and the report have them.
+    /// The checks that fail for an order of 10 that was charged `pages` times. Each pair is the paid and refunded
+    /// amount according to the order, the ledger and the report.
     fn failed_checks(pages: usize, has_tickets: bool, [order, ledger, report]: [[i64; 2]; 3]) -> Vec<&'static str> {
         let euros = |amount: i64| Money { amount, currency: "EUR".to_owned() };
         let [captured, refunded] = order;

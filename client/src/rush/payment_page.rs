@@ -1,12 +1,12 @@
-//! A buyer who pays on the provider's page.
+//! A simulated buyer who pays on the provider's page.
 //!
 //! ```text
-//!   open ──▶ page ──▶ come back, and ask until the payment is over
-//!     │        └────▶ never come back
+//!   open ──▶ page ──▶ return, and poll until the payment finishes
+//!     │        └────▶ never return
 //!     └──▶ walk away
 //! ```
 //!
-//! The address of the page is never fetched. The sandbox's call on our own gateway stands in for it.
+//! The redirect URL is never fetched. The gateway's sandbox endpoint simulates the page.
 
 use super::buyer::{Buyer, Stop};
 use super::record::{HoldEnd, Vanished, PaymentVisit};
@@ -21,7 +21,7 @@ use time::OffsetDateTime;
 
 /// How often a buyer tries to open a payment.
 const OPEN_ATTEMPTS_MAX: u32 = 3;
-/// The pause of a buyer who is back, and waits for the bank.
+/// The polling interval while a payment is pending at the bank.
 const PENDING_PAUSE: Duration = Duration::from_secs(3);
 
 /// A payment that is open on the page.
@@ -31,17 +31,17 @@ struct OpenPayment {
     pay_by: OffsetDateTime,
 }
 
-/// An order on its way through the page.
+/// The redirect payment flow of one order.
 struct RedirectFlow<'a, C> {
     buyer: &'a Buyer<'a, C>,
     order: &'a Order,
     behaviour: RedirectBehaviour,
-    /// The positions of its hold and its visit in the record.
+    /// The indices of the order's hold and visit in the record.
     hold: usize,
     visit: usize,
 }
 
-/// Does with an order what the buyer's script says, on the page. `settling` records what was bought.
+/// Follows the buyer's script on the payment page. `settling` records the purchases later.
 pub(super) async fn visit<C: Connector>(
     buyer: &mut Buyer<'_, C>,
     order: &Order,
@@ -99,7 +99,7 @@ impl<C: Connector> RedirectFlow<'_, C> {
         for tab in second.iter().chain([&page]) {
             has_paid |= self.submit_action(tab, action).await?;
         }
-        // The page is ended shortly before the deadline of the order.
+        // The payment page expires shortly before the order's deadline.
         if !has_paid {
             self.abandon_order(&page);
             return Ok(Outcome::HoldRanOut);
@@ -118,7 +118,7 @@ impl<C: Connector> RedirectFlow<'_, C> {
         }
     }
 
-    /// Opens a payment. One that the gateway had to give up is over at once, and the next has a new key.
+    /// Starts a payment. If the gateway aborts it immediately, retries with a new idempotency key.
     async fn open(&self) -> Result<OpenPayment, Stop> {
         for _ in 0..OPEN_ATTEMPTS_MAX {
             let key = self.buyer.client.new_key();
@@ -138,7 +138,7 @@ impl<C: Connector> RedirectFlow<'_, C> {
         Err(open_failed("every payment failed before its page"))
     }
 
-    /// Acts on the page. Returns whether the sandbox takes the money, now or later.
+    /// Acts on the sandbox page. Returns whether the charge succeeded or is pending.
     async fn submit_action(&self, page: &OpenPayment, action: SandboxAction) -> Result<bool, Stop> {
         let Buyer { rush, client, .. } = self.buyer;
         let choice = SandboxChoice { notices: Some(self.behaviour.webhooks), ..SandboxChoice::new(action) };
@@ -149,7 +149,7 @@ impl<C: Connector> RedirectFlow<'_, C> {
         Ok(is_paid)
     }
 
-    /// Asks until the payment is over. Returns how it ended, and the state of the order then.
+    /// Polls until the payment finishes. Returns its status and the order's state.
     async fn poll_outcome(&self, page: &OpenPayment) -> Result<(PaymentStatus, OrderState), Stop> {
         loop {
             match self.request_payment(&page.key).await.or_else(|error| self.failed("come back", error))? {

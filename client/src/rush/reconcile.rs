@@ -1,4 +1,4 @@
-//! Checks whether all recorded responses fit together. A pure function from the record to violations.
+//! Consistency checks on a load test's recorded responses. A pure function from the record to violations.
 
 use super::payment_checks::check_payments;
 use super::final_checks::FinalSnapshot;
@@ -10,10 +10,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// How much the clocks here and on the server may differ.
+/// The tolerated clock skew between this machine and the server.
 const CLOCK_MARGIN: Duration = Duration::from_secs(5);
 
-/// Everything that is checked.
+/// The input to all checks.
 pub(super) struct CheckInput {
     pub(super) fifo: bool,
     pub(super) has_queue: bool,
@@ -60,8 +60,8 @@ pub(super) struct Findings {
 }
 
 impl Findings {
-    /// Adds a check over `looked_at` facts, with its violations. With `may_pass`, they may disappear when the seats are
-    /// read again.
+    /// Adds a check over `looked_at` observations, with its violations. `may_pass` marks violations that stale reads
+    /// can cause, which may disappear on a recheck.
     pub(super) fn add(&mut self, check: &'static str, looked_at: usize, may_pass: bool, found: Vec<String>) {
         self.checks.push(Check { check, looked_at: looked_at as u64, violations: found.len() as u64 });
         let violations = found.into_iter().map(|detail| Violation { check, detail, may_pass });
@@ -114,7 +114,7 @@ fn check_admission(input: &CheckInput, findings: &mut Findings) {
     }
     findings.add("who shops was called", record.claims.len(), true, found);
 
-    // A buyer who still waits well after another one was admitted must have a larger place.
+    // A buyer who is still waiting well after another was admitted must have a later queue position.
     let mut found = Vec::new();
     let mut claims: Vec<_> = record.claims.iter().map(|claim| (claim.acked, claim.place)).collect();
     claims.sort_unstable();
@@ -134,7 +134,7 @@ fn check_admission(input: &CheckInput, findings: &mut Findings) {
     findings.add("nobody is called before a smaller place", looked_at, false, found);
 }
 
-/// Numbers follow the order of joining; in a first-come line places follow numbers.
+/// Ticket numbers follow join order. In a FIFO queue, positions follow ticket numbers.
 fn check_join_order(input: &CheckInput, findings: &mut Findings) {
     let joins = &input.record.joins;
     let mut found = Vec::new();
@@ -187,7 +187,7 @@ fn check_positions_are_stable(input: &CheckInput, findings: &mut Findings) {
     findings.add("a ticket keeps its number and place", input.record.joins.len(), false, moved);
 }
 
-/// Whoever missed the call and joined again is called before anybody new: until then, the cursor stands still.
+/// A buyer who missed their call and rejoined is called before anyone new. Until then the cursor does not advance.
 fn check_rejoin_priority(input: &CheckInput, findings: &mut Findings) {
     let Record { returns, samples, .. } = &input.record;
     if returns.is_empty() {
@@ -196,8 +196,8 @@ fn check_rejoin_priority(input: &CheckInput, findings: &mut Findings) {
     let mut found = Vec::new();
     for back in returns {
         let Some(waited_until) = back.waited_until else { continue };
-        // The first status that surely shows the return, and the last one that is surely from before the call: one is
-        // not newer than the request for the next one.
+        // Find the first sample that certainly includes the rejoin, and the last that certainly predates the call. A
+        // sample's data is no newer than the next sample's request.
         let first = samples.partition_point(|sample| sample.sent < back.acked + input.staleness_max);
         let last = samples.partition_point(|sample| sample.sent + input.staleness_max < waited_until).saturating_sub(2);
         if let (Some(first), Some(last)) = (samples.get(first), samples.get(last))
@@ -211,7 +211,7 @@ fn check_rejoin_priority(input: &CheckInput, findings: &mut Findings) {
     findings.add("who missed a call is called next", returns.len(), false, found);
 }
 
-/// The cursor never goes back, in the order of the sequences with which it was published.
+/// The cursor never decreases as the sequence increases.
 fn check_cursor_is_monotonic(input: &CheckInput, findings: &mut Findings) {
     let samples = &input.record.samples;
     let mut by_sequence: Vec<(u64, u64)> = samples.iter().map(|sample| (sample.sequence, sample.cursor)).collect();
@@ -359,7 +359,7 @@ fn check_sold_seats_are_paid(input: &CheckInput, findings: &mut Findings) {
     findings.add("sold is what was paid", looked_at, true, found);
 }
 
-/// Every seat that is still held is in a hold that a buyer left behind.
+/// Every seat that is still held belongs to an abandoned hold.
 fn check_held_seats_are_known(input: &CheckInput, findings: &mut Findings) {
     if input.not_alone {
         return;
@@ -419,7 +419,7 @@ fn check_seat_counts(input: &CheckInput, findings: &mut Findings) {
     findings.add("counts are those of the states", input.last.states.len(), true, found);
 }
 
-/// Following the changes gives the same seats as reading all of them.
+/// Applying the deltas gives the same seat states as a full snapshot.
 fn check_deltas_match_snapshot(input: &CheckInput, findings: &mut Findings) {
     let Some(followed) = &input.last.from_deltas else { return };
     let differing = input.last.states.iter().filter(|(seat, state)| followed.get(*seat) != Some(state));
@@ -430,7 +430,7 @@ fn check_deltas_match_snapshot(input: &CheckInput, findings: &mut Findings) {
     findings.add("changes add up to the whole", input.last.states.len(), true, found.collect());
 }
 
-/// Holds that were left behind expire at their `expiresAt`.
+/// Abandoned holds expire at their `expiresAt`.
 fn check_holds_expire(input: &CheckInput, findings: &mut Findings) {
     let mut looked_at = 0;
     let mut found = Vec::new();
@@ -466,7 +466,7 @@ mod tests {
     use super::*;
     use crate::{Money, OrderId, Token};
 
-    /// The checks that fail when a buyer paid for A1 and A2, and the order was then `found` so.
+    /// The checks that fail when a buyer paid for A1 and A2, and the server then returned `found`.
     fn failed_checks(not_alone: bool, found: FoundOrder) -> Vec<&'static str> {
         let seats: Vec<String> = ["A1", "A2"].map(str::to_owned).into();
         let state = |seat: &String| match found.seats.contains(seat) && found.state == OrderState::Completed {

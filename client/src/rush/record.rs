@@ -1,4 +1,4 @@
-//! What the responses during a rush said: only facts, checked later.
+//! The observations recorded during a load test, which are checked afterwards.
 
 use super::redirect::{RedirectBehaviour, Departure};
 use crate::{HoldId, Money, OrderId, OrderState, SeatState, Token};
@@ -7,7 +7,7 @@ use std::time::Duration;
 use time::OffsetDateTime;
 use tokio::time::Instant;
 
-/// All facts of a rush.
+/// All observations of a load test.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Record {
     /// Every seat before the first buyer came.
@@ -15,20 +15,20 @@ pub(super) struct Record {
     pub(super) joins: Vec<Join>,
     pub(super) claims: Vec<Claim>,
     pub(super) returns: Vec<Rejoin>,
-    /// How often buyers have begun to join again after a missed call.
+    /// The number of rejoins started after a missed call.
     pub(super) rejoins: u64,
     pub(super) samples: Vec<Sample>,
     pub(super) probes: Vec<Probe>,
     pub(super) holds: Vec<HoldRecord>,
     pub(super) orders: Vec<OrderRecord>,
     pub(super) visits: Vec<PaymentVisit>,
-    /// The largest known cursor of the line over time: each new maximum, and when it was known.
+    /// The queue cursor's high-water marks, each with the time it was observed.
     pub(super) cursor_marks: Vec<(Instant, u64)>,
-    /// Tickets that were shown a cursor which is far behind an earlier one.
+    /// Violations in which a ticket implied a cursor behind an earlier one.
     pub(super) cursor_regressions: Vec<String>,
-    /// How many responses to tickets showed the cursor.
+    /// The number of ticket responses that implied a cursor.
     pub(super) cursor_observations: u64,
-    /// Tickets that changed their number, or their place once they had one.
+    /// Violations in which a ticket's number or assigned position changed.
     pub(super) moved: Vec<String>,
     /// Undocumented responses, and calls that never got one.
     pub(super) unexpected: Vec<String>,
@@ -39,12 +39,12 @@ pub(super) struct Record {
     pub(super) conflicts: u64,
 }
 
-/// The most unexpected responses that are listed; all are counted.
+/// The maximum number of unexpected responses that are listed. All are counted.
 const UNEXPECTED_MAX: usize = 100;
 
 impl Record {
-    /// Compares the cursor of the line with the highest that a ticket's place and the number ahead of it allow. Those who
-    /// left make that number smaller, and those who came back larger, so it does not tell the cursor itself.
+    /// Checks the known queue cursor against the upper bound implied by a ticket's position and `ahead`. Only a bound
+    /// can be derived: departures reduce `ahead`, and rejoins increase it.
     pub(super) fn check_implied_cursor(&mut self, ticket: &crate::Ticket, sent: Instant, staleness_max: Duration) {
         let (Some(place), Some(ahead)) = (ticket.place, ticket.ahead) else { return };
         self.cursor_observations += 1;
@@ -60,7 +60,7 @@ impl Record {
         }
     }
 
-    /// Records the cursor of the line.
+    /// Records the queue cursor.
     pub(super) fn record_cursor(&mut self, known_at: Instant, cursor: u64) {
         // Responses are recorded a moment after they came: keep the list in order.
         let known_at = self.cursor_marks.last().map_or(known_at, |(last, _)| known_at.max(*last));
@@ -77,13 +77,13 @@ impl Record {
     }
 }
 
-/// A buyer joined the line.
+/// A buyer joined the queue.
 #[derive(Debug, Clone)]
 pub(super) struct Join {
     pub(super) number: u64,
-    /// `None` until the line is open.
+    /// The queue position. `None` until the queue opens.
     pub(super) place: Option<u64>,
-    /// The last time at which it was still waiting.
+    /// The last time that the ticket was seen waiting.
     pub(super) waited_until: Option<Instant>,
     /// When the first attempt was sent.
     pub(super) sent: Instant,
@@ -99,13 +99,13 @@ pub(super) struct Claim {
     pub(super) acked: Instant,
 }
 
-/// Somebody who had missed the call joined again.
+/// A buyer rejoined after missing their call.
 #[derive(Debug, Clone)]
 pub(super) struct Rejoin {
     pub(super) number: u64,
     /// When the response came.
     pub(super) acked: Instant,
-    /// The last time at which it was still waiting since.
+    /// The last time that the ticket was seen waiting after the rejoin.
     pub(super) waited_until: Option<Instant>,
 }
 
@@ -143,13 +143,13 @@ pub(super) struct HoldRecord {
 /// How a hold ended, as far as its buyer knows.
 #[derive(Debug, Clone)]
 pub(super) enum HoldEnd {
-    /// Its buyer stopped: it lasts until it expires.
+    /// The buyer stopped, so the hold lasts until it expires.
     Left,
     /// It was released; the time is that of the request.
     Released { asked: Instant },
     /// Its seats were paid.
     Paid,
-    /// Its buyer vanished on purpose.
+    /// The buyer's script abandoned the hold.
     Vanished(Vanished),
     /// The last request of its buyer got no response: anything may have happened.
     Unknown,
@@ -160,10 +160,10 @@ pub(super) enum HoldEnd {
 #[derive(Debug, Clone)]
 pub(super) struct Vanished {
     pub(super) access: Token,
-    /// The order that was made of the hold, and left unpaid.
+    /// The unpaid order created from the hold.
     pub(super) order: Option<OrderId>,
     pub(super) expires_at: OffsetDateTime,
-    /// Whether the server says that it is gone.
+    /// Whether the server reports the hold as expired.
     pub(super) gone: bool,
     /// Whether it still existed well after `expires_at`.
     pub(super) overdue: bool,
@@ -177,7 +177,7 @@ pub(super) struct OrderRecord {
     /// The seats held for it.
     pub(super) seats: Vec<String>,
     pub(super) paid: Money,
-    /// What the server says about it afterwards.
+    /// The order as fetched after the load test.
     pub(super) found: Option<Result<FoundOrder, String>>,
 }
 
@@ -186,7 +186,7 @@ pub(super) struct OrderRecord {
 pub(super) struct FoundOrder {
     pub(super) state: OrderState,
     pub(super) seats: Vec<String>,
-    /// Whether money went back, or has to. The buyers here never ask for that.
+    /// Whether a refund was paid or is due. Simulated buyers never request one.
     pub(super) is_refunded: bool,
 }
 
@@ -218,20 +218,20 @@ pub(super) struct PaymentVisit {
     pub(super) order: OrderId,
     pub(super) access: Token,
     pub(super) total: Money,
-    /// The position of its hold in the record.
+    /// The index of the order's hold in the record.
     pub(super) hold: usize,
     pub(super) behaviour: RedirectBehaviour,
     pub(super) declined: bool,
     pub(super) walked: Option<Departure>,
-    /// The references of the payments whose money the sandbox took.
+    /// The references of the payments that the sandbox charged.
     pub(super) paid: BTreeSet<String>,
-    /// Whether the buyer came back, and was told that the order is completed.
+    /// Whether the buyer returned and saw the order completed.
     pub(super) saw_completed: bool,
-    /// What the server says about it afterwards.
+    /// The order's payment state as fetched after the load test.
     pub(super) found: Option<Result<OrderPayments, String>>,
 }
 
-/// The money of an order, as the server returned it afterwards. Amounts are in minor units.
+/// The payment state of an order after the load test. Amounts are in minor units.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct OrderPayments {
     pub(super) state: OrderState,
@@ -244,7 +244,7 @@ pub(super) struct OrderPayments {
 }
 
 impl OrderPayments {
-    /// Whether money was taken, and all of it is back.
+    /// Whether the order was charged and then fully refunded.
     pub(super) fn is_fully_refunded(&self) -> bool {
         self.captured > 0 && self.refunded == self.captured
     }
@@ -255,7 +255,7 @@ impl PaymentVisit {
         self.found.as_ref()?.as_ref().ok()
     }
 
-    /// Whether nothing more is to come of it.
+    /// Whether the order has reached a final state: unpaid, fulfilled or refunded.
     pub(super) fn is_settled(&self) -> bool {
         self.money().is_some_and(|found| self.paid.is_empty() || found.has_tickets || found.is_fully_refunded())
     }

@@ -1,31 +1,32 @@
-//! Buyers who pay on the provider's page, and what goes wrong there.
+//! Options for simulated redirect payments and their failure modes.
 
 use super::Percent;
 use super::script::BuyerRng;
 use crate::{SandboxNotices, Token};
 
-/// The share of buyers by redirect who also pay in a second tab.
+/// The share of redirected buyers who also pay in a second tab.
 const TWO_TABS_SHARE: f64 = 0.1;
 
-/// Who pays on the page of the sandbox, and how. All shares are from 0 to 1. By default everybody pays with a token.
+/// Options for buyers who pay on the sandbox's page. All shares are from 0 to 1. By default every buyer pays with a
+/// card token.
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct Redirects {
-    /// The share of buyers who pay on the page. The other shares are of these.
+    /// The share of buyers who pay on the page. The other shares are relative to these buyers.
     pub share: f64,
-    /// Their notice comes late.
+    /// The share whose provider webhook is late.
     pub notices_late: f64,
-    /// Their notice comes twice.
+    /// The share whose provider webhook is duplicated.
     pub notices_twice: f64,
-    /// Their notices come out of order.
+    /// The share whose provider webhooks arrive out of order.
     pub notices_out_of_order: f64,
-    /// Their notice never comes.
+    /// The share whose provider webhook is lost.
     pub notices_never: f64,
-    /// Their bank answers later.
+    /// The share whose bank confirms after a delay.
     pub pay_later: f64,
-    /// They leave the page without paying.
+    /// The share who leave the page without paying.
     pub walk_away: f64,
-    /// They pay, and do not come back from the page.
+    /// The share who pay but never return from the page.
     pub never_back: f64,
     /// An organiser's token. Without it, the ledger is not checked.
     pub organiser: Option<Token>,
@@ -35,22 +36,24 @@ pub struct Redirects {
 #[derive(Debug, Clone, clap::Args)]
 #[non_exhaustive]
 pub struct RedirectArgs {
-    /// Share of buyers who pay on the provider's page, which has to be the sandbox. The next shares are of these buyers.
+    /// Share of buyers who pay on the provider's page, which must be the sandbox. The following shares are relative to
+    /// these buyers.
     #[arg(long, default_value = "0%")]
     pub redirect: Percent,
-    /// Share whose notice comes 8 seconds late.
+    /// Share whose provider webhook is 8 seconds late.
     #[arg(long, default_value = "0%", requires = "redirect")]
     pub notices_late: Percent,
-    /// Share whose notice comes twice.
+    /// Share whose provider webhook is duplicated.
     #[arg(long, default_value = "0%", requires = "redirect")]
     pub notices_twice: Percent,
-    /// Share whose notices come out of order.
+    /// Share whose provider webhooks arrive out of order.
     #[arg(long, default_value = "0%", requires = "redirect")]
     pub notices_out_of_order: Percent,
-    /// Share whose notice never comes. If they do not come back either, the gateway needs a minute to find the payment.
+    /// Share whose provider webhook is lost. If the buyer does not return either, the gateway takes a minute to find
+    /// the payment.
     #[arg(long, default_value = "0%", requires = "redirect")]
     pub notices_never: Percent,
-    /// Share whose bank answers 20 seconds later.
+    /// Share whose bank confirms after 20 seconds.
     #[arg(long, default_value = "0%", requires = "redirect")]
     pub pay_later: Percent,
     /// Share who leave the page without paying, so that their order expires.
@@ -59,13 +62,13 @@ pub struct RedirectArgs {
     /// Share who pay, and do not come back from the page.
     #[arg(long, default_value = "0%", requires = "redirect")]
     pub never_back: Percent,
-    /// An organiser's token. With it, a rush by redirect also compares the ledger with the report of the showtime.
+    /// An organiser's token. With redirects, enables checking the ledger against the showtime's report.
     #[arg(long, env = "VESTIBULE_TOKEN", hide_env_values = true)]
     pub token: Option<String>,
 }
 
 impl RedirectArgs {
-    /// The shares from 0 to 1. `Err` if those that exclude each other are more than all buyers.
+    /// Converts to shares from 0 to 1. Fails if mutually exclusive shares exceed 100%.
     pub fn redirects(&self) -> Result<Redirects, String> {
         let too_many = |shares: &[Percent]| shares.iter().map(|it| it.share()).sum::<f64>() > 1.0 + 1e-9;
         if too_many(&[self.notices_late, self.notices_twice, self.notices_out_of_order, self.notices_never]) {
@@ -109,7 +112,7 @@ impl Redirects {
         self.share > 0.0
     }
 
-    /// How a buyer pays on the page, if it does: `dice` are for this alone.
+    /// Picks a buyer's redirect behaviour, if any, from a dedicated random stream.
     pub(super) fn draw(&self, mut rng: BuyerRng) -> Option<RedirectBehaviour> {
         let notices = [
             (self.notices_late, SandboxNotices::Late),
@@ -127,7 +130,7 @@ impl Redirects {
     }
 }
 
-/// The choice into whose share the roll falls.
+/// Picks a weighted choice. `None` if `roll` exceeds the total weight.
 fn pick_weighted<T: Copy>(choices: &[(f64, T)], mut roll: f64) -> Option<T> {
     choices.iter().find_map(|&(share, choice)| {
         roll -= share;

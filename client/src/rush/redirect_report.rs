@@ -1,4 +1,4 @@
-//! The results of a rush in which buyers may pay on the provider's page.
+//! The results of a load test with redirect payments.
 
 use super::RushReport;
 use super::record::{OrderPayments, PaymentVisit};
@@ -11,44 +11,44 @@ use std::fmt;
 #[derive(Debug, Clone, Serialize)]
 #[non_exhaustive]
 pub struct RedirectReport {
-    /// The figures of every rush, and all checks. Who left the page unpaid counts as vanished there.
+    /// The general statistics and all checks. Buyers who left the page without paying count as vanished.
     #[serde(flatten)]
     pub rush: RushReport,
-    /// What happened on the page; `None` if nobody was to go there.
+    /// Redirect payment statistics. `None` if redirects were disabled.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub redirects: Option<RedirectStats>,
 }
 
-/// What happened on the provider's page, in numbers of orders.
+/// Redirect payment statistics, as counts of orders.
 #[derive(Debug, Clone, Copy, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct RedirectStats {
-    /// Were to be paid on the page.
+    /// Orders that used a redirect payment.
     pub orders: u64,
-    /// Were declined there at first.
+    /// Orders whose first payment was declined.
     pub declined: u64,
-    /// Their buyers left the page without paying.
+    /// Orders whose buyer left the page without paying.
     pub walked_away: u64,
-    /// The sandbox took their money. All that follow are among these.
+    /// Orders that the sandbox charged. All following counts are subsets of these.
     pub paid: u64,
-    /// Their bank answered later.
+    /// Orders that the bank confirmed after a delay.
     pub paid_later: u64,
-    /// Their buyers paid in two tabs.
+    /// Orders paid in two tabs.
     pub two_tabs: u64,
-    /// Their buyers did not come back.
+    /// Orders whose buyer never returned.
     pub never_back: u64,
-    /// Their notice came late.
+    /// Orders whose provider webhook was late.
     pub notices_late: u64,
-    /// Their notice came twice.
+    /// Orders whose provider webhook was duplicated.
     pub notices_twice: u64,
-    /// Their notices came out of order.
+    /// Orders whose provider webhooks arrived out of order.
     pub notices_out_of_order: u64,
-    /// Their notice never came.
+    /// Orders whose provider webhook was lost.
     pub notices_never: u64,
-    /// They have their tickets.
+    /// Orders that received tickets.
     pub with_tickets: u64,
-    /// Their money went back.
+    /// Orders that were fully refunded.
     pub went_back: u64,
 }
 

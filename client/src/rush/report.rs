@@ -1,4 +1,4 @@
-//! The results of a rush.
+//! The load test report.
 
 use super::RushOptions;
 use super::reconcile::CheckInput;
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::time::Duration;
 
-/// The results of a rush. It succeeded if [`violations`](Self::violations) is empty.
+/// The results of a load test. The test passed if [`violations`](Self::violations) is empty.
 #[derive(Debug, Clone, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct RushReport {
@@ -24,7 +24,7 @@ pub struct RushReport {
     pub concurrency: u32,
     /// From the first buyer's first step to the last buyer's last.
     pub buying_seconds: f64,
-    /// The same, plus the time until holds that were left behind had expired.
+    /// `buying_seconds` plus the wait for abandoned holds to expire.
     pub elapsed_seconds: f64,
     /// How many buyers had each outcome.
     pub outcomes: BTreeMap<Outcome, u64>,
@@ -34,7 +34,7 @@ pub struct RushReport {
     pub looks: u64,
     /// Orders paid.
     pub orders_paid: u64,
-    /// What was paid, in minor units by currency.
+    /// The amount paid per currency, in minor units.
     pub paid: BTreeMap<String, i64>,
     /// The seats.
     pub seats: SeatStats,
@@ -50,7 +50,7 @@ pub struct RushReport {
     pub violation_count: u64,
 }
 
-/// The most violations listed.
+/// The maximum number of violations listed.
 const VIOLATIONS_MAX: usize = 200;
 
 /// The seats before and after.
@@ -59,25 +59,25 @@ const VIOLATIONS_MAX: usize = 200;
 pub struct SeatStats {
     /// Before the first buyer.
     pub before: Counts,
-    /// After the rush.
+    /// After the load test.
     pub after: Counts,
-    /// In orders paid during the rush.
+    /// Seats in orders paid during the load test.
     pub paid: u64,
     /// Holds left to expire by buyers who vanished.
     pub holds_left_behind: u64,
-    /// How many of these have not expired yet.
+    /// Abandoned holds that have not expired yet.
     pub holds_still_running: u64,
 }
 
-/// A check, and how many facts it had.
+/// The result of one consistency check.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Check {
     /// The rule that is checked.
     pub check: &'static str,
-    /// How many facts it looked at: without any it proves nothing.
+    /// The number of observations examined. With none, the check proves nothing.
     pub looked_at: u64,
-    /// How many of them break the rule.
+    /// The number of observations that break the rule.
     pub violations: u64,
 }
 
@@ -86,9 +86,9 @@ pub struct Check {
 pub struct Violation {
     /// The rule.
     pub check: &'static str,
-    /// What was found instead.
+    /// A description of the violation.
     pub detail: String,
-    /// Whether it may disappear when the seats are read again.
+    /// Whether a stale read could be the cause, so that a recheck may pass.
     #[serde(skip)]
     pub(super) may_pass: bool,
 }
@@ -113,7 +113,7 @@ pub enum Outcome {
     GaveUp,
     /// Did not claim in time.
     Missed,
-    /// The time for shopping was over.
+    /// The shopping session expired.
     SessionOver,
     /// The hold expired before it was paid.
     HoldRanOut,
@@ -121,9 +121,9 @@ pub enum Outcome {
     Unfinished,
     /// Got an undocumented response, or none.
     Failed,
-    /// Left before it held seats, without a word.
+    /// Disconnected silently before holding seats.
     Gone,
-    /// Gave up its place before it held seats.
+    /// Left the queue before holding seats.
     Left,
 }
 
@@ -133,7 +133,7 @@ pub enum Outcome {
 pub enum Step {
     /// Becoming a guest.
     Guest,
-    /// Joining the line.
+    /// Joining the queue.
     Join,
     /// Polling the ticket.
     Poll,
@@ -153,13 +153,13 @@ pub enum Step {
     Release,
     /// Canceling an order.
     Cancel,
-    /// Leaving the line.
+    /// Leaving the queue.
     Leave,
     /// Reading the public status.
     Status,
-    /// Trying what is not allowed.
+    /// Trying to hold seats without admission, which must fail.
     Probe,
-    /// Reading orders and holds after the rush.
+    /// Reading orders and holds after the load test.
     Check,
 }
 
@@ -177,7 +177,7 @@ pub struct StepStats {
     pub max_ms: f64,
 }
 
-/// Measured times by step.
+/// Latency histograms by step.
 #[derive(Default)]
 pub(super) struct StepLatencies(BTreeMap<Step, Histogram<u64>>);
 
@@ -348,7 +348,7 @@ impl RushReport {
     }
 }
 
-/// `BoughtAfterDecline` in words.
+/// Formats a variant name as lower-case words: `BoughtAfterDecline` becomes "bought after decline".
 fn words(name: &impl fmt::Debug) -> String {
     let mut words = String::new();
     for (position, letter) in format!("{name:?}").char_indices() {

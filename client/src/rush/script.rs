@@ -1,4 +1,4 @@
-//! What a buyer wants.
+//! The seeded behaviour of a simulated buyer.
 
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{RngCore, SeedableRng};
@@ -6,11 +6,11 @@ use rand_chacha::rand_core::{RngCore, SeedableRng};
 /// The most seats that a buyer wants.
 const PARTY_MAX: u32 = 4;
 
-/// What a buyer wants, drawn before it starts, and the random numbers for everything else.
+/// A buyer's planned behaviour, and the random stream for later choices.
 pub(super) struct Script {
-    /// How many seats it wants.
+    /// The number of seats to buy.
     pub(super) party: usize,
-    /// What it does when it holds them.
+    /// The action to take after holding the seats.
     pub(super) ending: Ending,
     /// For pauses and the choice of seats.
     pub(super) rng: BuyerRng,
@@ -24,9 +24,9 @@ pub(super) enum Ending {
     DeclinedThenPay,
     /// Its card is declined, then it cancels the order.
     DeclinedThenCancel,
-    /// Gives the seats back.
+    /// Releases the hold.
     Release,
-    /// Leaves without a word.
+    /// Abandons the hold without releasing it.
     Vanish,
 }
 
@@ -48,7 +48,7 @@ impl Script {
     }
 }
 
-/// Random numbers of one buyer. Each purpose has its own, so that a new one changes nothing about the others.
+/// A random stream for one buyer. Each purpose has its own stream, so adding one does not affect the others.
 pub(super) struct BuyerRng(ChaCha8Rng);
 
 impl BuyerRng {
@@ -58,12 +58,12 @@ impl BuyerRng {
         Self(rng)
     }
 
-    /// Those that decide whether the buyer with this number stays.
+    /// The stream that decides whether this buyer drops out.
     pub(super) fn for_absence(seed: u64, buyer: u32) -> Self {
         Self::new(seed, u64::from(buyer) | 1 << 32)
     }
 
-    /// Those that decide how the buyer with this number pays.
+    /// The stream that decides how this buyer pays.
     pub(super) fn for_redirect(seed: u64, buyer: u32) -> Self {
         Self::new(seed, u64::from(buyer) | 2 << 32)
     }

@@ -1,6 +1,7 @@
-//! After the last buyer: waits until the money from the provider's page is booked, and reads the ledger.
+//! Waits for redirect payments to be booked after the last buyer finishes, and reads the ledger.
 //!
-//! Nothing here makes the gateway ask the provider. It has to find the payments of those who never came back by itself.
+//! Nothing here triggers a provider status query. The gateway must reconcile the payments of buyers who never returned
+//! on its own.
 
 use super::Rush;
 use super::record::{OrderPayments, HoldEnd, OrderRecord};
@@ -11,13 +12,13 @@ use futures::stream::{self, StreamExt};
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
 
-/// How long a payment may take to be booked. Without a notice, a gateway first looks after a minute.
+/// The timeout for a payment to be booked. Without a provider webhook, a gateway first polls after a minute.
 pub(super) const SETTLE_MAX: Duration = Duration::from_secs(150);
 const SETTLE_PAUSE: Duration = Duration::from_secs(1);
-/// A day before any sale. The report of a showtime counts all time, so the ledger has to.
+/// A date before any sale. A showtime's report covers all time, so the ledger query must too.
 const FIRST_DAY: &str = "2000-01-01";
 
-/// The ledger of the house, and the report of the showtime just before and after it. Others may be buying.
+/// The organisation's ledger, with the showtime's report from just before and after, because others may be buying.
 pub(super) struct LedgerSnapshot {
     pub(super) ledger: Ledger,
     pub(super) reports: [Report; 2],
@@ -47,7 +48,7 @@ pub(super) async fn settle<C: Connector>(rush: &Rush<C>) {
     }
 }
 
-/// Reads the accounts, if the rush has a token for them.
+/// Fetches the ledger and reports, if redirects are enabled and there is an organiser's token.
 pub(super) async fn fetch_ledger_snapshot<C: Connector>(rush: &Rush<C>) -> Result<Option<LedgerSnapshot>, Error> {
     let Some(token) = rush.redirects.organiser.as_ref().filter(|_| rush.redirects.is_enabled()) else { return Ok(None) };
     let filter = LedgerFilter { from: Some(FIRST_DAY.to_owned()), ..LedgerFilter::default() };

@@ -1,8 +1,8 @@
-//! The seats as this process knows them.
+//! The load generator's shared cache of seat states.
 //!
-//! Every buyer sends its own requests for the seats, but only for changes since the newest response that any of them
-//! got, and all responses update one shared view. So looking at 20,000 seats costs a request and the few changes, not a
-//! megabyte of JSON.
+//! Every buyer sends its own seat requests, but only for the changes since the newest response that any buyer received.
+//! All responses update this cache. Reading 20,000 seats therefore costs one request and a small delta, not a megabyte
+//! of JSON.
 
 use super::script::BuyerRng;
 use crate::{Counts, Error, SeatState};
@@ -20,15 +20,15 @@ pub(super) struct Stock {
     ranks: BTreeMap<Box<str>, u32>,
     states: Vec<SeatState>,
     available: BTreeSet<u32>,
-    /// Seats that were refused, and until which sequence nobody tries them again.
+    /// Refused seats, each with the sequence up to which buyers skip it.
     refused: BTreeMap<u32, u64>,
     counts: Counts,
-    /// Since when no seat has been free.
+    /// When the last available seat was taken.
     empty_since: Option<Instant>,
 }
 
 impl Stock {
-    /// Reads a response with all seats.
+    /// Builds the cache from a full snapshot.
     pub(super) fn new(answer: &[u8]) -> Result<Self, Error> {
         let answer = parse(answer)?;
         let mut seats = answer.states;
@@ -60,7 +60,7 @@ impl Stock {
         Ok(stock)
     }
 
-    /// Applies a response with changes. One that is older than the last changes nothing.
+    /// Applies a delta. Stale deltas are ignored.
     pub(super) fn apply(&mut self, answer: &[u8]) -> Result<(), Error> {
         let answer = parse(answer)?;
         if answer.sequence < self.sequence {
@@ -87,18 +87,18 @@ impl Stock {
         self.counts
     }
 
-    /// Since when no seat has been free.
+    /// When the last available seat was taken.
     pub(super) fn empty_since(&self) -> Option<Instant> {
         self.empty_since
     }
 
-    /// These seats were refused as taken. The refusal may be older than the last response, so it does not change their
-    /// state: they are not tried again until a newer response.
+    /// Skips seats that were refused as taken, until a newer response arrives. Their state is unchanged, because the
+    /// refusal may be older than the last response.
     pub(super) fn skip_unavailable(&mut self, seats: &[&str]) {
         self.skip_until(seats, self.sequence);
     }
 
-    /// These seats were refused because they are reserved for people who need them: they are never tried again.
+    /// Permanently skips seats that were refused as reserved for accessibility needs.
     pub(super) fn skip_accessible(&mut self, seats: &[&str]) {
         self.skip_until(seats, u64::MAX);
     }
@@ -178,7 +178,7 @@ pub(super) struct SeatsResponse<'a> {
 }
 
 impl SeatsResponse<'_> {
-    /// Whether places are sold besides seats: `counts` may include them.
+    /// Whether the showtime has standing areas, whose places `counts` may include.
     pub(super) fn has_areas(&self) -> bool {
         match &self.areas {
             serde_json::Value::Array(areas) => !areas.is_empty(),

@@ -1,77 +1,77 @@
-//! Corrections of what is on sale, and what buyers are told about a show.
+//! Amendments to published showtimes, and public event information.
 
 use super::{Money, OrderId, VenueId};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
-/// Another start for a showtime.
+/// A request to reschedule a showtime.
 #[derive(Debug, Clone, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct NewStart {
-    /// When it begins from now on.
+    /// The new start time.
     #[serde(with = "time::serde::rfc3339")]
     pub starts_at: OffsetDateTime,
-    /// Why. Buyers read it.
+    /// The reason, shown to buyers.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-    /// Whether it may begin within an hour of another show of its venue.
+    /// Allows a start within an hour of another showtime at the same venue.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub alongside: bool,
 }
 
 impl NewStart {
-    /// Takes what is required, and leaves the rest out.
+    /// Creates a request with only the required fields.
     pub fn new(starts_at: OffsetDateTime) -> Self {
         Self { starts_at, reason: None, alongside: false }
     }
 }
 
-/// That a showtime has another start than it had.
+/// The rescheduling of a showtime.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Moved {
-    /// Its start before.
+    /// The previous start time.
     #[serde(with = "time::serde::rfc3339")]
     pub from: OffsetDateTime,
-    /// When it was moved.
+    /// When the showtime was rescheduled.
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
-    /// Why. It may be empty.
+    /// The reason. May be empty.
     pub reason: String,
 }
 
-/// That a showtime was called off.
+/// The cancellation of a showtime.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Cancellation {
-    /// When.
+    /// When the showtime was cancelled.
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
-    /// Why.
+    /// The reason.
     pub reason: String,
 }
 
-/// How far the buyers of a showtime have got their money back. Each order that was paid counts once.
+/// Refund progress for a showtime. Each paid order counts once.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Repayment {
     /// Orders that still have their seats.
     pub waiting: u64,
-    /// Those whose money is due.
+    /// Orders with a refund due.
     pub under_way: u64,
-    /// Those whose last refund has failed. It is tried again.
+    /// Orders whose last refund failed and will be retried.
     pub failed: u64,
-    /// Those that have got everything back.
+    /// Fully refunded orders.
     pub refunded: u64,
-    /// What has gone back.
+    /// The amount refunded.
     pub returned: Money,
-    /// What has not.
+    /// The amount not yet refunded.
     pub outstanding: Money,
-    /// The first 100 of those that have failed.
+    /// The first 100 orders with a failed refund.
     pub failures: Vec<FailedRefund>,
 }
 
@@ -80,21 +80,21 @@ pub struct Repayment {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct FailedRefund {
-    /// Which.
+    /// The order.
     pub order_id: OrderId,
-    /// What it is owed.
+    /// The amount still to be refunded.
     pub due: Money,
 }
 
-/// All facts of an event. What is `None` is not told.
+/// All facts of an event. `None` clears a field.
 #[derive(Debug, Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Facts {
-    /// How long it lasts, with its intervals.
+    /// Running time, including intervals.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub length_minutes: Option<u32>,
-    /// 0 if there is none.
+    /// 0 if there is no interval.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub interval_minutes: Option<u32>,
     /// How long before the start the doors open.
@@ -103,12 +103,12 @@ pub struct Facts {
     /// 0 for all ages.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub age_min: Option<u32>,
-    /// What its picture shows, for those who cannot see it.
+    /// Alt text for the event's picture.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub picture_text: Option<String>,
 }
 
-/// Any part of a venue but its seats. An empty `address` or `access` is removed.
+/// A partial update of a venue, excluding its seats. An empty `address` or `access` clears that field.
 #[derive(Debug, Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -130,18 +130,18 @@ pub struct VenueChange {
     pub access: Option<String>,
 }
 
-/// Any part of what buyers read of the seller. An empty text is removed.
+/// A partial update of the seller's public profile. An empty string clears a field.
 #[derive(Debug, Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct SellerChange {
-    /// Where buyers write.
+    /// The contact email address.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// Where they call.
+    /// The contact phone number.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub phone: Option<String>,
-    /// Whether tickets can be returned. Buyers read it before they order.
+    /// The returns policy, shown to buyers before they order.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub returns: Option<String>,
     /// The terms of sale.
@@ -156,25 +156,25 @@ pub struct SellerChange {
     /// The accessibility statement.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub accessibility_url: Option<String>,
-    /// The name under which the bank knows the account for transfers.
+    /// The holder of the bank account that receives transfers.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub account_holder: Option<String>,
-    /// That account.
+    /// The account's IBAN.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub iban: Option<String>,
-    /// Its bank.
+    /// The bank's BIC.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bic: Option<String>,
 }
 
-/// What buyers are told of an event.
+/// Public information about an event.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct About {
-    /// How long it lasts, with its intervals.
+    /// Running time, including intervals.
     pub length_minutes: Option<u32>,
-    /// 0 if there is none.
+    /// 0 if there is no interval.
     pub interval_minutes: Option<u32>,
     /// How long before the start the doors open.
     pub doors_minutes: Option<u32>,
@@ -182,9 +182,9 @@ pub struct About {
     pub age_min: Option<u32>,
     /// Its picture.
     pub picture: Option<Picture>,
-    /// Those of its showtimes.
+    /// The venues of the event's showtimes.
     pub venues: Vec<VenueAbout>,
-    /// Who sells.
+    /// The seller.
     pub seller: Seller,
 }
 
@@ -197,11 +197,11 @@ pub struct Picture {
     pub small_url: String,
     /// At most 1,280 pixels a side.
     pub large_url: String,
-    /// What it shows.
+    /// Alt text.
     pub text: Option<String>,
 }
 
-/// A venue, and the way there.
+/// A venue with its address and accessibility information.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -220,18 +220,18 @@ pub struct VenueAbout {
     pub access: Option<String>,
 }
 
-/// Who sells, and on which terms.
+/// The seller's contact details and terms.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Seller {
     /// The name of the organisation.
     pub name: String,
-    /// Where buyers write.
+    /// The contact email address.
     pub email: Option<String>,
-    /// Where they call.
+    /// The contact phone number.
     pub phone: Option<String>,
-    /// Whether tickets can be returned. Buyers read it before they order.
+    /// The returns policy, shown to buyers before they order.
     pub returns: Option<String>,
     /// The terms of sale.
     pub terms_url: Option<String>,
@@ -250,6 +250,6 @@ pub struct Seller {
 pub struct ShortLink {
     /// The link.
     pub url: String,
-    /// Its last part, which can be read out.
+    /// The last part of the link, short enough to read aloud.
     pub code: String,
 }

@@ -1,60 +1,60 @@
-//! Seats and places that are kept from the sale, and the codes that open them.
+//! Blocked seats and standing places, and channel access codes.
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use time::OffsetDateTime;
 
-/// Seats to keep back.
+/// A request to block seats.
 #[derive(Debug, Clone, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct NewBlock {
     /// Their ids.
     pub seats: Vec<String>,
-    /// Why they are kept back.
+    /// The reason for the block.
     pub reason: String,
-    /// For whom they are kept: those with a code of this channel can hold them.
+    /// The channel to reserve the seats for. Buyers with its access code can hold them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
-    /// Keeps back what is free, and names the rest. Otherwise a seat that somebody has makes the call fail.
+    /// Blocks the available seats and reports the others. By default, a held or sold seat fails the call.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub only_free: bool,
 }
 
 impl NewBlock {
-    /// Takes what is required, and leaves the rest out.
+    /// Creates a request with only the required fields.
     pub fn new(seats: Vec<String>, reason: impl Into<String>) -> Self {
         Self { seats, reason: reason.into(), channel: None, only_free: false }
     }
 }
 
-/// Seats that are kept back for one reason.
+/// Seats that are blocked for the same reason.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct Block {
-    /// Why they are kept back.
+    /// The reason for the block.
     pub reason: String,
-    /// For whom they are kept.
+    /// The channel that the seats are reserved for.
     pub channel: Option<String>,
-    /// Their ids.
+    /// The seat ids.
     pub seats: Vec<String>,
 }
 
-/// The seats that a call kept back or put on sale.
+/// The seats that a call blocked or unblocked.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct ChangedSeats {
     /// Their ids.
     pub seats: Vec<String>,
-    /// Seats that stay as they are, because somebody has them.
+    /// Seats left unchanged because they are held or sold.
     #[serde(default)]
     pub taken: Vec<String>,
-    /// Seats that were kept back for something else, with the reason that they had.
+    /// Seats that were already blocked, with their previous reason.
     #[serde(default)]
     pub moved: BTreeMap<String, String>,
 }
 
-/// A code that opens the seats of a channel.
+/// An access code for a channel.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -66,20 +66,20 @@ pub struct ChannelCode {
     /// When it expires.
     #[serde(with = "time::serde::rfc3339")]
     pub expires_at: OffsetDateTime,
-    /// The page of the showtime, with the code in it.
+    /// A link to the showtime's page that includes the code.
     pub url: String,
 }
 
-/// The places of an area in one showtime.
+/// The inventory of a standing area in one showtime.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct AreaPlaces {
     /// The name of the area.
     pub area: String,
-    /// The sum of the other four.
+    /// The sum of blocked, available, held and sold places.
     pub capacity: u32,
-    /// Not on sale.
+    /// Blocked.
     pub kept_back: u32,
     /// Free to be held.
     pub available: u32,
@@ -89,23 +89,23 @@ pub struct AreaPlaces {
     pub sold: u32,
 }
 
-/// A change to an area in one showtime. What is `None` stays as it is.
+/// A partial update of an area in one showtime. `None` leaves a field unchanged.
 #[derive(Debug, Clone, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct AreaChange {
     /// The name of the area.
     pub area: String,
-    /// All its places: at least those that are held, sold and kept back.
+    /// The total number of places. Must cover those that are held, sold or blocked.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub capacity: Option<u32>,
-    /// Places that are not on sale.
+    /// The number of blocked places.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub kept_back: Option<u32>,
 }
 
 impl AreaChange {
-    /// Takes what is required, and leaves the rest out.
+    /// Creates a request with only the required fields.
     pub fn new(area: impl Into<String>) -> Self {
         Self { area: area.into(), capacity: None, kept_back: None }
     }

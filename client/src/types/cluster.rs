@@ -3,12 +3,12 @@
 use serde::Deserialize;
 use time::OffsetDateTime;
 
-/// The nodes and groups of a cluster, and what is wrong with them.
+/// A cluster's nodes, groups and current problems.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ClusterStatus {
-    /// When they were asked.
+    /// When the status was collected.
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
     /// Whether the nodes accept changes from this gateway.
@@ -17,43 +17,43 @@ pub struct ClusterStatus {
     pub nodes: Vec<NodeStatus>,
     /// The groups.
     pub groups: Vec<GroupStatus>,
-    /// What is wrong, for people.
+    /// Human-readable descriptions of current problems.
     pub troubles: Vec<String>,
-    /// What keeps the cluster on an older level. Normal during an upgrade.
+    /// Reasons why the cluster version (level) cannot advance. Normal during an upgrade.
     pub outdated: Vec<String>,
 }
 
-/// A node as the directory knows it.
+/// A node as recorded in the metadata group.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct Node {
-    /// Its number.
+    /// The node id.
     pub id: u64,
-    /// Where the other nodes reach it: host and port.
+    /// The host and port that other nodes connect to.
     pub address: String,
-    /// What is wanted of it.
+    /// The desired state.
     pub state: NodeState,
 }
 
-/// What is wanted of a node.
+/// The desired state of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum NodeState {
-    /// It takes groups.
+    /// The node can host replicas.
     Active,
-    /// Its groups move to other nodes. It may take groups again later.
+    /// The node's replicas move to other nodes. It can be reactivated later.
     Draining,
-    /// Its groups move to other nodes, and then it is removed.
+    /// The node's replicas move to other nodes, and then it is removed.
     Leaving,
-    /// It is removed for good.
+    /// Permanently removed.
     Removed,
-    /// One that this client does not know.
+    /// A value that this client does not recognise.
     #[serde(other)]
     Unknown,
 }
 
-/// A node with its own report, which is `None` while it does not answer.
+/// A node with its status report. The report's fields are `None` while the node is unreachable.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -61,58 +61,58 @@ pub struct NodeStatus {
     /// The node.
     #[serde(flatten)]
     pub node: Node,
-    /// Of how many groups it has a replica.
+    /// The number of groups with a replica on this node.
     pub groups: Option<u64>,
-    /// How many of them it leads.
+    /// The number of groups that the node leads.
     pub leads: Option<u64>,
-    /// The version of its program.
+    /// The version of the node's binary.
     pub version: Option<String>,
-    /// The newest level that its program supports.
+    /// The highest cluster version (level) that the binary supports.
     pub level_max: Option<u32>,
-    /// How far its clock is ahead.
+    /// The clock skew, positive if the node is ahead.
     pub clock_ahead_ms: Option<i64>,
-    /// Whether its clock is too far off to stamp commands.
+    /// Whether the clock skew is too large for the node to timestamp commands.
     pub clock_is_wild: Option<bool>,
     /// Whether its disk is full.
     pub disk_full: Option<bool>,
-    /// Free space on its disk, if it knows.
+    /// Free disk space, if known.
     pub disk_free_bytes: Option<u64>,
-    /// The size of its disk, if it knows.
+    /// The disk size, if known.
     pub disk_size_bytes: Option<u64>,
-    /// How long a sync of its log takes.
+    /// The latency of a log sync.
     pub log_sync_micros: Option<u64>,
-    /// The memory that it uses, if it knows.
+    /// Memory in use, if known.
     pub memory_used_bytes: Option<u64>,
-    /// The memory that it may use, if it knows.
+    /// The memory limit, if known.
     pub memory_limit_bytes: Option<u64>,
     /// Whether it has too little memory for new venues, drafts and shows.
     pub memory_short: Option<bool>,
 }
 
-/// A group with the report of its leader, which is `None` or empty while it has no leader.
+/// A Raft group with its leader's report. The report's fields are `None` or empty while there is no leader.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct GroupStatus {
-    /// Its number.
+    /// The group id.
     pub id: u32,
-    /// The nodes on which the directory places it; empty while the directory does not answer.
+    /// The nodes that the group is assigned to. Empty while the metadata group is unavailable.
     pub wanted: Vec<u64>,
     /// The node that leads it.
     pub leader: Option<u64>,
     /// The term of the leader.
     pub term: Option<u64>,
-    /// The level that it follows.
+    /// The group's active cluster version (level).
     pub level: Option<u32>,
     /// The last entry of the leader's log.
     pub last_log_index: Option<u64>,
     /// The nodes that vote.
     #[serde(default)]
     pub voters: Vec<u64>,
-    /// The nodes that only receive.
+    /// The non-voting replicas.
     #[serde(default)]
     pub learners: Vec<u64>,
-    /// How many entries the slowest follower lacks.
+    /// The replication lag of the slowest follower, in log entries.
     pub lag: Option<u64>,
     /// Its followers.
     #[serde(default)]
@@ -125,11 +125,11 @@ pub struct GroupStatus {
 pub struct Follower {
     /// Its node.
     pub node: u64,
-    /// How many entries it lacks.
+    /// Replication lag, in log entries.
     pub lag: u64,
 }
 
-/// What moves when groups are spread evenly.
+/// The moves planned by a rebalance.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -144,13 +144,13 @@ pub struct Rebalancing {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct MovedGroup {
-    /// Its number.
+    /// The group id.
     pub id: u32,
-    /// The nodes that it is to be on.
+    /// The target nodes.
     pub wanted: Vec<u64>,
 }
 
-/// Who leads a group.
+/// The leader of a group.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct GroupLeader {
@@ -165,25 +165,25 @@ pub struct GroupLeader {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Health {
-    /// What it can do.
+    /// The health check that passed.
     pub status: HealthStatus,
-    /// The nodes that it cannot reach.
+    /// The nodes that the gateway cannot reach.
     #[serde(default)]
     pub unreached_nodes: Vec<u64>,
 }
 
-/// What a gateway can do.
+/// The health status of a gateway.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum HealthStatus {
-    /// It runs.
+    /// The process is running.
     Live,
-    /// It can serve requests.
+    /// The gateway can serve requests.
     Ready,
-    /// It has no fault of its own.
+    /// The gateway itself is healthy, regardless of the cluster.
     Serving,
-    /// One that this client does not know.
+    /// A value that this client does not recognise.
     #[serde(other)]
     Unknown,
 }

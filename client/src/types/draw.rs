@@ -1,55 +1,55 @@
-//! What anybody needs to check a draw. Hashes and secrets are in hex.
+//! The public data for verifying a draw. Hashes and secrets are in hex.
 
 use super::Beacon;
 use serde::Deserialize;
 use time::OffsetDateTime;
 
-/// What is public about a draw. What is not known yet is `None`.
+/// The public record of a draw. Fields that are not known yet are `None`.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Draw {
     /// SHA-256 of the secret, published before anybody joins.
     pub commitment: String,
-    /// When the line opens.
+    /// When the queue opens.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub opens_at: Option<OffsetDateTime>,
-    /// For a line in join order: only those who join by then are drawn.
+    /// For a FIFO queue: only buyers who join by this time enter the draw.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub lots_until: Option<OffsetDateTime>,
-    /// When the list of those who take part was closed.
+    /// When the list of entrants was closed.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub closed_at: Option<OffsetDateTime>,
-    /// The latest opening that was announced, if it was moved to an earlier time.
+    /// The latest announced opening time, if the opening was brought forward.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub moved_from: Option<OffsetDateTime>,
-    /// When it was moved.
+    /// When the opening was brought forward.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub moved_at: Option<OffsetDateTime>,
     /// The public randomness that the draw waits for.
     pub beacon_plan: Option<Beacon>,
     /// How many tickets take part.
     pub entrants: Option<u64>,
-    /// The root of the tree over all of them.
+    /// The Merkle root over all entrants.
     pub merkle_root: Option<String>,
-    /// The secret, once the line is drawn.
+    /// The secret, revealed after the draw.
     pub secret: Option<String>,
-    /// What the source published for the planned round.
+    /// The beacon's value for the planned round.
     pub beacon: Option<String>,
-    /// What the order of the tickets follows from.
+    /// The seed that determines the order of the tickets.
     pub seed: Option<String>,
-    /// How often tickets are swapped.
+    /// The number of shuffle rounds.
     pub rounds: Option<u32>,
 }
 
-/// The proof that a ticket takes part in a draw.
+/// The Merkle inclusion proof for a queue ticket in a draw.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Receipt {
     /// The number of the ticket.
     pub number: u64,
-    /// The hash that stands for its buyer.
+    /// The hash that identifies the buyer.
     pub subject_hash: String,
     /// Its leaf in the tree.
     pub leaf: String,
@@ -57,6 +57,6 @@ pub struct Receipt {
     pub proof: Vec<String>,
     /// The root of the tree.
     pub merkle_root: String,
-    /// Its place in line; `None` until it is drawn.
+    /// The queue position. `None` before the draw.
     pub place: Option<u64>,
 }

@@ -42,13 +42,13 @@ pub struct EventFilter {
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct EventSearch {
-    /// Which events.
+    /// The filter.
     pub filter: EventFilter,
-    /// Whether the event with the next show comes first. Otherwise they come in the order in which they were made.
+    /// Sorts by next showtime instead of creation order.
     pub next_first: bool,
 }
 
-/// A change to an event. What is `None` stays as it is.
+/// A partial update of an event. `None` leaves a field unchanged.
 #[derive(Debug, Clone, Default, Serialize)]
 #[non_exhaustive]
 pub struct EventChange {
@@ -76,7 +76,7 @@ pub struct EventChange {
 pub struct EventVersion {
     /// Its id.
     pub event_id: EventId,
-    /// Counts its changes.
+    /// Incremented on each change.
     pub version: u64,
 }
 
@@ -87,16 +87,16 @@ pub struct EventVersion {
 pub struct Event {
     /// Its id.
     pub event_id: EventId,
-    /// Who sells it.
+    /// The organisation that sells the event.
     pub organisation_id: OrganisationId,
-    /// Counts its changes.
+    /// Incremented on each change.
     pub version: u64,
-    /// What buyers read about it.
+    /// The public description.
     #[serde(flatten)]
     pub text: EventText,
 }
 
-/// What buyers read about an event.
+/// The public description of an event.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct EventText {
@@ -135,7 +135,7 @@ pub struct ListedShowtime {
     /// When it begins.
     #[serde(with = "time::serde::rfc3339")]
     pub starts_at: OffsetDateTime,
-    /// When its line opens.
+    /// When the queue opens.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub opens_at: Option<OffsetDateTime>,
     /// Its state.
@@ -153,7 +153,7 @@ pub enum ShowtimeState {
     Active,
     /// It is over, and kept as a record.
     Archived,
-    /// One that this client does not know.
+    /// A value that this client does not recognise.
     #[serde(other)]
     Unknown,
 }

@@ -1,4 +1,4 @@
-//! Holds: seats kept for a buyer for a short time.
+//! Holds: temporary seat reservations.
 
 use super::{HoldId, Money, OrderId, ShowtimeId};
 use serde::{Deserialize, Serialize};
@@ -16,7 +16,7 @@ pub enum HoldRequest {
     },
     /// The best free seats.
     Best {
-        /// How many, and which.
+        /// The quantity and criteria.
         best: BestSeats,
     },
     /// Places in an area.
@@ -32,7 +32,7 @@ pub enum HoldRequest {
 #[derive(Debug, Clone, Default, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct BestSeats {
-    /// How many.
+    /// The number of seats.
     pub quantity: u32,
     /// Only of this category.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -57,14 +57,14 @@ pub struct BestSeats {
 pub struct Hold {
     /// Its id.
     pub hold_id: HoldId,
-    /// In which showtime.
+    /// The showtime.
     pub showtime_id: ShowtimeId,
     /// The seats.
     pub seats: Vec<PricedSeat>,
     /// Places in areas.
     #[serde(default)]
     pub areas: Vec<Value>,
-    /// What it costs.
+    /// The total price.
     pub total: Money,
     /// When it expires.
     #[serde(with = "time::serde::rfc3339")]
@@ -83,50 +83,50 @@ pub struct PricedSeat {
     pub price: Money,
 }
 
-/// Seats or places to hold, with what opens those that are not for everybody.
+/// A hold request with options for channel and accessible seats.
 #[derive(Debug, Clone, Serialize)]
 #[non_exhaustive]
 pub struct HoldChoice {
     /// The seats or places.
     #[serde(flatten)]
     pub request: HoldRequest,
-    /// A code that opens a channel.
+    /// An access code for a channel.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub code: Option<String>,
-    /// The channel whose seats to take without a code. Only for those who work for the organisation.
+    /// The channel to hold seats from without a code. Staff only.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub channel: Option<String>,
-    /// With [`HoldRequest::Seats`]: somebody needs a wheelchair space among them.
+    /// With [`HoldRequest::Seats`]: confirms that a requested wheelchair space is needed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub accessible: Option<bool>,
 }
 
 impl HoldChoice {
-    /// Takes what is required, and leaves the rest out.
+    /// Creates a request with only the required fields.
     pub fn new(request: HoldRequest) -> Self {
         Self { request, code: None, channel: None, accessible: None }
     }
 }
 
-/// All that the API says of a hold.
+/// A hold with all fields of the API response.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct HoldDetails {
     /// Its id.
     pub hold_id: HoldId,
-    /// In which showtime.
+    /// The showtime.
     pub showtime_id: ShowtimeId,
     /// The seats.
     pub seats: Vec<SeatDetails>,
     /// Places in areas.
     pub areas: Vec<PricedPlaces>,
-    /// What it costs.
+    /// The total price.
     pub total: Money,
     /// When it expires.
     #[serde(with = "time::serde::rfc3339")]
     pub expires_at: OffsetDateTime,
-    /// The order that was made of it.
+    /// The order created from this hold.
     pub order_id: Option<OrderId>,
 }
 
@@ -134,7 +134,7 @@ pub struct HoldDetails {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct SeatDetails {
-    /// Its name, such as `Stalls-C-12`. Of a place in an area: the name of the area.
+    /// The seat's label, such as `Stalls-C-12`, or the area's name.
     pub id: String,
     /// Its price category.
     pub category: String,
@@ -142,7 +142,7 @@ pub struct SeatDetails {
     pub price: Option<Money>,
 }
 
-/// Places in an area, with the price of one.
+/// Places in an area, with the unit price.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct PricedPlaces {
@@ -152,6 +152,6 @@ pub struct PricedPlaces {
     pub quantity: u32,
     /// Their price category.
     pub category: String,
-    /// The price of one, if the category has one.
+    /// The unit price, if the category has a price.
     pub price: Option<Money>,
 }

@@ -1,4 +1,4 @@
-//! The ids of things. They are opaque.
+//! Opaque resource ids.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -25,7 +25,7 @@ macro_rules! ids {
 }
 
 ids! {
-    /// The id of an organisation, which sells.
+    /// The id of an organisation.
     OrganisationId
     /// `venue_…`
     VenueId
@@ -45,10 +45,10 @@ ids! {
     PassId
     /// The id of a waitlist entry, `offer_…`
     EntryId
-    /// The id of an endpoint for webhooks, `endpoint_…`
+    /// The id of a webhook endpoint, `endpoint_…`
     EndpointId
-    /// The id of what was sent to an endpoint.
+    /// The id of a webhook delivery.
     DeliveryId
-    /// The id of deliveries that are parked together.
+    /// The id of a lane: an ordered run of dead-lettered deliveries.
     LaneId
 }

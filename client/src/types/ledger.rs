@@ -8,17 +8,17 @@ use time::OffsetDateTime;
 #[derive(Debug, Clone, Default)]
 #[non_exhaustive]
 pub struct LedgerFilter {
-    /// The first day. Default: the first of the last day's month.
+    /// The first day. Default: the start of the month of `to`.
     pub from: Option<String>,
     /// The last day. Default: today.
     pub to: Option<String>,
-    /// In which days are counted. Default: that of the first venue.
+    /// The time zone of the dates. Default: that of the first venue.
     pub time_zone: Option<String>,
-    /// Only this way of payment.
+    /// Only this payment method or account.
     pub way: Option<String>,
 }
 
-/// All money of an organisation that moved in a span of days.
+/// An organisation's ledger for a date range.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -27,51 +27,51 @@ pub struct Ledger {
     pub from: String,
     /// The last day.
     pub to: String,
-    /// In which days are counted.
+    /// The time zone of the dates.
     pub time_zone: String,
     /// The oldest first.
     pub items: Vec<LedgerLine>,
-    /// By currency and way.
+    /// Totals by currency and payment method.
     pub sums: Vec<LedgerSums>,
 }
 
-/// Money that has moved.
+/// A ledger entry.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct LedgerLine {
-    /// When.
+    /// When the money moved.
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
     /// `payment`, `refund`, `bounce` (a refund came back), `dispute`, `disputeWon` or `outsideRefund`.
     pub kind: String,
     /// The name of the account at a provider, `transfer` or `cash`.
     pub way: String,
-    /// Above 0 if it came to the house.
+    /// Positive if the organisation received the money.
     pub amount: Money,
     /// Its order.
     pub order_id: OrderId,
-    /// The showtime of that.
+    /// The order's showtime.
     pub showtime_id: ShowtimeId,
     /// Its transaction.
     pub payment_id: PaymentId,
-    /// The provider's, or what staff have typed. It may be empty.
+    /// The provider's reference, or one entered by staff. May be empty.
     pub reference: String,
 }
 
-/// The sums of one currency.
+/// Totals for one currency.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct LedgerSums {
-    /// `None` for all ways together.
+    /// The payment method or account. `None` for the overall total.
     pub way: Option<String>,
     /// Over all time, the sum of `captured` in the reports of the showtimes.
     pub paid: Money,
-    /// Over all time, the sum of their `refunded`.
+    /// Over all time, the sum of `refunded` in the reports of the showtimes.
     pub refunded: Money,
-    /// By disputes, and by refunds in the provider's own pages. Reports do not have these.
+    /// The amount lost to disputes and to refunds issued in the provider's dashboard. Not included in reports.
     pub withdrawn: Money,
-    /// What the house keeps.
+    /// The amount that the organisation retains.
     pub net: Money,
 }
 
@@ -81,7 +81,7 @@ pub struct LedgerSums {
 pub struct Payout {
     /// In the order of the file.
     pub items: Vec<PayoutLine>,
-    /// Lines of the ledger that the list lacks, between the first and the last that it has.
+    /// Ledger entries that are missing from the payout list, between its first and last entry.
     pub missing: Vec<LedgerLine>,
     /// One for each currency. Payouts themselves do not count.
     pub sums: Vec<PayoutSums>,
@@ -91,17 +91,17 @@ pub struct Payout {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct PayoutLine {
-    /// Its line in the file.
+    /// The line number in the file.
     pub line: u64,
-    /// What the provider calls it.
+    /// The provider's label.
     pub label: String,
     /// The amount before the fee.
     pub gross: Money,
-    /// What the provider keeps.
+    /// The provider's fee.
     pub fee: Money,
     /// `same`, `differs`, `unknown`, or `account` for fees and payouts.
     pub result: String,
-    /// Its line of the ledger.
+    /// The matching ledger entry.
     pub ours: Option<LedgerLine>,
 }
 
@@ -111,7 +111,7 @@ pub struct PayoutLine {
 pub struct PayoutSums {
     /// Before fees.
     pub gross: Money,
-    /// What the provider keeps.
+    /// The provider's fees.
     pub fees: Money,
     /// After fees.
     pub net: Money,

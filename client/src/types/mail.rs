@@ -1,36 +1,36 @@
-//! Mail to buyers: how they are reached, and what a house changes about it.
+//! Emails to buyers: contact details, templates, announcements and bounces.
 
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
-/// How somebody in line hears of their turn. Each way works only where the operator has set it up.
+/// Where to notify a queuing buyer of their turn. Each channel works only if the operator has configured it.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Contact {
-    /// For a mail.
+    /// The email address.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
-    /// For an SMS, with its country: `+447700900123`.
+    /// For SMS, with the country code: `+447700900123`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub phone: Option<String>,
-    /// What the operator's service for push messages knows the device by.
+    /// The device token for the operator's push notification service.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub push: Option<String>,
 }
 
-/// The mails of a house.
+/// An organisation's email settings and templates.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct Mails {
-    /// Whether mail is sent at all.
+    /// Whether email delivery is enabled.
     pub sent: bool,
-    /// That of its mails and tickets, as `#rrggbb`.
+    /// The brand colour of emails and tickets, as `#rrggbb`.
     pub colour: String,
-    /// Each kind in each language.
+    /// One template per kind and language.
     pub items: Vec<Wording>,
 }
 
-/// The subject and the opening of a mail.
+/// An email template: the subject and the opening text.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct Wording {
@@ -42,7 +42,7 @@ pub struct Wording {
     pub subject: String,
     /// Plain text.
     pub text: String,
-    /// Whether the house has changed them.
+    /// Whether the organisation has customised the template.
     pub own: bool,
 }
 
@@ -57,7 +57,7 @@ pub struct NewWording {
 }
 
 impl NewWording {
-    /// Takes what is required.
+    /// Creates a template from a subject and a text.
     pub fn new(subject: impl Into<String>, text: impl Into<String>) -> Self {
         Self { subject: subject.into(), text: text.into() }
     }
@@ -76,15 +76,15 @@ pub struct HolderMessage {
     pub text: String,
 }
 
-/// A mail that has not arrived.
+/// A bounced email.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct Bounce {
-    /// When that became known.
+    /// When the bounce was recorded.
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
-    /// Where it was sent.
+    /// The recipient.
     pub email: String,
-    /// What the mail server said.
+    /// The mail server's response.
     pub reason: String,
 }

@@ -1,8 +1,8 @@
-//! Ids, tokens, money and the bodies of the API, which each gateway describes at `/api/v1/openapi.json`.
+//! Ids, tokens, money and the API's bodies, which each gateway describes at `/api/v1/openapi.json`.
 //!
-//! A type that callers can build member by member never changes. Where it has only a part of a body, a second type has
-//! all of it: [`Ticket`] and [`TicketDetails`], [`Sale`] and [`SaleSettings`]. Those are `#[non_exhaustive]`, and grow
-//! with the API. Make such a request with `new` or `default`, then set what else you need:
+//! Types that callers can build with a struct literal never change. If such a type covers only part of a body, a second
+//! type covers all of it: [`Ticket`] and [`TicketDetails`], [`Sale`] and [`SaleSettings`]. The complete types are
+//! `#[non_exhaustive]` and grow with the API. Create such a request with `new` or `default`, then set optional fields:
 //!
 //! ```
 //! let mut change = vestibule_client::SaleChange::default();

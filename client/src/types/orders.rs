@@ -20,9 +20,9 @@ pub struct Order {
     /// Places in areas.
     #[serde(default)]
     pub areas: Vec<Value>,
-    /// What it costs.
+    /// The total price.
     pub total: Money,
-    /// All other members.
+    /// All other JSON fields.
     #[serde(flatten)]
     pub extra: Map<String, Value>,
 }
@@ -48,24 +48,24 @@ pub enum OrderState {
     Unknown,
 }
 
-/// With a pass, one person enters the venue.
+/// A pass, which admits one person to the venue.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Pass {
     /// Its id.
     pub pass_id: PassId,
-    /// The text that doors scan, for a QR code. A void pass has none.
+    /// The content of the QR code scanned at the door. `None` for a void pass.
     #[serde(default)]
     pub code: Option<String>,
-    /// The seat, if it is for one.
+    /// The seat, for a seated pass.
     #[serde(default)]
     pub seat: Option<PricedSeat>,
-    /// The area, by its name, if it is for a place in one.
+    /// The area, for a standing pass.
     #[serde(default)]
     pub area: Option<PricedSeat>,
     /// Whether it is valid.
     pub state: PassState,
-    /// All other members.
+    /// All other JSON fields.
     #[serde(flatten)]
     pub extra: Map<String, Value>,
 }
@@ -74,9 +74,9 @@ pub struct Pass {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum PassState {
-    /// It opens the door.
+    /// Valid for entry.
     Valid,
-    /// Somebody has entered with it.
+    /// Already used for entry.
     Used,
     /// It was refunded or replaced.
     Void,
@@ -98,7 +98,7 @@ pub struct Payment {
     /// The page on which the buyer has to confirm it.
     #[serde(default)]
     pub redirect_url: Option<String>,
-    /// All other members.
+    /// All other JSON fields.
     #[serde(flatten)]
     pub extra: Map<String, Value>,
 }
@@ -107,7 +107,7 @@ pub struct Payment {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum PaymentStatus {
-    /// The money is taken.
+    /// The amount was captured.
     Succeeded,
     /// The card was declined.
     Failed,
@@ -118,20 +118,20 @@ pub enum PaymentStatus {
     Unknown,
 }
 
-/// What a refund is for.
+/// The part of an order to refund.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum RefundPart {
     /// These seats of the order.
     Seats(Vec<String>),
-    /// This many of its places in an area.
+    /// Standing places in an area.
     Places {
         /// The area's name.
         area: String,
         /// How many places.
         quantity: u32,
     },
-    /// An amount that is not for particular seats: the buyer keeps all of them.
+    /// An amount only. The buyer keeps all seats.
     Amount(Money),
 }
 
@@ -142,7 +142,7 @@ pub enum RefundPart {
 pub struct NewOrder {
     /// The hold whose seats are ordered.
     pub hold_id: HoldId,
-    /// Where the passes go.
+    /// The address to send the passes to.
     pub email: String,
     /// The buyer's name, for the list of guests.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -150,17 +150,17 @@ pub struct NewOrder {
 }
 
 impl NewOrder {
-    /// Takes what is required, and leaves the rest out.
+    /// Creates a request with only the required fields.
     pub fn new(hold_id: HoldId, email: impl Into<String>) -> Self {
         Self { hold_id, email: email.into(), name: None }
     }
 }
 
-/// A change to an order. What is `None` stays as it is.
+/// A partial update of an order. `None` leaves a field unchanged.
 #[derive(Debug, Clone, Default, Serialize)]
 #[non_exhaustive]
 pub struct OrderChange {
-    /// Where the passes go from now on.
+    /// The new address to send the passes to.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub email: Option<String>,
     /// The buyer's name.
@@ -184,20 +184,20 @@ pub struct OrderFilter {
     pub cursor: Option<String>,
 }
 
-/// All that the API says of an order.
+/// An order with all fields of the API response.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct OrderDetails {
     /// Its id.
     pub order_id: OrderId,
-    /// The hold that it was made of.
+    /// The hold that the order was created from.
     pub hold_id: HoldId,
-    /// In which showtime.
+    /// The showtime.
     pub showtime_id: ShowtimeId,
     /// Its state.
     pub state: OrderState,
-    /// Where the passes go.
+    /// The address that the passes are sent to.
     pub email: String,
     /// The buyer's name, if it was given.
     pub name: Option<String>,
@@ -205,15 +205,15 @@ pub struct OrderDetails {
     pub seats: Vec<SeatDetails>,
     /// Places in areas.
     pub areas: Vec<PricedPlaces>,
-    /// What it costs.
+    /// The total price.
     pub total: Money,
     /// When it was placed.
     #[serde(with = "time::serde::rfc3339")]
     pub placed_at: OffsetDateTime,
-    /// It expires if it is not paid by then.
+    /// The payment deadline, after which an unpaid order expires.
     #[serde(with = "time::serde::rfc3339")]
     pub pay_by: OffsetDateTime,
-    /// Money taken, including what was refunded.
+    /// The amount captured, before refunds.
     pub captured: Money,
     /// Money that still has to be refunded.
     pub refund_due: Money,
@@ -230,18 +230,18 @@ pub struct OrderDetails {
 pub struct OrderPayment {
     /// Its id.
     pub payment_id: PaymentId,
-    /// How it ended.
+    /// The outcome.
     pub status: PaymentStatus,
-    /// How much.
+    /// The amount.
     pub amount: Money,
-    /// When.
+    /// The time of the payment or refund.
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
     /// Whether it is a refund.
     pub refund: bool,
 }
 
-/// All that the API says of a payment that was just made.
+/// A finished payment with all fields of the API response.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -250,11 +250,11 @@ pub struct PaymentDetails {
     pub payment_id: PaymentId,
     /// The order that it is for.
     pub order_id: OrderId,
-    /// How it ended.
+    /// The outcome.
     pub status: PaymentStatus,
-    /// How much.
+    /// The amount.
     pub amount: Money,
-    /// The order as it is now.
+    /// The updated order.
     pub order: OrderDetails,
 }
 
@@ -263,18 +263,18 @@ pub struct PaymentDetails {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct NewRefund {
-    /// For the books. It may be empty.
+    /// For accounting. May be empty.
     pub reason: String,
-    /// What is refunded; `None` is the whole order.
+    /// The part to refund. `None` refunds the whole order.
     #[serde(flatten, skip_serializing_if = "Option::is_none")]
     pub part: Option<RefundPart>,
-    /// Whether the buyer keeps the seats all the same.
+    /// Whether the buyer keeps the refunded seats.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub keep_seats: bool,
 }
 
 impl NewRefund {
-    /// Takes what is required, and leaves the rest out.
+    /// Creates a request with only the required fields.
     pub fn new(reason: impl Into<String>) -> Self {
         Self { reason: reason.into(), part: None, keep_seats: false }
     }
@@ -285,14 +285,14 @@ impl NewRefund {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Refund {
-    /// The order as it is now. `refunded` grows once the money has been sent.
+    /// The updated order. `refunded` increases once the refund completes.
     #[serde(flatten)]
     pub order: OrderDetails,
-    /// Who sends the money.
+    /// The party that pays the refund.
     pub paid_back_by: Refunder,
 }
 
-/// Who sends the money of a refund.
+/// The party that pays a refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -301,29 +301,29 @@ pub enum Refunder {
     Provider,
     /// The organiser, by hand, because the provider cannot.
     Organizer,
-    /// One that this client does not know.
+    /// A value that this client does not recognise.
     #[serde(other)]
     Unknown,
 }
 
-/// All that the API says of a pass.
+/// A pass with all fields of the API response.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct PassDetails {
     /// Its id.
     pub pass_id: PassId,
-    /// For which showtime.
+    /// The showtime.
     pub showtime_id: ShowtimeId,
     /// Its order.
     pub order_id: OrderId,
-    /// The text that doors scan, for a QR code. A void pass has none.
+    /// The content of the QR code scanned at the door. `None` for a void pass.
     pub code: Option<String>,
-    /// The seat, if it is for one.
+    /// The seat, for a seated pass.
     pub seat: Option<SeatDetails>,
-    /// The area, if it is for a place in one.
+    /// The area, for a standing pass.
     pub area: Option<SeatDetails>,
-    /// The buyer's name, or the address of the order if no name was given.
+    /// The buyer's name, or the order's email address if no name was given.
     pub holder: String,
     /// A new generation makes older codes void.
     pub generation: u32,

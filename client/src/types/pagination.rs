@@ -1,4 +1,4 @@
-//! Lists that come in pages.
+//! Cursor-based pagination.
 
 use serde::Deserialize;
 use serde_json::Value;
@@ -14,7 +14,7 @@ pub struct Page {
     pub next_cursor: Option<String>,
 }
 
-/// A page of a list whose items have a type.
+/// A page of typed items.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]

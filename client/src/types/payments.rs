@@ -1,19 +1,19 @@
-//! Payments that take their time, and the transactions of an order.
+//! Asynchronous payments, and the transactions of an order.
 
 use super::{Money, OrderDetails, OrderId, PaymentDetails, PaymentId, Transfer};
 use serde::Deserialize;
 use time::OffsetDateTime;
 
-/// How a payment stands.
+/// Whether a payment is in progress or finished.
 #[derive(Debug, Clone)]
 pub enum PaymentStage {
-    /// Its outcome is open.
+    /// The payment is in progress.
     UnderWay(Box<PaymentUnderWay>),
-    /// It has succeeded or failed. Money that came too late for the seats goes back, so look at the order too.
+    /// The payment succeeded or failed. Check the order too: a payment that arrives too late for the seats is refunded.
     Over(Box<PaymentDetails>),
 }
 
-/// A payment whose outcome is open.
+/// A payment in progress.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -22,15 +22,15 @@ pub struct PaymentUnderWay {
     pub payment_id: Option<PaymentId>,
     /// The order that it is for.
     pub order_id: OrderId,
-    /// What it waits for.
+    /// The step that the payment is waiting for.
     pub status: PaymentProgress,
     /// With `RequiresAction`: where the buyer pays.
     pub redirect_url: Option<String>,
-    /// With `AwaitingTransfer`: what the buyer has to send.
+    /// With `AwaitingTransfer`: the bank transfer instructions.
     pub transfer: Option<Transfer>,
-    /// How much.
+    /// The amount.
     pub amount: Money,
-    /// The order as it is now.
+    /// The updated order.
     pub order: OrderDetails,
 }
 
@@ -41,18 +41,18 @@ impl PaymentUnderWay {
     }
 }
 
-/// What a payment waits for.
+/// The step that a payment is waiting for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum PaymentProgress {
-    /// The buyer, at the provider's page.
+    /// The buyer must pay on the provider's page.
     RequiresAction,
-    /// A bank.
+    /// A bank must confirm the payment.
     Pending,
-    /// A transfer.
+    /// A bank transfer must arrive.
     AwaitingTransfer,
-    /// One that this client does not know.
+    /// A value that this client does not recognise.
     #[serde(other)]
     Unknown,
 }
@@ -74,13 +74,13 @@ pub struct Transactions {
 pub struct Transaction {
     /// Its id.
     pub payment_id: PaymentId,
-    /// What it is.
+    /// The transaction's type.
     pub kind: TransactionKind,
-    /// How far it is.
+    /// The transaction's state.
     pub state: TransactionState,
     /// The name of the account at a provider, `transfer` or `cash`.
     pub way: String,
-    /// How much.
+    /// The amount.
     pub amount: Money,
     /// When it began.
     #[serde(with = "time::serde::rfc3339")]
@@ -88,29 +88,29 @@ pub struct Transaction {
     /// When the money moved.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub moved_at: Option<OffsetDateTime>,
-    /// What the provider calls it. Only organisers are told.
+    /// The provider's reference. Visible only to organisers.
     pub reference: Option<String>,
 }
 
-/// What a transaction is.
+/// The type of a transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum TransactionKind {
-    /// The buyer pays.
+    /// A payment by the buyer.
     Payment,
-    /// The house pays back.
+    /// A refund by the organisation.
     Refund,
-    /// The buyer's bank takes money back.
+    /// A chargeback by the buyer's bank.
     Dispute,
-    /// A refund that was made in the provider's own pages.
+    /// A refund issued in the provider's dashboard.
     OutsideRefund,
-    /// One that this client does not know.
+    /// A value that this client does not recognise.
     #[serde(other)]
     Unknown,
 }
 
-/// How far a transaction is.
+/// The state of a transaction.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -123,9 +123,9 @@ pub enum TransactionState {
     Done,
     /// It has failed.
     Failed,
-    /// It was given up or has expired, or is a dispute that was won.
+    /// Abandoned, expired or, for a dispute, won.
     Ended,
-    /// One that this client does not know.
+    /// A value that this client does not recognise.
     #[serde(other)]
     Unknown,
 }

@@ -1,10 +1,10 @@
-//! What would be made from a seating plan or a seat list.
+//! The import preview of a seating plan or seat list.
 
 use super::VenueArea;
 use serde::Deserialize;
 use serde_json::Value;
 
-/// What could be read from a file: `POST /venues/preview`
+/// The response to `POST /venues/preview`.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct VenuePreview {
@@ -12,7 +12,7 @@ pub struct VenuePreview {
     pub name: Option<String>,
     /// The number of seats.
     pub seats: u64,
-    /// Sections with their rows, and how many seats are for wheelchairs, for companions, or kept back.
+    /// Sections with their rows and their counts of wheelchair, companion and blocked seats.
     pub sections: Value,
     /// Categories with their seats, and their prices if the file has them.
     pub categories: Value,
@@ -28,15 +28,15 @@ pub struct VenuePreview {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct PlanProblem {
-    /// Where the problem is, for people.
+    /// The human-readable location.
     pub place: String,
-    /// What the problem is, for people.
+    /// The human-readable message.
     pub message: String,
-    /// `error` if no venue can be made before it is corrected, `warning` if somebody should check it.
+    /// `error` prevents creating the venue; `warning` should be reviewed.
     pub severity: String,
 }
 
-/// All that the API says of a file.
+/// An import preview with all fields of the API response.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct PreviewDetails {
@@ -52,7 +52,7 @@ pub struct PreviewDetails {
     pub areas: Vec<VenueArea>,
     /// Errors and warnings.
     pub problems: Vec<PlanProblem>,
-    /// What the file says about seats that is not understood.
+    /// Seat annotations that were not recognised.
     pub questions: Vec<SeatQuestion>,
     /// The plan for [`NewVenue`](super::NewVenue); `None` if there are errors.
     pub plan: Option<Box<serde_json::value::RawValue>>,
@@ -71,7 +71,7 @@ pub struct PreviewSection {
     pub wheelchair: u64,
     /// How many are for companions.
     pub companion: u64,
-    /// How many are kept back.
+    /// How many are blocked.
     pub kept_back: u64,
     /// Its rows.
     pub rows: Vec<PreviewRow>,
@@ -95,7 +95,7 @@ pub struct PreviewCategory {
     pub name: String,
     /// How many seats it has.
     pub seats: u64,
-    /// The price of one, if the file has it.
+    /// The unit price, if the file has one.
     pub price: Option<PreviewPrice>,
 }
 
@@ -109,20 +109,20 @@ pub struct PreviewPrice {
     pub currency: Option<String>,
 }
 
-/// A remark, flag or column in a file that is not understood.
+/// An unrecognised remark, flag or column in a file.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct SeatQuestion {
-    /// The number to answer it by.
+    /// Identifies the question when answering it.
     pub number: u32,
-    /// The title of the column, or the name of the member.
+    /// The column heading or field name.
     pub source: String,
-    /// What is written there.
+    /// The value in the file.
     pub text: String,
-    /// How many seats it concerns.
+    /// The number of affected seats.
     pub count: u64,
-    /// All of them, by row.
+    /// All affected seats, by row.
     pub seats: Vec<String>,
-    /// What they are in the plan: `keepBack`, `sell`, `wheelchair`, `companion` or `restrictedView`.
+    /// How the plan treats these seats: `keepBack`, `sell`, `wheelchair`, `companion` or `restrictedView`.
     pub answer: String,
 }

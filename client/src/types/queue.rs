@@ -1,25 +1,25 @@
-//! The line of a showtime: tickets, its status, and commands to it.
+//! Queue tickets, queue status and queue control.
 
 use super::{Money, ShowtimeId, TicketId, Token};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
-/// A ticket in a line, as it is now.
+/// The current status of a queue ticket.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Ticket {
     /// Its id.
     pub ticket_id: TicketId,
-    /// The showtime in whose line it is.
+    /// The showtime.
     pub showtime_id: ShowtimeId,
     /// Numbers have no gaps. They follow the order of joining, from 1.
     pub number: u64,
     /// Its state.
     pub state: TicketState,
-    /// Its place in line; `None` in the prequeue.
+    /// The queue position. `None` in the prequeue.
     #[serde(default)]
     pub place: Option<u64>,
-    /// How many places are called before it; `None` in the prequeue.
+    /// The number of positions ahead of this ticket. `None` in the prequeue.
     #[serde(default)]
     pub ahead: Option<u64>,
     /// Estimated seconds until it is called.
@@ -28,7 +28,7 @@ pub struct Ticket {
     /// While it is called: the deadline for claiming.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub claim_by: Option<OffsetDateTime>,
-    /// After how many seconds to ask again.
+    /// How long to wait before polling again.
     #[serde(default)]
     pub poll_after_seconds: Option<f64>,
     /// Only in the response to joining.
@@ -40,9 +40,9 @@ pub struct Ticket {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum TicketState {
-    /// The line has not opened.
+    /// The queue has not opened.
     Prequeue,
-    /// In line.
+    /// Waiting in the queue.
     Waiting,
     /// May claim.
     Called,
@@ -50,7 +50,7 @@ pub enum TicketState {
     Shopping,
     /// Has bought.
     Done,
-    /// Given up.
+    /// Has left the queue.
     Left,
     /// Not claimed, or not finished, in time.
     Expired,
@@ -70,7 +70,7 @@ pub struct Admission {
     pub expires_at: OffsetDateTime,
 }
 
-/// The public status of a line.
+/// The public status of a queue.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct QueueStatus {
@@ -87,30 +87,30 @@ pub struct QueueStatus {
     pub entrants: u64,
     /// Tickets that joined.
     pub joined: u64,
-    /// The last place that was called; places count from 1.
+    /// The last queue position called. Positions start at 1.
     pub cursor: u64,
     /// Buyers called or shopping.
     pub active: u64,
-    /// How many are called each minute.
+    /// The maximum number of buyers called per minute.
     #[serde(default)]
     pub rate_per_minute: Option<f64>,
-    /// A message to everybody in line.
+    /// The organiser's message to everyone in the queue.
     #[serde(default)]
     pub message: Option<String>,
     /// Free seats and places by category.
     #[serde(default)]
     pub availability: Vec<Availability>,
-    /// The last event that it reflects.
+    /// The last event that this status includes.
     pub sequence: u64,
     /// When it last changed.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub last_updated: Option<OffsetDateTime>,
-    /// After how many seconds to ask again.
+    /// How long to wait before polling again.
     #[serde(default)]
     pub refresh_interval_seconds: Option<f64>,
 }
 
-/// What is free in one category.
+/// The availability of one price category.
 #[derive(Debug, Clone, PartialEq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Availability {
@@ -118,20 +118,20 @@ pub struct Availability {
     pub category: String,
     /// Seats and places free to be held.
     pub available: u64,
-    /// The price of one.
+    /// The unit price.
     pub price: Money,
 }
 
-/// A command to a line.
+/// A queue control action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum QueueOrder {
     /// Stop calling tickets.
     Pause,
     /// Call tickets again.
     Resume,
-    /// Open it now.
+    /// Open the queue now.
     Open,
-    /// Close it.
+    /// Close the queue.
     Close,
 }
 
@@ -147,34 +147,34 @@ pub struct WaitlistRequest {
     pub together: bool,
 }
 
-/// All that the API says of a ticket.
+/// A queue ticket with all fields of the API response.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct TicketDetails {
     /// Its id.
     pub ticket_id: TicketId,
-    /// The showtime in whose line it is.
+    /// The showtime.
     pub showtime_id: ShowtimeId,
     /// Tickets are numbered in the order of joining, from 1.
     pub number: u64,
     /// Its state.
     pub state: TicketStage,
-    /// Its place in line; `None` before the line opens.
+    /// The queue position. `None` before the queue opens.
     pub place: Option<u64>,
-    /// How many places are called before it; `None` before the line opens.
+    /// The number of positions ahead of this ticket. `None` before the queue opens.
     pub ahead: Option<u64>,
     /// Estimated seconds until it is called.
     pub eta_seconds: Option<u64>,
     /// While it is called: the deadline for claiming.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub claim_by: Option<OffsetDateTime>,
-    /// Once it is claimed: when the time to choose seats ends.
+    /// The deadline for choosing seats, once the ticket is claimed.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub session_expires_at: Option<OffsetDateTime>,
-    /// After how many seconds to ask again.
+    /// How long to wait before polling again.
     pub poll_after_seconds: u64,
-    /// Opens only this ticket. Only in the response to joining.
+    /// A token scoped to this ticket. Returned only on joining.
     pub ticket_token: Option<Token>,
 }
 
@@ -183,9 +183,9 @@ pub struct TicketDetails {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum TicketStage {
-    /// The line has not opened.
+    /// The queue has not opened.
     Prequeue,
-    /// In line.
+    /// Waiting in the queue.
     Waiting,
     /// May claim.
     Called,
@@ -193,23 +193,23 @@ pub enum TicketStage {
     Shopping,
     /// Has bought.
     Done,
-    /// Given up.
+    /// Has left the queue.
     Left,
     /// Not claimed, or not finished, in time.
     Expired,
-    /// In line or called when the line was closed. It goes on if the line is opened again.
+    /// Was waiting or called when the queue closed. Resumes if the queue reopens.
     Closed,
-    /// One that this client does not know.
+    /// A value that this client does not recognise.
     #[serde(other)]
     Unknown,
 }
 
-/// All that the API says of a line.
+/// A queue's status with all fields of the API response.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct QueueDetails {
-    /// Its state and its figures.
+    /// The queue's state and counts.
     #[serde(flatten)]
     pub status: QueueStatus,
     /// When joining begins.
@@ -218,32 +218,32 @@ pub struct QueueDetails {
     /// When the sale closes.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub closes_at: Option<OffsetDateTime>,
-    /// Whether the line stands still because nothing is free.
+    /// Whether the queue is stalled because no seats are available.
     pub waits_for_seats: bool,
-    /// How many buyers were really called per minute of late.
+    /// The recently measured number of buyers called per minute.
     pub rate_achieved: u32,
     /// SHA-256 of the draw's secret, in hex.
     pub commitment: String,
-    /// Names the history that `sequence` counts in. It changes when a cluster is restored from a backup.
+    /// Identifies the event history that `sequence` refers to. Changes when a cluster is restored from a backup.
     pub history: String,
 }
 
-/// The state of a line.
+/// The state of a queue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum QueueState {
     /// Nobody can join yet.
     Scheduled,
-    /// Buyers join, and have no place yet.
+    /// Buyers can join, but have no position yet.
     Prequeue,
     /// Buyers are called.
     Open,
-    /// Buyers join, and nobody is called.
+    /// Buyers can join, but nobody is called.
     Paused,
     /// Nobody can join, claim or hold any more.
     Closed,
-    /// One that this client does not know.
+    /// A value that this client does not recognise.
     #[serde(other)]
     Unknown,
 }

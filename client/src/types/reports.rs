@@ -1,11 +1,11 @@
-//! What was sold, and who comes. Days are on the calendar of the venue, such as `2027-03-13`.
+//! Sales reports, statistics and guest lists. Dates such as `2027-03-13` are in the venue's time zone.
 
 use super::{Money, OrderId, ShowtimeId};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use time::OffsetDateTime;
 
-/// The figures of a sale.
+/// The statistics of a sale.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -16,7 +16,7 @@ pub struct Report {
     pub categories: Vec<CategoryReport>,
     /// How many orders are in each state, by the name of the state.
     pub orders: BTreeMap<String, u64>,
-    /// Money taken, including what was refunded.
+    /// The amount captured, before refunds.
     pub captured: Money,
     /// Money that still has to be refunded.
     pub refund_due: Money,
@@ -26,7 +26,7 @@ pub struct Report {
     pub holds: u64,
     /// How many buyers were called, and when; `None` before the first.
     pub let_in: Option<LetInReport>,
-    /// The figures of the line.
+    /// Queue statistics.
     pub queue: QueueReport,
 }
 
@@ -36,7 +36,7 @@ pub struct Report {
 pub struct CategoryReport {
     /// Its name.
     pub category: String,
-    /// The price of one.
+    /// The unit price.
     pub price: Money,
     /// Free to be held.
     pub available: u32,
@@ -44,9 +44,9 @@ pub struct CategoryReport {
     pub held: u32,
     /// Sold.
     pub sold: u32,
-    /// Kept back.
+    /// Blocked.
     pub blocked: u32,
-    /// What those that are sold cost.
+    /// The revenue from sold seats and places.
     pub revenue: Money,
 }
 
@@ -57,20 +57,20 @@ pub struct CategoryReport {
 pub struct LetInReport {
     /// How many were called in the last minute.
     pub last_minute: u64,
-    /// When the first step began.
+    /// The start of the first interval.
     #[serde(with = "time::serde::rfc3339")]
     pub since: OffsetDateTime,
-    /// How long a step is.
+    /// The length of an interval.
     pub step_seconds: u64,
-    /// How many were called in each step.
+    /// The number of buyers called in each interval.
     pub counts: Vec<u64>,
 }
 
-/// The figures of a line.
+/// Queue statistics.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct QueueReport {
-    /// Tickets taken.
+    /// Tickets issued.
     pub joined: u64,
     /// Tickets called.
     pub called: u64,
@@ -78,27 +78,27 @@ pub struct QueueReport {
     pub claimed: u64,
     /// Buyers who bought.
     pub done: u64,
-    /// Tickets given up.
+    /// Buyers who left the queue.
     pub left: u64,
     /// Tickets that nobody claimed in time.
     pub missed: u64,
-    /// Buyers whose time ended before they bought.
+    /// Buyers whose session expired before they bought.
     pub expired: u64,
 }
 
-/// What was sold and refunded, by day.
+/// Sales and refunds by day.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct SalesReport {
-    /// What was sold, without the seats that were returned.
+    /// Sales, excluding returned seats.
     pub items: Vec<DaySales>,
-    /// Money that was refunded, or is on its way.
+    /// Completed and pending refunds.
     pub returned: Vec<DayRefunds>,
-    /// The books: each payment and refund counts on its own day.
+    /// Daily totals for accounting: each payment and refund counts on its own day.
     pub days: Vec<DayBalance>,
 }
 
-/// What was sold on one day, through one channel, of one category.
+/// Sales for one day, channel and category.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct DaySales {
@@ -110,7 +110,7 @@ pub struct DaySales {
     pub category: Option<String>,
     /// Seats and places.
     pub quantity: u64,
-    /// What they cost.
+    /// The revenue.
     pub revenue: Money,
 }
 
@@ -122,11 +122,11 @@ pub struct DayRefunds {
     pub day: String,
     /// Their channel.
     pub channel: Option<String>,
-    /// How much.
+    /// The amount refunded.
     pub amount: Money,
 }
 
-/// The money that moved on one day. Refunds that are on their way count for today.
+/// The payments and refunds of one day. Pending refunds count towards today.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct DayBalance {
@@ -140,7 +140,7 @@ pub struct DayBalance {
     pub net: Money,
 }
 
-/// The figures of several showtimes.
+/// The statistics of several showtimes.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct FiguresList {
@@ -148,7 +148,7 @@ pub struct FiguresList {
     pub items: Vec<ShowtimeFigures>,
 }
 
-/// How far buyers got, and how fast a showtime sold.
+/// A showtime's conversion funnel and sales speed.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -160,30 +160,30 @@ pub struct ShowtimeFigures {
     /// When it begins.
     #[serde(with = "time::serde::rfc3339")]
     pub starts_at: OffsetDateTime,
-    /// The steps that are counted, in the order in which buyers take them.
+    /// The funnel steps, in order.
     pub steps: Vec<FiguresStep>,
-    /// Buyers who paid without a ticket in a sale with a queue. They are not in `steps`.
+    /// Buyers who paid without a queue ticket in a sale with a queue. Not included in `steps`.
     pub paid_outside_queue: u64,
     /// Seats and places that are free, held or sold.
     pub for_sale: u64,
-    /// Those that are sold. Refunded places do not count, here and below.
+    /// Seats and places sold. Refunded ones do not count, here and below.
     pub sold: u64,
     /// When the sale opened; `None` before that.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub opened_at: Option<OffsetDateTime>,
-    /// What was sold in the first ten minutes, the first hour and the first day.
+    /// The quantity sold in the first ten minutes, hour and day.
     pub sold_within: Vec<SoldWithin>,
     /// How long it took to sell 25, 50, 90 and 100 per cent.
     pub sold_after: Vec<SoldAfter>,
     /// Payments.
     pub gross: Money,
-    /// Refunds, including those on their way.
+    /// Completed and pending refunds.
     pub returned: Money,
     /// Payments less refunds.
     pub net: Money,
 }
 
-/// A step on the way to a ticket. `reached` is `still` plus `gave_up` plus the `reached` of the next step.
+/// A funnel step. `reached` is `still` plus `gave_up` plus the `reached` of the next step.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -202,9 +202,9 @@ pub struct FiguresStep {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct SoldWithin {
-    /// The time.
+    /// The time since the opening.
     pub seconds: u64,
-    /// How many.
+    /// The quantity ordered.
     pub quantity: u64,
 }
 
@@ -214,21 +214,21 @@ pub struct SoldWithin {
 pub struct SoldAfter {
     /// The share.
     pub percent: u64,
-    /// `None` while less is sold.
+    /// `None` until that share is sold.
     pub seconds: Option<u64>,
 }
 
-/// Who comes to a showtime.
+/// The guest list of a showtime.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct GuestList {
     /// One entry for each order.
     pub items: Vec<ListedGuest>,
-    /// `false` if the list is cut off.
+    /// `false` if the list is truncated.
     pub complete: bool,
 }
 
-/// Somebody who comes, with the places of one order.
+/// A guest list entry: the seats and standing places of one order.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -237,7 +237,7 @@ pub struct ListedGuest {
     pub order_id: OrderId,
     /// The buyer's name, if it was given.
     pub name: Option<String>,
-    /// The address of the order.
+    /// The order's email address.
     pub email: String,
     /// The ids of the seats.
     pub seats: Vec<String>,

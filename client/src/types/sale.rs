@@ -35,7 +35,7 @@ pub struct Sale {
     pub waitlist: Option<bool>,
 }
 
-/// How fast a line admits buyers.
+/// The admission rate and limits of a queue.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 #[expect(missing_docs, reason = "the settings are documented where they are decided, in the engine's `Admission`")]
@@ -55,18 +55,18 @@ pub struct AdmissionSettings {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct SaleSettings {
-    /// How buyers get to the seats.
+    /// How buyers are admitted.
     pub method: SaleMethod,
     /// When joining begins.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub prequeue_at: Option<OffsetDateTime>,
-    /// When the line opens.
+    /// When the queue opens.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub opens_at: Option<OffsetDateTime>,
     /// When the sale closes.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub closes_at: Option<OffsetDateTime>,
-    /// How fast the line admits buyers.
+    /// The queue's admission rate and limits.
     pub admission: AdmissionSettings,
     /// How long a hold keeps its seats.
     pub hold_seconds: u64,
@@ -87,29 +87,29 @@ pub struct SaleSettings {
     /// Until this many hours before the show, wheelchair spaces and companion seats are only for people who need them.
     /// `None` if anybody may take them, or if the venue has none.
     pub accessible_opens_hours: Option<u32>,
-    /// Whether `max_seats_per_buyer` also holds for all orders with one e-mail address together.
+    /// Whether `max_seats_per_buyer` also applies across all orders with the same email address.
     #[serde(default)]
     pub limit_by_address: bool,
 }
 
-/// Any part of [`SaleSettings`]. `None` is not sent, and `Some(None)` clears a setting.
+/// A partial update of [`SaleSettings`]. `None` is not sent, and `Some(None)` clears a setting.
 #[derive(Debug, Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct SaleChange {
-    /// How buyers get to the seats. Fixed once the line has opened.
+    /// How buyers are admitted. Cannot change once the queue has opened.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub method: Option<SaleMethod>,
-    /// When joining begins. Cleared: at once for a draw, at the opening for other lines.
+    /// When buyers can start joining. If cleared: immediately for a draw, otherwise at the opening.
     #[serde(skip_serializing_if = "Option::is_none", serialize_with = "times::write_or_clear")]
     pub prequeue_at: Option<Option<OffsetDateTime>>,
-    /// When the line opens. Cleared: when an organiser opens it.
+    /// When the queue opens. If cleared, an organiser opens it manually.
     #[serde(skip_serializing_if = "Option::is_none", serialize_with = "times::write_or_clear")]
     pub opens_at: Option<Option<OffsetDateTime>>,
-    /// When the sale closes. Cleared: when an organiser closes it.
+    /// When the sale closes. If cleared, an organiser closes it manually.
     #[serde(skip_serializing_if = "Option::is_none", serialize_with = "times::write_or_clear")]
     pub closes_at: Option<Option<OffsetDateTime>>,
-    /// How fast the line admits buyers.
+    /// The queue's admission rate and limits.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub admission: Option<AdmissionSettings>,
     /// How long a hold keeps its seats.
@@ -140,26 +140,26 @@ pub struct SaleChange {
     /// Cleared: anybody may take them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub accessible_opens_hours: Option<Option<u32>>,
-    /// Whether `max_seats_per_buyer` also holds for all orders with one e-mail address together. Only for a showtime
-    /// that is on sale.
+    /// Whether `max_seats_per_buyer` also applies across all orders with the same email address. Not available for
+    /// drafts.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub limit_by_address: Option<bool>,
 }
 
-/// How buyers get to the seats.
+/// How buyers are admitted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum SaleMethod {
-    /// Through a line that is drawn by lot.
+    /// Through a queue ordered by a random draw.
     Draw,
-    /// Through a line in the order of joining.
+    /// Through a queue in join order.
     Fifo,
-    /// Without a line.
+    /// Without a queue.
     Passthrough,
-    /// Not at all.
+    /// All buyers are rejected.
     Reject,
-    /// One that this client does not know.
+    /// A value that this client does not recognise.
     #[serde(other)]
     Unknown,
 }
@@ -168,25 +168,25 @@ pub enum SaleMethod {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct Beacon {
-    /// Who publishes it.
+    /// The randomness beacon.
     pub source: String,
-    /// The round that counts.
+    /// The beacon round that the draw uses.
     pub round: u64,
 }
 
-/// The public randomness that is to go into a draw.
+/// The public randomness to use for a draw.
 #[derive(Debug, Clone, Serialize)]
 #[non_exhaustive]
 pub struct NewBeacon {
-    /// `drand`, a chain of it (`drand:quicknet`), or any other source that people understand.
+    /// `drand`, a drand chain (`drand:quicknet`), or a human-readable name of another source.
     pub source: String,
-    /// The round that counts. For drand, `None` is the first round after the opening.
+    /// The beacon round to use. For drand, `None` selects the first round after the opening.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub round: Option<u64>,
 }
 
 impl NewBeacon {
-    /// Takes what is required, and leaves the rest out.
+    /// Creates a request with only the required fields.
     pub fn new(source: impl Into<String>) -> Self {
         Self { source: source.into(), round: None }
     }

@@ -1,29 +1,29 @@
-//! The sandbox: a payment provider that moves no money, and misbehaves on request.
+//! The sandbox: a fake payment provider that can simulate failures.
 
 use serde::{Deserialize, Serialize};
 
-/// What is chosen on the page of the sandbox.
+/// The options chosen on the sandbox's payment page.
 #[derive(Debug, Clone, Serialize)]
 #[non_exhaustive]
 pub struct SandboxChoice {
-    /// What the buyer does.
+    /// The buyer's action.
     pub action: SandboxAction,
-    /// How the notices of the payment come. Default: at once.
+    /// How the provider webhooks are sent. Default: immediately.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub notices: Option<SandboxNotices>,
-    /// What becomes of its first refund. Default: it arrives.
+    /// The outcome of the payment's first refund. Default: success.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub refunds: Option<SandboxRefunds>,
 }
 
 impl SandboxChoice {
-    /// Takes what is required, and leaves the rest out.
+    /// Creates a request with only the required fields.
     pub fn new(action: SandboxAction) -> Self {
         Self { action, notices: None, refunds: None }
     }
 }
 
-/// What a buyer does on the page.
+/// A buyer's action on the sandbox page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -32,41 +32,41 @@ pub enum SandboxAction {
     Pay,
     /// Is declined.
     Decline,
-    /// Pays, and the bank answers 20 seconds later.
+    /// Pays, and the bank confirms 20 seconds later.
     Later,
-    /// Gives the payment up.
+    /// Cancels the payment.
     Cancel,
 }
 
-/// How the notices of a payment come.
+/// How the sandbox sends a payment's provider webhooks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum SandboxNotices {
-    /// One, at once.
+    /// One webhook, immediately.
     AtOnce,
-    /// One, 8 seconds late.
+    /// One webhook, 8 seconds late.
     Late,
-    /// Two at once.
+    /// Two webhooks, immediately.
     Twice,
-    /// One about its refunds first, and that of the payment 8 seconds later.
+    /// A refund webhook first, and the payment webhook 8 seconds later.
     OutOfOrder,
-    /// None.
+    /// No webhook.
     Never,
 }
 
-/// What becomes of the first refund of a payment.
+/// The outcome of a payment's first refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum SandboxRefunds {
-    /// It is done at once.
+    /// Succeeds immediately.
     Arrive,
-    /// It is pending for two minutes.
+    /// Stays pending for two minutes.
     Hang,
-    /// It fails.
+    /// Fails.
     Fail,
-    /// It is done, and comes back 20 seconds later.
+    /// Succeeds, then bounces 20 seconds later.
     Bounce,
 }
 
@@ -77,6 +77,6 @@ pub enum SandboxRefunds {
 pub struct SandboxPayment {
     /// `pending`, `paid`, `failed` or `expired`.
     pub status: String,
-    /// Where the buyer's browser would go now.
+    /// The URL that the buyer's browser would be redirected to.
     pub return_url: String,
 }

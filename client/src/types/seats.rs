@@ -1,4 +1,4 @@
-//! Which seats of a showtime are free.
+//! Seat availability for a showtime.
 
 use super::ShowtimeId;
 use serde::{Deserialize, Serialize};
@@ -19,11 +19,11 @@ pub enum SeatState {
     Blocked,
 }
 
-/// The seats of a showtime, or what changed since a sequence.
+/// Seat availability, as a full snapshot or as the changes since a sequence.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Seats {
-    /// The last event that it reflects: pass it as `since` next time.
+    /// The last event included. Pass it as `since` in the next call.
     pub sequence: u64,
     /// How many seats are in each state.
     pub counts: Counts,
@@ -48,18 +48,18 @@ pub struct Counts {
     pub blocked: u64,
 }
 
-/// All that the API says of the seats of a showtime, or of what changed.
+/// A seat snapshot or delta with all fields of the API response.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct SeatsDetails {
     /// The showtime.
     pub showtime_id: ShowtimeId,
-    /// Names the history that `sequence` counts in.
+    /// Identifies the event history that `sequence` refers to.
     pub history: String,
-    /// The last event that it reflects.
+    /// The last event included.
     pub sequence: u64,
-    /// The event since which only changes are listed; `None` if everything is listed.
+    /// If set, only changes after this event are listed. `None` for a full snapshot.
     pub since: Option<u64>,
     /// How many seats are in each state.
     pub counts: Counts,
@@ -70,7 +70,7 @@ pub struct SeatsDetails {
 }
 
 impl SeatsDetails {
-    /// What to pass as `since` next time.
+    /// The `since` cursor for the next call.
     pub fn next_since(&self) -> String {
         format!("{}-{}", self.history, self.sequence)
     }
@@ -80,7 +80,7 @@ impl SeatsDetails {
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct AreaCounts {
-    /// Places in all.
+    /// The total number of places.
     pub capacity: u32,
     /// Free to be held.
     pub available: u32,

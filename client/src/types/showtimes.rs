@@ -1,4 +1,4 @@
-//! Showtimes, and drafts: showtimes that are only planned.
+//! Published and draft showtimes.
 
 use super::{
     EventId, EventText, Money, NewEvent, OrganisationId, QueueState, Sale, SaleChange, SaleSettings, ShowtimeId,
@@ -22,17 +22,18 @@ pub struct NewShowtime {
     pub starts_at: OffsetDateTime,
     /// Prices by category.
     pub prices: BTreeMap<String, Money>,
-    /// The settings of its sale; what is left out gets a default.
+    /// The sale settings. Omitted ones use their defaults.
     pub sale: Sale,
 }
 
-/// Other showtimes that the venue has at the time of a new one, which is refused (`venue_taken`) until they are named.
+/// Showtimes that overlap a new one at the same venue. Creation fails with `venue_conflict_error` unless they are
+/// named.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct OtherShowtimes {
-    /// They take place as well.
+    /// Showtimes that still take place.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub alongside: Vec<ShowtimeId>,
-    /// The new one replaces them: their sales end, and what they have sold stays valid.
+    /// Showtimes that the new one replaces. Their sales end, and sold tickets stay valid.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub replaces: Vec<ShowtimeId>,
 }
@@ -43,7 +44,7 @@ pub struct OtherShowtimes {
 pub struct NewShowtimeAnswer {
     /// Its id.
     pub showtime_id: ShowtimeId,
-    /// The group that sells it.
+    /// The Raft group that hosts the showtime.
     #[serde(default)]
     pub group: Value,
 }
@@ -62,26 +63,26 @@ pub struct ShowtimeRequest {
     pub starts_at: OffsetDateTime,
     /// Prices by category. Each category of the venue needs one.
     pub prices: BTreeMap<String, Money>,
-    /// The settings of its sale; what is left out gets a default.
+    /// The sale settings. Omitted ones use their defaults.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sale: Option<SaleChange>,
-    /// Showtimes of the venue within an hour of this one that take place as well. With `Some`, even empty, all of them
-    /// have to be named. With `None`, only the same event at the same moment is refused.
+    /// Acknowledges showtimes at the same venue that start within an hour of this one. If `Some`, even empty, the list
+    /// must name all of them. If `None`, only the same event at the same time is refused.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub alongside: Option<Vec<ShowtimeId>>,
-    /// Showtimes that this one replaces: their sales end, and what they have sold stays valid.
+    /// Showtimes that this one replaces. Their sales end, and sold tickets stay valid.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub replaces: Vec<ShowtimeId>,
-    /// How many people are expected at the opening. From 10,000 on, the showtime gets a group of the cluster for itself.
+    /// The number of buyers expected at the opening. At 10,000 or more, the showtime gets a dedicated Raft group.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expected_buyers: Option<u64>,
-    /// Whether it gets a group for itself, whatever `expected_buyers` says.
+    /// Whether the showtime gets a dedicated Raft group, overriding `expected_buyers`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub own_group: Option<bool>,
 }
 
 impl ShowtimeRequest {
-    /// Takes what is required, and leaves the rest out.
+    /// Creates a request with only the required fields.
     pub fn new(
         event_id: EventId,
         venue_id: VenueId,
@@ -109,14 +110,14 @@ impl ShowtimeRequest {
 pub struct MadeShowtime {
     /// Its id.
     pub showtime_id: ShowtimeId,
-    /// The group that sells it.
+    /// The Raft group that hosts the showtime.
     pub group: u32,
     /// Whether it is a draft.
     #[serde(default)]
     pub draft: bool,
 }
 
-/// A showtime that is on sale, or was.
+/// A published showtime.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -127,9 +128,9 @@ pub struct Showtime {
     pub event_id: EventId,
     /// Its venue.
     pub venue_id: VenueId,
-    /// Who sells it.
+    /// The organisation that sells the showtime.
     pub organisation_id: OrganisationId,
-    /// The version of the seat map that it is sold by.
+    /// The version of the seat map that the showtime uses.
     pub seat_map_version: u64,
     /// When it begins.
     #[serde(with = "time::serde::rfc3339")]
@@ -138,27 +139,27 @@ pub struct Showtime {
     pub prices: BTreeMap<String, Money>,
     /// The settings of its sale.
     pub sale: SaleSettings,
-    /// The state of its line.
+    /// The state of the queue.
     pub state: QueueState,
     /// How many seats the venue has.
     pub seats: u64,
-    /// The group that sells it.
+    /// The Raft group that hosts the showtime.
     pub group: u32,
-    /// Set if it has another start than it had.
+    /// Set if the showtime was rescheduled.
     pub moved: Option<super::Moved>,
-    /// Set if it was called off.
+    /// Set if the showtime was cancelled.
     pub cancellation: Option<super::Cancellation>,
 }
 
-/// Any part of a draft. What is `None` or empty is not sent.
+/// A partial update of a draft. `None` and empty fields are not sent.
 #[derive(Debug, Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct DraftChange {
-    /// The event of which it is another showtime.
+    /// An existing event to add the showtime to.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event_id: Option<EventId>,
-    /// A new event. It joins the catalogue when the draft is published.
+    /// A new event, added to the catalogue when the draft is published.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub event: Option<NewEvent>,
     /// Its venue.
@@ -173,15 +174,15 @@ pub struct DraftChange {
     /// The settings of its sale.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sale: Option<SaleChange>,
-    /// How many people are expected at the opening. From 10,000 on, the showtime gets a group of the cluster for itself.
+    /// The number of buyers expected at the opening. At 10,000 or more, the showtime gets a dedicated Raft group.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub expected_buyers: Option<u64>,
-    /// Whether it gets a group for itself, whatever `expected_buyers` says.
+    /// Whether the showtime gets a dedicated Raft group, overriding `expected_buyers`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub own_group: Option<bool>,
 }
 
-/// A showtime that is only planned.
+/// An unpublished showtime.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -190,13 +191,13 @@ pub struct Draft {
     pub showtime_id: ShowtimeId,
     /// Always `true`.
     pub draft: bool,
-    /// The event of which it is another showtime.
+    /// The existing event that the showtime belongs to.
     pub event_id: Option<EventId>,
-    /// Its new event, if it has none of the catalogue.
+    /// The new event, if it is not in the catalogue yet.
     pub event: Option<EventText>,
     /// Its venue.
     pub venue_id: Option<VenueId>,
-    /// Who plans it.
+    /// The organisation that owns the draft.
     pub organisation_id: OrganisationId,
     /// The first of `dates`.
     #[serde(default, with = "time::serde::rfc3339::option")]
@@ -210,51 +211,51 @@ pub struct Draft {
     pub sale: SaleSettings,
     /// How many seats the venue has.
     pub seats: Option<u64>,
-    /// What it needs before it can be published.
+    /// Fields that must be set before publishing.
     pub missing: Vec<Missing>,
     /// When it last changed.
     #[serde(with = "time::serde::rfc3339")]
     pub changed_at: OffsetDateTime,
-    /// Counts its changes.
+    /// Incremented on each change.
     pub version: u64,
     /// How many people are expected at the opening.
     pub expected_buyers: Option<u64>,
-    /// Whether it is to get a group for itself. Then it may get another id and group when it is published.
+    /// Whether the showtime will get a dedicated Raft group. If so, its id and group may change on publication.
     #[serde(default)]
     pub own_group: bool,
-    /// The group that will sell it.
+    /// The Raft group that will host the showtime.
     pub group: u32,
 }
 
-/// The group of the cluster that sells a showtime.
+/// The Raft group that hosts a showtime.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct OwnGroup {
-    /// The id of the showtime: another than before, if it was moved.
+    /// The showtime's id, which is new if it moved to another group.
     pub showtime_id: ShowtimeId,
     /// The number of the group.
     pub group: u32,
-    /// Whether new showtimes go to other groups.
+    /// Whether the group is dedicated, so that new showtimes go to other groups.
     pub own: bool,
-    /// Until when they do.
+    /// When the group stops being dedicated.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub until: Option<OffsetDateTime>,
-    /// Other showtimes of the group that have not begun, and drafts.
+    /// The number of other upcoming showtimes and drafts in the group.
     pub others: u64,
 }
 
-/// A member that a draft still needs.
+/// A required field that a draft lacks.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct Missing {
-    /// The name of the member.
+    /// The name of the field.
     pub field: String,
-    /// What is missing, for people.
+    /// A human-readable explanation.
     pub detail: String,
 }
 
-/// How a draft is put on sale.
+/// Options for publishing a draft.
 #[derive(Debug, Clone, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]

@@ -1,4 +1,4 @@
-//! How far relays have come, and what they could not deliver.
+//! Outbox progress and the dead-letter queue.
 
 use super::{EndpointId, LaneId, OrderId, ShowtimeId};
 use serde::{Deserialize, Serialize};
@@ -11,29 +11,29 @@ use time::OffsetDateTime;
 pub struct Sinks {
     /// By name.
     pub sinks: Vec<Sink>,
-    /// Up to 50 of each sink.
+    /// Up to 50 per sink.
     pub lanes: Vec<ParkedLane>,
-    /// Groups that gave no answer, and are missing from the figures.
+    /// Unreachable groups, which the counts do not include.
     pub silent_groups: Vec<u32>,
 }
 
-/// One kind of receiver, in all groups.
+/// The outbox for one kind of receiver, summed over all groups.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Sink {
     /// Its name, such as `mail`.
     pub sink: String,
-    /// When the oldest event happened that is neither delivered nor parked.
+    /// The time of the oldest event that is neither delivered nor dead-lettered.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub waiting_since: Option<OffsetDateTime>,
-    /// How many deliveries are parked.
+    /// The number of dead-lettered deliveries.
     pub parked: u64,
-    /// How many of those are not tried again by themselves.
+    /// The number of dead-lettered deliveries that are no longer retried automatically.
     pub given_up: u64,
 }
 
-/// Deliveries that wait behind one that has failed.
+/// A lane: ordered deliveries that are waiting behind a failed one.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -42,36 +42,36 @@ pub struct ParkedLane {
     pub lane_id: LaneId,
     /// The name of its sink.
     pub sink: String,
-    /// Whose events they are.
+    /// The showtime that the events belong to.
     pub showtime_id: Option<ShowtimeId>,
-    /// Of a mail about an order.
+    /// Set for an email about an order.
     pub order_id: Option<OrderId>,
-    /// Of a webhook.
+    /// Set for a webhook.
     pub endpoint_id: Option<EndpointId>,
     /// The type of the first event.
     #[serde(rename = "type")]
     pub kind: String,
-    /// When that happened.
+    /// The time of the first event.
     #[serde(with = "time::serde::rfc3339")]
     pub since: OffsetDateTime,
-    /// How many deliveries it has.
+    /// The number of deliveries in the lane.
     pub parked: u64,
-    /// Why the first has failed.
+    /// Why the first delivery failed.
     pub reason: String,
-    /// With `None` it is tried only when somebody asks for that.
+    /// The next automatic retry. `None` if the lane is only retried manually.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub next_try_at: Option<OffsetDateTime>,
 }
 
-/// What is done with dead letters.
+/// An action to apply to dead letters.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum DeadLetterAction {
-    /// They are tried now.
+    /// Retries the deliveries now.
     Retry,
-    /// They are never sent.
+    /// Discards the deliveries.
     Drop,
-    /// The first of one lane is dropped, and the rest is tried now.
+    /// Drops the first delivery of one lane and retries the rest now.
     Skip,
 }

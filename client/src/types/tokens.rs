@@ -1,11 +1,11 @@
-//! Tokens, and the keys that check them.
+//! Tokens and their verification keys.
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use std::fmt;
 use time::OffsetDateTime;
 
-/// A bearer token. Never printed.
+/// A bearer token. Its `Debug` output is redacted.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Token(String);
@@ -16,7 +16,7 @@ impl Token {
         Self(token.into())
     }
 
-    /// The token for the `Authorization` header.
+    /// The token for the `OAuthAuthorizationRequest` header.
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -32,7 +32,7 @@ impl fmt::Debug for Token {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Guest {
-    /// Opens everything except the seats.
+    /// The guest's token. Holding seats in a sale with a queue needs an admission token instead.
     pub access_token: Token,
     /// Its lifetime in seconds.
     pub expires_in: u64,
@@ -51,7 +51,7 @@ pub struct KeySet {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Link {
-    /// Its address. Whoever has it gets in.
+    /// The URL. Anyone who has it has access.
     pub url: String,
     /// When it expires.
     #[serde(with = "time::serde::rfc3339")]

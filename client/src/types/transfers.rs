@@ -1,23 +1,23 @@
-//! Money that moves without a provider: transfers, bank statements, and refunds that a house pays itself.
+//! Payments without a provider: bank transfers, bank statements and manual refunds.
 
 use super::{Money, OrderId};
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 
-/// A transfer that an order waits for, until its `pay_by`.
+/// Instructions for a bank transfer, due by the order's `pay_by`.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Transfer {
-    /// Who gets the money.
+    /// The payee.
     pub account_holder: String,
-    /// Their account.
+    /// The payee's IBAN.
     pub iban: String,
-    /// Their bank.
+    /// The payee's BIC.
     pub bic: Option<String>,
     /// A creditor reference (ISO 11649).
     pub reference: String,
-    /// What has not arrived yet.
+    /// The outstanding amount.
     pub amount: Money,
     /// The text of a QR code for banking apps (EPC, level M). Only for euros.
     pub code: Option<String>,
@@ -29,25 +29,25 @@ pub struct Transfer {
 pub struct TransferOffer {
     /// How long an order waits for its transfer: 1 to 90 days.
     pub days: u32,
-    /// No order waits longer. From a day before, buyers are no longer offered a transfer.
+    /// The final deadline for all orders. Bank transfer is no longer offered from one day before.
     #[serde(with = "time::serde::rfc3339")]
     pub until: OffsetDateTime,
 }
 
 impl TransferOffer {
-    /// Takes what is required, and leaves the rest out.
+    /// Creates a request with the required fields.
     pub fn new(days: u32, until: OffsetDateTime) -> Self {
         Self { days, until }
     }
 }
 
-/// Whether a sale takes transfers. If not, both are `None`.
+/// A sale's bank transfer terms. Both fields are `None` if transfers are not accepted.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct TransferTerms {
     /// How long an order waits for its transfer.
     pub days: Option<u32>,
-    /// No order waits longer.
+    /// The final deadline for all orders.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub until: Option<OffsetDateTime>,
 }
@@ -57,21 +57,21 @@ pub struct TransferTerms {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ArrivedTransfer {
-    /// What has arrived.
+    /// The amount received.
     pub amount: Money,
     /// When the bank booked it, such as `2027-01-31`. Default: today.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub day: Option<String>,
-    /// For the books.
+    /// A note for accounting.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub note: Option<String>,
-    /// Of the line of a statement that this is. Then that line is never booked again.
+    /// The id of the matching bank statement line. Prevents that line from being booked again.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub line_id: Option<String>,
 }
 
 impl ArrivedTransfer {
-    /// Takes what is required, and leaves the rest out.
+    /// Creates a request with only the required fields.
     pub fn new(amount: Money) -> Self {
         Self { amount, day: None, note: None, line_id: None }
     }
@@ -81,26 +81,26 @@ impl ArrivedTransfer {
 #[derive(Debug, Clone, Serialize)]
 #[non_exhaustive]
 pub struct OwnRefund {
-    /// What was paid back.
+    /// The amount refunded.
     pub amount: Money,
-    /// How.
+    /// The payment method.
     pub way: OwnWay,
-    /// When, such as `2027-01-31`. Default: today.
+    /// The date of the refund, such as `2027-01-31`. Default: today.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub day: Option<String>,
-    /// The house's own.
+    /// The organisation's own reference.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reference: Option<String>,
 }
 
 impl OwnRefund {
-    /// Takes what is required, and leaves the rest out.
+    /// Creates a request with only the required fields.
     pub fn new(amount: Money, way: OwnWay) -> Self {
         Self { amount, way, day: None, reference: None }
     }
 }
 
-/// How a house pays money back itself.
+/// The payment method of a manual refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -111,13 +111,13 @@ pub enum OwnWay {
     Cash,
 }
 
-/// What has become of a bank statement.
+/// The result of a bank statement import.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct Statement {
-    /// The money that has arrived, in the order of the file.
+    /// Incoming payments, in file order.
     pub items: Vec<StatementLine>,
-    /// How many lines are something else: money that has left, or is not booked yet.
+    /// The number of other lines: outgoing or pending transactions.
     pub others: u64,
 }
 
@@ -130,15 +130,15 @@ pub struct StatementLine {
     pub line_id: String,
     /// When the bank booked it.
     pub day: String,
-    /// How much.
+    /// The amount.
     pub amount: Money,
-    /// Who sent it.
+    /// The payer's name.
     pub payer: String,
-    /// What they wrote.
+    /// The remittance text.
     pub text: String,
-    /// `paid`, `overpaid`, `part`, `toReturn` (the order was paid or has ended), or `bookedBefore`. Not booked are
-    /// `unknown`, and `doubtful`: its order has a transfer that may be the same money.
+    /// Booked: `paid`, `overpaid`, `part`, `toReturn` (the order was already paid or has ended) or `bookedBefore`. Not
+    /// booked: `unknown`, or `doubtful` (possibly a duplicate of a transfer recorded for the order).
     pub result: String,
-    /// The order that it is for.
+    /// The matched order.
     pub order_id: Option<OrderId>,
 }

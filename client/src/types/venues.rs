@@ -49,7 +49,7 @@ pub struct Venue {
     pub categories: Value,
 }
 
-/// All that the API says of a new venue.
+/// A new venue with all fields of the API response.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -66,7 +66,7 @@ pub struct VenueDetails {
     pub areas: Vec<VenueArea>,
     /// The names of its price categories.
     pub categories: Vec<String>,
-    /// What looks wrong in the plan.
+    /// Possible mistakes in the plan.
     pub warnings: Vec<PlanProblem>,
 }
 
@@ -161,7 +161,7 @@ pub struct MapRow {
 pub struct MapSeat {
     /// Its name, such as `Stalls-C-12`.
     pub id: Option<String>,
-    /// What is written on the seat.
+    /// The number printed on the seat.
     pub label: String,
     /// From the left, in units of the plan.
     pub x: f64,
@@ -169,13 +169,13 @@ pub struct MapSeat {
     pub y: f64,
     /// Its price category.
     pub category: Option<String>,
-    /// What people with special needs have to know of it.
+    /// The seat's accessibility attributes.
     pub accessibility: Vec<Accessibility>,
     /// Whether an aisle follows.
     pub gap_after: bool,
 }
 
-/// What people with special needs have to know of a seat.
+/// An accessibility attribute of a seat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
@@ -188,7 +188,7 @@ pub enum Accessibility {
     RestrictedView,
     /// It can be reached without steps.
     StepFree,
-    /// One that this client does not know.
+    /// A value that this client does not recognise.
     #[serde(other)]
     Unknown,
 }
@@ -199,7 +199,7 @@ pub enum Accessibility {
 pub struct MapArea {
     /// Its name.
     pub id: String,
-    /// Its places.
+    /// The number of standing places.
     pub capacity: u32,
     /// Its price category.
     pub category: Option<String>,

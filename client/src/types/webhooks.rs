@@ -1,4 +1,4 @@
-//! Endpoints for webhooks, and what was sent to them.
+//! Webhook endpoints and deliveries.
 
 use super::{DeliveryId, EndpointId, Token};
 use serde::{Deserialize, Serialize};
@@ -8,88 +8,88 @@ use time::OffsetDateTime;
 #[derive(Debug, Clone, Serialize)]
 #[non_exhaustive]
 pub struct NewEndpoint {
-    /// With `https`, on the public internet.
+    /// A publicly reachable `https` URL.
     pub url: String,
     /// Types such as `orders.completed`, `orders.*` or `*`.
     pub events: Vec<String>,
 }
 
 impl NewEndpoint {
-    /// Takes what is required.
+    /// Creates a request with the required fields.
     pub fn new(url: impl Into<String>, events: Vec<String>) -> Self {
         Self { url: url.into(), events }
     }
 }
 
-/// What is `None` stays as it is.
+/// A partial update of a webhook endpoint. `None` leaves a field unchanged.
 #[derive(Debug, Clone, Default, Serialize)]
 #[non_exhaustive]
 pub struct EndpointChange {
-    /// Where it is.
+    /// The endpoint's URL.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,
-    /// The types that it gets.
+    /// The subscribed event types.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub events: Option<Vec<String>>,
-    /// While it is `false`, the endpoint misses new events for good.
+    /// Events that occur while the endpoint is disabled are never delivered to it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub enabled: Option<bool>,
 }
 
-/// An endpoint for webhooks.
+/// A webhook endpoint.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Endpoint {
     /// Its id.
     pub endpoint_id: EndpointId,
-    /// Where it is.
+    /// The endpoint's URL.
     pub url: String,
-    /// The types that it gets.
+    /// The subscribed event types.
     pub events: Vec<String>,
     /// Whether it gets new events.
     pub enabled: bool,
-    /// Why not: `byHand`, `gone` after a 410, or `failing`.
+    /// Why the endpoint is disabled: `byHand`, `gone` after a 410, or `failing`.
     pub disabled_because: Option<String>,
     /// When it was added.
     #[serde(with = "time::serde::rfc3339")]
     pub created_at: OffsetDateTime,
-    /// What its webhooks are signed with. Only in the answer that makes it.
+    /// The signing secret. Returned only when it is created.
     pub secret: Option<Token>,
-    /// Until when the secret before signs too.
+    /// Webhooks are also signed with the previous secret until this time.
     #[serde(default, with = "time::serde::rfc3339::option")]
     pub former_secret_until: Option<OffsetDateTime>,
 }
 
-/// What was sent to an endpoint lately.
+/// Recent deliveries to an endpoint.
 #[derive(Debug, Clone, Deserialize)]
 #[non_exhaustive]
 pub struct Deliveries {
-    /// Up to 100 tries, the newest first.
+    /// Up to 100 attempts, newest first.
     pub items: Vec<Delivery>,
-    /// How many events are parked for it.
+    /// The number of dead-lettered events for the endpoint.
     pub waiting: u64,
 }
 
-/// One try to deliver an event.
+/// A delivery attempt.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Delivery {
-    /// The same for all tries of one event.
+    /// Shared by all attempts for one event.
     pub delivery_id: DeliveryId,
-    /// Its `webhook-id`.
+    /// The value of the `webhook-id` header.
     pub event_id: String,
     /// The type of the event.
     #[serde(rename = "type")]
     pub kind: String,
-    /// When it was tried.
+    /// The time of the attempt.
     #[serde(with = "time::serde::rfc3339")]
     pub at: OffsetDateTime,
-    /// How long that took.
+    /// The duration of the attempt.
     pub milliseconds: u32,
-    /// Whether it has arrived.
+    /// Whether the attempt succeeded.
     pub delivered: bool,
-    /// The status of the answer, or why there was none.
+    /// The response status, or the reason why there was no response.
     pub result: String,
 }

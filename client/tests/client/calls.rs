@@ -9,10 +9,10 @@ use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 use vestibule_client::{Client, Error, HoldRequest, IdempotencyKey, PassState, Settings, Token};
 
-/// How the server treats a request.
+/// The mock server's scripted reaction to one request.
 enum MockReply {
     Answer(u16, &'static str),
-    /// With `Retry-After`, in seconds.
+    /// Rejects with `Retry-After`, in seconds.
     RetryAfter(u16, &'static str),
     /// Waits before it answers.
     Stall(Duration),
@@ -155,7 +155,7 @@ async fn retry_after_is_respected() {
     let waited = started.elapsed();
     assert!((Duration::from_secs(1)..Duration::from_millis(1_500)).contains(&waited), "{waited:?}");
 
-    // Longer than the call may take: the refusal is returned at once, with the requested pause.
+    // If `Retry-After` exceeds the call's deadline, the error is returned immediately.
     let (url, server) = serve([MockReply::RetryAfter(503, "60")]).await;
     let started = Instant::now();
     let error = hold(&Client::new([&url], settings(), 1).unwrap()).await.unwrap_err();

@@ -1,4 +1,4 @@
-//! A server in memory that follows the API, or violates it in one chosen way.
+//! An in-memory fake gateway that follows the API, or violates it with one injected fault.
 
 use axum::Router;
 use axum::body::{Body, to_bytes};
@@ -18,7 +18,7 @@ pub(crate) enum Fault {
     None,
     /// Every second hold is made without checking whether its seats are free.
     SellsTwice,
-    /// Places do not follow numbers.
+    /// Queue positions do not follow ticket numbers.
     ShufflesPositions,
     /// Numbers do not follow the order of joining.
     ShufflesNumbers,
@@ -28,11 +28,11 @@ pub(crate) enum Fault {
     AcceptsAnyToken,
     /// The ticket token allows holding seats.
     TakesTicketTokens,
-    /// Tickets far behind in line are called.
+    /// Tickets far back in the queue are called.
     CallsOutOfTurn,
     /// The cursor sometimes goes back.
     TurnsTheCursorBack,
-    /// A ticket's place changes while it waits.
+    /// A waiting ticket's position changes.
     MovesPositions,
     /// Some paid seats are on sale again.
     ForgetsSales,
@@ -54,11 +54,11 @@ pub(crate) enum Fault {
     FailsPayments,
     /// A change is missing from `?since=`.
     SwallowsChanges,
-    /// The status has a number for its method.
+    /// The queue status has a number in `method`.
     SendsMalformedStatus,
-    /// Whoever missed the call gets a new place, at the end.
+    /// A buyer who missed their call rejoins at the back of the queue.
     LosesPositions,
-    /// Whoever missed the call and joined again waits while others are called.
+    /// A buyer who missed their call and rejoined waits while others are called.
     SkipsRejoinedBuyers,
 }
 
@@ -68,13 +68,13 @@ pub(crate) struct Settings {
     pub fault: Fault,
     pub seats: usize,
     pub method: &'static str,
-    /// Places called per millisecond.
+    /// Queue positions called per millisecond.
     pub calls_per_ms: f64,
     pub active_max: u64,
     pub hold_ttl: Duration,
     /// How long a call can be claimed.
     pub claim_ttl: Duration,
-    /// Whoever is silent for so long and holds nothing takes no room.
+    /// The idle time after which a buyer without a hold stops counting against capacity.
     pub idle_timeout: Duration,
     /// One in this many requests gets 503 before or after it is carried out, or is cut off. 0 means never.
     pub fail_every: u64,
@@ -118,7 +118,7 @@ impl FakeGateway {
         self.world.lock().unwrap().requests.clone()
     }
 
-    /// The greatest length of the line.
+    /// The peak queue length.
     pub(crate) fn peak_queue_len(&self) -> u64 {
         self.world.lock().unwrap().peak_queue_len
     }
@@ -271,7 +271,7 @@ impl World {
         *self.seats.get_mut(seat).unwrap() = Seat { state, changed_at, hold };
     }
 
-    /// Applies what is due: holds expire, and the line moves.
+    /// Expires due holds and advances the queue.
     fn tick(&mut self) {
         if self.ticked.elapsed() < Duration::from_millis(3) {
             return;

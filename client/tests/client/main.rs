@@ -1,4 +1,4 @@
-//! The tests of the client, in one program.
+//! The client's integration tests, in one binary.
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on stops")]
 

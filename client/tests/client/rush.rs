@@ -38,7 +38,7 @@ async fn correct_server_passes_all_checks() {
     let seller = FakeGateway::start(Settings { seats: 300, ..Settings::default() }).await;
     let report = rush(&seller, options(400)).await;
     assert!(report.is_clean(), "{report}");
-    // Everybody was in line at once, though only 32 requests were in flight and 50 buyers fit inside.
+    // All buyers were queued at once, with only 32 requests in flight and 50 buyers admitted at a time.
     assert!(seller.peak_queue_len() > 200, "{}", seller.peak_queue_len());
     for check in &report.checks {
         assert!(check.looked_at > 0, "nothing to look at: {report}");
@@ -60,7 +60,7 @@ async fn correct_server_passes_all_checks() {
     assert_eq!(seller.requests()["POST showtimes queue entries"], 400);
 }
 
-/// A seller whose line moves on without those who have gone, and a crowd of which many do not stay.
+/// Runs a load test with many dropouts, against a server whose queue skips inactive buyers.
 async fn rush_with_dropouts(fault: Fault) -> RushReport {
     let (claim_ttl, silence_max) = (Duration::from_secs(1), Duration::from_millis(700));
     let settings = Settings {
@@ -173,11 +173,11 @@ const FAULTS: &[(Fault, &[&str])] = &[
 #[ignore = "long: just long"]
 async fn long_every_injected_fault_is_detected() {
     let runs = stream::iter(FAULTS).map(|&(fault, checks)| async move {
-        // If sales are forgotten, there must be so many seats that none of them is sold again. If nobody has to pay,
-        // there must be so many buyers that some of them are declined and cancel.
+        // With `ForgetsSales`, there must be enough seats that none is resold. With `SellsUnpaid`, enough buyers must
+        // get seats that some are declined and cancel.
         let seats = if matches!(fault, Fault::ForgetsSales | Fault::SellsUnpaid) { 1_000 } else { 150 };
         let hold_ttl = Duration::from_secs(1);
-        // On a busy machine, a short violation may be over before anybody sees it. Then another crowd is sent.
+        // On a busy machine, a brief violation may go unobserved, so the run is repeated.
         for last in [false, false, true] {
             let seller = FakeGateway::start(Settings { fault, seats, hold_ttl, ..Settings::default() }).await;
             let report = rush(&seller, options(250)).await;

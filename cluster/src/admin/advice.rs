@@ -1,4 +1,4 @@
-//! What works as it is and could be better, and why groups have moved.
+//! Recommendations for a working cluster, and the history of replica and leader moves.
 
 use super::{Overview, voters};
 use crate::ids::NodeId;
@@ -8,7 +8,7 @@ use std::fmt;
 use vestibule_engine::{GroupId, NodeState};
 use vestibule_proto::v1::Move;
 
-/// Something that an operator may want to change. As text it is a sentence that says how.
+/// A recommendation for operators. Its `Display` text says what to change.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Advice {
@@ -21,14 +21,14 @@ pub enum Advice {
     },
     /// No shard group is placed on an active node.
     Unused(NodeId),
-    /// Groups lose their majority if one zone is lost.
+    /// Groups lose their quorum if one zone fails.
     DecisiveZone {
-        /// Which.
+        /// The zone.
         zone: String,
-        /// How many.
+        /// The number of affected groups.
         groups: usize,
     },
-    /// A node names no zone, and others do.
+    /// A node has no zone, although other nodes do.
     NoZone(NodeId),
 }
 
@@ -56,7 +56,7 @@ impl fmt::Display for Advice {
 }
 
 impl Overview {
-    /// What an operator may want to change. None of it is a fault.
+    /// Recommendations for operators. None of them is an error.
     pub fn advice(&self) -> Vec<Advice> {
         let active = self.nodes.values().filter(|record| record.state == NodeState::Active);
         let active: Vec<NodeId> = active.map(|record| record.node.0).collect();
@@ -81,7 +81,7 @@ impl Overview {
         advice
     }
 
-    /// The last changes of leaders and voters that the controller has made, the newest first. Elections are not among them.
+    /// The controller's latest leader and voter changes, newest first. Elections are not included.
     pub fn moves(&self) -> Vec<&Move> {
         let mut moves: Vec<&Move> = self.answers().flat_map(|report| report.moves.iter().rev()).collect();
         moves.sort_by_key(|moved| std::cmp::Reverse(moved.at));

@@ -1,4 +1,4 @@
-//! How a cluster is: what its nodes report, compared with what the directory asks for.
+//! Cluster health: compares the nodes' reports with the desired state in the directory.
 
 use crate::admin::Overview;
 use crate::ids::NodeId;
@@ -8,10 +8,10 @@ use std::fmt;
 use vestibule_engine::{GroupId, NodeRecord, NodeState, PlacementRecord};
 use vestibule_proto::v1::{GroupStatus, MemoryState, StatusResponse};
 
-/// A voter that gives no answer here still counts as alive if the group's leader heard from it within this time, in
+/// A voter that this client cannot reach still counts as alive if it responded to its leader within this many
 /// milliseconds.
 const CONTACT_AGE_MAX_MS: u64 = 3_000;
-/// Log time that is further ahead of the leader's clock was stamped by a wrong one, in milliseconds.
+/// Log time more than this many milliseconds ahead of the leader's clock must have come from a skewed clock.
 const TIME_AHEAD_MAX_MS: u64 = 5_000;
 
 /// A group as its leader reports it.
@@ -37,32 +37,32 @@ impl LeaderReport<'_> {
     }
 }
 
-/// Something wrong, or not yet as the directory asks for. As text it is a sentence for operators.
+/// A health problem, or a difference from the desired state. Its `Display` text is for operators.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum HealthIssue {
-    /// The directory gives no answer, for this reason. So nobody knows which placement is desired.
+    /// The directory is unavailable for this reason, so the desired placement is unknown.
     SilentDirectory(String),
-    /// A node gives no answer.
+    /// A node is unreachable.
     SilentNode {
-        /// Which.
+        /// The node.
         node: NodeId,
         /// Its address.
         address: String,
-        /// Why it gives none.
+        /// The error.
         why: String,
     },
     /// The voters of a group are being changed.
     Changing(GroupId),
-    /// A group is not on the nodes that the directory asks for.
+    /// A group is not on its desired nodes.
     Misplaced {
-        /// Which.
+        /// The group.
         group: GroupId,
         /// Its voters now.
         on: Vec<NodeId>,
         /// Its desired voters.
         wanted: Vec<NodeId>,
     },
-    /// A group has no leader that answers and that a majority follows.
+    /// A group has no reachable leader with a quorum.
     NoLeader(GroupId),
     /// A node is a voter of a group and has no replica of it yet.
     Lacking {
@@ -71,11 +71,11 @@ pub enum HealthIssue {
         /// The group.
         group: GroupId,
     },
-    /// What stops the controller, as the controller reports it.
+    /// The controller is blocked for this reason.
     Obstacle(String),
     /// The disk of a node is full.
     DiskFull(NodeId),
-    /// The clock of a node is so far off that it may not lead any group.
+    /// A node's clock skew is too large for it to lead any group.
     ClockOff {
         /// The node.
         node: NodeId,
@@ -89,39 +89,39 @@ pub enum HealthIssue {
         /// Whether it has expired, or when it will.
         standing: CertificateStatus,
     },
-    /// The certificate of the authority that a node trusts has expired or must be renewed.
+    /// The CA certificate that a node trusts has expired or must be renewed.
     Authority {
         /// The node.
         node: NodeId,
         /// Whether it has expired, or when it will.
         standing: CertificateStatus,
     },
-    /// A node runs short of memory.
+    /// A node is low on memory.
     Memory {
         /// The node.
         node: NodeId,
-        /// How short.
+        /// The severity.
         state: MemoryState,
-        /// What it uses, in bytes.
+        /// Memory in use, in bytes.
         used: u64,
-        /// What it may use, in bytes.
+        /// The memory limit, in bytes.
         limit: u64,
     },
-    /// The clock of a node has leapt, and no other clock confirms it.
+    /// A node's clock has jumped, and no other clock confirms the new time.
     ClockLeapt {
         /// The node.
         node: NodeId,
-        /// How far ahead.
+        /// The size of the forward jump.
         leap_ms: i64,
     },
-    /// A group's log was stamped by clocks that were ahead. Its time stands still until the clocks have caught up.
+    /// A group's log was timestamped by clocks that were ahead. Log time is frozen until real time catches up.
     TimeAhead {
         /// The group.
         group: GroupId,
         /// How far it is ahead.
         ahead_ms: u64,
     },
-    /// A node answers, but its copies of these groups do not follow their leaders, or not yet.
+    /// A node is reachable, but its replicas of these groups are lagging or disconnected from their leaders.
     Behind {
         /// The node.
         node: NodeId,
@@ -130,7 +130,7 @@ pub enum HealthIssue {
     },
     /// The certificate of a gateway or an operator has expired or must be renewed.
     CallerCertificate {
-        /// Whose it is.
+        /// The certificate's holder.
         bearer: String,
         /// Whether it has expired, or when it will.
         standing: CertificateStatus,
@@ -190,7 +190,7 @@ pub fn voters(placement: &PlacementRecord) -> Vec<NodeId> {
     placement.voters.iter().map(|voter| voter.0).collect()
 }
 
-/// The version of a node's program. Version 0.1.0 does not report it.
+/// A node's software version. Version 0.1.0 does not report it.
 pub fn version(status: &StatusResponse) -> &str {
     if status.version.is_empty() { "0.1.0" } else { &status.version }
 }
@@ -200,7 +200,7 @@ pub fn is_short_of_memory(status: &StatusResponse) -> bool {
     status.memory() >= MemoryState::Short
 }
 
-/// The memory of a node that runs short of it.
+/// The problem to report if a node is low on memory.
 fn memory_issue(report: &StatusResponse) -> Option<HealthIssue> {
     let (node, state) = (report.node, report.memory());
     let (used, limit) = (report.memory_used_bytes, report.memory_limit_bytes);
@@ -213,7 +213,7 @@ impl Overview {
         self.reports.iter().filter_map(|(_, report)| report.as_ref().ok())
     }
 
-    /// Each group with its leader's report, if its leader answered and a majority follows it.
+    /// Each group with its leader's report, if the leader responded and has a quorum.
     pub fn led(&self) -> BTreeMap<GroupId, Option<LeaderReport<'_>>> {
         let mut groups: BTreeMap<GroupId, Option<LeaderReport<'_>>> =
             self.placements.keys().map(|group| (*group, None)).collect();
@@ -235,7 +235,7 @@ impl Overview {
         self.led().values().flatten().filter(|led| led.leader.node == node).count()
     }
 
-    /// A leader that is cut off from the others may not have noticed yet.
+    /// Whether a leader has a quorum. A partitioned leader may still report that it leads.
     fn has_quorum(&self, led: &LeaderReport<'_>) -> bool {
         let is_heard = |voter| {
             let followers = led.status.followers.iter();
@@ -251,7 +251,7 @@ impl Overview {
         self.answers().any(|report| report.node == node)
     }
 
-    /// Where the cluster differs from what the directory asks for.
+    /// The differences between the actual and the desired state.
     pub fn differences(&self) -> Vec<HealthIssue> {
         let groups = self.led();
         // A node that gives no answer is not reported as lacking a replica: [`Self::silent`] reports it.
@@ -277,8 +277,8 @@ impl Overview {
         differences
     }
 
-    /// Everything else that is wrong. It does not stop the controller, so a command that waits for the controller does
-    /// not wait for this.
+    /// Problems other than [`Self::differences`]. They do not block the controller, so commands that wait for the
+    /// controller ignore them.
     pub fn ailments(&self) -> Vec<HealthIssue> {
         let of_node = |report: &StatusResponse| {
             let (node, ahead_ms) = (report.node, report.clock_ahead_ms);
@@ -296,13 +296,13 @@ impl Overview {
         self.answers().flat_map(of_node).chain(ahead).chain(expired.map(|(_, trouble)| trouble)).collect()
     }
 
-    /// The nodes whose copies do not follow their leaders, or lack something that these had applied `earlier`. It takes
-    /// two looks, because under load every copy is a few entries behind.
+    /// The nodes with replicas that are disconnected from their leaders, or lack entries that the leaders had applied
+    /// in `earlier`. Two samples are needed, because under load every replica is a few entries behind.
     pub fn behind(&self, earlier: &Self) -> Vec<HealthIssue> {
         let (led, led_earlier) = (self.led(), earlier.led());
         let is_behind = |node: NodeId, copy: &GroupStatus| {
             let group = GroupId(copy.group);
-            // A group without a leader is a trouble of its own.
+            // A leaderless group is reported separately.
             let Some(Some(LeaderReport { status, .. })) = led.get(&group) else { return false };
             let wanted = led_earlier.get(&group).copied().flatten().map_or(*status, |led| led.status).applied_index;
             let is_member = status.voters.contains(&node) || status.learners.contains(&node);
@@ -316,7 +316,7 @@ impl Overview {
         self.answers().filter_map(of_node).collect()
     }
 
-    /// The seconds that the certificates of gateways and operators have left, by bearer.
+    /// The seconds until each gateway or operator certificate expires, by holder.
     pub fn caller_certificates(&self) -> BTreeMap<&str, i64> {
         let mut found = BTreeMap::new();
         for certificate in self.answers().flat_map(|report| &report.caller_certificates) {
@@ -332,13 +332,13 @@ impl Overview {
         ending.map(|(_, trouble)| trouble).collect()
     }
 
-    /// Nodes that run short of memory and refuse nothing yet.
+    /// Nodes that are low on memory but do not reject commands yet.
     pub fn filling(&self) -> Vec<HealthIssue> {
         self.answers().filter(|report| report.memory() == MemoryState::Scarce).filter_map(memory_issue).collect()
     }
 
-    /// All certificates that have expired or must be renewed. Nodes normally trust the same authority, so it is listed
-    /// once: for the node where it ends first.
+    /// All certificates that have expired or must be renewed. Nodes normally share one CA, so it is listed once, for
+    /// the node where it expires first.
     fn certificates(&self) -> Vec<(CertificateStatus, HealthIssue)> {
         let own = self.answers().filter_map(|report| {
             let (node, standing) = (report.node, CertificateStatus::of(report.certificate_seconds_left?));
@@ -356,12 +356,12 @@ impl Overview {
         own.chain(callers).chain(authority).filter(|(standing, _)| *standing != CertificateStatus::Good).collect()
     }
 
-    /// Everything that is wrong, except for nodes that give no answer.
+    /// All problems except unreachable nodes.
     pub fn faults(&self) -> Vec<HealthIssue> {
         [self.differences(), self.ailments()].concat()
     }
 
-    /// The nodes that give no answer.
+    /// The unreachable nodes.
     pub fn silent(&self) -> Vec<HealthIssue> {
         let silent = |(&node, (address, _)): (&NodeId, &(String, String))| {
             let (_, report) = self.reports.iter().find(|(asked, _)| asked == address)?;
@@ -371,8 +371,8 @@ impl Overview {
         self.present().iter().filter_map(silent).collect()
     }
 
-    /// The nodes of the cluster, with address and state. When the directory gives no answer, as the other nodes know
-    /// them.
+    /// The cluster's nodes with address and state. Falls back to the nodes' member lists if the directory is
+    /// unavailable.
     pub fn present(&self) -> BTreeMap<NodeId, (String, String)> {
         if self.silence.is_none() {
             let present = self.nodes.values().filter(|record| record.state != NodeState::Removed);
@@ -385,7 +385,7 @@ impl Overview {
         members.map(|member| (member.node, (member.address.clone(), member.state.clone()))).collect()
     }
 
-    /// Nodes that some gateway cannot reach. Others send its requests on, so it is no fault of the cluster.
+    /// Nodes that some gateway cannot reach. Other nodes forward its requests, so this is not a cluster error.
     pub fn detours(&self) -> Vec<String> {
         let detour = |from: NodeId, to: &NodeId| {
             format!("a gateway or tool did not reach node {to} a moment ago: node {from} sent its requests on")
@@ -393,8 +393,8 @@ impl Overview {
         self.answers().flat_map(|report| report.forwards_to.iter().map(move |to| detour(report.node, to))).collect()
     }
 
-    /// What keeps groups from rising to the newest level that any node supports: older programs. During an upgrade that
-    /// is normal, so it is not a fault.
+    /// The outdated nodes and clients that keep groups below the newest level that any node supports. This is normal
+    /// during a rolling upgrade, so it is not an error.
     pub fn outdated(&self) -> Vec<String> {
         let newest = self.answers().map(|report| report.level_max).max().unwrap_or_default();
         if self.led().values().flatten().all(|led| led.status.level.max(1) >= newest) {
@@ -515,7 +515,7 @@ mod tests {
         let detour = with(|report| report.forwards_to = vec![1]);
         let says = "a gateway or tool did not reach node 1 a moment ago: node 3 sent its requests on";
         assert!(detour.faults().is_empty() && detour.detours() == [says], "it is sold all the same");
-        // Older programs are no fault.
+        // Older versions are not an error.
         let mut mixed = with(|report| (report.level_max, report.clients_level) = (2, 1));
         assert!(mixed.faults().is_empty());
         let waits = |why: &str| format!("level 2 waits: {why}");

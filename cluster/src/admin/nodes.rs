@@ -1,4 +1,4 @@
-//! Calls to single nodes of a cluster.
+//! RPCs to individual nodes of a cluster.
 
 use crate::cluster::Cluster;
 use crate::grpc::GrpcCluster;
@@ -10,7 +10,7 @@ use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_proto::v1;
 
-/// A cluster whose nodes can also be called one by one. Errors are sentences for operators.
+/// A cluster whose nodes can also be called individually. Errors are messages for operators.
 pub trait Nodes: Cluster {
     /// The addresses of the known nodes.
     fn addresses(&self) -> Vec<String>;

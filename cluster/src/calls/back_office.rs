@@ -1,4 +1,4 @@
-//! Queries for the figures of a sale and the history of an order.
+//! Queries for sales statistics and order history.
 
 use super::error::CallError;
 use super::sender::ClusterCalls;
@@ -6,8 +6,8 @@ use crate::Consistency;
 use vestibule_engine::{Demand, OrderId, OrderNote, Shard, ShardAnswer, ShardQuery, ShowtimeId};
 
 impl ClusterCalls {
-    /// How far buyers got, and how fast a showtime sold; `None` if the group does not have the showtime. If a node of an
-    /// older version answers, the error is [`CallError::Upgrading`].
+    /// A showtime's conversion funnel and sales rate; `None` if the group does not have the showtime. Fails with
+    /// [`CallError::Upgrading`] if the node is too old.
     pub async fn demand(&self, showtime: ShowtimeId) -> Result<Option<Box<Demand>>, CallError> {
         let query = ShardQuery::Demand(showtime);
         match self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await? {
@@ -17,7 +17,7 @@ impl ClusterCalls {
         }
     }
 
-    /// What organisers did to an order, the oldest first. A node of an older version does not know the query: then nothing.
+    /// The organisers' actions on an order, oldest first. Empty if the node is too old for the query.
     pub async fn order_notes(&self, order: OrderId) -> Result<Vec<OrderNote>, CallError> {
         let query = ShardQuery::OrderNotes(order);
         match self.query_if_supported::<Shard>(order.group(), &query, Consistency::Linearizable).await? {

@@ -1,8 +1,8 @@
-//! Groups that give no answer.
+//! A circuit breaker for unresponsive groups.
 //!
-//! A request for such a group waits as long as it may, and in vain. Thousands of them would fill a gateway. So once
-//! one has waited that long, and nobody else got an answer meanwhile, the others are refused at once. From then on one
-//! query at a time asks whether the group is back.
+//! A request to such a group waits for its whole timeout, and thousands of them would exhaust a gateway. So the breaker
+//! opens once a request has timed out while no other request got a response. Further requests then fail fast, and one
+//! probe at a time checks whether the group has recovered.
 
 use crate::{Cluster, Consistency, QueryError};
 use parking_lot::Mutex;
@@ -13,12 +13,11 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 use vestibule_engine::{Directory, DirectoryQuery, GroupId, Shard, ShardQuery};
 
-/// The pause before a silent group is asked again; it doubles up to the maximum. Each time, the group may take as long
-/// to answer as for any query.
+/// The backoff between probes, which doubles up to the maximum. Each probe has the normal query timeout.
 const PAUSE_MIN: Duration = Duration::from_millis(100);
 const PAUSE_MAX: Duration = Duration::from_secs(1);
 
-/// Who has to answer a request.
+/// The kind of replica that must serve a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Responder {
     /// Only the leader.
@@ -27,13 +26,13 @@ pub(super) enum Responder {
     Replica,
 }
 
-/// A group, and who of it has to answer.
+/// A group and the kind of replica needed. Each pair has its own breaker state.
 pub(super) type BreakerKey = (GroupId, Responder);
 
-/// What is known about the answers of all groups.
+/// The breaker state of all groups.
 pub(super) struct CircuitBreaker {
     heard: Mutex<BTreeMap<BreakerKey, LastResponse>>,
-    /// Those that give no answer, and since when.
+    /// The unresponsive targets, and since when.
     silent: watch::Sender<BTreeMap<BreakerKey, Instant>>,
 }
 
@@ -52,12 +51,12 @@ impl Default for CircuitBreaker {
 }
 
 impl CircuitBreaker {
-    /// For how long there was no answer, if a request that may wait for `patience` would wait in vain.
+    /// How long the target has been unresponsive, if a request with this `timeout` should fail fast.
     pub(super) fn overdue(&self, party: BreakerKey, timeout: Duration) -> Option<Duration> {
         self.silent.borrow().get(&party).map(Instant::elapsed).filter(|silent| *silent >= timeout)
     }
 
-    /// Whether there is no answer since exactly `since`.
+    /// Whether the outage that began at `since` is still ongoing.
     pub(super) fn is_silent_since(&self, party: BreakerKey, since: Instant) -> bool {
         self.silent.borrow().get(&party) == Some(&since)
     }
@@ -67,7 +66,7 @@ impl CircuitBreaker {
         index == 0 || self.heard.lock().get(&party).is_some_and(|heard| heard.index >= index)
     }
 
-    /// Notes an answer that includes this log index.
+    /// Records a response at this log index.
     pub(super) fn record_response(&self, (group, asked): BreakerKey, index: u64) {
         // The leader is a replica, too.
         let parties = [(group, Responder::Replica), (group, Responder::Leader)];
@@ -92,10 +91,10 @@ impl CircuitBreaker {
         }
     }
 
-    /// A request that began at `begun` and could wait for `patience` got no answer. Returns whether that is the first
-    /// sign that the group is silent.
+    /// Records that a request sent at `begun` with this `timeout` got no response. Returns whether this opened the
+    /// breaker.
     pub(super) fn record_timeout(&self, party: BreakerKey, begun: Instant, timeout: Duration) -> bool {
-        // One that ended early says nothing: somebody may have answered that there is no leader yet.
+        // A request that failed early proves nothing: a node may have replied that there is no leader yet.
         let is_whole = begun.elapsed() >= timeout.mul_f64(0.9);
         let was_heard = self.heard.lock().get(&party).is_some_and(|heard| heard.at >= begun);
         if !is_whole || was_heard {
@@ -112,20 +111,21 @@ impl CircuitBreaker {
         is_news
     }
 
-    /// Waits until the group gives no answer.
+    /// Waits until the breaker opens.
     pub(super) async fn wait_until_open(&self, party: BreakerKey) {
         // The sender lives as long as `self`.
         let _ = self.silent.subscribe().wait_for(|silent| silent.contains_key(&party)).await;
     }
 
-    /// The groups that give no answer.
+    /// The number of unresponsive groups.
     pub(super) fn groups(&self) -> usize {
         let silent = self.silent.borrow();
         silent.keys().map(|(group, _)| *group).collect::<BTreeSet<GroupId>>().len()
     }
 }
 
-/// Asks a group that is silent since `since` until it answers: one query at a time, however many people wait.
+/// Probes a group that has been unresponsive since `since` until it responds. Sends one query at a time, however many
+/// callers wait.
 pub(super) async fn probe_until_recovered(
     party: BreakerKey,
     since: Instant,
@@ -152,7 +152,7 @@ pub(super) async fn probe_until_recovered(
         };
         match answer {
             Ok(index) => breaker.record_response(party, index),
-            // A node of an older version does not know the query. But it is there.
+            // An older node does not support the query, but its error is a response too.
             Err(QueryError::Malformed(_)) => breaker.record_response(party, 0),
             Err(QueryError::Unavailable(_)) => {}
         }

@@ -1,4 +1,4 @@
-//! Queries to the directory.
+//! Queries to the directory (the metadata group).
 
 use super::error::CallError;
 use super::sender::ClusterCalls;
@@ -10,7 +10,7 @@ use vestibule_engine::{
 
 impl ClusterCalls {
     /// A part of the catalogue from any replica that has applied `index`: see [`DirectoryAnswer::Catalogue`]. The outer
-    /// `None`: a node of an older version answered, which does not know the query.
+    /// `None` means that the node is too old for the query.
     pub async fn catalogue(
         &self,
         query: &DirectoryQuery,
@@ -23,38 +23,38 @@ impl ClusterCalls {
         }
     }
 
-    /// The draft with this id, as of now. A node of an older version does not know the query: then there are no drafts.
+    /// The draft with this id (linearizable read). `None` if the node is too old for the query.
     pub async fn draft(&self, id: ShowtimeId) -> Result<Option<Box<DraftRecord>>, CallError> {
         let query = DirectoryQuery::Draft(id);
         let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable);
         Ok(if let Some(DirectoryAnswer::Draft(draft)) = answer.await? { draft } else { None })
     }
 
-    /// The accessible hours with which a showtime starts that is being published: see `ScheduleAccessible`.
+    /// The initial accessible-seat hours of a showtime that is being published: see `ScheduleAccessible`.
     pub async fn scheduled_hours(&self, id: ShowtimeId) -> Result<Option<u32>, CallError> {
         let query = DirectoryQuery::AccessibleHours(id);
         let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable);
         Ok(if let Some(DirectoryAnswer::AccessibleHours(hours)) = answer.await? { hours } else { None })
     }
 
-    /// The showtimes that a venue has at about these times, as of now. A node of an older version does not know the
-    /// query: then showtimes may overlap.
+    /// A venue's showtimes near these start times (linearizable read). Empty if the node is too old for the query, so
+    /// overlaps are then allowed.
     pub async fn overlapping(&self, venue: VenueId, starts: Vec<Timestamp>) -> Result<Vec<ShowtimeRecord>, CallError> {
         let query = DirectoryQuery::Overlapping { venue, starts };
         let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable);
         Ok(if let Some(DirectoryAnswer::Showtimes(found)) = answer.await? { found } else { Vec::new() })
     }
 
-    /// With how many others a showtime shares its group. `None` if there is no such showtime, and from a node that is too
-    /// old to tell.
+    /// How many other showtimes share this showtime's group. `None` if there is no such showtime, or the node is too
+    /// old for the query.
     pub async fn company(&self, id: ShowtimeId) -> Result<Option<vestibule_engine::GroupOccupancy>, CallError> {
         let query = DirectoryQuery::Company(id);
         let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable).await?;
         Ok(if let Some(DirectoryAnswer::Company(company)) = answer { company } else { None })
     }
 
-    /// Which showtimes one has replaced, and which has replaced it. A node of an older version does not know the query:
-    /// then none was.
+    /// The showtimes that this one replaced, and the one that replaced it. Both are empty if the node is too old for
+    /// the query.
     pub async fn succession(&self, id: ShowtimeId) -> Result<(Vec<ShowtimeId>, Option<ShowtimeId>), CallError> {
         let query = DirectoryQuery::Succession(id);
         let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable);
@@ -64,21 +64,21 @@ impl ClusterCalls {
         })
     }
 
-    /// All drafts of a house, as of now.
+    /// All drafts of an organisation (linearizable read).
     pub async fn drafts(&self, organisation: OrganisationId) -> Result<Vec<DraftRecord>, CallError> {
         let query = DirectoryQuery::Drafts(organisation);
         let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable);
         Ok(if let Some(DirectoryAnswer::Drafts(drafts)) = answer.await? { drafts } else { Vec::new() })
     }
 
-    /// The venues of a house, as of now. A node of an older version does not know the query.
+    /// An organisation's venues (linearizable read). Older nodes do not support the query.
     pub async fn venues(&self, organisation: OrganisationId) -> Result<Vec<VenueDetails>, CallError> {
         let query = DirectoryQuery::Venues(organisation);
         let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable);
         Ok(if let Some(DirectoryAnswer::Venues(venues)) = answer.await? { venues } else { Vec::new() })
     }
 
-    /// The pass keys. A node of an older version does not know the query: then the cluster cannot have any yet.
+    /// The keys that sign passes. Empty if the node is too old for the query, since the cluster then has none.
     pub async fn pass_keys(&self, consistency: Consistency) -> Result<Vec<PassKey>, CallError> {
         match self.query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::PassKeys, consistency).await? {
             Some(DirectoryAnswer::PassKeys(keys)) => Ok(keys),

@@ -1,4 +1,4 @@
-//! Why a call to the cluster failed.
+//! Errors of cluster calls.
 
 use crate::{ProposeError, QueryError};
 use std::time::Duration;
@@ -7,39 +7,40 @@ use vestibule_engine::{GroupId, Refusal};
 /// Why a call to the cluster failed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum CallError {
-    /// The command was applied, and changed nothing.
+    /// The engine refused the command, which changed nothing.
     #[error("{refusal}")]
     Refused {
-        /// Why.
+        /// The reason.
         refusal: Refusal,
-        /// Whether this is the remembered answer to an earlier command of the same request id.
+        /// Whether this is the stored reply to an earlier command with the same request id.
         replayed: bool,
     },
-    /// Nothing was done: no leader answers.
+    /// The command was not applied: no leader is reachable.
     #[error(transparent)]
     NoLeader(Unanswered),
-    /// No replica that is fresh enough answers the query.
+    /// No sufficiently up-to-date replica answered the query.
     #[error(transparent)]
     Unavailable(Unanswered),
-    /// The leader of this group did not take the command, or its reply was lost.
+    /// This group's leader did not accept the command, or its reply was lost.
     #[error("{1}")]
     Command(GroupId, ProposeError),
-    /// A group on an older level, or a node of an older version, does not know the command or query.
+    /// The group's level or the node's version is too old for the command or query.
     #[error("the cluster is being upgraded, and cannot do this yet")]
     Upgrading,
-    /// Node and caller disagree about what is asked or answered.
+    /// The node and the caller disagree about the request or response type.
     #[error("{0}")]
     Bug(String),
 }
 
-/// What is known about an answer that did not come.
+/// Details of a call that got no response.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{why}")]
 #[non_exhaustive]
 pub struct Unanswered {
-    /// The reason in words. It names no addresses, so everybody may read it.
+    /// The reason. It contains no addresses, so it is safe to show publicly.
     pub why: String,
-    /// For how long the group has not answered others either, if it was not even asked. Waiting does not help then.
+    /// How long the group has been unresponsive, if the circuit breaker rejected the call without sending it. Waiting
+    /// does not help in that case.
     pub silent_for: Option<Duration>,
 }
 
@@ -53,7 +54,7 @@ impl CallError {
         }
     }
 
-    /// For how long the group has been silent, if that is why it was not asked.
+    /// How long the group has been unresponsive, if the circuit breaker rejected the call.
     pub fn silent_for(&self) -> Option<Duration> {
         match self {
             Self::NoLeader(unanswered) | Self::Unavailable(unanswered) => unanswered.silent_for,

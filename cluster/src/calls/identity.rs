@@ -12,7 +12,7 @@ use vestibule_engine::{
 };
 
 impl ClusterCalls {
-    /// Sends a command about people to a shard.
+    /// Sends an identity command to a shard.
     pub async fn people(
         &self,
         group: GroupId,
@@ -22,12 +22,12 @@ impl ClusterCalls {
         self.shard(group, request, ShardCommand::People(Box::new(command))).await?.outcome()
     }
 
-    /// Sends a command about people or keys to the directory.
+    /// Sends an identity or key command to the directory.
     pub async fn staff(&self, request: RequestId, command: StaffCommand) -> Result<Outcome, CallError> {
         self.directory(request, DirectoryCommand::Staff(Box::new(command))).await?.outcome()
     }
 
-    /// Asks a shard about people.
+    /// Sends an identity query to a shard.
     pub async fn ask_people(
         &self,
         group: GroupId,
@@ -40,7 +40,7 @@ impl ClusterCalls {
         }
     }
 
-    /// Asks the directory about people or keys.
+    /// Sends an identity or key query to the directory.
     pub async fn ask_staff(&self, query: StaffQuery, consistency: Consistency) -> Result<StaffAnswer, CallError> {
         match self.query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Staff(query), consistency).await? {
             Some(DirectoryAnswer::Staff(answer)) => Ok(answer),
@@ -48,7 +48,7 @@ impl ClusterCalls {
         }
     }
 
-    /// The number of groups that keep accounts; 0 before the first account. It never changes afterwards.
+    /// The number of groups that store accounts; 0 before the first account. It never changes afterwards.
     pub async fn account_groups(&self) -> Result<u32, CallError> {
         if self.account_groups.load(Ordering::Relaxed) == 0
             && let StaffAnswer::AccountGroups(groups) =
@@ -59,7 +59,7 @@ impl ClusterCalls {
         Ok(self.account_groups.load(Ordering::Relaxed))
     }
 
-    /// An account. The caller has checked that its home exists.
+    /// Reads an account. The caller must have checked that the account's home group exists.
     pub async fn account(&self, user: UserId, consistency: Consistency) -> Result<Option<Box<Account>>, CallError> {
         let Some(home) = user.home() else { return Ok(None) };
         match self.ask_people(home, PeopleQuery::Account(user), consistency).await? {
@@ -68,7 +68,7 @@ impl ClusterCalls {
         }
     }
 
-    /// What is known of an address, as of now.
+    /// The record of an email address (linearizable read).
     pub async fn address(&self, key: AddressKey) -> Result<AddressRecord, CallError> {
         let groups @ 1.. = self.account_groups().await? else { return Ok(AddressRecord::default()) };
         match self.ask_people(key.home(groups), PeopleQuery::Address(key), Consistency::Linearizable).await? {
@@ -77,7 +77,7 @@ impl ClusterCalls {
         }
     }
 
-    /// The account that has an address, as of now. A claim alone is not enough.
+    /// The account that owns an email address (linearizable read). A claim to the address alone is not ownership.
     pub async fn owner(
         &self,
         key: AddressKey,
@@ -88,7 +88,7 @@ impl ClusterCalls {
         Ok(account.filter(|account| account.keys().any(|own| own == key)).map(|account| (user, account)))
     }
 
-    /// A team, as of now.
+    /// An organisation's team (linearizable read).
     pub async fn team(&self, organisation: OrganisationId) -> Result<Box<Team>, CallError> {
         match self.ask_staff(StaffQuery::Team(organisation), Consistency::Linearizable).await? {
             StaffAnswer::Team(team) => Ok(team),

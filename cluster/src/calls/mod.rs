@@ -1,10 +1,9 @@
-//! Typed calls to a cluster: one method for each command and query, for gateways and whoever else is its user.
+//! The typed cluster client: one method for each command and query.
 //!
-//! [`Cluster`](crate::Cluster) finds the leader and moves bytes. [`ClusterCalls`] adds what every user needs on top: each answer
-//! in its own type, what to do about nodes of an older version, and not to wait for a group that is known to be silent.
+//! [`Cluster`](crate::Cluster) finds the leader and transports bytes. [`ClusterCalls`] adds typed responses, fallbacks
+//! for older nodes, and a circuit breaker for unresponsive groups.
 //!
-//! `error`: why a call failed. `silence`: groups that do not answer are asked once, not by everybody. `sender`: sends any
-//! command or query. `directory`, `shard`: the queries, one method each.
+//! `sender` sends any command or query. `directory`, `shard` and the feature modules have one method per query.
 
 mod showtime_changes;
 mod directory;

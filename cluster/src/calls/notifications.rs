@@ -1,5 +1,5 @@
-//! Queries about relays, and about those whom they write to. If a node of an older version answers, the error is
-//! [`CallError::Upgrading`], unless the query says otherwise.
+//! Queries about the outbox and notification recipients. Unless documented otherwise, they fail with
+//! [`CallError::Upgrading`] if the node is too old.
 
 use super::error::CallError;
 use super::sender::ClusterCalls;
@@ -25,7 +25,7 @@ impl ClusterCalls {
         }
     }
 
-    /// Parked lanes, as of now.
+    /// The dead-lettered lanes (linearizable read).
     pub async fn lanes(&self, group: GroupId, filter: LaneFilter) -> Result<Vec<LaneView>, CallError> {
         match self.query_without_fallback(group, ShardQuery::Lanes(filter)).await? {
             ShardAnswer::Lanes(lanes) => Ok(lanes),
@@ -33,7 +33,7 @@ impl ClusterCalls {
         }
     }
 
-    /// The front of a parked lane, as of now.
+    /// The first messages of a dead-lettered lane (linearizable read).
     pub async fn parked(&self, group: GroupId, sink: &str, lane: Lane, limit: u32) -> Result<ParkedView, CallError> {
         match self.query_without_fallback(group, ShardQuery::Parked { sink: sink.to_owned(), lane, limit }).await? {
             ShardAnswer::Parked(view) => Ok(view),
@@ -41,7 +41,7 @@ impl ClusterCalls {
         }
     }
 
-    /// The log of a receiver in one group, the oldest first, from any replica.
+    /// A receiver's delivery attempts in one group, oldest first, from any replica.
     pub async fn tries(&self, group: GroupId, sink: &str, receiver: u64) -> Result<Vec<DeliveryAttempt>, CallError> {
         let query = ShardQuery::Tries { sink: sink.to_owned(), receiver };
         match self.query_if_supported::<Shard>(group, &query, Consistency::AppliedMin(0)).await? {
@@ -50,7 +50,7 @@ impl ClusterCalls {
         }
     }
 
-    /// Who of these places in line has left a contact, as of now.
+    /// The buyers in this range of queue positions who left contact details (linearizable read).
     pub async fn reachable(&self, showtime: ShowtimeId, from: u64, to: u64) -> Result<Reachable, CallError> {
         match self.query_without_fallback(showtime.group(), ShardQuery::Reachable { showtime, from, to }).await? {
             ShardAnswer::Reachable(found) => Ok(found),
@@ -58,7 +58,7 @@ impl ClusterCalls {
         }
     }
 
-    /// A ticket with the contact of its buyer. A node of an older version knows none.
+    /// A queue ticket with its buyer's contact details. Older nodes have none.
     pub async fn contact(
         &self,
         TicketId { showtime, number }: TicketId,
@@ -69,7 +69,7 @@ impl ClusterCalls {
         Ok(if let Some(ShardAnswer::Contact(found)) = answer { found } else { None })
     }
 
-    /// An order with what a mail about it needs, as of now.
+    /// An order with the data needed to email its buyer (linearizable read).
     pub async fn addressee(&self, order: OrderId) -> Result<Option<Box<Addressee>>, CallError> {
         match self.query_without_fallback(order.group(), ShardQuery::Addressee(order)).await? {
             ShardAnswer::Addressee(found) => Ok(found),
@@ -77,7 +77,7 @@ impl ClusterCalls {
         }
     }
 
-    /// The messages to the ticket holders of a showtime, the oldest first, as of now.
+    /// The messages to a showtime's ticket holders, oldest first (linearizable read).
     pub async fn messages(&self, showtime: ShowtimeId) -> Result<Vec<HolderMessage>, CallError> {
         match self.query_without_fallback(showtime.group(), ShardQuery::Messages(showtime)).await? {
             ShardAnswer::Messages(messages) => Ok(messages),
@@ -85,7 +85,7 @@ impl ClusterCalls {
         }
     }
 
-    /// The settings of a house by name, as of now. A node of an older version knows none.
+    /// An organisation's settings by name (linearizable read). Older nodes have none.
     pub async fn settings(&self, organisation: OrganisationId) -> Result<BTreeMap<String, Setting>, CallError> {
         let query = DirectoryQuery::Settings(organisation);
         let answer = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable).await?;

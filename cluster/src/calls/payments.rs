@@ -1,4 +1,4 @@
-//! Queries about transactions. Nodes of an older version know none of them: then there are no transactions.
+//! Queries about payment transactions. Older nodes support none of them and have no transactions.
 
 use super::error::CallError;
 use super::sender::ClusterCalls;
@@ -8,12 +8,11 @@ use vestibule_engine::{
     Shard, ShardAnswer, ShardQuery,
 };
 
-/// The most orders in a page from a node of an older version.
+/// The maximum number of orders per page from an older node.
 const OLDER_PAGE_LEN: u32 = 50;
 
 impl ClusterCalls {
-    /// An order with its transactions, as of now. If a node of an older version answers, the error is
-    /// [`CallError::Upgrading`].
+    /// An order with its transactions (linearizable read). Fails with [`CallError::Upgrading`] if the node is too old.
     pub async fn money(&self, order: OrderId) -> Result<Option<Box<MoneyView>>, CallError> {
         match self.query_if_supported::<Shard>(order.group(), &ShardQuery::Money(order), Consistency::Linearizable).await? {
             Some(ShardAnswer::Money(view)) => Ok(view),
@@ -21,8 +20,8 @@ impl ClusterCalls {
         }
     }
 
-    /// Orders of a group with a payment or refund under way. A node of an older version gives all of them, whatever the
-    /// filter says, and counts those that owe money only in this page.
+    /// A group's orders with a pending payment or refund. An older node ignores the filter, and counts the orders that
+    /// owe money only within this page.
     pub async fn money_due(
         &self,
         group: GroupId,
@@ -46,7 +45,7 @@ impl ClusterCalls {
         Ok(MoneyPage { orders: found.into_iter().map(view).collect(), next, owing })
     }
 
-    /// For each of these references, the transaction of a group that has it, as of now.
+    /// Looks up a group's transaction for each reference (linearizable read).
     pub async fn referenced(
         &self,
         group: GroupId,
@@ -58,7 +57,7 @@ impl ClusterCalls {
         }
     }
 
-    /// A page of a group's ledger as of now, and where the next one begins.
+    /// A page of a group's ledger, and the cursor of the next page (linearizable read).
     pub async fn ledger(
         &self,
         group: GroupId,

@@ -1,4 +1,4 @@
-//! Sends commands and queries, and tells apart why they fail.
+//! Sends commands and queries, and classifies their errors.
 
 use super::error::{CallError, Unanswered};
 use super::circuit_breaker::{Responder, BreakerKey, CircuitBreaker, probe_until_recovered};
@@ -28,12 +28,12 @@ pub struct ClusterCalls {
     pub(super) account_groups: Arc<AtomicU32>,
 }
 
-/// Hears of every call, for metrics. `()` counts nothing.
+/// A metrics hook for every call. `()` records nothing.
 pub trait CallCounter: Send + Sync + 'static {
-    /// A command has ended like this.
+    /// Records the result of a command.
     fn proposed(&self, _result: Result<&Applied, &CallError>) {}
 
-    /// A query has ended.
+    /// Records the end of a query.
     fn queried(&self, _is_answered: bool) {}
 }
 
@@ -43,9 +43,9 @@ impl CallCounter for () {}
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Applied {
-    /// What the engine replied.
+    /// The engine's reply.
     pub result: Result<Outcome, Refusal>,
-    /// Whether this is the remembered answer to an earlier command of the same request id.
+    /// Whether this is the stored reply to an earlier command with the same request id.
     pub replayed: bool,
     /// Where in the log it was applied.
     pub position: Position,
@@ -59,7 +59,8 @@ impl Applied {
 }
 
 impl ClusterCalls {
-    /// A command may take `write_patience` to find the leader and get its answer, and a query `read_patience`.
+    /// Creates a client. `write_timeout` bounds a command, including the search for the leader, and `read_timeout`
+    /// bounds a query.
     pub fn new(
         cluster: Arc<dyn Cluster>,
         counter: Arc<dyn CallCounter>,
@@ -70,12 +71,12 @@ impl ClusterCalls {
         Self { cluster, counter, breaker: silences, write_timeout, read_timeout, directory_index, account_groups }
     }
 
-    /// The nodes of the cluster, as they are seen from here.
+    /// The reachability of each node from this client.
     pub fn nodes(&self) -> Vec<NodeReach> {
         self.cluster.nodes()
     }
 
-    /// How many groups give no answer.
+    /// The number of unresponsive groups.
     pub fn groups_silent(&self) -> usize {
         self.breaker.groups()
     }
@@ -90,7 +91,7 @@ impl ClusterCalls {
         self.breaker.wait_until_open((group, Responder::Replica)).await;
     }
 
-    /// Refuses a request that would wait in vain, since the group has not answered others for as long.
+    /// Fails fast if the group has already been unresponsive for as long as the request's timeout.
     fn check_breaker(
         &self,
         party: BreakerKey,
@@ -102,7 +103,7 @@ impl ClusterCalls {
         Err(self.with_connection_errors(error(Unanswered { why, silent_for: Some(silent) })))
     }
 
-    /// Notes that a request that began at `begun` got no answer.
+    /// Records that a request sent at `begun` got no response.
     fn record_timeout(&self, party: BreakerKey, begun: Instant, timeout: Duration) {
         if self.breaker.record_timeout(party, begun, timeout) {
             let (cluster, silences) = (Arc::downgrade(&self.cluster), Arc::downgrade(&self.breaker));
@@ -110,29 +111,29 @@ impl ClusterCalls {
         }
     }
 
-    /// Has a shard group apply a command.
+    /// Proposes a command to a shard group.
     pub async fn shard(&self, group: GroupId, request: RequestId, command: ShardCommand) -> Result<Applied, CallError> {
         self.propose::<Shard>(group, Some(request), command).await
     }
 
-    /// The same for a command that may be applied twice: no answer to it has to be remembered.
+    /// Like [`Self::shard`], for an idempotent command: the group need not store its reply.
     pub async fn tell_shard(&self, group: GroupId, command: ShardCommand) -> Result<Applied, CallError> {
         self.propose::<Shard>(group, None, command).await
     }
 
-    /// Has the directory apply a command.
+    /// Proposes a command to the directory.
     pub async fn directory(&self, request: RequestId, command: DirectoryCommand) -> Result<Applied, CallError> {
         let applied = self.propose::<Directory>(GroupId::DIRECTORY, Some(request), command).await?;
         self.directory_index.fetch_max(applied.position.index, Ordering::Relaxed);
         Ok(applied)
     }
 
-    /// The log index of the last command that was sent through here to the directory, 0 before the first.
+    /// The log index of this client's last command to the directory; 0 before the first.
     pub fn directory_index(&self) -> u64 {
         self.directory_index.load(Ordering::Relaxed)
     }
 
-    /// If no node can be reached, the error says so: that explains more than a missing answer.
+    /// Adds the connection errors if no node is reachable, since they explain more than a timeout.
     pub(super) fn with_connection_errors(&self, mut error: CallError) -> CallError {
         if let CallError::NoLeader(unanswered) | CallError::Unavailable(unanswered) = &mut error
             && let Some(why) = self.isolation()
@@ -142,7 +143,7 @@ impl ClusterCalls {
         error
     }
 
-    /// Why no node can be reached, without addresses, since everybody may read it. `None` while a node is reachable.
+    /// Why no node is reachable, without addresses because the text is public. `None` while a node is reachable.
     pub fn isolation(&self) -> Option<String> {
         self.cluster.isolation().map(|isolation| isolation.without_addresses())
     }
@@ -180,7 +181,7 @@ impl ClusterCalls {
         result
     }
 
-    /// Asks a shard group.
+    /// Queries a shard group.
     pub async fn ask_shard(
         &self,
         group: GroupId,
@@ -190,7 +191,7 @@ impl ClusterCalls {
         self.ask::<Shard>(group, query, consistency).await
     }
 
-    /// Asks the directory.
+    /// Queries the directory.
     pub async fn ask_directory(
         &self,
         query: &DirectoryQuery,
@@ -208,7 +209,7 @@ impl ClusterCalls {
         self.query::<M>(group, query, consistency).await?.map_err(|error| self.with_connection_errors(error.into()))
     }
 
-    /// Sends a query. Fails at once if nobody has answered such queries for long.
+    /// Sends a query. Fails fast while the circuit breaker is open.
     pub(super) async fn query<M: StateMachine>(
         &self,
         group: GroupId,
@@ -236,7 +237,7 @@ impl ClusterCalls {
         Ok(answer)
     }
 
-    /// Sends a query that nodes of older versions do not know. `None` if such a node answers.
+    /// Sends a query that older nodes do not support. Returns `None` if such a node responds.
     pub(super) async fn query_if_supported<M: StateMachine>(
         &self,
         group: GroupId,
@@ -250,7 +251,7 @@ impl ClusterCalls {
         }
     }
 
-    /// Ends the sales that a new showtime replaces, and finds out what it takes over.
+    /// Ends the sales that a new showtime replaces, and returns what it inherits from them.
     pub async fn inherit(&self, showtime: ShowtimeId) -> Result<Inheritance, CallError> {
         inherit(&*self.cluster, showtime, self.write_timeout).await.map_err(|error| match error {
             AdminError::Refused(refusal) => CallError::Refused { refusal, replayed: false },
@@ -260,8 +261,8 @@ impl ClusterCalls {
         })
     }
 
-    /// What `pick` finds in the answer of any replica that has applied `index`, and the position of that answer. A
-    /// replica that lags may not know it yet, so if nothing is found, the query is repeated as of now.
+    /// Queries any replica that has applied `index`, and returns the value that `pick` extracts with the response's log
+    /// position. A replica may lag, so a miss is retried as a linearizable read.
     pub async fn find_in_shard<T>(
         &self,
         group: GroupId,
@@ -272,7 +273,7 @@ impl ClusterCalls {
         self.find::<Shard, T>(group, query, index, pick).await
     }
 
-    /// The same for the directory.
+    /// Like [`Self::find_in_shard`], for the directory.
     pub async fn find_in_directory<T>(
         &self,
         query: &DirectoryQuery,
@@ -297,7 +298,7 @@ impl ClusterCalls {
         Ok(None)
     }
 
-    /// The events of a group from `from` on.
+    /// Streams a group's events, starting at `from`.
     pub fn watch(
         &self,
         group: GroupId,

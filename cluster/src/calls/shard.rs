@@ -10,8 +10,8 @@ use vestibule_engine::{
 };
 
 impl ClusterCalls {
-    /// The number that names the history of a shard group's events (0 while it has none), and the last event. `None` if
-    /// a node of an older version answers, which does not know the query.
+    /// The id of a shard group's event history (0 while it has none), and its last event. `None` if the node is too old
+    /// for the query.
     pub async fn history(
         &self,
         group: GroupId,
@@ -24,7 +24,7 @@ impl ClusterCalls {
         }
     }
 
-    /// Who has or had a hold. A node of an older version does not know the query, and finds live holds only.
+    /// The current or former owner of a hold. With an older node, only live holds are found.
     pub async fn holder(&self, hold: HoldId) -> Result<Option<Holder>, CallError> {
         let group = hold.group();
         match self.query_if_supported::<Shard>(group, &ShardQuery::Holder(hold), Consistency::Linearizable).await? {
@@ -39,8 +39,8 @@ impl ClusterCalls {
         }
     }
 
-    /// Free seats that are kept for a channel. A node of an older version does not know the query: then they can still
-    /// be taken by name, and are shown as kept back.
+    /// Free seats reserved for a channel. If the node is too old for the query, these seats appear blocked but can
+    /// still be requested by name.
     pub async fn kept_seats(&self, showtime: ShowtimeId, channel: &str) -> Result<Vec<SeatId>, CallError> {
         let query = ShardQuery::KeptSeats { showtime, channel: channel.to_owned() };
         match self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await? {
@@ -50,8 +50,8 @@ impl ClusterCalls {
         }
     }
 
-    /// Until how many hours before the show wheelchair spaces and companion seats are only for people who need them. A
-    /// node of an older version does not know the query: then anybody may take them.
+    /// How many hours before the showtime wheelchair spaces and companion seats go on general sale. If the node is too
+    /// old for the query, they are unrestricted.
     pub async fn accessible_hours(&self, showtime: ShowtimeId) -> Result<Option<u32>, CallError> {
         let query = ShardQuery::AccessibleHours(showtime);
         match self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await? {
@@ -61,7 +61,7 @@ impl ClusterCalls {
         }
     }
 
-    /// What a user has in all showtimes of a group. A node of an older version does not know the query.
+    /// A user's holdings in all showtimes of a group. Older nodes do not support the query.
     pub async fn holdings(&self, group: GroupId, user: UserId) -> Result<Box<BuyerHoldings>, CallError> {
         match self.query_if_supported::<Shard>(group, &ShardQuery::Belongings(user), Consistency::Linearizable).await? {
             Some(ShardAnswer::Belongings(found)) => Ok(found),
@@ -70,8 +70,7 @@ impl ClusterCalls {
         }
     }
 
-    /// Whether a ticket missed its call and keeps its place. A node of an older version does not know the query: then it
-    /// does not.
+    /// Whether a queue ticket missed its call but keeps its position. `false` if the node is too old for the query.
     pub async fn keeps_place(&self, ticket: TicketId) -> Result<bool, CallError> {
         let TicketId { showtime, number } = ticket;
         let query = ShardQuery::KeepsPlace { showtime, number };
@@ -79,35 +78,34 @@ impl ClusterCalls {
         Ok(matches!(answer, Some(ShardAnswer::KeepsPlace(true))))
     }
 
-    /// The places of each area. Empty if a node of an older version answers.
+    /// The size of each standing area. Empty if the node is too old for the query.
     pub async fn area_sizes(&self, showtime: ShowtimeId) -> Result<Vec<vestibule_engine::AreaSize>, CallError> {
         let query = ShardQuery::AreaSizes(showtime);
         let answer = self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await?;
         Ok(if let Some(ShardAnswer::AreaSizes(sizes)) = answer { sizes } else { Vec::new() })
     }
 
-    /// Who takes part in the draw of a showtime. `None` before that is fixed, or if a node of an older version answers.
+    /// The entrants of a showtime's draw. `None` until they are fixed, or if the node is too old for the query.
     pub async fn entrants(&self, showtime: ShowtimeId) -> Result<Option<Entrants>, CallError> {
         let query = ShardQuery::Entrants(showtime);
         let answer = self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::AppliedMin(0)).await?;
         Ok(if let Some(ShardAnswer::Entrants(entrants)) = answer { entrants } else { None })
     }
 
-    /// Whether a sale counts its limit for a buyer by e-mail address too. A node of an older version does not know the
-    /// query: then it does not.
+    /// Whether the per-buyer limit also applies per email address. `false` if the node is too old for the query.
     pub async fn counts_addresses(&self, showtime: ShowtimeId) -> Result<bool, CallError> {
         let query = ShardQuery::CountsAddresses(showtime);
         let answer = self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await?;
         Ok(answer == Some(ShardAnswer::CountsAddresses(true)))
     }
 
-    /// Whether a group has a reply to this request. A node of an older version does not know the query: then it has none.
+    /// Whether a group has stored a reply for this request id. `false` if the node is too old for the query.
     pub async fn remembers(&self, group: GroupId, request: RequestId) -> Result<bool, CallError> {
         let answer = self.query_if_supported::<Shard>(group, &ShardQuery::Remembers(request), Consistency::Linearizable).await?;
         Ok(answer == Some(ShardAnswer::Remembers(true)))
     }
 
-    /// When a draw closed, and whether it was moved. Nothing is known if a node of an older version answers.
+    /// When a draw closed, and whether it was rescheduled. Empty if the node is too old for the query.
     pub async fn draw_times(&self, showtime: ShowtimeId) -> Result<DrawTimes, CallError> {
         let query = ShardQuery::DrawTimes(showtime);
         let answer = self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::AppliedMin(0)).await?;
@@ -123,14 +121,13 @@ impl ClusterCalls {
         Ok(if let Some(ShardAnswer::Inclusion(inclusion)) = answer { inclusion } else { None })
     }
 
-    /// The randomness that lines of a group will be drawn with; empty if a node of an older version answers.
+    /// The randomness beacons planned for a group's queue draws. Empty if the node is too old for the query.
     pub async fn planned_beacons(&self, group: GroupId) -> Result<Vec<PlannedBeacon>, CallError> {
         let answer = self.query_if_supported::<Shard>(group, &ShardQuery::Beacons, Consistency::AppliedMin(0)).await?;
         Ok(if let Some(ShardAnswer::Beacons(planned)) = answer { planned } else { Vec::new() })
     }
 
-    /// Orders of a group with payments or refunds under way, after this one. A node of an older version does not know
-    /// the query.
+    /// A group's orders with pending payments or refunds, after the given order. Older nodes do not support the query.
     pub async fn money_under_way(
         &self,
         group: GroupId,
@@ -147,7 +144,7 @@ impl ClusterCalls {
         }
     }
 
-    /// An order with its refunds and name, as of now. A node of an older version knows the order alone.
+    /// An order with its refunds and name (linearizable read). An older node returns only the order.
     pub async fn bought(&self, id: OrderId) -> Result<Option<Box<BoughtView>>, CallError> {
         match self.query_if_supported::<Shard>(id.group(), &ShardQuery::Bought(id), Consistency::Linearizable).await? {
             Some(ShardAnswer::Bought(bought)) => Ok(bought),
@@ -162,7 +159,7 @@ impl ClusterCalls {
         }
     }
 
-    /// How much this refund would pay back now, or why it would be refused.
+    /// Previews a refund: its amount, or why it would be refused.
     pub async fn refund_of(&self, ask: RefundPart) -> Result<Result<Money, Refusal>, CallError> {
         match self.query_without_fallback(ask.order.group(), ShardQuery::RefundOf(ask)).await? {
             ShardAnswer::RefundOf(amount) => Ok(amount),
@@ -170,7 +167,7 @@ impl ClusterCalls {
         }
     }
 
-    /// Orders of a house, and where the next page begins.
+    /// A page of an organisation's orders, and the cursor of the next page.
     pub async fn orders(
         &self,
         group: GroupId,
@@ -182,7 +179,7 @@ impl ClusterCalls {
         }
     }
 
-    /// The sales of a showtime, by days that begin at these times.
+    /// A showtime's sales per day, given the start of each day.
     pub async fn sales(&self, showtime: ShowtimeId, days: Vec<Timestamp>) -> Result<SalesView, CallError> {
         match self.query_without_fallback(showtime.group(), ShardQuery::Sales { showtime, days }).await? {
             ShardAnswer::Sales(sold) => Ok(sold.unwrap_or_default()),
@@ -190,8 +187,7 @@ impl ClusterCalls {
         }
     }
 
-    /// How many tickets were called, by time. `None` if a node of an older version answers, which does not know the
-    /// query.
+    /// The number of queue tickets called over time. `None` if the node is too old for the query.
     pub async fn calls(&self, showtime: ShowtimeId) -> Result<Option<Calls>, CallError> {
         let query = ShardQuery::Calls(showtime);
         match self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await? {
@@ -201,7 +197,7 @@ impl ClusterCalls {
         }
     }
 
-    /// The seats and places that are kept back in a showtime; `None` if the group does not have the showtime.
+    /// A showtime's blocked seats and standing places; `None` if the group does not have the showtime.
     pub async fn blocks(&self, showtime: ShowtimeId) -> Result<Option<Vec<BlockView>>, CallError> {
         match self.query_without_fallback(showtime.group(), ShardQuery::Blocks(showtime)).await? {
             ShardAnswer::Blocks(blocks) => Ok(blocks),
@@ -209,8 +205,7 @@ impl ClusterCalls {
         }
     }
 
-    /// Sends a query without whose answer the caller cannot go on: if a node of an older version answers, the error
-    /// is [`CallError::Upgrading`].
+    /// Sends a query that has no fallback. Fails with [`CallError::Upgrading`] if the node is too old.
     pub(super) async fn query_without_fallback(&self, group: GroupId, query: ShardQuery) -> Result<ShardAnswer, CallError> {
         let answer = self.query_if_supported::<Shard>(group, &query, Consistency::Linearizable).await?;
         answer.ok_or(CallError::Upgrading)

@@ -1,5 +1,5 @@
-//! Queries about what changes while a showtime sells, and about what buyers are told of it. Nodes of an older version know
-//! none of them: then nothing has changed, and nothing is told.
+//! Queries about changes to a showtime that is on sale, and about the information shown to buyers. Older nodes support
+//! none of them, which is treated as no changes and no information.
 
 use super::error::CallError;
 use super::sender::ClusterCalls;
@@ -19,14 +19,14 @@ impl ClusterCalls {
         Ok(if let Some(DirectoryAnswer::Billing(billing)) = answer { billing } else { None })
     }
 
-    /// The level of the directory, as far as any replica knows it. Every gateway in use supports it. `None` from a node
-    /// that is too old to tell.
+    /// The directory's level, read from any replica. Every gateway in use supports this level. `None` if the node is
+    /// too old to report it.
     pub async fn level(&self) -> Result<Option<Level>, CallError> {
         let asked = self.query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::Level, Consistency::AppliedMin(0));
         Ok(if let Some(DirectoryAnswer::Level(level)) = asked.await? { Some(level) } else { None })
     }
 
-    /// Those of these profiles that are not empty.
+    /// The requested profiles, omitting empty ones.
     pub async fn profiles(
         &self,
         wanted: Vec<ProfileOf>,
@@ -37,7 +37,7 @@ impl ClusterCalls {
         Ok(if let Some(DirectoryAnswer::Profiles(profiles)) = answer { profiles } else { BTreeMap::new() })
     }
 
-    /// The prices of a showtime over time, and whether it takes place.
+    /// A showtime's price history, and whether it is cancelled.
     pub async fn showtime_terms(
         &self,
         id: ShowtimeId,
@@ -47,7 +47,7 @@ impl ClusterCalls {
         Ok(if let Some(ShardAnswer::Particulars(terms)) = answer { terms } else { None })
     }
 
-    /// How far the buyers of a showtime have got their money back, as of now.
+    /// The progress of refunds to a showtime's buyers (linearizable read).
     pub async fn repayment(&self, id: ShowtimeId) -> Result<Option<Box<RefundProgress>>, CallError> {
         match self.query_if_supported::<Shard>(id.group(), &ShardQuery::Repayment(id), Consistency::Linearizable).await? {
             Some(ShardAnswer::Repayment(repayment)) => Ok(repayment),
@@ -55,7 +55,7 @@ impl ClusterCalls {
         }
     }
 
-    /// The sales of a showtime by days that begin at these times, and what each line of what is sold is worth.
+    /// A showtime's sales per day, given the start of each day, and the value of each sales line.
     pub async fn takings(
         &self,
         showtime: ShowtimeId,
@@ -66,7 +66,7 @@ impl ClusterCalls {
         Ok(if let Some(ShardAnswer::Takings(takings)) = answer { takings } else { None })
     }
 
-    /// The generation of the link that opens an order, as of now. `None` if there is no such order.
+    /// The generation of an order's access link (linearizable read). `None` if there is no such order.
     pub async fn link_generation(&self, order: OrderId) -> Result<Option<u8>, CallError> {
         match self.query_if_supported::<Shard>(order.group(), &ShardQuery::Link(order), Consistency::Linearizable).await? {
             Some(ShardAnswer::Link(generation)) => Ok(generation),
@@ -74,7 +74,7 @@ impl ClusterCalls {
         }
     }
 
-    /// The picture of an event that a group has, as of now.
+    /// The event image stored in a group (linearizable read).
     pub async fn picture(
         &self,
         group: GroupId,

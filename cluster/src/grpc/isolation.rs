@@ -18,7 +18,7 @@ const REPEAT: Duration = Duration::from_secs(60);
 pub struct Isolation(BTreeMap<String, Unreached>);
 
 impl Isolation {
-    /// The same without addresses, for people who may not see how the cluster is built.
+    /// The message without addresses, for readers who may not see the cluster's topology.
     pub fn without_addresses(&self) -> String {
         let kinds: BTreeSet<&str> = self.0.values().map(Unreached::kind).collect();
         let kinds = kinds.into_iter().collect::<Vec<_>>().join(", or ");
@@ -33,7 +33,7 @@ impl fmt::Display for Isolation {
     }
 }
 
-/// Since when no node can be reached, and what was logged about it.
+/// When all nodes became unreachable, and what was logged about it.
 #[derive(Debug, Default)]
 pub(crate) struct IsolationLog {
     since: Option<Instant>,
@@ -41,12 +41,12 @@ pub(crate) struct IsolationLog {
 }
 
 impl GrpcCluster {
-    /// From now on, logs which nodes cannot be reached and which can be again.
+    /// Enables logging when nodes become unreachable or reachable again.
     pub fn tell_of_isolation(&self) {
         self.logs_reachability.store(true, Ordering::Relaxed);
     }
 
-    /// Logs that no node can be reached, or that one can be again.
+    /// Logs when the whole cluster becomes unreachable or reachable again.
     pub(crate) fn log_isolation(&self) {
         let isolation = self.known_isolation();
         let mut silence = lock(&self.silence);
@@ -69,7 +69,7 @@ impl GrpcCluster {
         }
     }
 
-    /// `None` if the last call to any known node was answered, or if one was never asked.
+    /// `None` if the last call to some known node succeeded, or some node has not been called yet.
     pub(crate) fn known_isolation(&self) -> Option<Isolation> {
         self.all_failures(self.seeds()).map(Isolation)
     }
@@ -85,7 +85,7 @@ mod tests {
     async fn isolation_is_reported_once_all_nodes_fail() {
         let seeds = vec!["127.0.0.1:1".to_owned(), "127.0.0.1:2".to_owned()];
         let cluster = GrpcCluster::new(seeds.clone(), Arc::new(TcpConnector));
-        // The cluster's own task does not run before this test ends, so it asks no node meanwhile.
+        // The client's background task does not run during this test, so it calls no node.
         cluster.record_failure(&seeds[0], Unreached::Refused, Instant::now());
         assert_eq!(cluster.known_isolation(), None);
         cluster.record_failure(&seeds[1], Unreached::AsksForCertificates, Instant::now());

@@ -1,4 +1,4 @@
-//! The nodes that a client of the cluster knows, and how it learns of new ones.
+//! Node discovery: maintains the client's list of node addresses.
 
 use super::session::SESSION_TIMEOUT;
 use crate::grpc::{GrpcCluster, SESSIONS_MAX, lock};
@@ -15,10 +15,10 @@ use vestibule_proto::v1;
 
 /// How often each node is asked for the list of nodes.
 pub(crate) const MEMBERS_INTERVAL: Duration = Duration::from_secs(5);
-/// How soon a node that gave no answer is asked again. Until it answers, its groups are reached through others.
+/// The retry interval for an unreachable node. Until it responds, its groups are reached through other nodes.
 const UNREACHABLE_RETRY: Duration = Duration::from_secs(1);
-/// The same if no node answers. It must be short: while all nodes of a cluster are being replaced, this client must find
-/// a new node before the last that it knows is gone.
+/// The retry interval while no node responds. It must be short: when all nodes are being replaced, the client must
+/// discover a new node before the last known one is gone.
 const MEMBERS_RETRY: Duration = Duration::from_millis(200);
 
 impl GrpcCluster {
@@ -50,8 +50,8 @@ impl GrpcCluster {
         found.map(|(name, _)| name).ok_or(last)
     }
 
-    /// Asks the nodes in an order that follows from `draw`, a random number. Gateways are started with the same list: in
-    /// its order all of them would read from its first node, and once that fails, all from the next.
+    /// Shuffles the node order, using the random number `draw`. Gateways start with the same list, so they would
+    /// otherwise all read from its first node and all fail over to the second.
     pub fn shuffle(&self, draw: u64) {
         self.order.store(draw, Ordering::Relaxed);
         self.put_in_order(&mut lock(&self.seeds));
@@ -79,8 +79,8 @@ impl GrpcCluster {
         self.put_in_order(&mut seeds);
     }
 
-    /// Updates the known addresses from a node's list of members: adds new ones, and drops those where no node is any
-    /// more. Addresses that this client was started with stay until their node is removed.
+    /// Updates the known addresses from a node's member list: adds new ones and drops stale ones. Configured addresses
+    /// stay until their node is removed.
     pub(crate) fn update_members(&self, status: &v1::StatusResponse) {
         let is_removed = |member: &&v1::Member| member.state == NodeState::Removed.as_str();
         let addresses = |members: Vec<&v1::Member>| members.into_iter().map(|member| member.address.clone()).collect();
@@ -107,19 +107,20 @@ impl GrpcCluster {
         })
     }
 
-    /// The address to start with. Callers take turns.
+    /// The first address to try, chosen round-robin.
     pub(crate) fn next_seed(&self) -> String {
         let turn = self.turn.fetch_add(1, Ordering::Relaxed);
         self.seed_from(|_| turn)
     }
 
-    /// The address to try after this one. A caller that goes on from its own last failure reaches every node. With a
+    /// The address to try after this one. A caller that continues from its own last failure tries every node. With a
     /// shared counter, concurrent callers could each keep hitting the same nodes.
     pub(crate) fn seed_after(&self, address: &str) -> String {
         self.seed_from(|seeds| seeds.iter().position(|seed| seed == address).map_or(0, |at| at + 1))
     }
 
-    /// The first address from this place on whose node gives answers, as far as is known. If none does, all take turns.
+    /// The first address from this index on that is not known to be unreachable. If all are unreachable, each is tried
+    /// in turn.
     fn seed_from(&self, place: impl Fn(&[String]) -> usize) -> String {
         let mut seeds = self.seeds();
         if !seeds.is_empty() {
@@ -131,7 +132,7 @@ impl GrpcCluster {
     }
 }
 
-/// Asks the nodes for their list of nodes, until the client is dropped.
+/// Polls the nodes for their member lists until the client is dropped.
 pub(crate) async fn poll_members(cluster: Weak<GrpcCluster>) {
     let mut asked: BTreeMap<String, Instant> = BTreeMap::new();
     loop {

@@ -45,7 +45,7 @@ pub struct GrpcCluster {
     configured_seeds: Vec<String>,
     /// The known addresses of nodes: the given ones, and those that nodes have reported since.
     seeds: Mutex<Vec<String>>,
-    /// Decides in which order this client asks the nodes; 0 keeps the order in which it got to know them.
+    /// The seed for shuffling the nodes; 0 keeps the order of discovery.
     order: AtomicU64,
     /// The newest index of the directory from which a list of members was taken.
     members_as_of: AtomicU64,
@@ -58,33 +58,33 @@ pub struct GrpcCluster {
     /// The replica that answers each group's queries.
     read_points: Mutex<BTreeMap<GroupId, ReadPoint>>,
     turn: AtomicUsize,
-    /// The nodes by address, as far as they were asked.
+    /// The reachability of each contacted node, by address.
     contacts: Mutex<BTreeMap<String, Contact>>,
     silence: Mutex<IsolationLog>,
-    /// Whether it logs when nodes cannot be reached.
+    /// Whether unreachable nodes are logged.
     logs_reachability: AtomicBool,
 }
 
-/// The most sessions, and the most known addresses.
+/// The maximum number of sessions, and of known addresses.
 const SESSIONS_MAX: usize = 256;
 /// How long one attempt to apply a command may take before another node is tried.
 const ATTEMPT_MAX: Duration = Duration::from_millis(2_000);
-/// The same for a query, which can be repeated without harm. A caller that waits 2 s can thus try a second and a third
-/// node, even if the first gives no answer at all.
+/// The timeout of one query attempt. Queries are safe to retry, so a caller with a 2 s timeout can try a second and a
+/// third node even if the first hangs.
 const QUERY_ATTEMPT_MAX: Duration = Duration::from_millis(500);
-/// A node that says nothing for so long, to any request, counts as one that cannot be reached.
+/// A node that responds to no request for this long counts as unreachable.
 const UNREACHABLE_AFTER: Duration = Duration::from_millis(400);
-/// Pauses between attempts: doubling from the first to the last.
+/// The exponential backoff between attempts: its initial and maximum pause.
 const PAUSE_FIRST: Duration = Duration::from_millis(10);
 const PAUSE_LAST: Duration = Duration::from_millis(160);
-/// A pause between attempts is spread over so many different lengths.
+/// The number of distinct jitter values for the backoff.
 const JITTER_STEPS: usize = 8;
 /// How often a node is asked for its status if the connection breaks without a reason.
 const STATUS_ATTEMPTS: u32 = 3;
 
 /// The result of one attempt to send a request.
 enum Attempt {
-    /// With the address of the leader, if another node has sent the request on to it.
+    /// Includes the leader's address if another node forwarded the request.
     Answered(Vec<u8>, Position, Option<String>),
     Failed(v1::Failure),
     NotSent,
@@ -113,7 +113,7 @@ impl GrpcCluster {
         cluster
     }
 
-    /// The connector that it was made with.
+    /// The client's connector.
     pub fn connector(&self) -> Arc<dyn Connector> {
         self.connector.clone()
     }
@@ -216,7 +216,8 @@ impl GrpcCluster {
         };
     }
 
-    /// Sends a request to the node at `address`. With `forward`, that sends it on if another node leads the group.
+    /// Sends a request to the node at `address`. With `forward`, a node that does not lead the group forwards it to the
+    /// leader.
     async fn attempt(
         &self,
         address: &str,
@@ -230,7 +231,7 @@ impl GrpcCluster {
             self.record_failure(address, Unreached::Refused, begun);
             return Attempt::NotSent;
         };
-        // The node gives up a little earlier than this side, so that its answer arrives in time.
+        // The node gets a slightly shorter timeout than the client, so that its response arrives in time.
         let timeout_ms = u32::try_from(timeout.as_millis()).unwrap_or(u32::MAX);
         let request_id = request_id();
         let body = Some(body);
@@ -243,7 +244,7 @@ impl GrpcCluster {
                 Attempt::NotSent
             }
             Err(SessionError::Lost) => {
-                // One that broke off early, or had little time left, says nothing about the node.
+                // An attempt that failed early or had little time left does not show that the node is unreachable.
                 if begun.elapsed() >= UNREACHABLE_AFTER {
                     self.record_failure(address, Unreached::Silent, begun);
                 }
@@ -265,7 +266,7 @@ impl GrpcCluster {
         }
     }
 
-    /// Sends a request to the group's leader until it is answered, refused for good, or `patience` is over.
+    /// Retries a request to the group's leader until it succeeds, fails permanently, or `timeout` has passed.
     async fn send_to_leader(
         &self,
         group: GroupId,
@@ -290,7 +291,7 @@ impl GrpcCluster {
                 });
             }
             let known = self.leader(group);
-            // A leader that gives this client no answer may answer the other nodes.
+            // Other nodes may still reach a leader that this client cannot.
             let forward = known.as_ref().is_some_and(|leader| self.is_unreachable(leader));
             let address = known.clone().filter(|_| !forward).unwrap_or_else(|| {
                 seed = self.seed_after(&seed);
@@ -316,7 +317,7 @@ impl GrpcCluster {
                     Kind::NotLeader if !failure.leader_address.is_empty() && failure.leader_address != address => {
                         self.add_seeds([failure.leader_address.clone()]);
                         self.record_leader(group, Some(failure.leader_address));
-                        // Go straight to that leader, but only once: nodes may send us in circles.
+                        // Follow the redirect without backoff, but only once: redirects may form a loop.
                         if pause == PAUSE_FIRST {
                             pause *= 2;
                             continue;
@@ -343,8 +344,8 @@ impl GrpcCluster {
         }
     }
 
-    /// Waits for about `pause`, or until another request has found the leader. The exact time differs between requests:
-    /// all that lose a leader lose it at the same moment, and should not search at the same moment too.
+    /// Waits for about `pause`, or until another request has found the leader. Jitter keeps requests that lost their
+    /// leader together from all retrying together.
     async fn pause(&self, group: GroupId, pause: Duration) {
         let mut found = self.found.subscribe();
         let turn = self.turn.fetch_add(1, Ordering::Relaxed) % JITTER_STEPS;
@@ -440,7 +441,8 @@ impl Cluster for GrpcCluster {
         let connector = self.connector.clone();
         let opened = async move {
             let mut reason = "no node is known".to_owned();
-            // Not every node has the group. Those that refuse are passed at once, since the caller pauses between attempts.
+            // Not every node hosts the group. Skip those that refuse without pausing: the caller backs off between
+            // attempts.
             for seed in seeds {
                 let channel = match connector.channel(&seed) {
                     Ok(channel) => channel,

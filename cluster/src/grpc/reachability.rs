@@ -1,4 +1,4 @@
-//! Which nodes a client of the cluster reaches, and what their clocks show.
+//! Tracks which nodes a client can reach, and their clocks.
 
 use crate::grpc::{GrpcCluster, lock};
 use crate::ids::NodeId;
@@ -10,47 +10,47 @@ use tokio::time::Instant;
 use vestibule_engine::Timestamp;
 use vestibule_proto::v1;
 
-/// How long a node must give no answer before it is logged. It may have been started just now.
+/// How long a node must be unreachable before this is logged. The node may still be starting.
 const LOG_DELAY: Duration = Duration::from_secs(3);
-/// An answer that takes longer says too little about a clock.
+/// A slower response is too imprecise for a clock sample.
 const ROUND_TRIP_MAX: Duration = Duration::from_millis(400);
 
-/// A node as a client of the cluster sees it.
+/// A node's reachability from one client.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NodeReach {
     /// Its host and port. Only operators may see them.
     pub address: String,
-    /// Its number; 0 while no node has told it.
+    /// Its id; 0 until some node has reported it.
     pub node: NodeId,
-    /// Why it gives no answer, and for how long; `None` if it answers.
+    /// Why and for how long it has been unreachable; `None` if it responds.
     pub unreached: Option<(Unreached, Duration)>,
-    /// What its clock shows now, if it told that.
+    /// The current time on its clock, if it has reported its time.
     pub clock: Option<Timestamp>,
 }
 
 impl NodeReach {
-    /// A node that answers, and has not told its time.
+    /// A reachable node that has not reported its time.
     pub fn new(node: NodeId, address: impl Into<String>) -> Self {
         Self { address: address.into(), node, unreached: None, clock: None }
     }
 }
 
-/// What is known of the node at an address.
+/// The connection state of one node address.
 #[derive(Debug, Default)]
 pub(crate) struct Contact {
     node: NodeId,
     heard: Option<Instant>,
     /// Why calls fail, and since when; `None` after an answer.
     failing: Option<(Unreached, Instant)>,
-    /// What its clock showed at a moment.
+    /// The last clock sample, and when it was taken.
     clock: Option<(Timestamp, Instant)>,
-    /// Whether it was logged that it cannot be reached.
+    /// Whether the node was logged as unreachable.
     is_logged: bool,
 }
 
 impl GrpcCluster {
-    /// The node at `address` has answered.
+    /// Records a response from the node at `address`.
     pub(crate) fn record_response(&self, address: &str) {
         let mut contacts = lock(&self.contacts);
         if let Some(contact) = contacts.get_mut(address) {
@@ -61,7 +61,7 @@ impl GrpcCluster {
         }
     }
 
-    /// The same with its status, for which it was asked at `begun`.
+    /// Records the response to a status request sent at `begun`.
     pub(crate) fn record_status(&self, address: &str, status: &v1::StatusResponse, begun: Instant) {
         self.record_response(address);
         let took = begun.elapsed();
@@ -76,14 +76,14 @@ impl GrpcCluster {
         }
     }
 
-    /// A call to the node that began at `begun` got no answer.
+    /// Records the failure of a call sent at `begun`.
     pub(crate) fn record_failure(&self, address: &str, why: Unreached, begun: Instant) {
         let mut contacts = lock(&self.contacts);
         let contact = contacts.entry(address.to_owned()).or_default();
-        // An answer since then shows that the node is there.
+        // A later response shows that the node is reachable.
         if contact.heard.is_none_or(|heard| heard < begun) {
             contact.failing = match contact.failing.take() {
-                // A connection often breaks before it can tell why. The reason from before says more.
+                // A connection often closes without a cause, so keep the earlier, more specific error.
                 Some(known) if why == Unreached::Closed => Some(known),
                 Some((_, since)) => Some((why, since)),
                 None => Some((why, Instant::now())),
@@ -96,7 +96,7 @@ impl GrpcCluster {
         lock(&self.contacts).get(address).is_some_and(|contact| contact.failing.is_some())
     }
 
-    /// Why each of these nodes gives no answer, if none does.
+    /// Each node's error, if all of them are unreachable.
     pub(crate) fn all_failures(&self, addresses: Vec<String>) -> Option<BTreeMap<String, Unreached>> {
         let contacts = lock(&self.contacts);
         let failures = addresses.into_iter().map(|address| {
@@ -121,7 +121,7 @@ impl GrpcCluster {
         known.collect()
     }
 
-    /// Forgets nodes that are not known any more, and logs which ones cannot be reached, and which can be again.
+    /// Drops the state of stale addresses, and logs changes in reachability.
     pub(crate) fn log_reachability(&self) {
         let seeds = self.seeds();
         let is_isolated = self.known_isolation().is_some();

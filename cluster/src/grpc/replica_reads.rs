@@ -1,4 +1,4 @@
-//! Queries that any replica may answer, without ever going back in time.
+//! Monotonic reads from any replica.
 
 use crate::cluster::Position;
 use crate::grpc::{Attempt, GrpcCluster, PAUSE_LAST, QUERY_ATTEMPT_MAX, Unanswered, lock};
@@ -36,7 +36,7 @@ impl GrpcCluster {
         }
     }
 
-    /// Notes that the group has applied `position`. Later queries are not answered from an older state.
+    /// Records that the group has applied `position`. Later queries are not answered from an older state.
     pub(crate) fn record_position(&self, group: GroupId, position: Position) {
         let mut readings = lock(&self.read_points);
         let current = readings.entry(group).or_insert_with(|| self.first_read_point());
@@ -44,8 +44,8 @@ impl GrpcCluster {
         current.index = current.index.max(position.index);
     }
 
-    /// Sends a query to one replica after another, until one answers that has applied enough (see [`ReadPoint`]) or
-    /// `patience` is over.
+    /// Tries one replica after another until a sufficiently up-to-date one answers (see [`ReadPoint`]) or `timeout` has
+    /// passed.
     pub(super) async fn query_any_replica(
         &self,
         group: GroupId,
@@ -63,7 +63,7 @@ impl GrpcCluster {
             let point = self.read_point(group);
             let consistency = v1::query::Consistency::AppliedMin(applied_min.max(point.index));
             let body = v1::request::Body::Query(v1::Query { query: query.clone(), consistency: Some(consistency) });
-            // Do not wait long for a replica that is behind: another may be further.
+            // Do not wait long for a lagging replica: another may be more up to date.
             let share = left.min(QUERY_ATTEMPT_MAX);
             match self.attempt(&point.address, group, body, share, false).await {
                 Attempt::Answered(answer, position, _) => {

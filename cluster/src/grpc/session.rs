@@ -9,7 +9,7 @@ use tonic::transport::Channel;
 use vestibule_proto::v1;
 use vestibule_proto::v1::access_client::AccessClient;
 
-/// The most requests that may wait to be sent on a session, and the most that may wait for an answer.
+/// The maximum number of queued requests per session, and of requests in flight.
 const SESSION_LEN_MAX: usize = 8_192;
 /// How long a node may take to accept a session.
 pub(crate) const SESSION_TIMEOUT: Duration = Duration::from_millis(1_000);
@@ -22,7 +22,7 @@ const SESSION_RETRY: Duration = Duration::from_millis(50);
 pub enum SessionError {
     /// It was not sent: the session cannot be opened.
     NotSent,
-    /// It was not sent: too many others are under way.
+    /// It was not sent: too many requests are in flight.
     Full,
     /// It was sent, and the connection broke or no answer came in time.
     Lost,
@@ -73,7 +73,7 @@ async fn run_session(channel: Channel, mut queue: mpsc::Receiver<Outgoing>) {
             first = pump(outgoing, &mut queue, send, inbound.into_inner()).await;
             continue;
         }
-        // Fail what waits, so that it is sent to another node, and try again a little later.
+        // Fail the queued requests so that they go to another node, and reconnect a little later.
         let _ = outgoing.answer.send(Err(SessionError::NotSent));
         let retry_due = tokio::time::sleep(SESSION_RETRY);
         tokio::pin!(retry_due);

@@ -11,7 +11,7 @@ use vestibule_engine::{
 };
 use vestibule_proto::v1::access_server::{Access, AccessServer};
 
-/// A stand-in for a node: it serves the directory and nothing else.
+/// A fake node that serves only the directory.
 #[derive(Clone)]
 pub(crate) struct FakeNode(Arc<Mutex<FakeState>>);
 
@@ -23,13 +23,13 @@ pub(crate) struct FakeState {
     pub(crate) leader: Option<String>,
     /// Whether it accepts requests and never answers them.
     pub(crate) is_silent: bool,
-    /// This many next commands are applied, and then the session breaks instead of answering.
+    /// The number of upcoming commands after which the session breaks instead of responding. They are still applied.
     pub(crate) answers_lost: usize,
     pub(crate) status: v1::StatusResponse,
 }
 
 impl FakeNode {
-    /// Starts one that leads. Returns it with its address.
+    /// Starts a fake leader, and returns it with its address.
     pub(crate) async fn start() -> (Self, String) {
         let actor = Self(Arc::new(Mutex::new(FakeState {
             directory: Directory::new(GroupId::DIRECTORY),
@@ -46,7 +46,7 @@ impl FakeNode {
         (actor, address)
     }
 
-    /// What it serves, and how it misbehaves.
+    /// The node's state and injected faults.
     pub(crate) fn state(&self) -> std::sync::MutexGuard<'_, FakeState> {
         lock(&self.0)
     }
@@ -252,7 +252,7 @@ async fn query_fails_over_from_unresponsive_leader() {
     let cluster = GrpcCluster::new(vec![second_at, first_at.clone()], Arc::new(TcpConnector));
     cluster.record_leader(GroupId::DIRECTORY, Some(first_at));
     assert_eq!(organisations(&cluster, Consistency::Linearizable).await, Ok((0, 0)));
-    // The query must reach the second node well before its patience of 2 s ends.
+    // The query must reach the second node well within its 2 s timeout.
     first.state().is_silent = true;
     assert_eq!(organisations(&cluster, Consistency::Linearizable).await, Ok((0, 0)));
 }

@@ -27,12 +27,12 @@ use tower::ServiceExt;
 const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(2);
 /// The most handshakes at the same time. Further callers wait.
 const HANDSHAKES_MAX: usize = 1_024;
-/// How long an expired certificate is not logged again.
+/// The minimum interval between log messages about one expired certificate.
 const EXPIRY_LOG_INTERVAL: Duration = Duration::from_secs(3_600);
-/// The most certificates that are remembered as logged.
+/// The maximum number of certificates that the throttle tracks.
 const LOGGED_CERTIFICATES_MAX: usize = 256;
 
-/// Whose expired certificates were logged, and when. A refused caller retries many times a second.
+/// Throttles log messages about expired certificates, because a rejected caller retries many times a second.
 #[derive(Debug, Default)]
 pub(crate) struct ExpiryLogThrottle(Mutex<BTreeMap<String, Instant>>);
 
@@ -84,7 +84,7 @@ impl ClientCertVerifier for LoggingClientVerifier {
         now: UnixTime,
     ) -> Result<ClientCertVerified, Error> {
         let verified = self.verifier.verify_client_cert(own, between, now);
-        // Anybody can make an expired certificate. Log only those that our authority has signed.
+        // Anybody can create an expired certificate, so log only those signed by our CA.
         if let Some(end) = verified.as_ref().err().and_then(expired_at)
             && self.verifier.verify_client_cert(own, between, end).is_ok()
             && let Ok(certificate) = webpki::EndEntityCert::try_from(own)
@@ -121,7 +121,7 @@ impl ClientCertVerifier for LoggingClientVerifier {
     }
 }
 
-/// The connections of `incoming` whose callers proved a certificate of the authority. Others are dropped.
+/// Accepts the connections of `incoming` whose client certificate is signed by the CA, and drops the others.
 pub fn accept<I, S>(tls: Tls, incoming: I) -> impl Stream<Item = io::Result<server::TlsStream<S>>> + Send
 where
     I: Stream<Item = io::Result<S>> + Send + 'static,
@@ -148,7 +148,7 @@ where
     handshakes.buffer_unordered(HANDSHAKES_MAX).filter_map(std::future::ready)
 }
 
-/// Connections over TLS to nodes that prove who they are.
+/// Opens TLS connections to nodes and verifies their identity.
 #[derive(Debug, Clone)]
 pub struct TlsConnector(pub Tls);
 
@@ -167,7 +167,7 @@ impl TlsConnector {
     }
 }
 
-/// Connects to `uri`, where the other side must prove the name `name`.
+/// Connects to `uri`, whose certificate must be valid for `name`.
 async fn connect_tls(tls: &Tls, uri: Uri, address: &str, name: &str) -> io::Result<client::TlsStream<TcpStream>> {
     let mut connector = HttpConnector::new();
     connector.set_nodelay(true);

@@ -1,4 +1,4 @@
-//! When certificates expire, and when to warn or act. Nothing here reads a clock.
+//! Certificate expiry: when to warn and when to step down. Nothing here reads a clock.
 
 use std::fmt;
 use std::time::Duration;
@@ -17,7 +17,7 @@ const STEP_DOWN_MARGIN: Duration = Duration::from_secs(600);
 pub struct CertificateExpiry {
     /// Its own certificate, or an intermediate one if that expires earlier.
     pub own: Timestamp,
-    /// The certificate of the authority that it trusts.
+    /// The CA certificate that it trusts.
     pub authority: Timestamp,
 }
 
@@ -42,7 +42,7 @@ pub enum CertificateStatus {
 }
 
 impl CertificateStatus {
-    /// The standing of a certificate that is valid for this many seconds.
+    /// The status of a certificate that is valid for this many more seconds.
     pub fn of(seconds_left: i64) -> Self {
         match seconds_left {
             ..=0 => Self::Expired,
@@ -82,7 +82,7 @@ pub struct Reminder {
 }
 
 impl Reminder {
-    /// What to report now about a certificate that expires at `until`, if anything.
+    /// The warning that is due for a certificate expiring at `until`, if any.
     pub fn due(&mut self, until: Timestamp, now: Timestamp) -> Option<CertificateStatus> {
         let standing = CertificateStatus::of(seconds_left(until, now));
         if standing == CertificateStatus::Good {
@@ -145,7 +145,7 @@ mod tests {
         assert_eq!(reminder.due(end, end), Some(CertificateStatus::Expired), "that is news");
         assert_eq!(reminder.due(end, Timestamp(end.0 + 1)), None);
         assert_eq!(reminder.due(end, days(101)), Some(CertificateStatus::Expired));
-        // A new certificate has taken its place, and later nears its end too.
+        // The certificate was renewed, and the new one later nears its expiry too.
         assert_eq!(reminder.due(days(466), days(101)), None);
         assert_eq!(reminder.due(days(466), days(440)), ending(26));
     }

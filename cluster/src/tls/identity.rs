@@ -20,16 +20,16 @@ const PROTOCOL: &[u8] = b"h2";
 /// Why certificates cannot be used.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TlsError {
-    /// The authority's file holds no certificate.
+    /// The CA file contains no certificate.
     #[error("the file of the certificate authority holds no certificate in PEM form: {0}")]
     Authority(String),
-    /// The file of the certificate holds none.
+    /// The certificate file contains no certificate.
     #[error("the certificate's file holds no certificate in PEM form: {0}")]
     Certificate(String),
-    /// The key does not belong to the certificate, or is no key.
+    /// The key is invalid or does not match the certificate.
     #[error("the certificate and its key cannot be used: {0}")]
     Identity(String),
-    /// The authority did not sign it, it has expired, or it is not valid yet.
+    /// The certificate is not signed by the CA, has expired, or is not valid yet.
     #[error("the certificate is not one that others would accept: {0}")]
     Unacceptable(String),
     /// The new certificate lacks a name that the old one has.
@@ -37,8 +37,8 @@ pub enum TlsError {
     OtherBearer(String),
 }
 
-/// The certificates of one member of a cluster: its own with the key, and that of the authority. Clones share them, and
-/// see when they are [renewed](Self::renew).
+/// A cluster member's certificate, private key and CA certificate. Clones share them, also after they are
+/// [renewed](Self::renew).
 #[derive(Clone)]
 pub struct Tls {
     current: Arc<RwLock<Arc<Material>>>,
@@ -62,8 +62,8 @@ impl fmt::Debug for Tls {
 }
 
 impl Tls {
-    /// Reads PEM files: the authority's certificate, the member's own certificate (followed by intermediate ones, if
-    /// any) and its key. They must match.
+    /// Parses the PEM files: the CA certificate, the member's certificate (followed by any intermediates) and its key.
+    /// They must match.
     pub fn from_pem(authority: &[u8], certificate: &[u8], key: &[u8]) -> Result<Self, TlsError> {
         let log_throttle = Arc::default();
         let material = Material::new([authority, certificate, key], &log_throttle)?;
@@ -74,17 +74,17 @@ impl Tls {
         self.current.read().expect("no holder of this lock panics").clone()
     }
 
-    /// Whether others would accept the own certificate at this time. Checked at the start, before others refuse it.
+    /// Checks that peers would accept this member's certificate at `now`. Called at startup, to fail early.
     pub fn check(&self, now: Timestamp) -> Result<(), TlsError> {
         self.current().check(now)
     }
 
-    /// Whether the own certificate has a name.
+    /// Whether this member's certificate is valid for this DNS name.
     pub fn is_named(&self, name: &str) -> bool {
         self.current().chain.first().is_some_and(|own| bears(own, name))
     }
 
-    /// The names in the own certificate.
+    /// The DNS names in this member's certificate.
     pub fn names(&self) -> Vec<String> {
         self.current().names()
     }
@@ -94,9 +94,9 @@ impl Tls {
         self.current().terms
     }
 
-    /// Uses the given PEM files for all new connections. Returns whether they are new. Refuses files that do not match
-    /// (one of two may not have been written yet), that others would not accept at this time, or that lack a name of
-    /// the current certificate. Then the current ones stay in use.
+    /// Uses the given PEM files for all new connections, and returns whether they changed. Keeps the current
+    /// certificates and fails if the files do not match (one may not be written yet), would be rejected by peers at
+    /// `now`, or lack a name of the current certificate.
     pub fn renew(&self, authority: &[u8], certificate: &[u8], key: &[u8], now: Timestamp) -> Result<bool, TlsError> {
         let current = self.current();
         if current.pem == [authority, certificate, key] {
@@ -126,7 +126,7 @@ impl Material {
         };
         let terms = CertificateExpiry {
             own: ends(&chain).map_err(TlsError::Certificate)?.into_iter().min().unwrap_or_default(),
-            // While an authority is being replaced there are two certificates, and the newer one stays.
+            // During a CA rotation there are two certificates, and the newer one will remain.
             authority: ends(&authorities).map_err(TlsError::Authority)?.into_iter().max().unwrap_or_default(),
         };
         let mut roots = RootCertStore::empty();
@@ -189,10 +189,10 @@ pub fn certificate_expiry(pem: &[u8]) -> Result<Timestamp, TlsError> {
     expiry_of_der(&certificates[0]).map_err(|error| TlsError::Certificate(error.to_string()))
 }
 
-/// webpki checks the dates first. So verifying at the end of time fails with the date of expiry.
+/// webpki checks the dates first, so verifying at a far-future time returns an error with the expiry date.
 fn expiry_of_der(certificate: &CertificateDer<'_>) -> Result<Timestamp, webpki::Error> {
     let certificate = match webpki::EndEntityCert::try_from(certificate) {
-        // An authority's certificate may be of X.509 version 1, whose expiry nobody checks.
+        // A CA certificate may be X.509 version 1, whose expiry is never checked.
         Err(webpki::Error::UnsupportedCertVersion) => return Ok(Timestamp(u64::MAX)),
         certificate => certificate?,
     };

@@ -29,7 +29,7 @@ impl fmt::Debug for CertificateMetrics {
 }
 
 impl CertificateMetrics {
-    /// Without certificates yet.
+    /// Creates a collector without certificates.
     pub fn new(clock: Arc<dyn Clock>) -> Self {
         Self { clock, of: Arc::default() }
     }
@@ -39,7 +39,7 @@ impl CertificateMetrics {
         self.of.lock().expect("no holder of this lock panics").push(TrackedCertificate { name, connector });
     }
 
-    /// The seconds that each certificate is still valid, by name. All connectors trust the same authority.
+    /// The seconds until each certificate expires, by name. All connectors trust the same CA.
     fn seconds(&self) -> Vec<(&'static str, i64)> {
         let now = self.clock.now();
         let of = self.of.lock().expect("no holder of this lock panics");

@@ -1,4 +1,4 @@
-//! Any bytes that decode as commands, for a shard or the directory, are answered and break no invariant.
+//! Fuzzes command decoding: every shard or directory command that decodes gets a reply and breaks no invariant.
 
 #![no_main]
 
@@ -65,7 +65,7 @@ fn directory() -> Directory {
     directory
 }
 
-/// Applies all commands that decode. Each comes with its time, its length in two bytes, and as many bytes as that says.
+/// Applies all commands that decode. Each is framed as a 4-byte time, a 2-byte length and the encoded command.
 fn apply_commands<M: StateMachine>(group: GroupId, mut machine: M, mut rest: &[u8]) {
     while let Some((head, tail)) = rest.split_at_checked(6) {
         let at = u32::from_le_bytes(head[..4].try_into().expect("four bytes"));

@@ -1,4 +1,4 @@
-//! Any bytes are either refused or read as a plan, and a plan that is read gives a sound seat map.
+//! Fuzzes the seating plan import: any input is either rejected or yields a valid seat map.
 
 #![no_main]
 

@@ -1,6 +1,6 @@
-//! Any bytes, as rows of either machine, are loaded or refused, and whatever loads is audited without a panic.
+//! Fuzzes row decoding: any rows are either rejected, or loaded and audited without a panic.
 //!
-//! The rows come from the bytes alone, or are those of a machine with a little of everything, some of them changed.
+//! The rows are either parsed from the input, or are mutated rows of a sample state.
 
 #![no_main]
 
@@ -31,7 +31,7 @@ fn venue() -> Arc<SeatMap> {
     Arc::new(SeatMap::new("Fuzz".into(), vec![category], vec![section], vec![area]).expect("a sound map"))
 }
 
-/// A drawn line, holds, a paid order, a block, an entry of the waitlist, a sink.
+/// A sample shard with a drawn queue, holds, a paid order, blocked seats, a waitlist entry and a sink.
 static SHARD_ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
     let showtime = ShowtimeId(1 << 48 | 1);
     let euro = Money { amount: 100, currency: Currency(*b"EUR") };
@@ -104,7 +104,7 @@ static DIRECTORY_ROWS: LazyLock<Vec<Row>> = LazyLock::new(|| {
     directory.rows()
 });
 
-/// Rows as length of key, length of value (two bytes), key, value.
+/// Parses rows framed as a 1-byte key length, a 2-byte value length, the key and the value.
 fn parse_rows(mut rest: &[u8]) -> Vec<Row> {
     let mut rows = Vec::new();
     while let Some((head, tail)) = rest.split_at_checked(3) {
@@ -116,14 +116,14 @@ fn parse_rows(mut rest: &[u8]) -> Vec<Row> {
     rows
 }
 
-/// The rows of a machine, with one change for each five bytes: what to change, which row, where (two bytes), and the
-/// new value. Past its end a value is cut, and a key grows by one number.
+/// Applies one mutation per five input bytes: kind, row, offset (two bytes) and new value. An offset past the end
+/// truncates the value or key, or appends a number to the key.
 fn mutate_rows(rows: &[Row], data: &[u8]) -> Vec<Row> {
     let mut rows = rows.to_vec();
     for &[what, row, low, high, byte] in data.as_chunks::<5>().0 {
         let mut row = usize::from(row) % rows.len();
         if what % 4 == 3 {
-            // One more row, equal to another but for its key.
+            // Duplicate a row under a different key.
             rows.push(rows[row].clone());
             row = rows.len() - 1;
         }
@@ -145,7 +145,7 @@ fn mutate_rows(rows: &[Row], data: &[u8]) -> Vec<Row> {
             None => key.truncate(usize::from(byte)),
         }
     }
-    // Sorted, as the storage gives them, so that the test reaches the rows themselves.
+    // Sort as storage would, so that loading gets past the order check.
     rows.sort();
     rows.dedup_by(|one, other| one.key == other.key);
     rows

@@ -32,7 +32,7 @@ const MARKER_U32: u8 = 252;
 const MARKER_U64: u8 = 253;
 const MARKER_U128: u8 = 254;
 
-/// Positive numbers become even, negative ones odd.
+/// Zigzag encoding: positive numbers become even, negative ones odd.
 macro_rules! zigzag {
     ($value:ident, $unsigned:ty) => {
         ($value << 1 ^ $value >> (<$unsigned>::BITS - 1)) as $unsigned

@@ -1,28 +1,28 @@
-//! The commands that change what is on sale already, and what is told about it.
+//! Commands that amend a showtime already on sale, and its public details.
 
 use crate::{EventId, Money, OrderId, OrganisationId, ShowtimeId, Timestamp, UserId, VenueId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// Calls a showtime off, for good. Its line closes, and nothing can be ordered any more. Then the group goes through its
-/// orders by itself, some at a time and the newest first: unpaid ones are cancelled, and paid ones become due for refund.
-/// Repeated, it changes nothing: the first reason stays.
+/// Cancels a showtime permanently. Its queue closes and no more orders are accepted. The group then processes the
+/// orders in batches, newest first: unpaid ones are cancelled, and paid ones become due for refund. Idempotent: the
+/// first reason is kept.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CancelShowtime {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Why, for buyers: 1 to 200 characters.
+    /// The reason shown to buyers: 1 to 200 characters.
     pub reason: String,
 }
 
 /// How often the prices of a showtime can change.
 pub const PRICE_CHANGES_MAX: usize = 100;
 
-/// Changes prices for holds that are made from now on. A hold keeps the prices of when it was made, also for seats that are
-/// added to it, and so do its order and its refunds.
+/// Changes the prices for new holds. An existing hold keeps its original prices, even for seats added later, and so do
+/// its order and refunds.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SetPrices {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
     /// One for each category of the seat map, in the currency of the showtime. `None` leaves that price as it is.
     pub prices: Vec<Option<Money>>,
@@ -31,18 +31,18 @@ pub struct SetPrices {
 /// How often the link to an order can be replaced.
 pub const LINK_RENEWALS_MAX: u8 = 31;
 
-/// Counts up the generation of the link to an order's tickets, which begins at 0. Gateways make the link, and accept only
-/// that of the newest generation. Answers [`Outcome::Stored`](crate::Outcome::Stored) with the generation.
+/// Increments the generation (initially 0) of an order's ticket link. Gateways build the link and accept only the
+/// newest generation. Returns [`Outcome::Stored`](crate::Outcome::Stored) with the generation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RenewLink {
-    /// Which order.
+    /// The order.
     pub order: OrderId,
 }
 
-/// The most bytes of a picture, in both its sizes together.
+/// The maximum size in bytes of a picture, in both its sizes together.
 pub const PICTURE_LEN_MAX: usize = 160 << 10;
 
-/// One picture in two sizes. The gateway has made both, and the engine does not look into them.
+/// A picture in two sizes, both encoded by the gateway and opaque to the engine.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Picture {
     /// For lists.
@@ -52,7 +52,7 @@ pub struct Picture {
 }
 
 impl Picture {
-    /// The bytes of both sizes.
+    /// The combined size in bytes.
     pub fn size(&self) -> usize {
         self.small.len() + self.large.len()
     }
@@ -64,59 +64,59 @@ impl std::fmt::Debug for Picture {
     }
 }
 
-/// Stores the picture of an event in place of its last one, or removes it. Pictures lie in shards and not in the directory,
-/// of which every node may have a replica in memory. Each organisation has a quota, and so has the group.
+/// Replaces or removes the picture of an event. Pictures are stored in shards, because every node may hold a replica of
+/// the directory in memory. Quotas apply per organisation and per group.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PutPicture {
-    /// Whose quota it counts for.
+    /// The organisation whose quota is charged.
     pub organisation: OrganisationId,
-    /// Of which event. The gateway checks that there is one.
+    /// The event. The gateway checks that it exists.
     pub event: EventId,
     /// At most [`PICTURE_LEN_MAX`] bytes.
     pub picture: Option<Picture>,
 }
 
-/// Gives a showtime another start. Holds, orders and places in line stay as they are. Answers
+/// Reschedules a showtime. Holds, orders and queue positions are unchanged. Returns
 /// [`Outcome::ShowtimeStored`](crate::Outcome::ShowtimeStored).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MoveShowtime {
     /// The user who sends the command.
     pub by: UserId,
-    /// Which showtime. It must be active.
+    /// The showtime. It must be active.
     pub showtime: ShowtimeId,
-    /// When it begins from now on.
+    /// The new start time.
     pub starts_at: Timestamp,
-    /// Why, for buyers: at most 200 characters.
+    /// The reason shown to buyers: at most 200 characters.
     pub reason: String,
-    /// Whether it may take place while its venue has another show.
+    /// Whether the showtime may overlap another at the same venue.
     pub may_overlap: bool,
 }
 
-/// What a profile tells of.
+/// The entity that a profile describes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum ProfileOf {
-    /// Who sells.
+    /// An organisation.
     Organisation(OrganisationId),
-    /// Where it is.
+    /// A venue.
     Venue(VenueId),
-    /// What is played.
+    /// An event.
     Event(EventId),
 }
 
-/// Texts for buyers by their names, such as the address of a venue. The gateway knows the names and what they mean.
+/// Named public texts, such as a venue's address. The gateway defines the names.
 pub type Profile = BTreeMap<String, String>;
 
-/// The most texts of a profile.
+/// The maximum number of texts per profile.
 pub const PROFILE_TEXTS_MAX: usize = 16;
-/// The most characters of one of them.
+/// The maximum length of a profile text, in characters.
 pub const PROFILE_TEXT_LEN_MAX: usize = 1_000;
 
-/// Changes texts of a profile. Those that it does not name stay as they are.
+/// Updates the given texts of a profile and leaves the others unchanged.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChangeProfile {
     /// The user who sends the command.
     pub by: UserId,
-    /// Whose profile.
+    /// The entity that the profile describes.
     pub of: ProfileOf,
     /// Names of 1 to 40 bytes. An empty text is removed.
     pub texts: Profile,

@@ -14,7 +14,7 @@ use std::sync::Arc;
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DirectoryCommand {
-    /// Changes nothing itself. Applying it moves log time on, and whatever is due by then happens.
+    /// Advances log time, which triggers any work that is due.
     Tick,
     /// See [`SetGroups`].
     SetGroups(SetGroups),
@@ -101,7 +101,8 @@ pub enum DirectoryCommand {
 }
 
 impl DirectoryCommand {
-    /// Whether it changes the cluster itself, its keys, or a role that holds everywhere. Only nodes and operators may send such a command.
+    /// Whether the command changes the cluster, its keys or a global role. Only nodes and operators may send such
+    /// commands.
     pub fn is_for_operators(&self) -> bool {
         match self {
             Self::SetGroups(_)
@@ -151,8 +152,8 @@ impl DirectoryCommand {
         }
     }
 
-    /// What it adds for good, if it is new. Changes of what is there, and everything that finishes a showtime, add nothing
-    /// that counts.
+    /// The permanent state that the command adds, unless it is a retry. Updates, and commands that finish setting up a
+    /// showtime, do not count.
     pub fn growth(&self) -> Option<Growth> {
         let adds = match self {
             Self::CreateVenue(_)
@@ -224,7 +225,7 @@ pub struct TokenKey {
     pub algorithm: KeyAlgorithm,
     /// The private key as PKCS #8 DER, at most 8 KiB.
     pub der: Vec<u8>,
-    /// When it was made.
+    /// The creation time.
     pub created_at: Timestamp,
 }
 
@@ -244,11 +245,11 @@ pub struct PutTokenKeys {
 /// A private key that signs passes, which let buyers into the venue.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PassKey {
-    /// Its number, from 1. Every code that the key signs contains it.
+    /// The key number, from 1. Every code that the key signs contains this number.
     pub number: u8,
     /// The private key of Ed25519, in the form of RFC 8032.
     pub seed: [u8; 32],
-    /// When it was made.
+    /// The creation time.
     pub created_at: Timestamp,
 }
 
@@ -259,7 +260,7 @@ impl std::fmt::Debug for PassKey {
 }
 
 /// Adds pass keys. The first writer wins: a number that has a key keeps it. Keys are never removed, because passes that
-/// they signed may be printed. The key with the highest number signs. Answers
+/// they signed may be printed. The key with the highest number signs. Returns
 /// [`Outcome::PassKeys`](crate::Outcome::PassKeys).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PutPassKeys {
@@ -267,7 +268,7 @@ pub struct PutPassKeys {
     pub keys: Vec<PassKey>,
 }
 
-/// Makes an organisation.
+/// Creates an organisation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateOrganisation {
     /// The user who sends the command.
@@ -276,12 +277,12 @@ pub struct CreateOrganisation {
     pub name: String,
 }
 
-/// Makes a venue.
+/// Creates a venue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateVenue {
     /// The user who sends the command.
     pub by: UserId,
-    /// Whose venue.
+    /// The venue's owner.
     pub organisation: OrganisationId,
     /// Its name, 1 to 200 bytes.
     pub name: String,
@@ -308,12 +309,12 @@ pub struct EventDetails {
     pub performers: Vec<String>,
 }
 
-/// Makes an event of the catalogue.
+/// Creates an event of the catalogue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateEvent {
     /// The user who sends the command.
     pub by: UserId,
-    /// Whose event.
+    /// The event's owner.
     pub organisation: OrganisationId,
     /// Its public details.
     pub details: EventDetails,
@@ -324,7 +325,7 @@ pub struct CreateEvent {
 pub struct UpdateEvent {
     /// The user who sends the command.
     pub by: UserId,
-    /// Which event.
+    /// The event.
     pub event: EventId,
     /// The version that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
@@ -345,27 +346,27 @@ pub struct UpdateEvent {
 pub struct DeleteEvent {
     /// The user who sends the command.
     pub by: UserId,
-    /// Which event.
+    /// The event.
     pub event: EventId,
     /// The version that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
 }
 
-/// Schedules a showtime. The directory gives it an id and a group: of the groups that have had fewer than
-/// 10,000 showtimes, the one with the fewest that are not archived. Groups that are kept or left free for hot sales come
-/// last. The showtime is then created in that group and activated here.
+/// Schedules a showtime. The directory assigns an id and a group: among groups with fewer than 10,000 showtimes in
+/// total, the one with the fewest unarchived showtimes. Groups reserved or left free for high-demand sales come last.
+/// The showtime is then created in that group and activated in the directory.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScheduleShowtime {
     /// The user who sends the command.
     pub by: UserId,
-    /// Of which event.
+    /// The event.
     pub event: EventId,
-    /// In which venue, of the same organisation.
+    /// The venue, of the same organisation.
     pub venue: VenueId,
     /// The version of the venue's seat map that the prices are for; `None` skips the check. A retry may name another
     /// version.
     pub seat_map_version: Option<u32>,
-    /// When the curtain rises.
+    /// The start time.
     pub starts_at: Timestamp,
     /// One price per category of the venue's seat map, see [`CreateShowtime::prices`](crate::CreateShowtime::prices).
     pub prices: Vec<Money>,
@@ -379,16 +380,16 @@ pub struct ScheduleShowtime {
 /// Marks a showtime as served by its group. An active showtime stays active.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ActivateShowtime {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
     /// The version that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
 }
 
-/// Archives a showtime that is over. It no longer counts for its group. An archived showtime stays archived.
+/// Archives a past showtime, so that it no longer counts towards its group's load. Idempotent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ArchiveShowtime {
-    /// Which showtime. It must be active.
+    /// The showtime. It must be active.
     pub showtime: ShowtimeId,
     /// The version that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
@@ -399,7 +400,7 @@ pub struct ArchiveShowtime {
 pub struct UpdateOrganisation {
     /// The user who sends the command.
     pub by: UserId,
-    /// Which organisation.
+    /// The organisation.
     pub organisation: OrganisationId,
     /// The version that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
@@ -412,7 +413,7 @@ pub struct UpdateOrganisation {
 pub struct UpdateVenue {
     /// The user who sends the command.
     pub by: UserId,
-    /// Which venue.
+    /// The venue.
     pub venue: VenueId,
     /// The version of the venue that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
@@ -426,34 +427,34 @@ pub struct UpdateVenue {
     pub map: Option<Arc<SeatMap>>,
 }
 
-/// Sets the details of a venue that its [`VenueRecord`](crate::VenueRecord) does not have. It replaces earlier ones.
+/// Replaces the venue details that are stored outside its [`VenueRecord`](crate::VenueRecord).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DescribeVenue {
     /// The user who sends the command.
     pub by: UserId,
-    /// Which venue.
+    /// The venue.
     pub venue: VenueId,
     /// The IANA name of its time zone, such as `Europe/Vienna`: 1 to 64 bytes. The proposer checks that the zone
     /// exists. The engine does not: the list of zones changes, and a log is replayed for years.
     pub time_zone: String,
 }
 
-/// Lets a person sign in once, with a secret that only this person is given. Storing one removes those that have ended.
+/// Stores a single-use sign-in secret for one person, and removes expired ones.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PutSignIn {
     /// The first 16 bytes of SHA-256 of the secret, big endian. Reading the stored data does not let anybody sign in.
     pub secret_hash: u128,
-    /// Who signs in.
+    /// The user who signs in.
     pub user: UserId,
     /// The role: staff, organiser or admin.
     pub role: Role,
-    /// In which organisation. It may be `None` for admins only.
+    /// The organisation. It may be `None` for admins only.
     pub organisation: Option<OrganisationId>,
-    /// When it ends, at most a week from now.
+    /// The expiry time, at most a week from now.
     pub ends_at: Timestamp,
 }
 
-/// Signs in with the secret of a [`PutSignIn`], which works once. Answers
+/// Signs in with the secret of a [`PutSignIn`], which works once. Returns
 /// [`Outcome::SignedIn`](crate::Outcome::SignedIn).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TakeSignIn {
@@ -461,10 +462,10 @@ pub struct TakeSignIn {
     pub secret_hash: u128,
 }
 
-/// Makes a user. An e-mail address belongs to one user, whether in upper or lower case.
+/// Creates a user. Email addresses are unique, ignoring case.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateUser {
-    /// The pseudonymous subject, drawn by the proposer. A retry may carry another one; the first one stays.
+    /// The pseudonymous subject, generated randomly by the proposer. A retry may carry another one; the first is kept.
     pub user: UserId,
     /// 3 to 254 bytes with an `@` inside.
     pub email: String,
@@ -483,7 +484,7 @@ impl std::fmt::Debug for CreateUser {
 /// Changes a user. Fields that are `None` stay unchanged.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UpdateUser {
-    /// Which user.
+    /// The user.
     pub user: UserId,
     /// The version that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
@@ -508,11 +509,11 @@ impl std::fmt::Debug for UpdateUser {
 pub struct GrantRole {
     /// The user who sends the command.
     pub by: UserId,
-    /// Who gets it.
+    /// The user who receives the role.
     pub user: UserId,
     /// The version of the user that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
-    /// In which organisation; `None` means everywhere.
+    /// The organisation; `None` means everywhere.
     pub organisation: Option<OrganisationId>,
     /// Staff, organizer or admin.
     pub role: Role,
@@ -523,11 +524,11 @@ pub struct GrantRole {
 pub struct RevokeRole {
     /// The user who sends the command.
     pub by: UserId,
-    /// Who loses it.
+    /// The user who loses the role.
     pub user: UserId,
     /// The version of the user that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
-    /// In which organisation; `None` means the role that holds everywhere.
+    /// The organisation; `None` means the role that holds everywhere.
     pub organisation: Option<OrganisationId>,
 }
 
@@ -538,16 +539,16 @@ pub struct RegisterNode {
     pub node: NodeNumber,
     /// The version that the caller read, 0 for a new node; `None` skips the check.
     pub expected_version: Option<u64>,
-    /// Where it listens, 1 to 300 bytes.
+    /// The listen address, 1 to 300 bytes.
     pub address: String,
     /// Identifies the node's data directory and never changes. A node that lost its data joins under a new number.
     pub incarnation: u128,
 }
 
-/// Drains a node, takes it back in, or removes it for good. A node that a placement names cannot be removed.
+/// Drains, reactivates or permanently removes a node. A node that is part of a placement cannot be removed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SetNodeState {
-    /// Which node.
+    /// The node.
     pub node: NodeNumber,
     /// The version that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
@@ -559,7 +560,7 @@ pub struct SetNodeState {
 /// callers each take out a node at the same time, the second is refused.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RetireNode {
-    /// Which node.
+    /// The node.
     pub node: NodeNumber,
     /// The version that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
@@ -572,7 +573,7 @@ pub struct RetireNode {
 /// Sets the desired placement of a group: its voters. The controller moves the group there step by step.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SetPlacement {
-    /// Which group, the directory's included.
+    /// The group, the directory's included.
     pub group: GroupId,
     /// The version that the caller read, 0 for the first placement; `None` skips the check.
     pub expected_version: Option<u64>,

@@ -5,17 +5,17 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-/// Stores the plan of a showtime that is not on sale yet, in place of the last one. Answers
+/// Creates or replaces the draft of a showtime that is not on sale yet. Returns
 /// [`Outcome::DraftStored`](crate::Outcome::DraftStored).
 ///
-/// A retry may carry another version, because the first attempt has changed it.
+/// A retry may carry a different version, because the first attempt incremented it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PutDraft {
     /// The user who sends the command.
     pub by: UserId,
-    /// Whose draft.
+    /// The draft's owner.
     pub organisation: OrganisationId,
-    /// Which draft. `None` makes a new one, under the id that its showtime will have.
+    /// The draft. `None` makes a new one, under the id that its showtime will have.
     pub draft: Option<ShowtimeId>,
     /// The version that the caller read, 0 for a new draft; `None` skips the check.
     pub expected_version: Option<u64>,
@@ -28,7 +28,7 @@ pub struct PutDraft {
 /// One date of a planned event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlannedDate {
-    /// When the curtain rises.
+    /// The start time.
     pub starts_at: Timestamp,
     /// The settings of its sale.
     pub sale: Sale,
@@ -37,21 +37,21 @@ pub struct PlannedDate {
 }
 
 /// Schedules all showtimes of a draft at once, and makes its event if the draft plans one. The draft is removed, and
-/// the first showtime takes its id. From then on the showtimes are like those of
-/// [`ScheduleShowtime`]. Answers [`Outcome::DraftPublished`](crate::Outcome::DraftPublished).
+/// the first showtime takes its id. From then on the showtimes are like those of [`ScheduleShowtime`]. Returns
+/// [`Outcome::DraftPublished`](crate::Outcome::DraftPublished).
 ///
 /// Only the draft's id must be the same in a retry: secrets are drawn anew, and the plan of the first attempt counts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PublishDraft {
     /// The user who sends the command.
     pub by: UserId,
-    /// Which draft.
+    /// The draft.
     pub draft: ShowtimeId,
     /// The version that the caller read; `None` skips the check.
     pub expected_version: Option<u64>,
     /// The public details of the event, if the draft names none.
     pub event: Option<EventDetails>,
-    /// In which venue, of the same organisation.
+    /// The venue, of the same organisation.
     pub venue: VenueId,
     /// The version of the venue's seat map that the prices are for; `None` skips the check.
     pub seat_map_version: Option<u32>,
@@ -61,21 +61,20 @@ pub struct PublishDraft {
     pub dates: Vec<PlannedDate>,
 }
 
-/// Schedules showtimes that keep their wheelchair spaces and companion seats for buyers who need them until
-/// so many hours before the start: see [`KeepAccessible`](crate::KeepAccessible). The directory remembers
-/// the hours until the showtime is active, so another gateway can finish the job if the first one fails.
-/// Answers as the planned command does.
+/// Schedules showtimes that reserve wheelchair spaces and companion seats until `hours` before the start: see
+/// [`KeepAccessible`](crate::KeepAccessible). The directory stores `hours` until the showtime is active, so another
+/// gateway can finish provisioning if the first one fails. Returns the outcome of `planned`.
 ///
-/// A retry is compared by its planned command alone.
+/// The idempotency check compares only `planned`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScheduleAccessible {
     /// At most 8,760.
     pub hours: u32,
-    /// What is scheduled.
+    /// The scheduling command.
     pub planned: Planned,
 }
 
-/// What can be scheduled.
+/// A command that schedules showtimes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Planned {
     /// One showtime.
@@ -84,29 +83,29 @@ pub enum Planned {
     Draft(PublishDraft),
 }
 
-/// Schedules showtimes, and names the others that begin less than an hour before or after them in their venue. If one is
-/// not named, it is refused with [`Refusal::VenueTaken`](crate::Refusal::VenueTaken). Answers as the planned command
-/// does, which alone is refused only for the same event at the same moment.
+/// Schedules showtimes with an overlap check. Other showtimes that start less than an hour earlier or later at the
+/// venue must be listed, or the command is refused with [`Refusal::VenueTaken`](crate::Refusal::VenueTaken). Returns
+/// the outcome of `planned`. Sent on its own, `planned` conflicts only with the same event at the same time.
 ///
-/// A retry is compared by its planned command and the showtimes that it names.
+/// The idempotency check compares `planned` and the listed showtimes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScheduleOverlapping {
-    /// Showtimes that take place as well.
+    /// Overlapping showtimes that still take place.
     pub beside: Vec<ShowtimeId>,
-    /// Showtimes that are replaced: they are archived, and the new one at their time is their successor. Only an active
-    /// one that was scheduled with the venue's current layout can be replaced. Their groups know nothing of it: whoever
-    /// sets up the successor ends their sales first.
+    /// Showtimes to replace: each is archived, and the new showtime at that time becomes its successor. Only active
+    /// showtimes with the venue's current layout can be replaced. Their groups are not notified, so the gateway that
+    /// provisions the successor must end their sales first.
     pub replaced: Vec<ShowtimeId>,
-    /// Whether all others at that time have to be named. If not, only the same event at the same moment.
+    /// Whether all overlapping showtimes must be listed, or only those of the same event at the same time.
     pub names_all: bool,
-    /// The showtime of which they are copies, if it has the same layout. Whoever sets them up keeps back what it keeps back.
+    /// The showtime to copy, if it has the same layout. The gateway that provisions the copies blocks the same seats.
     pub original: Option<ShowtimeId>,
     /// See [`ScheduleAccessible::hours`].
     pub hours: Option<u32>,
-    /// Whether each is to have a group for itself. It gets the one with the fewest shows to come, which is then
-    /// [kept](crate::KeepGroup) for it. A draft that is in another group gets another id for that.
+    /// Whether each showtime needs a dedicated group. The group with the fewest upcoming showtimes is then
+    /// [reserved](crate::KeepGroup) for it. A draft in a different group gets a new id.
     pub is_hot: bool,
-    /// What is scheduled.
+    /// The scheduling command.
     pub planned: Planned,
 }
 
@@ -115,6 +114,6 @@ pub struct ScheduleOverlapping {
 pub struct DropDraft {
     /// The user who sends the command.
     pub by: UserId,
-    /// Which one.
+    /// The draft.
     pub draft: ShowtimeId,
 }

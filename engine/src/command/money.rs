@@ -1,72 +1,71 @@
-//! The commands with which gateways and staff keep track of money that others move.
+//! Commands that track external transactions: provider payments, refunds, disputes and bank transfers.
 
 use crate::{
     Money, OrderId, PaymentId, ShowtimeId, Timestamp, TransactionKind, TransactionState, TransferTerms, UserId,
 };
 use serde::{Deserialize, Serialize};
 
-/// Does what [`BeginPayment`](crate::BeginPayment) does, and keeps a [`Transaction`](crate::Transaction) as long as the
-/// order. Answers [`Outcome::Transacted`](crate::Outcome::Transacted).
+/// Like [`BeginPayment`](crate::BeginPayment), but also stores a [`Transaction`](crate::Transaction) for the lifetime
+/// of the order. Returns [`Outcome::Transacted`](crate::Outcome::Transacted).
 ///
-/// A payment that has ended with a reference stays ended. One that was given up without a reference is opened anew.
+/// A payment that ended with a provider reference stays ended. One abandoned without a reference is reopened.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpenPayment {
-    /// Which order.
+    /// The order.
     pub order: OrderId,
-    /// Whose order.
+    /// The order's owner.
     pub user: UserId,
     /// The payment, as it will be recorded.
     pub payment: PaymentId,
-    /// Who is asked for the money: 1 to [`WAY_LEN_MAX`](crate::WAY_LEN_MAX) bytes.
+    /// The payment account: 1 to [`WAY_LEN_MAX`](crate::WAY_LEN_MAX) bytes.
     pub way: String,
 }
 
-/// Says that the provider is about to be asked for the planned refund of an order, or for a part of it. From now on staff
-/// cannot book it as paid by the house. Answers [`Outcome::Transacted`](crate::Outcome::Transacted); if it is open already,
-/// with what the first command said.
+/// Records that all or part of an order's planned refund is about to be requested from the provider. Staff can then no
+/// longer record it as refunded manually. Returns [`Outcome::Transacted`](crate::Outcome::Transacted), with the
+/// original values if the refund is already open.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpenRefund {
-    /// Which order.
+    /// The order.
     pub order: OrderId,
     /// The id of its planned refund.
     pub refund: PaymentId,
-    /// The payment from which the money goes back, unless the provider chooses.
+    /// The payment to refund. `None` lets the provider choose.
     pub of: Option<PaymentId>,
-    /// Who is asked.
+    /// The payment account.
     pub way: String,
-    /// At most what is planned.
+    /// The amount, at most that of the planned refund.
     pub amount: Money,
 }
 
-/// Notes what a provider has said of a payment or refund, short of its outcome. Texts are kept as they were first noted.
-/// With another reference than the one that is known, it changes nothing. Answers
-/// [`Outcome::Transacted`](crate::Outcome::Transacted).
+/// Records a provider's interim details about a payment or refund. Text fields are write-once. Has no effect if the
+/// reference differs from the stored one. Returns [`Outcome::Transacted`](crate::Outcome::Transacted).
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NoteTransaction {
-    /// Of which order.
+    /// The order.
     pub order: OrderId,
-    /// Which transaction.
+    /// The transaction.
     pub id: PaymentId,
-    /// What the provider calls it. It is noted only while the transaction is under way.
+    /// The provider's reference. Stored only while the transaction is in progress.
     pub reference: String,
-    /// What the provider calls the money that it took.
+    /// The provider's charge id.
     pub charge: String,
-    /// Where the buyer pays.
+    /// The URL of the payment page.
     pub url: String,
-    /// `Open`, `Pending`, or `Ended`: nobody can pay it any more. A refund ends only without a reference, if the provider
-    /// leaves it to the house.
+    /// `Open`, `Pending`, or `Ended` (no longer payable). A refund can end only without a reference, when the provider
+    /// leaves it to the organisation.
     pub state: Option<TransactionState>,
-    /// When a gateway should ask again.
+    /// When a gateway should next poll the provider.
     pub look_at: Option<Timestamp>,
 }
 
-/// Replaces the memo of a transaction, if it is still `from`. Answers [`Outcome::Transacted`](crate::Outcome::Transacted)
-/// either way.
+/// Compare-and-swap on a transaction's memo. Returns [`Outcome::Transacted`](crate::Outcome::Transacted) whether or not
+/// the memo matched `from`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SwapMemo {
-    /// Of which order.
+    /// The order.
     pub order: OrderId,
-    /// Which transaction.
+    /// The transaction.
     pub id: PaymentId,
     /// The memo that was read.
     pub from: String,
@@ -74,13 +73,13 @@ pub struct SwapMemo {
     pub to: String,
 }
 
-/// Notes money that left a payment without us: a dispute, or a refund in the provider's own pages. Its state only moves
-/// on, so reports may come in any order. Answers [`Outcome::Transacted`](crate::Outcome::Transacted).
+/// Records an externally initiated withdrawal: a dispute, or a refund made in the provider's dashboard. Its state only
+/// advances, so reports may arrive in any order. Returns [`Outcome::Transacted`](crate::Outcome::Transacted).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NoteWithdrawal {
-    /// Of which order.
+    /// The order.
     pub order: OrderId,
-    /// The same for each report about it.
+    /// The withdrawal's id, identical in every report about it.
     pub id: PaymentId,
     /// The payment.
     pub of: PaymentId,
@@ -88,80 +87,83 @@ pub struct NoteWithdrawal {
     pub kind: TransactionKind,
     /// `Pending`, `Done` or `Ended`.
     pub state: TransactionState,
-    /// How much.
+    /// The amount.
     pub amount: Money,
-    /// What the provider calls it.
+    /// The provider's reference.
     pub reference: String,
 }
 
-/// Takes the turn to ask a provider about the payment under way or the planned refund of an order, so that only one
-/// gateway does. Refused with [`InUse`](crate::Refusal::InUse) before the time that the last one named, and when there is
-/// nothing to ask about any more.
+/// Takes a lease to poll the provider about an order's pending payment or planned refund, so that only one gateway
+/// polls. Refused with [`InUse`](crate::Refusal::InUse) until the previous lease expires, and when there is nothing
+/// left to poll.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TakeLook {
-    /// Of which order.
+    /// The order.
     pub order: OrderId,
-    /// Which payment or refund.
+    /// The payment or refund.
     pub id: PaymentId,
-    /// When the next turn is.
+    /// When the lease expires and the next poll is due.
     pub until: Timestamp,
 }
 
-/// Lets the buyers of a showtime pay by bank transfer, or no longer. Orders that wait for one keep their deadline.
+/// Enables or disables payment by bank transfer for a showtime. Orders already awaiting a transfer keep their deadline.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OfferTransfer {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// How long orders wait.
+    /// How long orders await a transfer. `None` disables transfers.
     pub terms: Option<TransferTerms>,
 }
 
-/// Keeps an unpaid order open as long as its sale waits for a transfer. The buyer's turn ends as after a purchase, so the
-/// room goes to the next in line. Repeated, it changes nothing. Answers [`Outcome::Ordered`](crate::Outcome::Ordered).
+/// Extends an unpaid order's deadline to the sale's bank transfer period. The buyer's session ends as after a purchase,
+/// which frees a slot for the next buyer in the queue. Idempotent. Returns
+/// [`Outcome::Ordered`](crate::Outcome::Ordered).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AwaitTransfer {
-    /// Which order.
+    /// The order.
     pub order: OrderId,
-    /// Whose order.
+    /// The order's owner.
     pub user: UserId,
-    /// It waits no longer than this, whatever the terms say: the start of the show.
+    /// The latest deadline, regardless of the terms: the start of the showtime.
     pub latest: Timestamp,
 }
 
-/// Records money that has arrived in the house's bank account. Unlike other payments, transfers add up: as soon as the
-/// order owes its total, that money buys its seats. Answers as [`RecordPayment`](crate::RecordPayment) does.
+/// Records a transfer into the organisation's bank account. Unlike other payments, transfers accumulate: once the
+/// order's credit covers its total, the seats are sold. Returns the same outcome as
+/// [`RecordPayment`](crate::RecordPayment).
 ///
-/// A line of a statement whose amount staff have confirmed by hand before is that payment, and is not booked again.
+/// A statement line whose amount staff have already confirmed manually is matched to that payment and not booked again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordTransfer {
-    /// For which order.
+    /// The order.
     pub order: OrderId,
-    /// Which payment.
+    /// The payment.
     pub payment: PaymentId,
-    /// How much, at least 1.
+    /// The amount, at least 1.
     pub amount: Money,
-    /// When the bank booked it. A time that is still to come counts as now.
+    /// When the bank booked the transfer. A future time is clamped to now.
     pub at: Timestamp,
-    /// The checksum of its line in a statement. Empty if staff confirm it by hand, which a paid order refuses.
+    /// The checksum of the bank statement line. Empty for a manual confirmation, which is refused if the order is
+    /// already paid.
     pub line: String,
-    /// Who paid, or what staff have typed.
+    /// The payer, or a note entered by staff.
     pub memo: String,
 }
 
-/// Records money that the house has paid back itself. Refused while a provider has a refund of the order pending, and for
-/// a day after one was asked for without an answer. Answers as [`RecordRefund`](crate::RecordRefund) does.
+/// Records a refund that the organisation paid manually. Refused while a provider refund of the order is pending, and
+/// for a day after an unanswered refund request. Returns the same outcome as [`RecordRefund`](crate::RecordRefund).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordOwnRefund {
-    /// Of which order.
+    /// The order.
     pub order: OrderId,
-    /// Which refund.
+    /// The refund.
     pub refund: PaymentId,
-    /// How much, at most what is due.
+    /// The amount, at most what is due.
     pub amount: Money,
-    /// How it was paid.
+    /// The payment method.
     pub way: String,
-    /// When. A time that is still to come counts as now.
+    /// When the refund was paid. A future time is clamped to now.
     pub at: Timestamp,
-    /// The house's own reference.
+    /// The organisation's own reference.
     pub memo: String,
 }

@@ -1,15 +1,15 @@
-//! The commands that say who is to be told what, and how they are reached. The engine sends nothing: it makes events,
-//! and relays act on them.
+//! Notification commands: contact details, announcements and relay jobs. The engine sends nothing itself: it emits
+//! events that relays deliver.
 
 use crate::{OrderId, OrganisationId, ShowtimeId, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
-/// A language by its two small letters of ISO 639-1.
+/// A two-letter lower-case ISO 639-1 language code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LanguageCode(pub [u8; 2]);
 
 impl LanguageCode {
-    /// That of an order which names none.
+    /// The default language of an order.
     pub const USUAL: Self = Self(*b"en");
 
     /// The language with this code.
@@ -27,64 +27,65 @@ impl LanguageCode {
     }
 }
 
-/// Sets the language in which the buyer of an order is written to.
+/// Sets the language of an order's emails.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SetLanguage {
-    /// Which order.
+    /// The order.
     pub order: OrderId,
-    /// Which language.
+    /// The language.
     pub language: LanguageCode,
 }
 
-/// How somebody in line wants to hear of their turn. At least one way is set.
+/// Contact details for notifying a queued buyer of their turn. At least one channel is set.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Contact {
-    /// In which language.
+    /// The language.
     pub language: LanguageCode,
     /// An address of 3 to 254 bytes with an `@` inside, without white space and control characters.
     pub email: Option<String>,
     /// A telephone number, 1 to 20 bytes.
     pub phone: Option<String>,
-    /// What a service for push messages knows the device by, 1 to 500 bytes.
+    /// The device's push notification token, 1 to 500 bytes.
     pub push: Option<String>,
-    /// The code of the link that opens the place on any device, at most 200 bytes. Empty if there is none.
+    /// The code of the link that restores the queue position on any device, at most 200 bytes. Empty if there is none.
     pub place_code: String,
 }
 
-/// Stores or removes the contact of somebody who has a ticket. All contacts of a showtime are removed a day after it has begun.
+/// Stores or removes the contact details of a buyer with a queue ticket. All contacts are removed a day after the
+/// showtime starts.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PutContact {
-    /// In the line of which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Whose.
+    /// The buyer.
     pub user: UserId,
-    /// `None` removes it.
+    /// The contact details. `None` removes them.
     pub contact: Option<Contact>,
 }
 
-/// Tells a shard when a showtime begins: the directory decides that. Ticket holders are reminded a day before, if that is
-/// still to come. If the shard knew another start, they are told that the show has moved.
+/// Copies a showtime's start time from the directory to its shard. Ticket holders get a reminder a day before, unless
+/// that time has passed. If the shard had a different start time, they are notified of the change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SetStart {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// When it begins.
+    /// The start time.
     pub starts_at: Timestamp,
-    /// That of its record in the directory. Nothing changes unless it is higher than the last one.
+    /// The version of the directory record. The command is ignored unless this exceeds the last version applied.
     pub version: u64,
 }
 
-/// The most messages to the ticket holders of a showtime.
+/// The maximum number of messages to the ticket holders per showtime.
 pub const MESSAGES_MAX: usize = 20;
-/// The most characters of the subject of a message.
+/// The maximum length in characters of the subject of a message.
 pub const SUBJECT_LEN_MAX: usize = 150;
-/// The most characters of its text.
+/// The maximum length of a message body, in characters.
 pub const MESSAGE_LEN_MAX: usize = 5_000;
 
-/// Sends a message of the organiser to everybody who has tickets now.
+/// Sends an organiser's announcement to all current ticket holders.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WriteToHolders {
-    /// Of which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
     /// 1 to [`SUBJECT_LEN_MAX`] characters.
     pub subject: String,
@@ -92,90 +93,90 @@ pub struct WriteToHolders {
     pub text: String,
 }
 
-/// What the buyer of an order is told, besides what happens to the order.
+/// A notification to a buyer about the showtime rather than the order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum News {
-    /// The show has another start.
+    /// The showtime was rescheduled.
     Moved,
-    /// The show is tomorrow.
+    /// The showtime is tomorrow.
     Reminder,
     /// The message of the organiser with this index.
     Message(u32),
-    /// The show does not take place.
+    /// The showtime was cancelled.
     CalledOff,
 }
 
-/// Has the tickets of a paid order sent again.
+/// Requests that the tickets of a paid order be sent again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ResendTickets {
-    /// Which order.
+    /// The order.
     pub order: OrderId,
 }
 
-/// Notes beside an order that a mail has not arrived. The same note is not made twice in a row.
+/// Records an email bounce on an order. Consecutive duplicates are ignored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NoteMailBounce {
-    /// Which order.
+    /// The order.
     pub order: OrderId,
-    /// Where it was to go, at most 254 bytes. `None`: to the address that the order has.
+    /// The recipient, at most 254 bytes. `None` means the order's current address.
     pub address: Option<String>,
-    /// What the mail server said, at most [`SAID_LEN_MAX`](crate::SAID_LEN_MAX) bytes.
+    /// The mail server's response, at most [`RESPONSE_TEXT_LEN_MAX`](crate::RESPONSE_TEXT_LEN_MAX) bytes.
     pub why: String,
 }
 
-/// Something for a relay to do that belongs to no showtime.
+/// A job for a relay that is not tied to a showtime.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RelayJob {
-    /// Sends an organiser one of the mails that buyers get, with sample facts.
+    /// Sends an organiser a test version of a buyer email, with sample data.
     TrialMail {
-        /// Which, by its name: 1 to 40 bytes.
+        /// The template name: 1 to 40 bytes.
         kind: String,
-        /// In which language.
+        /// The language.
         language: LanguageCode,
-        /// To which address.
+        /// The recipient.
         to: String,
     },
-    /// Calls this endpoint for webhooks once.
+    /// Sends one test webhook to this endpoint.
     TrialWebhook(u64),
-    /// Tells the house that this endpoint was switched off.
+    /// Notifies the organisation that this webhook endpoint was disabled.
     EndpointOff(u64),
-    /// Mails the invitation with this id.
+    /// Emails the invitation with this id.
     Invitation(u64),
-    /// Writes to the owner of an account. Its event names organisation 0.
+    /// Emails the owner of an account. The job's event uses organisation 0.
     AccountMail(UserId, crate::AccountMail),
 }
 
-/// Makes the event [`ErrandAsked`](crate::Event::ErrandAsked). Answers [`Outcome::Stored`](crate::Outcome::Stored) with its
-/// sequence.
+/// Enqueues a relay job by emitting [`ErrandAsked`](crate::Event::ErrandAsked). Returns
+/// [`Outcome::Stored`](crate::Outcome::Stored) with the event's sequence number.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AskErrand {
-    /// For which house.
+    /// The organisation.
     pub organisation: OrganisationId,
-    /// What.
+    /// The job.
     pub errand: RelayJob,
 }
 
-/// The most settings of an organisation.
+/// The maximum number of settings per organisation.
 pub const SETTINGS_MAX: usize = 64;
-/// The most bytes of one of them.
+/// The maximum size of one setting, in bytes.
 pub const SETTING_LEN_MAX: usize = 16 << 10;
 
-/// Stores or removes a setting of a house in the directory, such as an endpoint for webhooks. Buyers never see it. Gateways
-/// and relays know the names and what they mean. All values of a house have 128 KiB at most. Answers
+/// Stores or removes a private organisation setting in the directory, such as a webhook endpoint. Gateways and relays
+/// define the names. An organisation's values are limited to 128 KiB in total. Returns
 /// [`Outcome::Stored`](crate::Outcome::Stored).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PutSetting {
-    /// Of which house.
+    /// The organisation.
     pub organisation: OrganisationId,
     /// 1 to 40 bytes.
     pub name: String,
-    /// Refused if it has another version. One that does not exist has version 0.
+    /// The version that the caller read, 0 for a new setting; `None` skips the check.
     pub expected_version: Option<u64>,
     /// 1 to [`SETTING_LEN_MAX`] bytes. `None` removes it.
     pub value: Option<Secret>,
 }
 
-/// A text that logs do not show.
+/// A string that is redacted in `Debug` output and logs.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Secret(pub String);
 

@@ -1,17 +1,17 @@
-//! The commands of a shard that make orders, and record what is paid and refunded.
+//! Shard commands that place orders and record payments and refunds.
 
 use crate::{AreaId, HoldId, Money, OrderId, PaymentId, SeatId, UserId};
 use serde::{Deserialize, Serialize};
 
-/// Makes an order of a hold; its seats stay held until the payment deadline. In one showtime a buyer can place as many
-/// orders as the sale allows seats per buyer, and 100 more.
+/// Creates an order from a hold; its seats stay held until the payment deadline. Per showtime, a buyer can place as
+/// many orders as the per-buyer seat limit, plus 100.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlaceOrder {
-    /// Which hold.
+    /// The hold.
     pub hold: HoldId,
-    /// Whose hold.
+    /// The hold's owner.
     pub user: UserId,
-    /// Where the tickets go: 3 to 254 bytes with an `@` inside.
+    /// The email address for the tickets: 3 to 254 bytes with an `@` inside.
     pub email: String,
 }
 
@@ -27,10 +27,10 @@ pub struct PlaceNamedOrder {
     pub name: String,
 }
 
-/// Changes the buyer's name on an order, or sets the first.
+/// Sets or changes the buyer's name on an order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RenameOrder {
-    /// Which order.
+    /// The order.
     pub order: OrderId,
     /// The buyer's name: 1 to [`BUYER_LEN_MAX`] characters without control characters.
     pub name: String,
@@ -39,36 +39,36 @@ pub struct RenameOrder {
 /// Cancels an order that is not paid.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CancelOrder {
-    /// Which order.
+    /// The order.
     pub order: OrderId,
-    /// Whose order.
+    /// The order's owner.
     pub user: UserId,
 }
 
-/// Says that an order is about to be charged. No other payment of the order can begin until the result is known, so two
-/// attempts to pay at once charge the buyer once. [`RecordPayment`] or [`GiveUpPayment`] ends it. The end of the order
-/// does not: money may have been taken, and the payment provider has to be asked.
+/// Records that an order is about to be charged. No other payment of the order can begin until the result is known, so
+/// concurrent attempts charge the buyer once. Only [`RecordPayment`] or [`GiveUpPayment`] ends the payment. It outlives
+/// the order, because money may have been taken and the provider must be queried.
 ///
-/// Repeating it for a payment that is under way sets the time at which it began to now. A payment that is recorded
-/// already answers [`Outcome::PaymentKnown`](crate::Outcome::PaymentKnown). Use a new request id each time: a
-/// remembered answer may be out of date.
+/// Repeating the command for a payment in progress resets its start time. For a payment already recorded, it returns
+/// [`Outcome::PaymentKnown`](crate::Outcome::PaymentKnown). Use a new request id each time, because a cached reply may
+/// be stale.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BeginPayment {
-    /// Which order.
+    /// The order.
     pub order: OrderId,
-    /// Whose order.
+    /// The order's owner.
     pub user: UserId,
     /// The payment, as it will be recorded.
     pub payment: PaymentId,
 }
 
-/// Ends a payment that was begun and certainly charged nothing. Changes nothing if the payment is not under way, or has
-/// a reference: a buyer may be at its page, so only the provider can say that it has ended.
+/// Abandons a payment that certainly charged nothing. Has no effect if the payment is not in progress or has a provider
+/// reference: the buyer may still be on the payment page, so only the provider can end it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GiveUpPayment {
-    /// Of which order.
+    /// The order.
     pub order: OrderId,
-    /// Which payment.
+    /// The payment.
     pub payment: PaymentId,
 }
 
@@ -84,11 +84,11 @@ pub enum PaymentOutcome {
 /// Records how a payment ended, as reported by the payment provider: in any order, any number of times.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordPayment {
-    /// For which order.
+    /// The order.
     pub order: OrderId,
-    /// Which payment.
+    /// The payment.
     pub payment: PaymentId,
-    /// How it ended.
+    /// The outcome.
     pub outcome: PaymentOutcome,
     /// How much was taken, or was to be taken. 0 to 10^15 minor units.
     pub amount: Money,
@@ -97,44 +97,44 @@ pub struct RecordPayment {
 /// Takes back sold seats. Their price becomes due for refund.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RefundOrder {
-    /// Which order.
+    /// The order.
     pub order: OrderId,
-    /// Which of its seats. `None`: the whole order.
+    /// The seats to refund. `None` refunds the whole order.
     pub seats: Option<Vec<SeatId>>,
-    /// Why, at most 200 bytes.
+    /// The reason, at most 200 bytes.
     pub reason: String,
 }
 
 /// A part of an order that was paid.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum OrderPart {
-    /// All that it has.
+    /// The whole order.
     Whole,
-    /// These of its seats, 1 to 1,000; one named twice counts once.
+    /// 1 to 1,000 of the order's seats. Duplicates count once.
     Seats(Vec<SeatId>),
-    /// Places without numbers.
+    /// Unnumbered standing places.
     Area {
-        /// In which area.
+        /// The area.
         area: AreaId,
-        /// How many of its places there, at least 1.
+        /// The number of standing places, at least 1.
         quantity: u32,
     },
     /// No seats, only money: at least 1, and at most what was paid and not refunded.
     Amount(Money),
 }
 
-/// Makes money of an order due for refund: the price of a part of it, or any amount. No more is refunded than was paid,
-/// so a buyer who got money back and kept the seats gets less for them later. [`RefundOrder`] does the same for seats
-/// that are taken back.
+/// Makes part of an order, or an arbitrary amount, due for refund. Refunds never exceed the amount paid, so a buyer who
+/// was refunded and kept the seats gets less for them later. [`RefundOrder`] is the special case in which the seats are
+/// taken back.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RefundPart {
-    /// Which order.
+    /// The order.
     pub order: OrderId,
-    /// For what.
+    /// The part to refund.
     pub part: OrderPart,
     /// Whether the buyer keeps the places. With [`OrderPart::Amount`] the buyer always does.
     pub keeps_places: bool,
-    /// Why, at most 200 bytes.
+    /// The reason, at most 200 bytes.
     pub reason: String,
 }
 
@@ -142,22 +142,22 @@ pub struct RefundPart {
 /// buyer's bank returns the money: then it is due again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordRefund {
-    /// Of which order.
+    /// The order.
     pub order: OrderId,
-    /// Which refund.
+    /// The refund.
     pub refund: PaymentId,
-    /// How it ended.
+    /// The outcome.
     pub outcome: PaymentOutcome,
     /// How much was refunded, or was to be refunded. 1 to 10^15 minor units.
     pub amount: Money,
 }
 
-/// Changes the e-mail address of an order. The gateway checks that the caller works for the organisation; the group
-/// does not. Answers [`Outcome::Ordered`](crate::Outcome::Ordered).
+/// Changes the email address of an order. The gateway checks that the caller works for the organisation; the group does
+/// not. Returns [`Outcome::Ordered`](crate::Outcome::Ordered).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReaddressOrder {
-    /// Which order.
+    /// The order.
     pub order: OrderId,
-    /// Where its tickets go, 3 to 254 bytes with an @ inside.
+    /// The email address for the tickets, 3 to 254 bytes with an @ inside.
     pub email: String,
 }

@@ -1,10 +1,10 @@
-//! The commands with which relays share the event log of a shard, and keep there what they could not deliver.
+//! Outbox commands: relays lease a shard's event log, and park undeliverable messages in its dead-letter queue.
 //!
 //! ```text
-//!   log ──▶ relay ──▶ receiver             LeaseSink, then AcknowledgeLeased again and again
+//!   log ──▶ relay ──▶ receiver             LeaseSink, then AcknowledgeLeased repeatedly
 //!             │ fails    ▲
-//!             ▼          │ later
-//!           parked lane ─┘                 ParkDeliveries; people MendLanes
+//!             ▼          │ retry
+//!           parked lane ─┘                 ParkDeliveries; MendLanes to retry or drop manually
 //! ```
 
 use crate::{EventRecord, Sequence, ShowtimeId, Timestamp};
@@ -12,178 +12,179 @@ use serde::{Deserialize, Serialize};
 
 /// The longest lease, in seconds.
 pub const LEASE_SECS_MAX: u32 = 300;
-/// The most parcels that one command parks, reports as delivered, or logs.
+/// The maximum number of messages that one command dead-letters, reports as delivered or logs.
 pub const MESSAGES_PER_COMMAND_MAX: usize = 1_000;
-/// The most bytes of what a receiver has said.
+/// The maximum size of a receiver's stored response, in bytes.
 pub const RESPONSE_TEXT_LEN_MAX: usize = 300;
 
-/// Takes a sink for one relay. Answers [`Outcome::Leased`](crate::Outcome::Leased), or
-/// [`Outcome::Busy`](crate::Outcome::Busy) while another has it.
+/// Leases a sink to one relay. Returns [`Outcome::Leased`](crate::Outcome::Leased), or
+/// [`Outcome::Busy`](crate::Outcome::Busy) while another relay holds the lease.
 ///
-/// A new sink begins with the events of the last hour. One that has lapsed begins again with the oldest event that is still
-/// stored, and has a [`Gap`](crate::Gap). From its first lease on, [`RegisterSink`](crate::RegisterSink) and
+/// A new sink starts with the events of the last hour. A lapsed sink restarts at the oldest retained event and has a
+/// [`Gap`](crate::Gap). Once a sink has been leased, [`RegisterSink`](crate::RegisterSink) and
 /// [`AcknowledgeEvents`](crate::AcknowledgeEvents) are refused for it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LeaseSink {
     /// Its name, 1 to 100 bytes.
     pub sink: String,
-    /// Random bits, new for each attempt.
+    /// A random owner token, new for each attempt.
     pub owner: u128,
-    /// For how long, by log time: up to [`LEASE_SECS_MAX`]. 0 only registers the sink.
+    /// The lease duration in log time, up to [`LEASE_SECS_MAX`]. 0 only registers the sink.
     pub seconds: u32,
 }
 
-/// Reports what a relay has done, and renews its lease. Refused once another has taken the sink.
+/// Reports a relay's progress and renews its lease. Refused once another relay has leased the sink.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AcknowledgeLeased {
-    /// Which sink.
+    /// The sink.
     pub sink: String,
-    /// As in the lease.
+    /// The lease's owner token.
     pub owner: u128,
-    /// For how long from now the lease goes on: up to [`LEASE_SECS_MAX`]. 0 gives it back.
+    /// The new lease duration from now, up to [`LEASE_SECS_MAX`]. 0 releases the lease.
     pub seconds: u32,
-    /// Up to this event everything is delivered or parked.
+    /// Up to this event everything is delivered or dead-lettered.
     pub sequence: Sequence,
-    /// Whether the same is true of what stands for the events of the gap.
+    /// Whether the catch-up messages for the gap are also delivered or dead-lettered.
     pub closes_gap: bool,
-    /// What became of parked lanes. Those that are gone count for nothing.
+    /// The results of retrying dead-lettered lanes. Lanes that no longer exist are ignored.
     pub progress: Vec<LaneProgress>,
-    /// For the logs of their receivers, the oldest first.
+    /// Attempts to append to the receivers' delivery logs, oldest first.
     pub tries: Vec<DeliveryAttempt>,
 }
 
-/// What has to reach one receiver in order.
+/// An ordering key: messages in the same lane reach their receiver in order.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Lane {
-    /// Which receiver of the sink; 0 if it has only one.
+    /// The receiver within the sink; 0 if it has only one.
     pub receiver: u64,
-    /// Of which showtime.
+    /// The showtime.
     pub showtime: Option<ShowtimeId>,
-    /// Which order or ticket of the showtime, where those need not wait for each other; otherwise 0.
+    /// The order or queue ticket, if those can be delivered independently; otherwise 0.
     pub key: u64,
 }
 
-/// One thing to deliver.
+/// An outbox message to deliver.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OutboxMessage {
     /// The event.
     pub record: EventRecord,
-    /// Tells apart several deliveries that come of one event; otherwise 0.
+    /// Distinguishes several messages derived from one event; otherwise 0.
     pub part: u64,
 }
 
-/// The sequence and the part of a parcel. A lane is delivered in this order.
+/// The sequence and the part of a message. A lane is delivered in this order.
 pub type OutboxMessageId = (Sequence, u64);
 
 impl OutboxMessage {
-    /// What tells it from others of its lane.
+    /// The message's id, unique within its lane.
     pub fn id(&self) -> OutboxMessageId {
         (self.record.sequence, self.part)
     }
 }
 
-/// That a lane could not be delivered.
+/// The failure that stopped a lane's delivery.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeliveryFailure {
-    /// When it is tried again. `None`: only when somebody asks for that.
+    /// When to retry. `None` means only on manual request.
     pub next_at: Option<Timestamp>,
-    /// Why, at most [`SAID_LEN_MAX`] bytes.
+    /// The reason, at most [`RESPONSE_TEXT_LEN_MAX`] bytes.
     pub why: String,
 }
 
-/// What became of a parked lane.
+/// The result of retrying a dead-lettered lane.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LaneProgress {
-    /// Which.
+    /// The lane.
     pub lane: Lane,
-    /// These parcels leave it, and its failures are forgotten. A lane without parcels is gone.
+    /// The delivered messages. They leave the lane and reset its failure count. An empty lane is removed.
     pub delivered: Vec<OutboxMessageId>,
-    /// Set if the next one failed.
+    /// Set if the next message failed.
     pub setback: Option<DeliveryFailure>,
 }
 
-/// One attempt to deliver. A group keeps the last ones of each receiver.
+/// A delivery attempt. A group retains the latest attempts for each receiver.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DeliveryAttempt {
-    /// To whom.
+    /// The receiver.
     pub receiver: u64,
-    /// What.
+    /// The message.
     pub parcel: OutboxMessage,
-    /// When, by the clock of the relay.
+    /// The time of the attempt, by the relay's clock.
     pub at: Timestamp,
     /// How long it took, in milliseconds.
     pub took: u32,
-    /// Whether it has arrived.
+    /// Whether the message was delivered.
     pub is_delivered: bool,
-    /// What came back, at most [`SAID_LEN_MAX`] bytes.
+    /// The receiver's response, at most [`RESPONSE_TEXT_LEN_MAX`] bytes.
     pub said: String,
 }
 
-/// Keeps parcels for later, so that the sink can go on. Answers [`Outcome::Parked`](crate::Outcome::Parked). Refused once
-/// another has taken the sink.
+/// Moves messages to the dead-letter queue so that the sink can advance. Returns
+/// [`Outcome::Parked`](crate::Outcome::Parked). Refused once another relay has leased the sink.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ParkDeliveries {
-    /// Which sink.
+    /// The sink.
     pub sink: String,
-    /// As in the lease.
+    /// The lease's owner token.
     pub owner: u128,
-    /// Each is parked whole, or for lack of room not at all. No receiver gets more than half of the bytes, or of the lanes,
-    /// that the others have left.
+    /// Each entry is stored completely, or not at all if there is no capacity. A receiver may use at most half of the
+    /// bytes and lanes that other receivers leave free.
     pub lanes: Vec<ParkDelivery>,
 }
 
-/// Parcels for one lane. Those that it has already are not added again.
+/// Messages to dead-letter in one lane. Duplicates are ignored.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ParkDelivery {
-    /// Which lane.
+    /// The lane.
     pub lane: Lane,
     /// At least one.
     pub parcels: Vec<OutboxMessage>,
-    /// Why. A lane that is parked already keeps what it has.
+    /// The failure. A lane that is already dead-lettered keeps its existing failure.
     pub setback: DeliveryFailure,
 }
 
-/// Which parked lanes of a sink are meant.
+/// Selects dead-lettered lanes of a sink.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Lanes {
-    /// All of them.
+    /// All lanes.
     All,
-    /// Those of one receiver.
+    /// The lanes of one receiver.
     Of(u64),
-    /// This one.
+    /// A single lane.
     One(Lane),
 }
 
-/// What people do about parked lanes.
+/// A manual action on dead-lettered lanes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DeadLetterAction {
-    /// They are due now, and their failures are forgotten.
+    /// Retries the lanes now and resets their failure counts.
     Retry,
-    /// They are gone, with all their parcels.
+    /// Deletes the lanes with all their messages.
     Drop,
-    /// This parcel is gone, and what waits behind it is due now.
+    /// Deletes this message and retries the rest of its lane now.
     Skip(OutboxMessageId),
 }
 
-/// Retries or drops dead letters. One command changes a bounded number of lanes or parcels, and answers
+/// Retries or drops dead letters. One command changes a bounded number of lanes or messages, and returns
 /// [`Outcome::Mended`](crate::Outcome::Mended).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MendLanes {
-    /// Of which sink.
+    /// The sink.
     pub sink: String,
-    /// Which.
+    /// The lanes.
     pub lanes: Lanes,
-    /// What to do.
+    /// The action.
     pub remedy: DeadLetterAction,
 }
 
-/// Delivers a parcel again that is in the log of a receiver: it is parked in the lane of its showtime, which is due now.
+/// Redelivers a message from a receiver's delivery log, by adding it to its showtime's dead-letter lane and making that
+/// lane due.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Redeliver {
-    /// Of which sink.
+    /// The sink.
     pub sink: String,
-    /// To whom.
+    /// The receiver.
     pub receiver: u64,
-    /// Which.
+    /// The message.
     pub parcel: OutboxMessageId,
 }

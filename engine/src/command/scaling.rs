@@ -1,30 +1,30 @@
-//! More groups, and groups that are kept for one showtime.
+//! Commands that add shard groups, or reserve a group for one showtime.
 
 use crate::{Millis, ShowtimeId, Timestamp};
 use serde::{Deserialize, Serialize};
 
-/// Asks for more shard groups. They can be placed from now on, and get no showtimes: the controller forms them, and then
-/// counts them in with [`SetGroups`](crate::SetGroups).
+/// Requests more shard groups. They can be placed immediately, but get no showtimes until the controller has formed
+/// them and activated them with [`SetGroups`](crate::SetGroups).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlanGroups {
-    /// How many there are to be in all: at most 1,024, and no fewer than there are or are planned.
+    /// The target number of groups: at most 1,024, and no fewer than already exist or are planned.
     pub count: u32,
 }
 
-/// Keeps the group of a showtime for it: new showtimes go to other groups. At most half of all groups are kept.
+/// Reserves a showtime's group, so that new showtimes go to other groups. At most half of all groups can be reserved.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeepGroup {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Until when. `None` gives the group back.
+    /// When the reservation ends. `None` releases the group.
     pub until: Option<Timestamp>,
 }
 
 impl KeepGroup {
-    /// How long after its opening a sale is still hot.
+    /// How long a sale counts as high-demand after it opens.
     const HOT_FOR: Millis = Millis::from_secs(7 * 24 * 60 * 60);
 
-    /// Until when a hot sale needs its group. One that is opened by hand may open at any time before the show.
+    /// The default end of a reservation. A manually opened sale may open at any time before the showtime starts.
     pub fn usual_end(now: Timestamp, opens_at: Option<Timestamp>, starts_at: Timestamp) -> Timestamp {
         opens_at.map_or(starts_at, |opens_at| starts_at.min(opens_at.max(now) + Self::HOT_FOR))
     }

@@ -17,7 +17,7 @@ use std::sync::Arc;
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ShardCommand {
-    /// Changes nothing itself. Applying it moves log time on, and whatever is due by then happens.
+    /// Advances log time, which triggers any work that is due.
     Tick,
     /// See [`CreateShowtime`].
     CreateShowtime(CreateShowtime),
@@ -95,7 +95,7 @@ pub enum ShardCommand {
     AwaitOpening(AwaitOpening),
     /// See [`ReportPresence`].
     ReportPresence(ReportPresence),
-    /// Blocks those of the seats that nobody has taken, and answers
+    /// Blocks those of the seats that nobody has taken, and returns
     /// [`Outcome::SeatsBlocked`](crate::Outcome::SeatsBlocked). Refused only if all of them are taken.
     BlockFreeSeats(BlockSeats),
     /// See [`ExtendSession`].
@@ -239,7 +239,7 @@ impl ShardCommand {
         }
     }
 
-    /// What it adds for good, if it is new: a place in line, a contact, an account, or a picture.
+    /// The permanent state that the command adds, unless it is a retry: a queue ticket, contact, account or picture.
     pub fn growth(&self) -> Option<Growth> {
         match self {
             Self::JoinQueue(_) | Self::PutContact(PutContact { contact: Some(_), .. }) => Some(Growth::Line),
@@ -301,12 +301,12 @@ impl ShardCommand {
     }
 }
 
-/// Puts a showtime on sale. Repeated with the same content it changes nothing and gets the same answer.
+/// Puts a showtime on sale. Idempotent if repeated with the same content.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CreateShowtime {
-    /// Its id, made by the directory; its group must be this shard's.
+    /// The id assigned by the directory. It must belong to this shard's group.
     pub showtime: ShowtimeId,
-    /// Who runs it.
+    /// The owning organisation.
     pub organisation: OrganisationId,
     /// The layout of the venue.
     pub seat_map: Arc<SeatMap>,
@@ -315,134 +315,133 @@ pub struct CreateShowtime {
     pub prices: Vec<Money>,
     /// The settings of the sale.
     pub sale: Sale,
-    /// The secret behind the draw's commitment, published when the line opens. The proposer of the showtime draws it
+    /// The secret behind the draw's commitment, published when the queue opens. The proposer of the showtime draws it
     /// from a cryptographically secure source.
     pub draw_secret: [u8; 32],
 }
 
-/// Changes parts of a sale. Answers [`Outcome::SaleUpdated`](crate::Outcome::SaleUpdated).
+/// Changes parts of a sale. Returns [`Outcome::SaleUpdated`](crate::Outcome::SaleUpdated).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UpdateSale {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// What changes.
+    /// The settings to change.
     pub patch: SalePatch,
 }
 
-/// Opens the line now, whatever its schedule says. An open line stays open. If the draw needs public randomness, this
-/// only fixes the entrants: the line opens when the randomness is recorded.
+/// Opens the queue now, whatever its schedule says. An open queue stays open. If the draw needs public randomness, this
+/// only fixes the entrants: the queue opens when the randomness is recorded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OpenQueue {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
 }
 
-/// Takes back an early opening. The line waits for its planned opening again or, without one, for the next
-/// [`OpenQueue`]. Tickets keep their places, and others may join. Called buyers can still claim, and admitted ones go
-/// on shopping. The result of a draw is final: a line that was drawn stays open, and so does one whose planned opening
-/// has passed.
+/// Undoes an early opening. The queue waits for its scheduled opening again or, without one, for the next
+/// [`OpenQueue`]. Tickets keep their positions, and others may join. Called buyers can still claim, and admitted buyers
+/// keep shopping. A draw is final, so a drawn queue stays open, as does one whose scheduled opening has passed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AwaitOpening {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
 }
 
-/// The most tickets that one report names.
+/// The maximum number of tickets in one presence report.
 pub const HEARD_MAX: usize = 10_000;
 
-/// Tells of which buyers inside a gateway has heard since its last report. While gateways report at least every 45
-/// seconds, buyers of whom none has heard for a minute, and who hold nothing, leave their room to others. They take it
-/// again as soon as they are heard, even if the line is full then.
+/// Reports the admitted buyers that a gateway has seen since its last report. While gateways report at least every 45
+/// seconds, a buyer who holds nothing and has been idle for a minute stops counting against capacity. The buyer counts
+/// again as soon as they are seen, even if that exceeds the capacity.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReportPresence {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// At most [`HEARD_MAX`] tickets; others come in another report. Those of buyers who are not inside count for
-    /// nothing. None at all says that a gateway listens.
+    /// At most [`HEARD_MAX`] tickets; send the rest in another report. Tickets of buyers who are not admitted are
+    /// ignored. An empty list is a gateway heartbeat.
     pub heard: Vec<TicketNumber>,
 }
 
 /// Stops calling buyers. Those already admitted go on shopping.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PauseQueue {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
 }
 
-/// Goes on calling buyers after a pause.
+/// Resumes calling buyers after a pause.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ResumeQueue {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
 }
 
-/// Closes the line. From level 2 on, [`OpenQueue`] can open it again.
+/// Closes the queue. From level 2 on, [`OpenQueue`] can open it again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CloseQueue {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
 }
 
-/// Closes a line that waits or is open, unless somebody has joined it, or holds or has ordered a seat. After that, the
-/// showtime can be made anew in another group, and no buyer loses anything.
+/// Closes a waiting or open queue, unless a buyer has joined it, holds a seat or has placed an order. The showtime can
+/// then be recreated in another group without affecting any buyer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CloseUnused {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
 }
 
-/// Shows a message to everybody in line.
+/// Shows a message to everybody in the queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SetQueueMessage {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
     /// At most 500 bytes; `None` clears it.
     pub text: Option<String>,
 }
 
-/// Takes a ticket in the line. A buyer who has a ticket gets the same one again. From level 2 on, a buyer whose ticket
-/// is over gets a new one. From level 3 on, a buyer who missed the call gets the old one with its place, and is called
-/// before those who were not called yet.
+/// Issues a queue ticket, or returns the buyer's existing one. From level 2, a buyer whose ticket has ended gets a new
+/// one. From level 3, a buyer who missed the call keeps the old ticket and position, and is called ahead of uncalled
+/// buyers.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JoinQueue {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Who joins.
+    /// The user who joins.
     pub user: UserId,
 }
 
 /// Gives up a ticket, its admission, and its holds that have no order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LeaveQueue {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Whose ticket.
+    /// The ticket's owner.
     pub user: UserId,
-    /// Which ticket.
+    /// The ticket.
     pub ticket: TicketNumber,
 }
 
-/// Starts the session of a called ticket. Repeated while shopping, it answers with the same session.
+/// Starts the session of a called ticket. Repeated while shopping, it returns the same session.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClaimAdmission {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Whose ticket.
+    /// The ticket's owner.
     pub user: UserId,
-    /// Which ticket.
+    /// The ticket.
     pub ticket: TicketNumber,
 }
 
-/// Gives a buyer inside more time to choose seats: the session ends `session_ttl` from now. A session can be extended as
-/// often as a hold: in all it lasts so many times `session_ttl` as `hold_total_max` is of `hold_ttl`. Answers
+/// Extends an admitted buyer's session to `session_ttl` from now. A session can be extended as often as a hold: its
+/// total length is limited to `session_ttl * hold_total_max / hold_ttl`. Returns
 /// [`Outcome::Claimed`](crate::Outcome::Claimed).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExtendSession {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Whose ticket.
+    /// The ticket's owner.
     pub user: UserId,
-    /// Which ticket.
+    /// The ticket.
     pub ticket: TicketNumber,
 }
 
@@ -453,9 +452,9 @@ pub enum SeatChoice {
     Named(Vec<SeatId>),
     /// The best available.
     Best(BestSeats),
-    /// Places without numbers.
+    /// Unnumbered standing places.
     Area {
-        /// In which area.
+        /// The area.
         area: AreaId,
         /// How many places, at least 1.
         quantity: u32,
@@ -465,7 +464,7 @@ pub enum SeatChoice {
 /// A request for the best available seats.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BestSeats {
-    /// How many, at least 1.
+    /// The number of seats, at least 1.
     pub quantity: u32,
     /// Only of this category, by name.
     pub category: Option<String>,
@@ -481,31 +480,31 @@ pub struct BestSeats {
     pub together: bool,
 }
 
-/// Holds seats for a buyer. Answers [`Outcome::Held`](crate::Outcome::Held).
+/// Holds seats for a buyer. Returns [`Outcome::Held`](crate::Outcome::Held).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HoldSeats {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// For whom.
+    /// The user.
     pub user: UserId,
-    /// The admitted ticket. Ignored if the sale has no line.
+    /// The admitted ticket. Ignored if the sale has no queue.
     pub ticket: Option<TicketNumber>,
     /// The channel whose blocked seats may be taken as well, by name.
     pub channel: Option<String>,
-    /// What is wanted.
+    /// The requested seats.
     pub choice: SeatChoice,
 }
 
-/// Changes the places of a hold that has no order, all or nothing. The hold keeps its id and its deadline. Answers
+/// Changes the places of a hold that has no order, all or nothing. The hold keeps its id and its deadline. Returns
 /// [`Outcome::Held`](crate::Outcome::Held).
 ///
 /// The result has to meet the limits of a new hold: seats per hold, seats per buyer, and no single seat left over. A
 /// change that only gives places back is allowed even if the limits were lowered since.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ChangeHold {
-    /// Which hold.
+    /// The hold.
     pub hold: HoldId,
-    /// Whose it is.
+    /// The hold's owner.
     pub user: UserId,
     /// The places to add, through the channel of the hold. The buyer must be admitted, as for a new hold.
     pub add: Option<SeatChoice>,
@@ -517,77 +516,76 @@ pub struct ChangeHold {
 /// Extends a hold: it ends `hold_ttl` from now, but no later than `hold_total_max` after it was made.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ExtendHold {
-    /// Which hold.
+    /// The hold.
     pub hold: HoldId,
-    /// Whose hold.
+    /// The hold's owner.
     pub user: UserId,
 }
 
 /// Releases a hold. A hold with an order is released by cancelling the order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReleaseHold {
-    /// Which hold.
+    /// The hold.
     pub hold: HoldId,
-    /// Whose hold.
+    /// The hold's owner.
     pub user: UserId,
 }
 
 /// Blocks seats for everybody, or for everybody but one channel. Refused if any of them is held or sold.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BlockSeats {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Which seats, 1 to 10,000.
+    /// The seats, 1 to 10,000.
     pub seats: Vec<SeatId>,
-    /// Why, 1 to 200 bytes.
+    /// The reason, 1 to 200 bytes.
     pub reason: String,
     /// Commands that name this channel may take the seats; 1 to 100 bytes.
     pub channel: Option<String>,
 }
 
 /// Sets how long wheelchair spaces and companion seats are reserved for buyers who need them. The group only stores
-/// this. The gateway applies it, because it knows when the show begins and which buyers pick seats by hand.
+/// this. The gateway applies it, because it knows when the showtime begins and which buyers pick seats by hand.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeepAccessible {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Until this many hours before the show, at most 8,760. `None`: anybody may pick them at any time.
+    /// Until this many hours before the showtime, at most 8,760. `None`: anybody may pick them at any time.
     pub hours: Option<u32>,
 }
 
-/// Sets whether the limit for a buyer also holds for each e-mail address: all orders with one address together then have
-/// at most `seats_per_buyer_max` places. Addresses are the same whatever the case of their ASCII letters, and whatever
-/// follows a `+` before the `@`.
+/// Sets whether the per-buyer limit also applies per email address, so that all orders with one address total at most
+/// `seats_per_buyer_max` places. Addresses are compared ignoring ASCII case and any `+` suffix before the `@`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CountAddresses {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Whether it does. Orders that exceed the limit already stay as they are.
+    /// Whether the limit applies. Existing orders over the limit are unaffected.
     pub counts: bool,
 }
 
-/// Changes how many places an area has in this showtime, and how many of them are kept back. What is left for the sale
-/// cannot be less than is held and sold.
+/// Changes a standing area's capacity and blocked places for this showtime. The places on sale cannot drop below the
+/// number held and sold.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SizeArea {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Which area.
+    /// The area.
     pub area: AreaId,
-    /// All its places. `None` leaves them as they are.
+    /// The total capacity. `None` leaves it unchanged.
     pub capacity: Option<u32>,
-    /// Those that are not on sale. `None` leaves them as they are.
+    /// The number of blocked places. `None` leaves it unchanged.
     pub kept_back: Option<u32>,
 }
 
 /// Unblocks seats. Seats that are held through their channel stay held, and their block does not return when the hold
-/// ends. Seats without a block stay unchanged. From level 3 on, this answers
+/// ends. Seats without a block stay unchanged. From level 3 on, this returns
 /// [`Outcome::SeatsUnblocked`](crate::Outcome::SeatsUnblocked).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UnblockSeats {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Which seats, 1 to 10,000.
+    /// The seats, 1 to 10,000.
     pub seats: Vec<SeatId>,
 }
 
@@ -595,9 +593,9 @@ pub struct UnblockSeats {
 /// offered.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JoinWaitlist {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Who waits.
+    /// The user who waits.
     pub user: UserId,
     /// How many seats or places, from 1 to the most that one hold takes.
     pub quantity: u32,
@@ -610,17 +608,17 @@ pub struct JoinWaitlist {
 /// Gives up an entry of the waitlist, or declines the offer made to it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LeaveWaitlist {
-    /// Which entry.
+    /// The entry.
     pub entry: OfferId,
-    /// Whose entry.
+    /// The entry's owner.
     pub user: UserId,
 }
 
-/// Records the planned public randomness of a draw whose entrants are fixed. The line opens. The proposer must have
+/// Records the planned public randomness of a draw whose entrants are fixed. The queue opens. The proposer must have
 /// verified that the randomness is genuine.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RecordBeacon {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
     /// The round, as planned.
     pub round: u64,

@@ -1,4 +1,4 @@
-//! The hours for which showtimes reserve their wheelchair spaces, kept until their groups have them.
+//! The reservation period for wheelchair spaces, stored until a showtime's shard has received it.
 
 use super::Directory;
 use super::rows::Dirty;
@@ -14,7 +14,7 @@ pub(super) fn scheduled(outcome: &Outcome) -> &[ShowtimeRecord] {
 }
 
 impl Directory {
-    /// Remembers the hours of showtimes that were scheduled now.
+    /// Stores the reservation period of newly scheduled showtimes.
     pub(super) fn record_accessible_hours(&mut self, outcome: &Outcome, hours: u32) {
         for record in scheduled(outcome) {
             self.accessible_hours.insert(record.showtime, hours);
@@ -22,7 +22,7 @@ impl Directory {
         }
     }
 
-    /// Drops the hours of a showtime that is active: its group has them now.
+    /// Removes the reservation period of an active showtime, whose shard now stores it.
     pub(super) fn remove_accessible_hours(&mut self, showtime: ShowtimeId) {
         if self.accessible_hours.remove(&showtime).is_some() {
             self.dirty.insert(Dirty::AccessibleHours(showtime));

@@ -1,4 +1,4 @@
-//! `MoveShowtime` and `ChangeProfile`: another start, and what buyers are told besides names and dates.
+//! `MoveShowtime` and `ChangeProfile`: rescheduling and public profile texts.
 
 use super::rows::Dirty;
 use super::{Directory, check_capacity};
@@ -17,7 +17,7 @@ impl Directory {
         if is_new && !ask.may_overlap && is_taken() {
             return Err(Refusal::VenueTaken);
         }
-        // The tickets of one that was replaced are still valid, and move with its successor.
+        // Tickets for a replaced showtime remain valid, so it is rescheduled along with its successor.
         if record.state != ShowtimeState::Active && !self.successors.contains_key(&ask.showtime) {
             return Err(Refusal::InUse);
         }

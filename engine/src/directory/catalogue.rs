@@ -1,4 +1,4 @@
-//! What a gateway needs to keep a copy of the catalogue: all events in pages, then what has changed since.
+//! Catalogue synchronisation for gateway caches: a paginated snapshot, then incremental changes.
 
 use super::Directory;
 use crate::incremental::{QueryBudget, cost};
@@ -6,13 +6,13 @@ use crate::{CatalogueEvent, CataloguePart, Event, EventDetails, EventEntry, Even
 use std::collections::BTreeSet;
 use std::ops::Bound;
 
-/// The most events of the directory that are read for one answer.
+/// The maximum number of log events read for one answer.
 const CHANGES_MAX: usize = 1_000;
-/// The most planned events in an answer.
+/// The maximum number of planned events in an answer.
 const PLANNED_MAX: usize = 10_000;
 
 impl Directory {
-    /// The events after this one, as many as one look can take.
+    /// Lists the catalogue events after `after`, up to the budget of one query step.
     pub(super) fn catalogue_after(&self, after: Option<EventId>) -> CataloguePart {
         let mut part = self.empty_part(self.state.journal.last_sequence());
         let mut effort = QueryBudget::new(&self.state.bounds);
@@ -26,8 +26,8 @@ impl Directory {
         part
     }
 
-    /// What has changed in the catalogue since an event of the directory, as far as one look can take it. `None` if
-    /// that is not known any more.
+    /// Lists the catalogue changes since `sequence`, up to the budget of one query step. `None` if they are no longer
+    /// available.
     pub(super) fn catalogue_since(&self, history: u64, sequence: Sequence) -> Option<CataloguePart> {
         let records = self.state.journal.events(sequence.saturating_add(1), CHANGES_MAX).ok()?;
         if history != self.state.history() {
@@ -43,7 +43,7 @@ impl Directory {
             part.sequence = record.sequence;
             effort.spend(cost::READ);
             if let Event::VenueUpdated { venue, .. } = record.event {
-                // Nearly always it is a new venue that gets its time zone.
+                // This is nearly always a new venue receiving its time zone.
                 effort.spend(self.showtimes.len() / 8);
                 if self.showtimes.values().any(|showtime| showtime.venue == venue) {
                     return None;

@@ -5,8 +5,8 @@
 //!     └────dropped
 //! ```
 //!
-//! A draft has the id of its future showtime from the beginning, and counts for that group. It is not a showtime yet:
-//! it is not created in its group, and only its organisation sees it. Only a hot one may get another id in the end.
+//! A draft already has the id of its future showtime and counts towards that group's load. It does not exist in the
+//! group yet, and only its organisation can see it. Only a high-demand draft may get a different id when published.
 
 use super::event::check_details;
 use super::overlap::ScheduleOptions;
@@ -21,7 +21,7 @@ use crate::{
 
 /// The longest plan, in bytes.
 const PLAN_LEN_MAX: usize = 64 << 10;
-/// The most showtimes of one draft.
+/// The maximum number of showtimes per draft.
 const DATES_MAX: usize = 100;
 
 impl Directory {

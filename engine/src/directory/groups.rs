@@ -1,7 +1,7 @@
-//! `SetGroups`, `PlanGroups`, `KeepGroup`: which groups there are, and which of them gets a showtime.
+//! `SetGroups`, `PlanGroups`, `KeepGroup`: the shard groups, and the assignment of showtimes to them.
 //!
 //! ```text
-//!   planned ──formed by the controller──▶ gets showtimes ◀──▶ kept for a hot one
+//!   planned ──formed by the controller──▶ gets showtimes ◀──▶ reserved for a high-demand sale
 //! ```
 
 use super::rows::Dirty;
@@ -13,23 +13,23 @@ use crate::{
 };
 use std::cmp::Reverse;
 
-/// The most shard groups.
+/// The maximum number of shard groups.
 const GROUPS_MAX: u32 = 1_024;
 
 /// The group of a new showtime.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct ChosenGroup {
     pub(super) group: GroupId,
-    /// Whether it is to be kept for that showtime.
+    /// Whether to reserve the group for that showtime.
     pub(super) is_dedicated: bool,
 }
 
-/// A group while groups are chosen.
+/// A candidate group for a new showtime.
 struct Candidate {
     group: GroupId,
-    /// Showtimes and drafts. Archived showtimes stay in their group, and count for the most that it can have.
+    /// All showtimes and drafts. Archived showtimes stay in their group and count towards its limit.
     total: usize,
-    /// The same without archived ones.
+    /// Drafts and unarchived showtimes.
     load: usize,
     is_reserved: bool,
 }
@@ -117,8 +117,8 @@ impl Directory {
         })
     }
 
-    /// Chooses a group for each of `count` more showtimes. With a `draft`, its showtime comes before those: it stays in
-    /// its group, unless it is hot and another is emptier.
+    /// Chooses a group for each of `count` more showtimes, preceded by one for `draft`, if given. A draft stays in its
+    /// group unless `is_hot` is set and another group is emptier.
     pub(super) fn choose_groups(
         &self,
         draft: Option<ShowtimeId>,
@@ -150,7 +150,7 @@ impl Directory {
         homes.map(&mut choose).collect()
     }
 
-    /// Keeps the group of a new showtime for it, if it was chosen for that.
+    /// Reserves a new showtime's group, if it was chosen as a dedicated group.
     pub(super) fn reserve_chosen_group(&mut self, chosen: ChosenGroup, record: &ShowtimeRecord) {
         if chosen.is_dedicated {
             let until = KeepGroup::usual_end(self.state.now, record.sale.opens_at, record.starts_at);
@@ -177,7 +177,7 @@ impl Directory {
         2 * (candidates.iter().filter(|candidate| candidate.is_reserved).count() + 1) <= candidates.len()
     }
 
-    /// The showtimes of a group that have not begun, and its drafts.
+    /// The number of upcoming showtimes and drafts in a group.
     fn upcoming_count(&self, group: GroupId) -> usize {
         self.index.starting_after(group, self.state.now) + self.index.load(group).drafts
     }
@@ -187,7 +187,8 @@ impl Directory {
         candidates.iter().enumerate().filter(move |(_, candidate)| candidate.total < max)
     }
 
-    /// The group for a hot showtime, if one more can be kept. Its draft is in `home`, and does not count there.
+    /// The group for a high-demand showtime, if another group can be reserved. The showtime's own draft, in `home`, is
+    /// not counted.
     fn emptiest(&self, candidates: &[Candidate], home: Option<GroupId>) -> Option<usize> {
         let rank = |&(_, candidate): &(usize, &Candidate)| {
             let is_home = Some(candidate.group) == home;
@@ -197,7 +198,7 @@ impl Directory {
         free.min_by_key(rank).map(|(at, _)| at).filter(|_| self.can_reserve_another(candidates))
     }
 
-    /// The group for any other showtime.
+    /// The group for an ordinary showtime.
     fn least_loaded(&self, candidates: &[Candidate]) -> Option<usize> {
         let free = self.group_count / self.state.bounds.groups_per_free;
         let last_usual = if self.state.rules().leaves_groups_free { self.group_count - free } else { self.group_count };

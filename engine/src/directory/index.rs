@@ -1,4 +1,4 @@
-//! What the directory finds without a search through everything. It follows from the records, and is never stored.
+//! Secondary indexes of the directory. They are derived from the records and never stored.
 
 use super::Directory;
 use super::rows::Dirty;
@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, RangeInclusive};
 use std::sync::OnceLock;
 
-/// Ids by what people ask for.
+/// Record ids by query key.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Index {
     pub(super) events: BTreeSet<(OrganisationId, EventId)>,
@@ -38,7 +38,7 @@ pub(super) struct Load {
     pub(super) drafts: usize,
 }
 
-/// Where [`Index::showtimes`] has the showtimes of an event that start in this time.
+/// The key range of [`Index::showtimes`] for an event's showtimes that start in this period.
 pub(super) fn between(
     event: EventId,
     from: Timestamp,
@@ -48,7 +48,7 @@ pub(super) fn between(
 }
 
 impl Index {
-    /// The index of what a directory has.
+    /// Builds the index from a directory's records.
     pub(super) fn of(directory: &Directory) -> Self {
         let mut index = Self {
             events: directory.events.values().map(|entry| (entry.organisation, entry.event)).collect(),
@@ -85,7 +85,7 @@ impl Index {
         self.drafts_by_event.range((event, ShowtimeId(0))..=(event, ShowtimeId(u64::MAX))).next().is_some()
     }
 
-    /// When the showtimes of an event start, in order.
+    /// The showtimes of an event, ordered by start time.
     pub(super) fn by_start(&self, event: EventId) -> impl Iterator<Item = ShowtimeId> {
         self.showtimes.range(between(event, Timestamp(0), Timestamp(u64::MAX))).map(|&(.., id)| id)
     }
@@ -99,7 +99,7 @@ impl Index {
         self.planned.iter().copied()
     }
 
-    /// Decides again whether an event is only planned.
+    /// Recomputes whether an event has only drafts.
     fn update_planned(&mut self, event: EventId) {
         if self.has_drafts(event) && !self.has_showtimes(event) {
             self.planned.insert(event);
@@ -162,7 +162,7 @@ impl Index {
     }
 }
 
-/// The only ways to change what is indexed.
+/// Indexed records must be changed only through these methods.
 impl Directory {
     pub(super) fn put_event(&mut self, entry: EventEntry) {
         self.dirty.insert(Dirty::Event(entry.event));
@@ -208,7 +208,7 @@ impl Directory {
         self.search_texts = self.events.keys().map(|&id| (id, OnceLock::new())).collect();
     }
 
-    /// Compares the index with a new one.
+    /// Compares the index with a freshly built one.
     pub(super) fn audit_index(&self) -> Result<(), String> {
         if self.index != Index::of(self) {
             return Err("the index does not match the records".into());

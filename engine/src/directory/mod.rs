@@ -1,8 +1,8 @@
-//! The state machine of group 0: organisations, venues, events, and which group holds which showtime.
+//! The directory, or metadata group (group 0): organisations, venues, events, and which group holds which showtime.
 //!
-//! One file per kind of thing: [`organisation`], [`venue`], [`event`], [`draft`], [`showtime`], [`overlap`] (several at
-//! one time), [`accessible`], [`amend`] (moves and profiles), [`settings`], [`user`], [`sign_in`], [`staff`], [`node`] (nodes and placement), [`groups`],
-//! [`cluster`] (keys), [`refound`] (after a restore). What queries look up without a search is in [`index`].
+//! There is one file per topic: [`organisation`], [`venue`], [`event`], [`draft`], [`showtime`], [`overlap`]
+//! (scheduling conflicts), [`accessible`], [`amend`] (rescheduling and profiles), [`settings`], [`user`], [`sign_in`],
+//! [`staff`], [`node`] (nodes and placement), [`groups`], [`keys`] and [`restore`]. Secondary indexes are in [`index`].
 
 mod accessible;
 mod amend;
@@ -51,16 +51,16 @@ use std::sync::{Arc, OnceLock};
 #[derive(Debug)]
 pub struct Directory {
     state: GroupState,
-    /// How many shard groups there are: 1 to this.
+    /// The number of shard groups, which are numbered from 1.
     group_count: u32,
-    /// How many there are to be, if more.
+    /// The target number of groups, if above `group_count`.
     groups_planned: Option<u32>,
-    /// For which showtime each group was kept last.
+    /// The latest reservation of each group.
     reserved_groups: BTreeMap<GroupId, crate::GroupReservation>,
-    /// The showtimes of drafts that went to another group.
+    /// The new showtime id of each draft that was published in a different group.
     renamed: BTreeMap<ShowtimeId, ShowtimeId>,
     keys: Vec<TokenKey>,
-    /// 0 before the first keys, one more at every change of them.
+    /// 0 before the first keys, incremented on every change.
     keys_version: u64,
     /// By number.
     pass_keys: BTreeMap<u8, PassKey>,
@@ -82,29 +82,30 @@ pub struct Directory {
     showtimes: BTreeMap<ShowtimeId, ShowtimeRecord>,
     /// Drafts, under the ids that their showtimes will have.
     drafts: BTreeMap<ShowtimeId, DraftRecord>,
-    /// The hours of showtimes that are provisioning: see [`ScheduleAccessible`](crate::ScheduleAccessible).
+    /// The wheelchair space reservation period of each provisioning showtime: see
+    /// [`ScheduleAccessible`](crate::ScheduleAccessible).
     accessible_hours: BTreeMap<ShowtimeId, u32>,
-    /// Of which showtime each of those is a copy.
+    /// The showtime that each provisioning showtime was copied from.
     originals: BTreeMap<ShowtimeId, ShowtimeId>,
-    /// Which showtime took the place of one that was replaced.
+    /// The successor of each replaced showtime.
     successors: BTreeMap<ShowtimeId, ShowtimeId>,
-    /// The same, the new one first. Derived.
+    /// The reverse index of `successors`. Derived.
     replaced: BTreeSet<(ShowtimeId, ShowtimeId)>,
-    /// The last move of each showtime that has moved.
+    /// The latest change of each rescheduled showtime.
     moves: BTreeMap<ShowtimeId, Move>,
-    /// Those that are not empty.
+    /// Only non-empty profiles are stored.
     profiles: BTreeMap<ProfileOf, Profile>,
-    /// Those of each house that has any, by name.
+    /// Settings by organisation and name. Organisations without settings have no entry.
     settings: BTreeMap<OrganisationId, BTreeMap<String, crate::Setting>>,
     roster: crate::identity::roster::Roster,
     /// Derived.
     index: Index,
-    /// The texts of the events that were searched. Derived.
+    /// Normalised search text of each event, computed on first use. Derived.
     search_texts: BTreeMap<EventId, OnceLock<Box<EventText>>>,
     dirty: BTreeSet<Dirty>,
 }
 
-/// The counters of the ids made last.
+/// The last id assigned of each kind.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 struct Counters {
     organisation: u64,
@@ -113,8 +114,8 @@ struct Counters {
     showtime: u64,
 }
 
-/// Writes the parts in which a retry must equal the first attempt: everything but random values, and versions that were
-/// read.
+/// Encodes the fields that the idempotency check compares: everything except random values and versions that a retry
+/// reads again.
 fn write_body(command: &DirectoryCommand, bytes: &mut Vec<u8>) {
     match command {
         DirectoryCommand::ScheduleShowtime(ask) => {
@@ -138,7 +139,7 @@ fn write_body(command: &DirectoryCommand, bytes: &mut Vec<u8>) {
         }
         // A retry may be the planned command alone, without the hours.
         DirectoryCommand::ScheduleAccessible(ask) => write_planned(&ask.planned, bytes),
-        // Naming other showtimes makes it another request than the one that was refused because of them.
+        // Listing the conflicting showtimes makes this a different request from the one that was refused.
         DirectoryCommand::ScheduleOverlapping(ask) => {
             bytes.extend_from_slice(b"ScheduleOverlapping");
             codec::encode_into(&(&ask.beside, &ask.replaced), bytes);
@@ -214,7 +215,7 @@ impl Directory {
         let result = self.dispatch(command, &mut events);
         assert!(result.is_ok() || events.0.is_empty(), "a refused command leaves no trace");
         for (_, event) in events.0 {
-            // One chain for the whole directory: showtimes have theirs in their groups.
+            // The directory has a single hash chain. Per-showtime chains exist only in shards.
             self.state.journal.append(self.state.now, None, &event, &mut self.state.chain);
         }
         result
@@ -268,12 +269,12 @@ impl Directory {
     }
 }
 
-/// Refuses one more if there are `max` already.
+/// Refuses a new item if there are already `max`.
 fn check_capacity(what: &str, len: usize, max: usize) -> Result<(), Refusal> {
     if len < max { Ok(()) } else { Err(Refusal::AtCapacity { what: what.to_owned() }) }
 }
 
-/// Refuses a change of another version than the one expected.
+/// Optimistic concurrency check: refuses the change unless the version matches.
 fn check_version(expected: Option<u64>, actual: u64) -> Result<(), Refusal> {
     match expected {
         Some(expected) if expected != actual => Err(Refusal::VersionMismatch { expected, actual }),
@@ -367,7 +368,8 @@ impl StateMachine for Directory {
     }
 
     fn growth(&self, ask: &Envelope<DirectoryCommand>) -> Option<Growth> {
-        // A request that comes again gets its first answer. If a showtime was made of it, it is finished.
+        // A retry gets the cached reply and adds nothing. Letting it through allows its showtime to finish
+        // provisioning.
         let is_new = !ask.request.is_some_and(|request| self.state.has_cached_reply(request));
         ask.command.growth().filter(|_| is_new)
     }

@@ -8,7 +8,7 @@ use crate::{
     SetPlacement,
 };
 
-/// The most nodes that vote in a group.
+/// The maximum number of nodes that vote in a group.
 const VOTERS_MAX: usize = 9;
 
 impl Directory {

@@ -1,11 +1,11 @@
-//! `ScheduleOverlapping`: a venue has one show at a time, unless an organiser says otherwise.
+//! `ScheduleOverlapping`: prevents double-booking a venue, unless the organiser allows the overlap.
 //!
-//! Two colleagues may add the same evening, or one of them adds it again because a price was wrong. Then every chair
-//! would be sold twice. So a showtime that begins at about the same time as another of its venue is refused until the
-//! caller names the other one: either both take place, or the new one replaces it.
+//! Two colleagues may add the same showtime, or one may add it again to correct a price. Every seat would then be sold
+//! twice. A showtime that starts at about the same time as another at its venue is therefore refused until the caller
+//! lists the other one: either both take place, or the new one replaces it.
 //!
-//! The other commands that schedule refuse only the same event at the same moment: programs sell tours every half hour
-//! with them, or several events in one plan.
+//! The other scheduling commands refuse only the same event at the same time, because API clients use them for
+//! half-hourly tours, or for several events on one seating plan.
 //!
 //! ```text
 //!   active ──replaced──▶ archived, with a successor
@@ -21,18 +21,18 @@ use crate::{
     ShowtimeRecord, ShowtimeState, Timestamp, VenueId, VenueRecord,
 };
 
-/// Showtimes of one venue that begin less than this apart count as the same evening. It is an hour: hardly a show is
-/// shorter, and a matinee is further from the evening.
+/// Showtimes at one venue overlap if they start less than this apart. Few shows are shorter than an hour, and a matinee
+/// starts more than an hour before the evening performance.
 const APART_MIN: Millis = Millis(60 * 60 * 1_000);
-/// The most showtimes that one command names.
+/// The maximum number of showtimes in each list of a command.
 const NAMED_MAX: usize = 1_000;
 
-/// The showtimes that a command names: see [`ScheduleOverlapping`].
+/// The overlap and placement options of a scheduling command: see [`ScheduleOverlapping`].
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct ScheduleOptions<'a> {
-    /// Whether all that overlap have to be named.
+    /// Whether all overlapping showtimes must be listed.
     is_strict: bool,
-    /// Whether the new ones are to have groups for themselves.
+    /// Whether the new showtimes need dedicated groups.
     pub(super) is_hot: bool,
     beside: &'a [ShowtimeId],
     replaced: &'a [ShowtimeId],
@@ -43,7 +43,7 @@ fn apart(one: Timestamp, other: Timestamp) -> Option<u64> {
     Some(one.0.abs_diff(other.0)).filter(|apart| *apart < APART_MIN.0)
 }
 
-/// Whether a showtime can be replaced by one that is made now: its group must have it, and its seats must be the same.
+/// Whether a showtime can be replaced: it must be active and have the same seat map as the new one.
 fn is_replaceable(record: &ShowtimeRecord, seat_map_version: u32) -> bool {
     record.state == ShowtimeState::Active && record.seat_map_version == seat_map_version
 }
@@ -138,7 +138,8 @@ impl Directory {
         }
     }
 
-    /// Archives a showtime, and notes which of the new ones takes its place. One that is not in their way stays.
+    /// Archives `old` and records the closest new showtime as its successor. Does nothing if no new showtime overlaps
+    /// it.
     fn replace(&mut self, old: ShowtimeId, new: &[ShowtimeRecord], events: &mut Events) {
         let Some(record) = self.showtimes.get(&old) else { return };
         let successors =
@@ -156,7 +157,7 @@ impl Directory {
         events.push_group(Event::ShowtimeArchived { showtime: old });
     }
 
-    /// The showtimes that one has replaced, in order of id.
+    /// The showtimes that `id` replaced, ordered by id.
     pub(super) fn replaced_by(&self, id: ShowtimeId) -> Vec<ShowtimeId> {
         self.replaced.range((id, ShowtimeId(0))..=(id, ShowtimeId(u64::MAX))).map(|(_, old)| *old).collect()
     }

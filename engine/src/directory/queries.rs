@@ -11,24 +11,24 @@ use std::ops::Bound;
 
 /// Events per page, if the filter sets no limit.
 const EVENTS_LIMIT: usize = 100;
-/// The most events per page.
+/// The maximum number of events per page.
 const EVENTS_LIMIT_MAX: usize = 1_000;
-/// The most profiles in one answer.
+/// The maximum number of profiles in one answer.
 const PROFILES_MAX: usize = 200;
 
-/// A search for events that is under way.
+/// A search for events that is in progress.
 struct EventSearch {
     wanted: EventMatcher,
     organisation: Option<OrganisationId>,
-    /// From when on and before when a showtime has to start, if that matters.
+    /// The half-open range in which a showtime must start, if filtering by date.
     starts: Option<(Option<Timestamp>, Option<Timestamp>)>,
-    /// The last event that was looked at.
+    /// The last event scanned.
     after: Option<EventId>,
     limit: usize,
     found: Vec<EventEntry>,
 }
 
-/// The things behind a key, in order, with their keys.
+/// An ordered iterator over keys and items.
 type Items<'a, K, T> = Box<dyn Iterator<Item = (K, T)> + 'a>;
 
 /// Everything after a key.
@@ -101,8 +101,8 @@ impl Directory {
         })
     }
 
-    /// Lists things in as many looks as needed. `found` has those up to `after`, `items` gives those behind it, and
-    /// `each` is what one costs.
+    /// Builds a list over as many query steps as needed. `found` holds the items up to `after`, `items` yields the
+    /// rest, and `each` is the cost per item.
     fn list<K, T, F>(
         &self,
         mut after: Option<K>,
@@ -260,7 +260,7 @@ impl Directory {
             })
     }
 
-    /// The texts of an event for searches, which are made when they are needed first.
+    /// The normalised search text of an event, computed on first use.
     fn search_text(&self, entry: &EventEntry, effort: &mut QueryBudget) -> Option<&EventText> {
         let text = self.search_texts.get(&entry.event)?;
         Some(text.get_or_init(|| {

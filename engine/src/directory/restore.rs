@@ -1,11 +1,11 @@
-//! What a restore from a backup changes in a directory.
+//! Adjusts the directory after a restore from backup.
 
 use super::Directory;
 use super::rows::Dirty;
 
 impl Directory {
-    /// Leaves out so many ids of each kind, which the old cluster may have given out after its backup. A token or a link
-    /// with one of them must not come to mean something else. Not a command.
+    /// Skips `count` ids of each kind, which the old cluster may have assigned after the backup. Existing tokens and
+    /// links must not come to refer to something else. This is not a replicated command.
     pub fn skip_ids(&mut self, count: u64) {
         let super::Counters { organisation, venue, event, showtime } = &mut self.counters;
         for counter in [organisation, venue, event, showtime] {
@@ -14,13 +14,13 @@ impl Directory {
         self.dirty.insert(Dirty::Cluster);
     }
 
-    /// Turns this into the directory of a new cluster that continues an old one.
+    /// Prepares a restored directory for a new cluster.
     ///
-    /// Nodes and placements belonged to the old cluster. The new one registers its own, as on its first start. The
-    /// backup of a group may be a little younger than that of the directory, so no new showtime gets an id up to
-    /// `last_showtime`, the highest counter of any group's showtimes.
+    /// Removes the old cluster's nodes and placements; the new cluster registers its own, as on a first start. A
+    /// shard's backup may be slightly newer than the directory's, so new showtime ids start after `last_showtime`, the
+    /// highest showtime counter of any group.
     ///
-    /// This is not a command: the events, and with them the chain, stay as they were.
+    /// This is not a replicated command: the events and their hash chain are unchanged.
     pub fn refound(&mut self, last_showtime: u64) {
         let nodes = std::mem::take(&mut self.nodes).into_keys().map(Dirty::Node);
         let placements = std::mem::take(&mut self.placements).into_keys().map(Dirty::Placement);

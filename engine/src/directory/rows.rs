@@ -1,4 +1,4 @@
-//! The directory as rows, and back; and its audit.
+//! Saves the directory as rows, loads it, and checks its invariants.
 
 use super::{Counters, Directory};
 use crate::bounds::Bounds;
@@ -22,7 +22,7 @@ const TABLE_EVENTS: u8 = 0x12;
 /// Showtimes.
 const TABLE_SHOWTIMES: u8 = 0x13;
 
-/// Layouts of venues, by version, in pieces.
+/// Venue layouts by version, split into chunks.
 const TABLE_SEAT_MAPS: u8 = 0x14;
 /// Users.
 const TABLE_USERS: u8 = 0x15;
@@ -40,27 +40,27 @@ const TABLE_SIGN_INS: u8 = 0x1a;
 const TABLE_DRAFTS: u8 = 0x1b;
 /// How long showtimes that are provisioning will reserve their wheelchair spaces.
 const TABLE_ACCESSIBLE_HOURS: u8 = 0x1c;
-/// Which showtime took the place of one that was replaced.
+/// The successor of each replaced showtime.
 const TABLE_SUCCESSORS: u8 = 0x1d;
-/// Of which showtime one that is provisioning is a copy.
+/// The showtime that each provisioning showtime was copied from.
 const TABLE_ORIGINALS: u8 = 0x1e;
-/// The last move of a showtime.
+/// The latest change of each rescheduled showtime.
 const TABLE_MOVES: u8 = 0x1f;
 /// Profiles: of organisations, of venues, of events.
 const TABLE_PROFILES: [u8; 3] = [0x20, 0x21, 0x22];
 /// The settings of each organisation.
 const TABLE_SETTINGS: u8 = 0x23;
-/// How many groups there are to be: one row, while it is more than there are.
+/// The target number of groups. This single row exists only while groups are being added.
 const TABLE_GROUPS_PLANNED: u8 = 0x24;
-/// For which showtime a group is kept.
+/// Group reservations.
 const TABLE_RESERVED_GROUPS: u8 = 0x25;
-/// The showtimes of drafts that went to another group.
+/// The new showtime id of each draft that was published in a different group.
 const TABLE_RENAMED: u8 = 0x26;
 
-/// Bytes of one piece of a layout.
+/// The size of one layout chunk, in bytes.
 const CHUNK_LEN: usize = 32 << 10;
 
-/// What changed since the last drain.
+/// A record that changed since the last drain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Dirty {
     Cluster,
@@ -98,7 +98,7 @@ struct StoredVenue {
     seat_map_version: u32,
 }
 
-/// The layouts read so far: the number of pieces, and their bytes.
+/// The layouts read so far, each with its chunk count and bytes.
 type Chunks = BTreeMap<(VenueId, u32), (u64, Vec<u8>)>;
 
 #[derive(Serialize, Deserialize)]
@@ -116,7 +116,7 @@ fn put_or_remove<T: Serialize>(table: u8, id: u64, value: Option<&T>, rows: &mut
     }
 }
 
-/// The two key numbers of a 128-bit id.
+/// Splits a 128-bit id into two row key parts.
 fn split_u128(id: u128) -> [u64; 2] {
     [(id >> 64) as u64, id as u64]
 }
@@ -415,7 +415,7 @@ impl Directory {
         Ok(())
     }
 
-    /// Checks every invariant: whatever is referred to exists, has the right id, and is within the counters.
+    /// Checks every invariant: each referenced record exists, has the right id, and is within the id counters.
     pub(super) fn audit_all(&self) -> Result<(), String> {
         self.state.audit()?;
         self.audit_groups()?;

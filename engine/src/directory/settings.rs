@@ -1,4 +1,4 @@
-//! `PutSetting`: what a house has set up for itself. And the starts of showtimes, which relays tell their shards.
+//! `PutSetting`: organisation settings. Also lists showtime start times, which relays copy to the shards.
 
 use super::rows::Dirty;
 use super::{Directory, check_capacity, check_version};
@@ -9,7 +9,7 @@ use crate::{
 };
 use std::ops::Bound;
 
-/// The most bytes of all settings of a house. They are one row, and one answer.
+/// The maximum total size of an organisation's settings, in bytes. They must fit in one row and one answer.
 const ALL_LEN_MAX: usize = 128 << 10;
 
 impl Directory {

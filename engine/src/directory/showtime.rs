@@ -1,7 +1,7 @@
-//! `ScheduleShowtime` and `ActivateShowtime`: from the plan to the group that serves it.
+//! `ScheduleShowtime`, `ActivateShowtime`, `ArchiveShowtime`: the lifecycle of a showtime.
 //!
 //! ```text
-//!   provisioning ──its group has it──▶ active ──▶ archived
+//!   provisioning ──created in its shard──▶ active ──▶ archived
 //! ```
 
 use super::overlap::ScheduleOptions;

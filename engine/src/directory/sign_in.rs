@@ -1,4 +1,4 @@
-//! `PutSignIn` and `TakeSignIn`: a sign-in that works once, at any gateway.
+//! `PutSignIn` and `TakeSignIn`: single-use sign-in secrets, valid at any gateway.
 
 use super::rows::Dirty;
 use super::{Directory, check_capacity};
@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 /// The longest lifetime of a sign-in.
 pub(super) const SIGN_IN_TTL_MAX: Millis = Millis::from_secs(7 * 24 * 60 * 60);
 
-/// A sign-in that works once.
+/// A single-use sign-in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct SignIn {
     user: UserId,
@@ -18,7 +18,7 @@ pub(super) struct SignIn {
 }
 
 impl SignIn {
-    /// When it ends, if it is an operator's.
+    /// The expiry time, if this is an operator's sign-in.
     pub(super) fn operator_expiry(&self) -> Option<Timestamp> {
         (self.role == Role::Admin && self.organisation.is_none()).then_some(self.ends_at)
     }

@@ -1,4 +1,4 @@
-//! `StaffCommand` and `StaffQuery`: the roster, and what it needs of the rest.
+//! Forwards `StaffCommand` and `StaffQuery` to the roster, with the directory state that it needs.
 
 use super::Directory;
 use crate::group_state::Events;

@@ -1,99 +1,100 @@
-//! An account, and what can happen to it.
+//! User accounts: credentials, sessions, and the commands that change them.
 
 use super::{Denial, fingerprint};
 use crate::{GroupId, LanguageCode, Millis, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
-/// How long a session lasts at most, and an account whose address is never confirmed.
+/// The maximum lifetime of a session, and of an account whose email address is never confirmed.
 pub const ACCOUNT_SESSION_TTL: Millis = Millis::from_secs(30 * 24 * 60 * 60);
-/// For how long a claim of an address can be used.
+/// How long a claim on an address stays valid.
 pub const ADDRESS_CLAIM_TTL: Millis = Millis::from_secs(5 * 60);
-/// The most passkeys of an account.
+/// The maximum number of passkeys per account.
 pub const PASSKEYS_MAX: usize = 10;
 
-/// Bits that the id of a guest, which is random, has once in a million millions.
+/// Marks an id as an account's. A random guest id matches with a probability of about 10^-12.
 const ACCOUNT_ID_MARKER: u128 = 0xac_c0de_5eed;
 
 impl UserId {
-    /// The id of an account: its home in the top 16 bits, a mark, and 72 of the random bits.
+    /// Builds an account id: the home group in the top 16 bits, a marker, and 72 random bits.
     pub const fn of_account(home: GroupId, random: u128) -> Self {
         Self((home.0 as u128 & 0xffff) << 112 | ACCOUNT_ID_MARKER << 72 | random & ((1 << 72) - 1))
     }
 
-    /// The group that keeps the account, if this is the id of one.
+    /// The group that stores the account, or `None` if this is not an account id.
     pub const fn home(self) -> Option<GroupId> {
         let is_marked = self.0 >> 72 & ((1 << 40) - 1) == ACCOUNT_ID_MARKER && self.0 >> 112 > 0;
         if is_marked { Some(GroupId((self.0 >> 112) as u32)) } else { None }
     }
 }
 
-/// By what an account is found: a mailbox, or a sign-in at another service.
+/// The lookup key of an account: a hash of an email address or of an external login.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct AddressKey(pub u128);
 
 impl AddressKey {
-    /// That of a mailbox, however it is [spelled](crate::CountAddresses).
+    /// The key of a [normalised](crate::CountAddresses) email address.
     pub fn of_mail(email: &str) -> Self {
         Self(u128::from_be_bytes(crate::shard::mailbox(email)))
     }
 
-    /// That of a subject of an issuer.
+    /// The key of an identity provider's issuer and subject.
     pub fn of_login(issuer: &str, subject: &str) -> Self {
         Self(fingerprint(&[b"login", issuer.as_bytes(), subject.as_bytes()]))
     }
 
-    /// The group that knows whose it is, when so many groups keep accounts.
+    /// The group that stores this key's owner, given the number of account groups.
     pub fn home(self, groups: u32) -> GroupId {
         GroupId(1 + (self.0 % u128::from(groups.max(1))) as u32)
     }
 }
 
-/// What is stored about a person.
+/// A user account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Account {
-    /// Their address. One who came from another service may have none.
+    /// The email address. Accounts created through an identity provider may have none.
     pub email: Option<String>,
-    /// Whether they have shown that it is theirs. Only then the account is found by it.
+    /// Whether the address is verified. Only then can the account be looked up by it.
     pub is_confirmed: bool,
-    /// The address that they want instead, until they confirm it.
+    /// A requested new address that awaits confirmation.
     pub new_email: Option<String>,
-    /// Name, language and mails.
+    /// Name, language and email preferences.
     pub wishes: AccountPreferences,
-    /// When it was made.
+    /// The creation time.
     pub created_at: Timestamp,
-    /// `None` for one who signs in only in other ways.
+    /// `None` for a passwordless account.
     pub password: Option<PasswordHash>,
-    /// The app that makes their codes.
+    /// The TOTP authenticator.
     pub authenticator: Option<Authenticator>,
-    /// The oldest first.
+    /// Passkeys, oldest first.
     pub passkeys: Vec<Passkey>,
     /// The fingerprints of the recovery codes that are left.
     pub recovery: Vec<u128>,
-    /// The tries of codes.
+    /// The rate limit on second-factor code attempts.
     pub code_tries: AttemptThrottle,
-    /// Their sign-ins at other services.
+    /// Linked logins at identity providers.
     pub logins: Vec<Login>,
-    /// The oldest first. Some may have ended.
+    /// Sessions, oldest first. Some may have expired.
     pub sessions: Vec<Session>,
-    /// The links that were mailed and not used.
+    /// Unused single-use links.
     pub links: Vec<Link>,
-    /// Who they were before they signed in, until every group has [adopted](crate::PeopleCommand::Adopt) that.
+    /// The user's earlier guest ids, until every group has [merged](crate::PeopleCommand::Adopt) them into this
+    /// account.
     pub formers: Vec<UserId>,
 }
 
 impl Account {
-    /// When it ends by itself: nothing but a password leads to it, and nobody has confirmed its address.
+    /// The expiry time. Only accounts with neither a confirmed address nor an external login expire.
     pub fn ends_at(&self) -> Option<Timestamp> {
         (!self.is_confirmed && self.logins.is_empty()).then(|| self.created_at + ACCOUNT_SESSION_TTL)
     }
 
-    /// Its address, if that is confirmed.
+    /// The email address, if confirmed.
     pub fn confirmed(&self) -> Option<&str> {
         self.email.as_deref().filter(|_| self.is_confirmed)
     }
 
-    /// All by which it is found.
+    /// All lookup keys of the account.
     pub fn keys(&self) -> impl Iterator<Item = AddressKey> {
         self.confirmed().map(AddressKey::of_mail).into_iter().chain(self.logins.iter().map(|login| login.key))
     }
@@ -108,44 +109,44 @@ impl Account {
         self.sessions.iter().find(|session| session.id == id && now < session.ends_at())
     }
 
-    /// Whether a link works.
+    /// Whether a matching, unexpired link exists.
     pub fn has_link(&self, purpose: Purpose, secret: u128, now: Timestamp) -> bool {
         self.links.iter().any(|link| (link.purpose, link.secret) == (purpose, secret) && now < link.ends_at)
     }
 }
 
-/// How somebody wants to be addressed.
+/// A user's name, language and email preferences.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AccountPreferences {
     /// At most 400 bytes.
     pub name: String,
-    /// That of their mails.
+    /// The language of emails.
     pub language: LanguageCode,
-    /// Whether they are reminded on the day before a show.
+    /// Whether to send a reminder the day before a showtime.
     pub reminders: bool,
-    /// Whether they get the messages of organisers.
+    /// Whether to send organisers' announcements.
     pub messages: bool,
 }
 
-/// The result of argon2id, with one lane.
+/// An Argon2id password hash, with a parallelism of 1.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PasswordHash {
-    /// Its memory in KiB.
+    /// The memory cost in KiB.
     pub memory: u32,
-    /// Its passes.
+    /// The number of iterations.
     pub passes: u32,
-    /// Random.
+    /// The random salt.
     pub salt: [u8; 16],
-    /// The result.
+    /// The hash.
     pub hash: [u8; 32],
 }
 
-/// An app that makes codes (RFC 6238).
+/// A TOTP authenticator (RFC 6238).
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Authenticator {
-    /// What it shares with us.
+    /// The shared secret.
     pub secret: [u8; 20],
-    /// The step of the last code that was used.
+    /// The time step of the last code used, to prevent replay.
     pub step: u64,
 }
 
@@ -161,69 +162,69 @@ impl std::fmt::Debug for Authenticator {
     }
 }
 
-/// The public half of a passkey.
+/// The public part of a WebAuthn passkey.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Passkey {
     /// The fingerprint of its credential id.
     pub id: u128,
-    /// As COSE, at most 2 KiB.
+    /// The public key in COSE format, at most 2 KiB.
     pub key: Vec<u8>,
-    /// How often it has signed; 0 if it does not count.
+    /// The signature counter; 0 if the authenticator has none.
     pub count: u32,
     /// The device on which it was made, at most 60 bytes.
     pub device: String,
-    /// When.
+    /// When the passkey was added.
     pub added_at: Timestamp,
 }
 
-/// A sign-in at another service.
+/// A login at an external identity provider.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Login {
     /// Issuer and subject.
     pub key: AddressKey,
-    /// The name of the service in the settings of gateways, 1 to 40 bytes.
+    /// The provider's name in the gateway settings, 1 to 40 bytes.
     pub provider: String,
 }
 
-/// How much somebody has shown.
+/// The authentication level of a session.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum AuthLevel {
-    /// One factor of an account that asks for a code. It opens nothing yet.
+    /// The first factor is verified, but a required code is still pending. Grants no access.
     Half,
     /// One factor.
     Single,
-    /// Two.
+    /// Two factors.
     Double,
 }
 
-/// One sign-in, and the family of its refresh tokens.
+/// A login session and its refresh token family.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Session {
-    /// It follows from a secret that all tokens of the family have.
+    /// Derived from a secret shared by all tokens of the family.
     pub id: u64,
-    /// The fingerprint of the one refresh token that counts.
+    /// The fingerprint of the only valid refresh token.
     pub secret: u128,
-    /// How much was shown.
+    /// The authentication level.
     pub strength: AuthLevel,
-    /// Browser and system.
+    /// The browser and operating system.
     pub device: String,
     /// When it began.
     pub began_at: Timestamp,
-    /// When its owner last showed a factor.
+    /// When the user last authenticated.
     pub proved_at: Timestamp,
-    /// When that was, or the last refresh.
+    /// The time of the last authentication or refresh.
     pub used_at: Timestamp,
 }
 
 impl Session {
-    /// When it ends by itself.
+    /// The expiry time.
     pub fn ends_at(&self) -> Timestamp {
         self.began_at + if self.strength == AuthLevel::Half { Millis::from_secs(10 * 60) } else { ACCOUNT_SESSION_TTL }
     }
 }
 
-/// A session that is to begin. Of more than 20 the one ends that was not used for longest.
+/// A session to create. Beyond 20 sessions, the least recently used is evicted.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NewSession {
     /// See [`Session::id`].
@@ -236,34 +237,34 @@ pub struct NewSession {
     pub former: Option<UserId>,
 }
 
-/// What a link is for.
+/// The purpose of a single-use link.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Purpose {
-    /// Confirms the address of a new account, within a day.
+    /// Confirms the address of a new account. Valid for a day.
     Confirm,
-    /// Signs in, within ten minutes.
+    /// A magic link for signing in. Valid for ten minutes.
     SignIn,
-    /// Sets a new password, within half an hour.
+    /// Resets the password. Valid for half an hour.
     Reset,
-    /// Confirms a new address, within a day.
+    /// Confirms a change of address. Valid for a day.
     Move,
-    /// The code of OAuth's code flow, for a minute.
+    /// An OAuth authorisation code. Valid for a minute.
     Grant,
 }
 
-/// A secret that works once.
+/// The secret of a single-use link.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Link {
-    /// For what.
+    /// The purpose.
     pub purpose: Purpose,
-    /// Its fingerprint.
+    /// The fingerprint of the secret.
     pub secret: u128,
-    /// Until when.
+    /// The expiry time.
     pub ends_at: Timestamp,
 }
 
-/// Tries that have failed. Ten may be made at once, and then one every six minutes.
+/// A rate limit on failed attempts: a burst of ten, then one every six minutes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AttemptThrottle {
     pub(super) whole_at: Timestamp,
@@ -271,8 +272,8 @@ pub struct AttemptThrottle {
 }
 
 impl AttemptThrottle {
-    /// Counts a try before its result is known, so that many at once count too. After 100 in a row every guess is wrong, until
-    /// the owner has come in by another way.
+    /// Counts an attempt before its result is known, so that concurrent attempts count too. After 100 consecutive
+    /// failures, every attempt is rejected until the owner signs in by another method.
     pub(super) fn record_attempt(&mut self, now: Timestamp) -> Result<(), Denial> {
         let whole_at = consume_quota(self.whole_at, now, 10)?;
         *self = Self { whole_at, in_row: self.in_row.saturating_add(1) };
@@ -284,64 +285,66 @@ impl AttemptThrottle {
     }
 }
 
-/// Takes one from a quota of so many an hour, which is whole again at `whole_at`. Gives when it is whole again then.
+/// Takes one token from an hourly token bucket that is full again at `whole_at`. Returns the new value of `whole_at`.
 pub(super) fn consume_quota(whole_at: Timestamp, now: Timestamp, per_hour: u64) -> Result<Timestamp, Denial> {
     const HOUR: u64 = 3_600_000;
     let after = whole_at.max(now) + Millis(HOUR / per_hour);
     if (after - now).0 > HOUR { Err(Denial::TooOften(Timestamp(after.0 - HOUR))) } else { Ok(after) }
 }
 
-/// What a group knows of an address.
+/// The ownership and rate limits of an address.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct AddressRecord {
-    /// Who has claimed it, and when. Whether they have it, their account says.
+    /// The account that claimed the address, and when. The account itself records whether the claim was completed.
     pub owner: Option<(UserId, Timestamp)>,
-    /// The last account that registered with it and has not confirmed it, and when that ends.
+    /// The latest unconfirmed account registered with the address, and its expiry time.
     pub newcomer: Option<(UserId, Timestamp)>,
-    /// The tries of passwords, also if nobody has the address.
+    /// The rate limit on password attempts. It applies even if no account has the address.
     pub tries: AttemptThrottle,
     pub(super) mails_whole_at: Timestamp,
 }
 
-/// Makes an account. Repeated, it changes nothing.
+/// Creates an account. Idempotent.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Registration {
-    /// Its id, whose home is that of the address or login.
+    /// The account id. Its home group is that of the address or login.
     pub user: UserId,
-    /// Name, language and mails.
+    /// Name, language and email preferences.
     pub wishes: AccountPreferences,
-    /// By what it is found.
+    /// The initial credentials.
     pub origin: Origin,
     /// Its first session.
     pub session: NewSession,
 }
 
-/// How an account begins.
+/// The registration method of an account.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Origin {
-    /// With an address that a mail is to confirm. It is made whether or not somebody has the address.
+    /// An address that still needs confirming by email. The account is created even if the address is already taken.
     Typed(String, PasswordHash),
-    /// With an address that an invitation has reached.
+    /// An address verified by an invitation.
     Invited(String, PasswordHash),
-    /// At another service.
+    /// A login at an identity provider.
     Login(Login),
 }
 
-/// A step in the home of an address.
+/// An operation on an address, applied in its home group.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AddressStep {
-    /// Counts a try of a password. Answers [`Stored`](crate::Outcome::Stored) with 1 if it may be right, and else with 0.
+    /// Counts a password attempt. Returns [`Stored`](crate::Outcome::Stored) with 1 if the attempt is allowed to
+    /// succeed, or 0 if the address is locked out.
     Try,
-    /// Its owner has come in: the tries are forgotten.
+    /// Resets the attempt counter after a successful sign-in.
     Passed,
-    /// Has a link mailed to its account, three an hour at most. The answer is the same if there is none.
+    /// Emails a link to the address's account, at most three per hour. The reply does not reveal whether an account
+    /// exists.
     Mail(Purpose),
-    /// The same to this account, which wants to confirm the address or move to it.
+    /// Like `Mail`, but for a given account that is confirming the address or changing to it.
     MailFor(UserId, Purpose),
-    /// Keeps it for this account. Answers [`Stored`](crate::Outcome::Stored) with the time of the claim.
+    /// Reserves the address for this account. Returns [`Stored`](crate::Outcome::Stored) with the time of the claim.
     Claim(UserId),
-    /// Frees it, if it still has this claim.
+    /// Releases the address, if this claim is still current.
     Release(UserId, Timestamp),
 }
 
@@ -350,22 +353,22 @@ pub enum AddressStep {
 pub enum Proof {
     /// The password with this salt.
     Password([u8; 16]),
-    /// A link for signing in.
+    /// A magic link.
     Link(u128),
-    /// Another service, and whether that has asked for two factors.
+    /// An external login, and whether the identity provider required two factors.
     Login(AddressKey, bool),
-    /// None: the factor is a passkey, which is two by itself.
+    /// No separate first factor: a passkey counts as two factors.
     Passkey,
 }
 
 /// The second factor, which a gateway has checked.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Factor {
-    /// The code of this step.
+    /// The TOTP code of this time step.
     Code(u64),
     /// The recovery code with this fingerprint.
     Recovery(u128),
-    /// The passkey with this id, and its count.
+    /// The passkey with this id, and its signature counter.
     Passkey(u128, u32),
 }
 
@@ -374,70 +377,70 @@ pub enum Factor {
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AccountChange {
-    /// Begins a session. Repeated, it changes nothing.
+    /// Begins a session. Idempotent.
     SignIn(Proof, Option<Factor>, NewSession),
-    /// The owner of a session has shown their password again, or a second factor.
+    /// Re-authenticates a session, by password or with a second factor.
     Prove(u64, Option<Factor>),
-    /// Counts a try of a code.
+    /// Counts a second-factor code attempt.
     TryCode,
-    /// Replaces a refresh token. If `used` is an older one, the session ends. Answers [`Stored`](crate::Outcome::Stored) with 1
-    /// if `next` counts now, and else with 0.
+    /// Rotates a refresh token. Reusing an old token revokes the session. Returns [`Stored`](crate::Outcome::Stored)
+    /// with 1 if `next` is now valid, otherwise 0.
     Refresh {
-        /// Of which session.
+        /// The session.
         session: u64,
-        /// The fingerprint of the token that was shown.
+        /// The fingerprint of the presented token.
         used: u128,
-        /// That of its successor. A retry has the same.
+        /// The fingerprint of the new token. A retry carries the same value.
         next: u128,
     },
     /// Ends a session.
     SignOut(u64),
     /// Ends all sessions but this one.
     SignOutOthers(Option<u64>),
-    /// Sets name, language and mails.
+    /// Sets the name, language and email preferences.
     Wish(AccountPreferences),
-    /// Stores the fingerprint of a link that is about to be mailed to this address.
+    /// Stores the fingerprint of a link that is about to be emailed to this address.
     PutLink(Purpose, u128, AddressKey),
     /// Uses a link of [`Purpose::Grant`].
     UseGrant(u128),
-    /// Confirms its address by this link.
+    /// Confirms the account's address with this link.
     Confirm(u128),
     /// Sets a password by this link, and ends all sessions. It confirms the address too.
     Reset(u128, PasswordHash),
     /// Sets a password, and ends all sessions but this one.
     SetPassword(PasswordHash, u64),
-    /// Notes the address that its owner wants instead.
+    /// Records a requested change of address.
     WantAddress(String),
-    /// Gives it an address that was claimed at this time, by the link that was mailed there. Without a link the account
-    /// must have no address yet.
+    /// Sets an address claimed at the given time, using the link emailed to it. Without a link, the account must have
+    /// no address yet.
     TakeAddress(String, Timestamp, Option<u128>),
     /// Adds a login that was claimed at this time.
     AddLogin(Login, Timestamp),
-    /// Removes one.
+    /// Removes an external login.
     RemoveLogin(AddressKey),
-    /// Sets or removes its authenticator, from this session.
+    /// Sets or removes the TOTP authenticator, on behalf of this session.
     SetAuthenticator(Option<Authenticator>, u64),
-    /// Adds a passkey, from this session.
+    /// Adds a passkey, on behalf of this session.
     AddPasskey(Passkey, u64),
-    /// Removes one.
+    /// Removes a passkey.
     RemovePasskey(u128),
     /// Replaces its recovery codes, 10 at most.
     SetRecovery(Vec<u128>),
-    /// Every group has adopted this former self.
+    /// Records that every group has merged this guest into the account.
     Adopted(UserId),
-    /// Removes it. Repeated, it changes nothing.
+    /// Deletes the account. Idempotent.
     Close,
 }
 
-/// A mail to the owner of an account. A relay makes the secret of its link, so that none enters the log.
+/// An email to an account's owner. The relay generates any link secret, so that secrets never enter the log.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum AccountMail {
-    /// With a link.
+    /// A single-use link.
     Link(Purpose),
     /// Somebody has registered with the address of this account.
     Known,
     /// The account no longer has this address.
     Moved(String),
-    /// Its password, or a second factor, has changed.
+    /// The password or a second factor has changed.
     Changed,
 }

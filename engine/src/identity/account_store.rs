@@ -1,6 +1,6 @@
-//! The accounts whose home a group is, and the addresses whose home it is.
+//! Storage for the accounts and addresses that belong to a group.
 //!
-//! Both are kept as the bytes of their rows: that takes a third of the memory, and they are read seldom.
+//! Both are kept as encoded rows, which takes a third of the memory. They are rarely read.
 
 use super::account::consume_quota;
 use super::changes::{begin_session, check_login, check_preferences};
@@ -16,18 +16,19 @@ const TABLE_ACCOUNTS: u8 = 0x4a;
 const TABLE_ADDRESSES: u8 = 0x4b;
 pub(crate) const TABLES: [u8; 2] = [TABLE_ACCOUNTS, TABLE_ADDRESSES];
 
-/// The most accounts of a group.
+/// The maximum number of accounts per group.
 const ACCOUNTS_MAX: usize = 16_000_000;
-/// The most addresses that nobody has, of which a group remembers tries. Those that would end first make room.
+/// The maximum number of unowned addresses for which a group tracks attempts. Those closest to expiry are evicted
+/// first.
 const UNOWNED_ADDRESSES_MAX: usize = 1_000_000;
-/// How many records that have ended each command removes. No command adds more.
+/// The number of expired records that each command evicts. No command adds more than this.
 const EVICTED_PER_COMMAND: usize = 4;
 const MAILS_PER_HOUR: u64 = 3;
 
-/// The mail that a command asks for.
+/// The email that a command triggers, if any.
 pub(crate) type Mail = Option<(UserId, AccountMail)>;
 
-/// A record that may end by itself.
+/// A record that can expire.
 trait Expiring: Serialize + DeserializeOwned {
     fn end(&self) -> Option<Timestamp>;
 }
@@ -48,7 +49,7 @@ impl Expiring for AddressRecord {
 #[derive(Debug, Clone)]
 struct Records<T> {
     rows: BTreeMap<u128, Box<[u8]>>,
-    /// Derived.
+    /// Keys by expiry time. Derived.
     expiries: BTreeSet<(Timestamp, u128)>,
     dirty: BTreeSet<u128>,
     kind: PhantomData<T>,
@@ -174,7 +175,7 @@ impl AccountStore {
             formers: Vec::new(),
         };
         begin_session(&mut account, &ask.session, AuthLevel::Single, now)?;
-        // Whoever is told that it is done gets tokens for the account.
+        // On success the caller gets tokens for the account, so only a genuine retry may succeed.
         if let Some(known) = self.account(ask.user, now) {
             let is_repeated = known.session(ask.session.id, now).is_some_and(|it| it.secret == ask.session.secret);
             return if is_repeated { Ok(None) } else { Err(Refusal::AlreadyExists) };
@@ -203,7 +204,7 @@ impl AccountStore {
         let mut account = self.account(user, now).ok_or(Refusal::NoSuchUser)?;
         let was_confirmed = account.is_confirmed;
         let (outcome, mail) = account.change(change, now)?;
-        // The address with which an account has registered has the same home.
+        // An account and its registration address have the same home group.
         if !was_confirmed
             && matches!(change, AccountChange::Confirm(_) | AccountChange::Reset(..))
             && let Some(key) = account.confirmed().map(AddressKey::of_mail)
@@ -225,7 +226,8 @@ impl AccountStore {
             }
             AddressStep::Passed => address.tries = AttemptThrottle::default(),
             AddressStep::Mail(purpose) => {
-                // A link that only signs in would open an account whose password a stranger may have chosen.
+                // An unconfirmed account gets only reset links: a magic link would open an account whose password an
+                // attacker may have chosen.
                 let newcomer = address.newcomer.filter(|_| purpose == Purpose::Reset);
                 let user = address.owner.or(newcomer).map(|(user, _)| user);
                 address.mails_whole_at = consume_quota(address.mails_whole_at, now, MAILS_PER_HOUR)?;
@@ -264,7 +266,7 @@ impl AccountStore {
 }
 
 impl AddressRecord {
-    /// Whether an account that has claimed it, and does not have it, can no longer get it by that claim.
+    /// Whether the claim is too old for the claiming account to complete.
     pub fn has_old_claim(&self, now: Timestamp) -> bool {
         self.owner.is_some_and(|(_, at)| at + Millis(2 * ADDRESS_CLAIM_TTL.0) < now)
     }
@@ -278,7 +280,7 @@ impl AddressRecord {
         Ok(())
     }
 
-    /// Counts a mail, if another may be sent.
+    /// Counts an email against the rate limit. Returns whether it may be sent.
     fn take_email_quota(&mut self, now: Timestamp) -> bool {
         consume_quota(self.mails_whole_at, now, MAILS_PER_HOUR).map(|whole_at| self.mails_whole_at = whole_at).is_ok()
     }

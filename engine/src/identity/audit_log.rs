@@ -1,4 +1,4 @@
-//! The logs of all houses.
+//! The audit logs of all organisations.
 
 use super::*;
 use crate::OrganisationId;
@@ -9,18 +9,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) const TABLE_AUDIT_ENTRIES: u8 = 0x29;
 pub(super) const TABLE_AUDIT_COUNTERS: u8 = 0x2a;
-/// The most entries and subjects of one house together.
+/// The maximum number of entries plus subjects per organisation.
 const WEIGHT_MAX: usize = 200_000;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct AuditLog {
-    /// By house and number.
+    /// By organisation and number.
     entries: StoredMap<2, AuditEntry>,
-    /// The last number of each house.
+    /// The last entry number of each organisation.
     last: StoredMap<1, u64>,
-    /// House, a hash of the subject, and number. Derived.
+    /// Organisation, a hash of the subject, and number. Derived.
     by_subject: BTreeSet<[u64; 3]>,
-    /// Derived.
+    /// The number of entries plus subjects per organisation. Derived.
     weights: BTreeMap<u64, usize>,
 }
 
@@ -34,7 +34,7 @@ fn check_subjects(subjects: &[String]) -> Result<(), Refusal> {
 }
 
 impl AuditLog {
-    /// Adds an entry, and gives its number.
+    /// Adds an entry, and returns its number.
     pub(super) fn add(&mut self, organisation: OrganisationId, entry: AuditEntry) -> Result<u64, Refusal> {
         check_text("action", &entry.action, 1, 40).and(check_subjects(&entry.subjects))?;
         let number = self.last.get(&[organisation.0]).map_or(1, |last| last.saturating_add(1));

@@ -1,4 +1,4 @@
-//! What each [`AccountChange`] does. It works on a copy, which is dropped if the change is refused.
+//! Applies each [`AccountChange`] to a copy of the account, which is discarded if the change is refused.
 
 use super::*;
 use crate::group_state::{check_email, check_text};
@@ -23,7 +23,7 @@ pub(super) fn check_login(login: &Login) -> Result<(), Refusal> {
     check_text("provider", &login.provider, 1, 40)
 }
 
-/// Adds to a list, of which the oldest make room.
+/// Appends an item and evicts the oldest beyond `max`.
 fn push_bounded<T>(list: &mut Vec<T>, item: T, max: usize) {
     list.push(item);
     list.drain(..list.len().saturating_sub(max));
@@ -38,7 +38,7 @@ pub(super) fn begin_session(
     let NewSession { id, secret, device, former } = new.clone();
     check_text("device", &device, 0, 60)?;
     let sessions = &mut account.sessions;
-    // Whoever knows only the password must not push out those who have shown the code too.
+    // An attacker who has only the password must not be able to evict fully authenticated sessions.
     while sessions.len() >= SESSIONS_MAX + usize::from(strength == AuthLevel::Half) {
         let weight = |at: &usize| (sessions[*at].strength != AuthLevel::Half, sessions[*at].used_at);
         sessions.remove((0..sessions.len()).min_by_key(weight).unwrap_or(0));
@@ -135,7 +135,7 @@ impl Account {
         Ok((Outcome::Done, mail))
     }
 
-    /// Refuses to add a way in to an account that the owner of its address may take over yet.
+    /// Refuses to add credentials to an unverified account, which the real owner of the address may still take over.
     fn require_verified(&self) -> Result<(), Refusal> {
         self.ends_at().map_or(Ok(()), |_| Err(Refusal::out_of_bounds("email", "it is not confirmed yet")))
     }
@@ -144,7 +144,7 @@ impl Account {
         self.sessions.iter_mut().find(|session| session.id == id).ok_or(Denial::SessionOver)
     }
 
-    /// Refuses a session that has ended, or that still owes its code.
+    /// Refuses a session that has ended or still needs its second factor.
     fn check_session(&mut self, id: u64) -> Result<(), Denial> {
         if self.session_mut(id)?.strength == AuthLevel::Half { Err(Denial::Credentials) } else { Ok(()) }
     }
@@ -156,7 +156,8 @@ impl Account {
         new: &NewSession,
         now: Timestamp,
     ) -> Result<(), Refusal> {
-        // A repetition is not checked again, since its link or code is used up. So it has to bring the same secret.
+        // A retry cannot be verified again, because its link or code is consumed. It must present the same secret
+        // instead.
         if let Ok(session) = self.session_mut(new.id) {
             return if session.secret == new.secret { Ok(()) } else { Err(Denial::Credentials.into()) };
         }
@@ -188,7 +189,7 @@ impl Account {
         Ok(())
     }
 
-    /// Each code, and each count of a passkey, works once.
+    /// Prevents replay: each code and each passkey counter value is accepted once.
     fn use_factor(&mut self, factor: &Factor) -> Result<(), Denial> {
         let may_guess = self.code_tries.is_unlocked();
         match *factor {
@@ -209,7 +210,7 @@ impl Account {
         Ok(())
     }
 
-    /// Whether the session goes on.
+    /// Rotates the refresh token. Returns whether the session is still valid.
     fn refresh(&mut self, id: u64, used: u128, next: u128, now: Timestamp) -> Result<bool, Denial> {
         let session = self.session_mut(id)?;
         let goes_on = [used, next].contains(&session.secret) && session.strength != AuthLevel::Half;
@@ -237,7 +238,7 @@ impl Account {
         Ok(())
     }
 
-    /// Uses a link up, and with it the others of its kind.
+    /// Consumes a link and invalidates the others with the same purpose, except for OAuth grants.
     fn use_link(&mut self, purpose: Purpose, secret: u128) -> Result<(), Refusal> {
         self.links.iter().find(|link| (link.purpose, link.secret) == (purpose, secret)).ok_or(Refusal::NoSuchSignIn)?;
         self.links.retain(|link| link.purpose != purpose || (purpose == Purpose::Grant && link.secret != secret));
@@ -262,12 +263,12 @@ impl Account {
             return Err(Denial::OtherAddress.into());
         }
         (self.is_confirmed, self.new_email) = (true, None);
-        // They were mailed to the old address.
+        // Outstanding links were sent to the old address.
         self.links.clear();
         Ok(self.email.replace(email.to_owned()).map(AccountMail::Moved))
     }
 
-    /// `shown` is the session that has added a factor, and so has shown it.
+    /// `shown` is the session that added a factor, and thereby verified it.
     fn factors_changed(&mut self, shown: Option<u64>, now: Timestamp) -> Result<Option<AccountMail>, Refusal> {
         self.require_verified()?;
         if let Some(id) = shown {

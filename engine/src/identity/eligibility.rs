@@ -1,36 +1,36 @@
-//! What shards are told and asked about people.
+//! Sale eligibility (gates), and the shard commands and queries for accounts, guest merging and data erasure.
 
 use super::{Account, AccountChange, AddressKey, AddressRecord, AddressStep, Registration, fingerprint};
 use crate::{Growth, HoldId, OrderId, OrderView, OrganisationId, ShowtimeId, TicketId, Timestamp, UserId};
 use serde::{Deserialize, Serialize};
 
-/// What stands in an order in place of an address that was erased.
+/// The placeholder for an erased email address on an order.
 pub const ERASED_ADDRESS: &str = "erased@invalid";
-/// The most invitation codes in one command.
+/// The maximum number of invitation codes in one command.
 pub const CODES_AT_ONCE_MAX: usize = 10_000;
 
-/// Who may take part in a sale.
+/// The buyers who are eligible for a sale.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub enum SaleAudience {
-    /// Guests too.
+    /// Everybody, including guests.
     #[default]
     Anybody,
     /// Accounts with a confirmed address.
     Confirmed,
-    /// Those who have one of its invitation codes.
+    /// Buyers with one of the sale's invitation codes.
     Invited,
     /// Accounts with a login at the provider of this name.
     Provider(String),
-    /// Those for whom the shop of the house vouches.
+    /// Buyers authenticated by the organisation's own shop.
     Shop,
 }
 
-/// What a sale asks of those who join its line or, if it has none, hold seats.
+/// The requirements for joining a sale's queue or, without a queue, for holding seats.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Gate {
-    /// Who they must be.
+    /// The eligible buyers.
     pub admits: SaleAudience,
-    /// Whether their device must do some work first.
+    /// Whether a proof of work is required.
     pub needs_work: bool,
 }
 
@@ -38,96 +38,97 @@ pub struct Gate {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct GateView {
-    /// What it asks.
+    /// The requirements.
     pub gate: Gate,
     /// How many codes there are.
     pub codes: u64,
     /// How many of them were used.
     pub codes_used: u64,
-    /// One more at each change of the gate. Who has passed an earlier one has to pass again.
+    /// Incremented on every change of the gate. Buyers who passed an earlier version must qualify again.
     pub version: u64,
 }
 
-/// What a gateway knows of somebody.
+/// A buyer's credentials, as established by a gateway.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Credentials {
-    /// Their confirmed mailbox.
+    /// The confirmed email address.
     pub address: Option<AddressKey>,
-    /// Their logins.
+    /// The external logins.
     pub logins: Vec<super::Login>,
-    /// The house whose shop vouches for them.
+    /// The organisation whose shop authenticated the buyer.
     pub shop: Option<OrganisationId>,
-    /// The fingerprint of the invitation code that they have typed.
+    /// The fingerprint of the invitation code entered.
     pub code: Option<u128>,
-    /// Whether their device has done the work.
+    /// Whether the buyer completed the proof of work.
     pub has_worked: bool,
 }
 
-/// One address on orders, whatever the case of its ASCII letters. Unlike an [`AddressKey`] it tells `ann+a@` from `ann@`:
-/// some hosts give those to two people.
+/// A hash of an order's email address, ignoring ASCII case. Unlike [`AddressKey`], it distinguishes `ann+a@` from
+/// `ann@`, because some hosts assign those to different people.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct ExactAddress(pub u128);
 
 impl ExactAddress {
-    /// That of an address.
+    /// Hashes an email address.
     pub fn of(email: &str) -> Self {
         Self(fingerprint(&[b"address", email.to_ascii_lowercase().as_bytes()]))
     }
 }
 
-/// How much of a past showtime is forgotten. Each includes those before it.
+/// How much personal data of a past showtime is erased. Each level includes the previous ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum ErasureLevel {
-    /// Its codes, and who has passed its gate.
+    /// Invitation codes, and the record of who passed the gate.
     Entries,
-    /// Names and addresses on orders for which nobody paid.
+    /// Names and addresses on unpaid orders.
     Unpaid,
-    /// Those on all orders.
+    /// Names and addresses on all orders.
     All,
 }
 
-/// A command to a shard that is about people.
+/// A shard command for accounts, sale eligibility or personal data.
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PeopleCommand {
-    /// Makes an account.
+    /// Creates an account.
     Register(Registration),
-    /// Changes one.
+    /// Changes an account.
     Change(UserId, AccountChange),
-    /// Changes what is known of an address.
+    /// Changes an address record.
     Address(AddressKey, AddressStep),
-    /// Sets the gate of a sale. Who has a place keeps it.
+    /// Sets the gate of a sale. Queued buyers keep their positions.
     SetGate(ShowtimeId, Gate),
-    /// Adds the fingerprints of invitation codes. Those that it has stay as they are.
+    /// Adds the fingerprints of invitation codes. Existing codes are unchanged.
     AddCodes(ShowtimeId, Vec<u128>),
-    /// Lets somebody pass the gate. Each code, mailbox and login lets one person pass.
+    /// Checks a buyer against the gate. Each code, email address and login qualifies only one person.
     Qualify {
-        /// Of which sale.
+        /// The sale.
         showtime: ShowtimeId,
-        /// Who.
+        /// The user.
         user: UserId,
-        /// What they have shown.
+        /// The buyer's credentials.
         credentials: Credentials,
-        /// Whether they join its line at once. The answer is then that of [`JoinQueue`](crate::JoinQueue).
+        /// Whether to join the queue immediately. The outcome is then that of [`JoinQueue`](crate::JoinQueue).
         joins: bool,
     },
-    /// Makes one person of a guest and the account to which they have signed in. Places, holds and orders keep their ids,
-    /// so that draws stay provable and links go on working. The limit counts them together, and of two places in one line
-    /// the later is given up, unless it has been called.
+    /// Merges a guest into the account they signed in to. Queue tickets, holds and orders keep their ids, so that draws
+    /// stay verifiable and links keep working. The per-buyer limit covers both identities. Of two tickets in one queue,
+    /// the later is dropped unless it has been called.
     Adopt {
         /// The guest.
         former: UserId,
         /// The account.
         heir: UserId,
-        /// Where the guest has something: see [`PeopleQuery::Traces`].
+        /// The showtimes in which the guest has activity: see [`PeopleQuery::Traces`].
         showtimes: Vec<ShowtimeId>,
     },
-    /// Takes name and address out of the orders that a house got from an address until then. Orders whose money still has to
-    /// move are left. Answers [`Mended`](crate::Outcome::Mended): how many, and whether some are left.
+    /// Erases the name and address from an organisation's orders placed with this address up to the given time. Orders
+    /// with outstanding payments or refunds are skipped. Returns [`Mended`](crate::Outcome::Mended) with the count and
+    /// whether any remain.
     Erase(OrganisationId, ExactAddress, Timestamp),
-    /// Forgets some of a past showtime, from this index of its orders on. Answers [`Mended`](crate::Outcome::Mended): the next
-    /// index, and whether to go on.
+    /// Erases one batch of a past showtime's personal data, starting at this order index. Returns
+    /// [`Mended`](crate::Outcome::Mended) with the next index and whether to continue.
     Forget(ShowtimeId, ErasureLevel, u64),
 }
 
@@ -137,12 +138,12 @@ impl PeopleCommand {
     }
 }
 
-/// What a request is about.
+/// The resource that a request refers to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ResourceId {
     /// A showtime.
     Showtime(ShowtimeId),
-    /// A place in line.
+    /// A queue ticket.
     Ticket(TicketId),
     /// A hold.
     Hold(HoldId),
@@ -150,24 +151,24 @@ pub enum ResourceId {
     Order(OrderId),
 }
 
-/// A query to a shard that is about people.
+/// A shard query for accounts, sale eligibility or personal data.
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PeopleQuery {
     /// An account.
     Account(UserId),
-    /// What is known of an address.
+    /// An address record.
     Address(AddressKey),
     /// The gate of a sale.
     Gate(ShowtimeId),
-    /// The id under which an account has something: its own, or that of a former self.
+    /// The user id under which an account owns a resource: its own, or a merged guest's.
     Acting(UserId, ResourceId),
-    /// The showtimes in which somebody has or had something: the newest 200.
+    /// The newest 200 showtimes in which a user has or had activity.
     Traces(UserId),
     /// The newest 200 orders with an address.
     Orders(ExactAddress),
-    /// The showtimes that have a gate or belong to one of these houses, unless all of them is forgotten.
+    /// The showtimes that have a gate or belong to one of these organisations, and are not fully erased.
     Unforgotten(Vec<OrganisationId>),
 }
 
@@ -176,18 +177,18 @@ pub enum PeopleQuery {
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PeopleAnswer {
-    /// The account, unless it has ended.
+    /// The account, unless it has expired.
     Account(Option<Box<Account>>),
-    /// Empty if nothing is known.
+    /// The record, which is empty for an unknown address.
     Address(AddressRecord),
-    /// Open to anybody if none was set.
+    /// The gate. The default admits everybody.
     Gate(GateView),
-    /// The id.
+    /// The owning user id.
     Acting(UserId),
-    /// In order.
+    /// The showtimes, in order.
     Traces(Vec<ShowtimeId>),
-    /// Each with the generation of its link.
+    /// The orders, each with its link generation.
     Orders(Vec<(OrderView, u8)>),
-    /// Each with its house if that was asked for, and with what is forgotten of it.
+    /// The showtimes, each with its organisation (if listed in the query) and its erasure level.
     Unforgotten(Vec<(ShowtimeId, Option<OrganisationId>, Option<ErasureLevel>)>),
 }

@@ -1,59 +1,59 @@
-//! The keys of tokens as they turn.
+//! Token signing keys and key rotation.
 
 use crate::{Millis, Timestamp, TokenKey};
 use serde::{Deserialize, Serialize};
 
-/// How long a retired key still opens places and codes: as long as any token lives.
+/// How long a retired key still verifies queue tickets and codes: the longest lifetime of any token.
 pub const RETIRED_FOR: Millis = Millis::from_secs(400 * 24 * 60 * 60);
 
-/// A key that signs no more.
+/// A retired signing key.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct FormerKey {
-    /// The key. That of codes is derived from its private half.
+    /// The key. The key for codes is derived from its private part.
     pub key: TokenKey,
-    /// Until then all that it has signed counts. Afterwards only what guests have, and codes.
+    /// Until this time, everything signed with the key is accepted; afterwards only guest tokens and codes.
     pub trusted_until: Timestamp,
 }
 
-/// The public half of a key for operators' tokens, which is of RSA.
+/// An RSA public key that verifies operator tokens.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OperatorKey {
-    /// Its name.
+    /// The key id.
     pub kid: String,
     /// Big endian.
     pub modulus: Vec<u8>,
     /// Big endian.
     pub exponent: Vec<u8>,
-    /// Until when its tokens count; `None` for the one that signs.
+    /// When the key stops being accepted; `None` for the current signing key.
     pub trusted_until: Option<Timestamp>,
 }
 
-/// All that a gateway needs to make and check tokens.
+/// The keys that a gateway needs to sign and verify tokens.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct KeySet {
-    /// 1 for the first keys, one more at every change of them.
+    /// 1 for the first keys, incremented on every change.
     pub version: u64,
-    /// Those that sign.
+    /// The current signing keys.
     pub keys: Vec<TokenKey>,
-    /// The oldest first.
+    /// Retired keys, oldest first.
     pub former: Vec<FormerKey>,
-    /// The oldest first. Once there is one, no other key makes an operator.
+    /// Operator keys, oldest first. Once one exists, no other key can sign operator tokens.
     pub operators: Vec<OperatorKey>,
     /// The public addresses of gateways, which tokens may name as their issuer.
     pub issuers: Vec<String>,
 }
 
-/// Replaces all keys that sign tokens. Answers [`Stored`](crate::Outcome::Stored) with the version of the keys.
+/// Rotates all token signing keys. Returns [`Stored`](crate::Outcome::Stored) with the new key version.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TurnKeys {
     /// The version that the caller read.
     pub expected_version: u64,
     /// One of each algorithm.
     pub keys: Vec<TokenKey>,
-    /// That for operators, in both halves.
+    /// The operator key pair: private and public.
     pub operator: (TokenKey, OperatorKey),
-    /// For how long all earlier keys are trusted at most. With `None` they are dropped, and open nothing any more.
+    /// The maximum grace period for all earlier keys. `None` revokes them immediately.
     pub overlap: Option<Millis>,
 }

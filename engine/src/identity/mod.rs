@@ -1,9 +1,11 @@
-//! Who is who. Shards keep [accounts](Account), the [gates](Gate) of their sales, and who [was whom](PeopleCommand::Adopt). The
-//! directory keeps the [teams](Team) of houses with their [log](Deed), the [keys](KeySet), and what was [erased](Erasure).
+//! Identity and access. Shards store [accounts](Account), sale [gates](Gate) and [merged guests](PeopleCommand::Adopt).
+//! The directory stores [teams](Team) with their [audit logs](AuditEntry), [signing keys](KeySet) and [erasure
+//! tombstones](Erasure).
 //!
-//! The engine checks no password and no signature. Gateways do, and the engine decides what may happen only once.
+//! Gateways verify passwords and signatures. The engine only enforces uniqueness and single use.
 //!
-//! `account`, `entry`, `team`, `keys`: the vocabulary. `register` with `changes`, and `roster` with `deeds`: the state.
+//! The types are in `account`, `eligibility`, `team` and `keys`. The state is in `account_store` with `changes`, and in
+//! `roster` with `audit_log`.
 
 mod account;
 mod changes;
@@ -27,7 +29,7 @@ pub use crate::compat::identity::*;
 use crate::{Refusal, Timestamp};
 use serde::{Deserialize, Serialize};
 
-/// Why somebody is turned away.
+/// The reason for an authentication or authorisation failure.
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
@@ -38,16 +40,16 @@ pub enum Denial {
     /// There is no such session.
     #[error("the session has ended")]
     SessionOver,
-    /// The next try may be made then.
+    /// Rate limited until the given time.
     #[error("there were too many tries")]
     TooOften(Timestamp),
-    /// It belongs to another account.
+    /// The address or login belongs to another account.
     #[error("another account has this address or sign-in")]
     Taken,
-    /// Nobody could sign in to the account any more.
+    /// The change would remove the account's last sign-in method.
     #[error("this is the only way to sign in")]
     LastWay,
-    /// Nobody could look after the team any more.
+    /// The change would leave the team without an admin.
     #[error("the last admin cannot leave: make somebody else an admin first")]
     LastAdmin,
     /// The invitation is for another address.
@@ -56,7 +58,7 @@ pub enum Denial {
     /// The organisation is closed.
     #[error("the organisation is closed")]
     Closed,
-    /// The gate of the sale asks for something that was not shown.
+    /// The buyer does not meet the sale's requirements.
     #[error("this sale is not open to everybody")]
     NotEligible,
     /// The sale has no such invitation code.
@@ -65,7 +67,7 @@ pub enum Denial {
     /// Somebody else has entered with this code, address or sign-in.
     #[error("somebody else has used this for this sale")]
     Used,
-    /// The person is in this line under another id.
+    /// The person is in this queue under another id.
     #[error("this person has a place in this line already")]
     HasPlace,
 }
@@ -87,7 +89,7 @@ pub fn fingerprint(parts: &[&[u8]]) -> u128 {
     hash.finalize().iter().take(16).fold(0, |bits, &byte| bits << 8 | u128::from(byte))
 }
 
-/// The two key numbers of a 128-bit id.
+/// Splits a 128-bit id into two row key parts.
 pub(crate) fn split_u128(id: u128) -> [u64; 2] {
     [(id >> 64) as u64, id as u64]
 }
@@ -96,7 +98,7 @@ pub(crate) fn join_u128([high, low]: [u64; 2]) -> u128 {
     u128::from(high) << 64 | u128::from(low)
 }
 
-/// Refuses one more if there are `max` already.
+/// Refuses a new item if there are already `max`.
 pub(crate) fn check_capacity(what: &str, len: usize, max: usize) -> Result<(), Refusal> {
     if len < max { Ok(()) } else { Err(Refusal::AtCapacity { what: what.to_owned() }) }
 }

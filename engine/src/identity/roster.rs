@@ -1,4 +1,4 @@
-//! What the directory knows of people and keys.
+//! The directory's identity state: teams, audit logs, signing keys and erasure tombstones.
 
 use super::audit_log::AuditLog;
 use super::*;
@@ -14,13 +14,13 @@ const TABLE_TEAMS: u8 = 0x28;
 const TABLE_ERASURES: u8 = 0x2b;
 pub(crate) const TABLES: std::ops::RangeInclusive<u8> = TABLE_COMMON..=TABLE_ERASURES;
 
-/// For how long an erasure is remembered, and how many at most.
+/// How long an erasure tombstone is retained.
 const ERASURE_TTL: Millis = Millis::from_secs(400 * 24 * 60 * 60);
 const ERASURES_MAX: usize = 1_000_000;
-/// The most former keys, and the most issuers.
+/// The maximum number of retired keys, and of issuers.
 const RETAINED_MAX: usize = 64;
 
-/// What a command needs to know of the rest of the directory.
+/// The directory state that roster commands need.
 pub(crate) struct DirectoryContext<'a> {
     pub(crate) now: Timestamp,
     pub(crate) groups: u32,
@@ -45,13 +45,13 @@ pub(crate) struct Roster {
     audit_log: AuditLog,
     /// By [`erasure_key`].
     erasures: StoredMap<3, (Erasure, bool)>,
-    /// The keys of those that are not carried out. Derived.
+    /// The keys of unfinished erasures. Derived.
     pending_erasures: BTreeSet<[u64; 3]>,
     /// Derived.
     memberships: BTreeSet<(UserId, OrganisationId)>,
 }
 
-/// What a change writes into the log: the action, and its detail.
+/// The action and detail that a change writes to the audit log.
 type AuditAction = Option<(&'static str, Vec<String>)>;
 
 fn erasure_key(at: Timestamp, erasure: Erasure) -> [u64; 3] {
@@ -123,7 +123,7 @@ impl Roster {
         if ask.expected_version != context.keys_version {
             return Err(Refusal::VersionMismatch { expected: ask.expected_version, actual: context.keys_version });
         }
-        // A token names its key, so no name may stand for two.
+        // Tokens refer to their key by id, so key ids must be unique.
         let known = context.keys.iter().chain(common.former.iter().map(|former| &former.key)).map(|key| &key.kid);
         let mut kids: BTreeSet<&String> = known.chain(common.operators.iter().map(|key| &key.kid)).collect();
         if !ask.keys.iter().map(|key| &key.kid).chain([&public.kid]).all(|kid| kids.insert(kid)) {
@@ -214,7 +214,7 @@ impl Roster {
         Ok(Outcome::Done)
     }
 
-    /// Answers a query. `name_of` gives the name of a house, and `session` the end of an operator's sign-in.
+    /// Answers a query. `name_of` returns an organisation's name, and `session` the expiry of an operator's sign-in.
     pub(crate) fn answer(
         &self,
         query: &StaffQuery,
@@ -313,7 +313,8 @@ impl Roster {
 }
 
 impl Team {
-    /// A gateway learns of a removal some seconds late. In that time nobody may make themselves a way back in.
+    /// Rechecks the actor's role. Gateways see a removal a few seconds late, and a removed member must not use that
+    /// window to regain access.
     fn check_actor(&self, by: &Actor, change: &TeamChange) -> Result<(), Refusal> {
         let Actor::Person(user, _) = by else { return Ok(()) };
         let rank = self.members.get(user).map(|member| member.rank);
@@ -422,7 +423,7 @@ impl Team {
         })
     }
 
-    /// Who may no longer invite must not come back by an invitation of their own.
+    /// Revokes the invitations of a member who may no longer invite, so that they cannot use one to regain access.
     fn revoke_invitations_by(&mut self, user: UserId, ends: bool) {
         self.invitations.retain(|_, it| !(ends && matches!(it.by, Actor::Person(by, _) if by == user)));
     }

@@ -1,37 +1,37 @@
-//! Who works for a house, and what the directory is told and asked about them.
+//! Teams: an organisation's members, invitations, API keys and audit log, with their commands and queries.
 
 use super::{ExactAddress, KeySet, OperatorKey, TurnKeys};
 use crate::{LanguageCode, Millis, OrganisationId, ShowtimeId, Timestamp, TokenKey, UserId};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// How long an invitation works.
+/// How long an invitation is valid.
 pub const INVITATION_TTL: Millis = Millis::from_secs(7 * 24 * 60 * 60);
-/// How long an API key may work at most.
+/// The maximum lifetime of an API key.
 pub const API_KEY_TTL_MAX: Millis = Millis::from_secs(366 * 24 * 60 * 60);
-/// The most things that one entry of the log names.
+/// The maximum number of subjects in one audit entry.
 pub const SUBJECTS_MAX: usize = 500;
 
-/// The role of a member in one house. None of them is an operator of the cluster.
+/// A member's role in an organisation. No role grants cluster operator rights.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum MemberRole {
     /// Sees the guest lists.
     Door,
     /// Works at the box office.
     Staff,
-    /// Keeps the books.
+    /// Handles accounting.
     Finance,
     /// Runs sales.
     Organizer,
-    /// Also looks after the team.
+    /// Also manages the team.
     Admin,
 }
 
 impl MemberRole {
-    /// All of them.
+    /// All roles.
     pub const ALL: [Self; 5] = [Self::Door, Self::Staff, Self::Finance, Self::Organizer, Self::Admin];
 
-    /// Its name in the public contract.
+    /// The role's name in the HTTP API.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Door => "door",
@@ -42,17 +42,17 @@ impl MemberRole {
         }
     }
 
-    /// The one with this name.
+    /// Parses a role name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|rank| rank.as_str() == name)
     }
 }
 
-/// Somebody who works for a house.
+/// A member of an organisation's team.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Member {
-    /// As when they joined: colleagues must be able to trust the name in the log.
+    /// The name at the time of joining. It is fixed so that names in the audit log can be trusted.
     pub name: String,
     /// The address that was invited.
     pub email: String,
@@ -60,48 +60,48 @@ pub struct Member {
     pub rank: MemberRole,
     /// When they joined.
     pub since: Timestamp,
-    /// Sign-ins from before this time do not count for the house.
+    /// Sessions last authenticated at or before this time are not valid for the organisation.
     pub signed_out_at: Timestamp,
 }
 
-/// An invitation that is open.
+/// A pending invitation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Invitation {
-    /// To which address.
+    /// The invited address.
     pub email: String,
-    /// For which role.
+    /// The role.
     pub rank: MemberRole,
-    /// That of its mail.
+    /// The language of the invitation email.
     pub language: LanguageCode,
-    /// Who has made it.
+    /// The inviter.
     pub by: Actor,
-    /// When it ends.
+    /// The expiry time.
     pub ends_at: Timestamp,
-    /// The fingerprints of the secrets that were mailed.
+    /// The fingerprints of the secrets that were emailed.
     pub secrets: Vec<u128>,
 }
 
-/// The key of a program.
+/// An API client's key.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ApiKey {
     /// 1 to 200 bytes.
     pub name: String,
     /// SHA-256 of its secret.
     pub hash: [u8; 32],
-    /// What it may do. Gateways know what the bits mean.
+    /// A bit set of scopes, defined by the gateway.
     pub scopes: u16,
-    /// The only showtimes that it is for, 100 at most; none for all.
+    /// The showtimes that the key is restricted to, at most 100. Empty means all.
     pub showtimes: Vec<ShowtimeId>,
-    /// Where buyers who sign in to the program are sent back, 10 at most.
+    /// The OAuth redirect URIs for buyers who sign in to the API client, at most 10.
     pub redirect_uris: Vec<String>,
-    /// When it ends.
+    /// The expiry time.
     pub ends_at: Timestamp,
-    /// About when it was last used.
+    /// The approximate time of last use.
     pub used_at: Option<Timestamp>,
 }
 
-/// Who works for a house.
+/// An organisation's members, invitations and API keys.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Team {
@@ -111,96 +111,98 @@ pub struct Team {
     pub invitations: BTreeMap<u64, Invitation>,
     /// 50 at most.
     pub keys: BTreeMap<u64, ApiKey>,
-    /// So many months after a show, names and addresses leave its orders.
+    /// The data retention period: names and addresses are erased from orders this many months after the showtime.
     pub retention_months: Option<u16>,
-    /// Whether nobody can act for it.
+    /// Whether the organisation is closed, so that nobody can act for it.
     pub is_closed: bool,
 }
 
-/// Who has done something.
+/// The originator of an action.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Actor {
     /// A member, with their name.
     Person(UserId, String),
-    /// A program, with the name of its key.
+    /// An API client, with the name of its key.
     Key(u64, String),
-    /// Somebody with a token or link from `vestibule ctl`.
+    /// An operator with a token or link from `vestibule ctl`.
     Operator,
 }
 
-/// An entry in the log of a house. The oldest make room once it has 200,000 entries and subjects.
+/// An entry in an organisation's audit log. The oldest are evicted beyond 200,000 entries plus subjects.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct AuditEntry {
-    /// When.
+    /// The time.
     pub at: Timestamp,
-    /// Who.
+    /// The actor.
     pub by: Actor,
-    /// What, as one word.
+    /// The action, as one word.
     pub action: String,
-    /// The ids of what it was done to.
+    /// The ids of the affected resources.
     pub subjects: Vec<String>,
-    /// The name of a member or key, a role or a number, where one belongs to it.
+    /// Optional details: a member or key name, a role, or a number.
     pub detail: Vec<String>,
-    /// `false` if it was begun, and nobody has said how it ended.
+    /// `false` if the action was begun and no result has been recorded.
     pub is_done: bool,
 }
 
-/// A change of a team. Most are written into its log in the same step.
+/// A change to a team. Most changes are written to the audit log atomically.
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TeamChange {
-    /// Invites an address, in place of an earlier invitation of it.
+    /// Invites an address, replacing any earlier invitation to it.
     Invite(u64, String, MemberRole, LanguageCode),
-    /// Stores the fingerprint of the secret that is about to be mailed for an invitation.
+    /// Stores the fingerprint of the secret that is about to be emailed for an invitation.
     Seal(u64, u128),
     /// Withdraws an invitation.
     Withdraw(u64),
-    /// Makes the actor a member, by an invitation, its secret and the address that their account has confirmed.
+    /// Makes the actor a member, given an invitation id, its secret and the account's confirmed address.
     Accept(u64, u128, String),
     /// Gives a member another role.
     SetRank(UserId, MemberRole),
     /// Removes a member.
     Remove(UserId),
-    /// Has a member sign in again.
+    /// Forces a member to sign in again.
     SignOut(UserId),
-    /// Adds a key.
+    /// Adds an API key.
     AddKey(u64, ApiKey),
-    /// Removes one.
+    /// Removes an API key.
     RemoveKey(u64),
-    /// Notes that one was used.
+    /// Records the use of an API key.
     UseKey(u64),
     /// See [`Team::retention_months`]: 1 to 120.
     SetRetention(Option<u16>),
-    /// Closes the house, or opens it again. Closing removes its members, invitations and keys.
+    /// Closes the organisation, or opens it again. Closing removes its members, invitations and keys.
     SetClosed(bool),
-    /// Logs an action on these subjects before it is tried. Answers [`Stored`](crate::Outcome::Stored) with its number.
+    /// Writes an audit entry before an action on these subjects is attempted. Returns
+    /// [`Stored`](crate::Outcome::Stored) with the entry number.
     Begin(String, Vec<String>),
-    /// Says how the entry with this number has ended: done to these further subjects, or with `None` not at all, which
-    /// removes it. An entry that is done never changes.
+    /// Completes the audit entry with this number. `Some` marks it as done and adds subjects; `None` removes it because
+    /// the action did not happen. A completed entry never changes.
     Conclude(u64, Option<Vec<String>>),
 }
 
-/// What somebody had erased. It names no address, and is kept so that a restored cluster can repeat it.
+/// A tombstone for erased personal data. It contains no plain address, and lets a restored cluster repeat the erasure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Erasure {
-    /// The name and address on the orders of a house.
+    /// The name and address on the orders of an organisation.
     Orders(OrganisationId, ExactAddress),
     /// An account.
     Account(UserId),
 }
 
-/// A command to the directory that is about people and keys.
+/// A directory command for teams, signing keys or erasures.
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StaffCommand {
-    /// Fixes the number of groups that keep accounts at that of today, for ever. Answers [`Stored`](crate::Outcome::Stored) with it.
+    /// Permanently fixes the number of account groups at the current group count. Returns
+    /// [`Stored`](crate::Outcome::Stored) with that number.
     FixAccountGroups,
-    /// Adds a public address to [`KeySet::issuers`], which takes 64.
+    /// Adds a public address to [`KeySet::issuers`], which holds at most 64.
     NoteIssuer(String),
-    /// Notes an erasure of that time, and whether all groups have carried it out.
+    /// Records an erasure, its time, and whether all groups have completed it.
     NoteErasure(Erasure, Timestamp, bool),
     /// Changes a team.
     Team(OrganisationId, Actor, TeamChange),
@@ -210,43 +212,43 @@ pub enum StaffCommand {
     TurnKeys(TurnKeys),
 }
 
-/// A query to the directory that is about people and keys.
+/// A directory query for teams, signing keys or erasures.
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StaffQuery {
     /// The number of groups that keep accounts.
     AccountGroups,
-    /// The keys of tokens.
+    /// The token keys.
     Keys,
-    /// The private key for operators. Nodes tell it only to operators.
+    /// The private operator key. Nodes return it only to operators.
     OperatorKey,
-    /// Whether a [`PutSignIn`](crate::PutSignIn) of an operator with this hash is there.
+    /// Whether an operator's [`PutSignIn`](crate::PutSignIn) with this hash exists.
     OperatorSession(u128),
     /// A team.
     Team(OrganisationId),
-    /// The same with no invitations, and with only this member and this key.
+    /// A team reduced to this member and this API key, without invitations.
     Excerpt(OrganisationId, Option<UserId>, Option<u64>),
-    /// The houses for which somebody works.
+    /// The organisations that a user is a member of.
     Memberships(UserId),
-    /// A page of the log of a house, the newest first.
+    /// A page of an organisation's audit log, newest first.
     Deeds {
-        /// Of which house.
+        /// The organisation.
         house: OrganisationId,
         /// Only entries with a lower number.
         before: u64,
-        /// Only those that name this.
+        /// Only entries with this subject.
         subject: Option<String>,
         /// 200 at most.
         limit: u32,
     },
-    /// All houses that have a team.
+    /// All organisations that have a team.
     Houses,
-    /// Up to 1,000 erasures after this one, or only of those that are not carried out.
+    /// Up to 1,000 erasures after the cursor. The flag selects only unfinished ones.
     Erasures(Option<(Timestamp, Erasure)>, bool),
 }
 
-/// A team in short.
+/// A summary of a team.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct TeamSummary {
@@ -263,22 +265,22 @@ pub struct TeamSummary {
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum StaffAnswer {
-    /// 0 before the first account.
+    /// The number of account groups; 0 before the first account.
     AccountGroups(u32),
-    /// All but the private keys for operators.
+    /// All keys except the private operator key.
     Keys(Box<KeySet>),
-    /// The one that signs.
+    /// The current operator signing key.
     OperatorKey(Option<TokenKey>),
-    /// When it ends.
+    /// The sign-in's expiry time.
     OperatorSession(Option<Timestamp>),
-    /// Empty if there is none.
+    /// The team, which is empty if none exists.
     Team(Box<Team>),
-    /// Each with its name.
+    /// Each organisation with its name and the user's role.
     Memberships(Vec<(OrganisationId, String, MemberRole)>),
-    /// With their numbers.
+    /// Audit entries with their numbers.
     Deeds(Vec<(u64, AuditEntry)>),
-    /// By house.
+    /// Team summaries by organisation.
     Houses(BTreeMap<OrganisationId, TeamSummary>),
-    /// The oldest first.
+    /// Erasures, oldest first.
     Erasures(Vec<(Timestamp, Erasure)>),
 }

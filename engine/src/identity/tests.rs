@@ -1,5 +1,5 @@
-//! The rules of accounts, teams and keys, on the machines themselves. After every command the rows must load again
-//! as the same state, and a refused one must have changed none.
+//! Tests of accounts, teams and keys on the real state machines. After every command the rows must reload to the same
+//! state, and a refused command must not change any row.
 
 mod accounts;
 mod golden;
@@ -15,7 +15,7 @@ pub(crate) fn account_id(number: u128) -> UserId {
     UserId::of_account(HOME, number)
 }
 
-/// With password 1 and session 1.
+/// A registration with password 1 and session 1.
 pub(crate) fn registration(number: u128, email: &str) -> Registration {
     let wishes = AccountPreferences { name: "Ann".into(), language: LanguageCode::USUAL, reminders: true, messages: false };
     Registration {
@@ -31,7 +31,7 @@ pub(crate) fn api_key(ends_at: Timestamp) -> ApiKey {
     ApiKey { name: "shop".into(), hash: [1; 32], scopes: 5, showtimes, redirect_uris, ends_at, used_at: None }
 }
 
-/// From this version to keys that are named after it.
+/// A key rotation from `version`. The new keys' names are derived from that version.
 pub(crate) fn turn(version: u64, overlap: Option<Millis>) -> TurnKeys {
     let key = |name, algorithm| TokenKey {
         kid: format!("{name}{version}"),
@@ -48,7 +48,7 @@ fn password(salt: u8) -> PasswordHash {
     PasswordHash { memory: 19_456, passes: 2, salt: [salt; 16], hash: [9; 32] }
 }
 
-/// Its first token is 100.
+/// A new session whose first token is 100.
 fn session(id: u64) -> NewSession {
     NewSession { id, secret: 100, device: "phone".into(), former: None }
 }

@@ -1,9 +1,9 @@
-//! The parts of a seating plan that say what is for sale, in the shape of the file.
+//! The JSON schema of a seating plan, limited to the fields that affect sales.
 
 use super::json::{List, Members, Part, Scalar};
 use serde::Deserialize;
 
-/// The members that are not named here.
+/// Unrecognised JSON fields.
 pub(super) type Others = serde_json::Map<String, serde_json::Value>;
 
 #[derive(Debug, Default, Deserialize)]
@@ -12,7 +12,7 @@ pub(super) struct Plan {
     pub(super) name: Scalar,
     pub(super) categories: List<Category>,
     pub(super) zones: List<Zone>,
-    /// The plan itself, if the file is an answer of the pretix API.
+    /// The plan itself, if the file is a pretix API response.
     pub(super) layout: Box<Part<Plan>>,
 }
 

@@ -1,11 +1,11 @@
-//! Plans drawn by rule: a theatre with curved rows and an arena of any size.
+//! Generated seating plans: a theatre with curved rows and an arena of any size.
 //!
-//! One plan unit is a centimetre. Everything is whole numbers, so every machine draws the same file, byte for byte.
+//! One plan unit is a centimetre. All arithmetic uses integers, so every machine generates an identical file.
 
 use super::PlanError;
 use super::write::{Category, Plan, Position, ROW_DEPTH, Row, SEAT_WIDTH, Seat, SeatExtras, Size, Zone, write};
 
-/// The most seats of a generated arena: its plan stays well below [`PLAN_LEN_MAX`](super::PLAN_LEN_MAX).
+/// The maximum number of seats of a generated arena: its plan stays well below [`PLAN_LEN_MAX`](super::PLAN_LEN_MAX).
 pub const ARENA_SEATS_MAX: usize = 120_000;
 
 /// Half the width of the aisle in the middle.
@@ -26,12 +26,12 @@ pub fn theatre() -> String {
 /// One floor of the theatre.
 struct Tier {
     name: &'static str,
-    /// Where the front row's middle lies.
+    /// The y coordinate of the middle of the front row.
     front: i64,
     rows: &'static str,
     /// Seats on one side of the middle aisle, in the front row and in the back row.
     half: [usize; 2],
-    /// After how many seats from the middle an aisle at the side follows.
+    /// The number of seats between the middle aisle and the side aisle.
     side_aisle: Option<usize>,
     /// How strongly rows curve: the radius in the middle.
     radius: i64,
@@ -68,7 +68,7 @@ impl Tier {
         let number = if left { 2 * out + 1 } else { 2 * out + 2 };
         let beyond_side_aisle = self.side_aisle.is_some_and(|aisle| out >= aisle);
         let across = HALF_AISLE + out as i64 * SEAT_WIDTH + if beyond_side_aisle { SIDE_AISLE } else { 0 };
-        // A parabola hugs the circle closely enough, and is exact in whole numbers.
+        // A parabola approximates the circle well enough and needs only integer arithmetic.
         let forward = across * across / (2 * self.radius);
         let name = self.name;
         Seat {
@@ -176,7 +176,7 @@ pub fn arena(seats: usize) -> Result<String, PlanError> {
     Ok(write(&Plan { name: format!("Arena of {seats}"), size, categories, zones }))
 }
 
-/// Which way the seats of a block look.
+/// The direction that a block's seats face.
 #[derive(Clone, Copy, PartialEq)]
 enum Facing {
     Stage,
@@ -184,12 +184,12 @@ enum Facing {
     Right,
 }
 
-/// Shares `seats` out among `blocks`: as even as can be, the first ones get the rest.
+/// Distributes `seats` evenly among `blocks`. The first blocks get the remainder.
 fn share(seats: usize, blocks: usize) -> Vec<usize> {
     (0..blocks).map(|block| seats / blocks + usize::from(block < seats % blocks)).collect()
 }
 
-/// Seats a row in a block of `seats` seats: a little wider than deep.
+/// The seats per row in a block of `seats` seats, which is slightly wider than deep.
 fn block_width(seats: usize) -> i64 {
     ((seats as u64 * 4 / 3).isqrt() as i64).clamp(4, 60)
 }

@@ -1,4 +1,4 @@
-//! Reads a plan, and names the place of every problem in it.
+//! Imports a seating plan and reports the location of every problem.
 
 use super::third_party::ThirdPartyFlags;
 use super::format::{Area as PlanArea, Category as PlanCategory, Plan, Position, Row, Seat as PlanSeat, Zone};
@@ -21,16 +21,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The largest plan, in bytes.
 pub const PLAN_LEN_MAX: usize = 16 << 20;
-/// The most objects of a plan: three for each seat, and room for drawings.
+/// The maximum number of objects of a plan: three for each seat, and room for drawings.
 const OBJECTS_MAX: usize = 3 * SEATS_MAX + 100_000;
 
 /// Why a plan was refused, and where in it.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{path}: {reason}")]
 pub struct PlanError {
-    /// The place in the JSON, like `zones[2].rows[0].seats[14].category`, or `plan` for the whole.
+    /// The JSON path, like `zones[2].rows[0].seats[14].category`, or `plan` for the whole file.
     pub path: String,
-    /// What is wrong there.
+    /// A description of the problem.
     pub reason: String,
 }
 
@@ -40,7 +40,7 @@ impl PlanError {
     }
 }
 
-/// A general-admission area that comes beside the plan: one of `areas` of `POST /venues`.
+/// A general-admission area supplied separately from the plan, in `areas` of `POST /venues`.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ExtraArea {
@@ -57,8 +57,8 @@ pub fn import(json: &[u8]) -> Result<SeatMap, PlanError> {
     import_with_areas(json, &[])
 }
 
-/// Reads a seating plan and adds general-admission areas to it: a plan without a seat of its own is fine then. Paths of
-/// `extra` begin with `areas[0]`, those of the plan with `zones`, `categories` or `name`.
+/// Reads a seating plan and adds general-admission areas, in which case the plan needs no seats. Error paths start with
+/// `areas[…]` for `extra`, and with `zones`, `categories` or `name` for the plan.
 pub fn import_with_areas(json: &[u8], extra: &[ExtraArea]) -> Result<SeatMap, PlanError> {
     read(json, extra).map(|imported| imported.map).map_err(|problems| {
         let first = problems.named.into_iter().next().expect("a refused plan has a problem");
@@ -66,33 +66,33 @@ pub fn import_with_areas(json: &[u8], extra: &[ExtraArea]) -> Result<SeatMap, Pl
     })
 }
 
-/// A plan that was read.
+/// An imported plan.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ReadPlan {
     /// The seat map.
     pub map: SeatMap,
-    /// What somebody should look at: seats that are kept back although our own fields do not say so.
+    /// Warnings about seats that were blocked without an explicit `x-vestibule` field.
     pub warnings: PlanProblems,
-    /// What the plan says about seats that is not understood.
+    /// Unrecognised seat remarks for the user to resolve.
     pub questions: Vec<Question>,
     foreign: ThirdPartyFlags,
 }
 
 impl ReadPlan {
-    /// The plan that was read, with all that was understood or answered as our own members, so that it raises no question.
-    /// `None` if there is nothing to add.
+    /// Returns the plan with all recognised and answered remarks written as `x-vestibule` fields, so that importing it
+    /// again raises no questions. `None` if there is nothing to add.
     pub fn decided(&self, json: &str) -> Option<String> {
         self.foreign.write_into(json)
     }
 }
 
-/// Does the same as [`import_with_areas`], and reports all problems and warnings at once.
+/// Like [`import_with_areas`], but reports all problems and warnings at once.
 pub fn read(json: &[u8], extra: &[ExtraArea]) -> Result<ReadPlan, PlanProblems> {
     read_answered(json, extra, &Answers::new())
 }
 
-/// Does the same as [`read`], with answers to its questions.
+/// Like [`read`], with answers to its questions.
 pub fn read_answered(json: &[u8], extra: &[ExtraArea], answers: &Answers) -> Result<ReadPlan, PlanProblems> {
     let plan = parse(json)?;
     let (plan, prefix) = match &*plan.layout {
@@ -122,7 +122,7 @@ fn plan_level_problem(message: impl Into<String>) -> PlanProblems {
     problems
 }
 
-/// Parses the file into the plan's own shape. The input and the number of its objects are limited, and so is the work.
+/// Parses the JSON. Limits on the input size and object count bound the work.
 fn parse(json: &[u8]) -> Result<Plan, PlanProblems> {
     if json.len() > PLAN_LEN_MAX {
         return Err(plan_level_problem(format!("is {} bytes long, more than the {PLAN_LEN_MAX} allowed", json.len())));
@@ -170,7 +170,7 @@ struct SeatMapBuilder<'a> {
     guids: BTreeSet<String>,
     /// Where each label was first used, as zone, row and seat.
     labels: BTreeMap<String, [usize; 3]>,
-    /// The same for each chair, whatever the spelling.
+    /// Like `labels`, but normalised to ignore differences in spelling.
     normalised_labels: BTreeMap<[String; 3], [usize; 3]>,
     foreign: ThirdPartyFlags,
 }
@@ -209,7 +209,7 @@ impl<'a> SeatMapBuilder<'a> {
             return Err(self.problems);
         }
         self.sections.iter_mut().for_each(sort_seats_by_position);
-        // Every rule was checked above, with the place of each problem. The map checks them once more, without places.
+        // Every rule was checked above, with locations. `SeatMap::new` checks them again without locations.
         let map = SeatMap::new(name, self.categories, self.sections, self.areas);
         map.map(|map| ReadPlan { map, warnings: self.warnings, questions, foreign: self.foreign })
             .map_err(|error| plan_level_problem(error.to_string()))
@@ -233,7 +233,7 @@ impl<'a> SeatMapBuilder<'a> {
         }
     }
 
-    /// The trimmed text, if it may be the name of `what`.
+    /// Returns the trimmed text if it is a valid name for `what`; otherwise reports a problem.
     fn name(&mut self, place: Location, field: &str, what: &str, given: &Scalar, len_max: usize) -> Option<String> {
         let reason = match given.text().map(|text| check_text(&text, len_max).map(|()| text)) {
             Ok(Ok(text)) => return Some(text),
@@ -290,7 +290,7 @@ impl<'a> SeatMapBuilder<'a> {
         }
     }
 
-    /// The section of a zone's name. A new name makes a new section. `None` if there can be none.
+    /// Finds or creates the section with the zone's name. `None` if a problem was reported.
     fn section_of(&mut self, z: usize, zone: &Zone) -> Option<usize> {
         let place = Location::Zone(z);
         let is_given = |name: &Scalar| name.text().map_or(true, |text| !text.is_empty());
@@ -322,7 +322,7 @@ impl<'a> SeatMapBuilder<'a> {
         let place = Location::Row([z, r]);
         self.list(&row.seats, place, "seats", |s| Location::Seat([z, r, s]));
         let name = match row.row_number.text() {
-            // Seats of such a row are called by section and number.
+            // Seats in an unnamed row are labelled by section and number.
             Ok(text) if text.is_empty() => Some(text),
             _ => self.name(place, "row_number", "the row", &row.row_number, NUMBER_LEN_MAX),
         };
@@ -361,7 +361,7 @@ impl<'a> SeatMapBuilder<'a> {
         }
     }
 
-    /// `names` are those of its section and row, if they are known.
+    /// `names` holds the seat's section and row names, if known.
     fn read_seat(&mut self, names: Option<[&str; 2]>, at: [usize; 3], corner: Point, seat: &PlanSeat) -> Option<Seat> {
         let place = Location::Seat(at);
         let number = self.name(place, "seat_number", "the seat", &seat.seat_number, NUMBER_LEN_MAX);
@@ -412,7 +412,7 @@ impl<'a> SeatMapBuilder<'a> {
         Some(Seat { number: number?, guid: guid?, x: sums[0], y: sums[1], category: category?, flags })
     }
 
-    /// The plan's id of a seat. Of two seats that share one, the second gets another.
+    /// The seat's id in the plan. A missing or duplicate id is replaced by a generated one.
     fn guid(&mut self, at: [usize; 3], given: &Scalar) -> Option<String> {
         let mut guid = match given.text() {
             Ok(text) if text.is_empty() => at.map(|position| position.to_string()).join("."),
@@ -427,7 +427,7 @@ impl<'a> SeatMapBuilder<'a> {
         Some(guid)
     }
 
-    /// Whether another program says that a seat is not to be sold.
+    /// Whether a third-party `status` marks the seat as not for sale.
     fn is_blocked(&mut self, place: Location, status: &Scalar) -> bool {
         let is_free = match status.text() {
             Ok(status) => matches!(status.to_lowercase().as_str(), "" | "available" | "free" | "open"),
@@ -463,7 +463,7 @@ impl<'a> SeatMapBuilder<'a> {
         flags
     }
 
-    /// The values of our own fields. An unknown field is refused as a misspelt one.
+    /// Reads the `x-vestibule` fields. Unknown fields are rejected as likely typos.
     fn extension_fields<const N: usize>(&mut self, place: Location, ours: &Part<Members>, names: [&str; N]) -> Option<[Scalar; N]> {
         let members = match ours {
             Part::Absent => return None,
@@ -573,7 +573,7 @@ fn confusable_name_message(what: &str, name: &str) -> String {
     format!("there is another {what} “{name}”: the names look the same and are spelled with other characters")
 }
 
-/// Plan units in thousandths, unless too far out or not a number at all.
+/// Converts plan units to thousandths. `None` if out of range or not finite.
 fn thousandths(along: f64) -> Option<i32> {
     let scaled = (along * 1_000.0).round();
     let inside = scaled.is_finite() && scaled.abs() <= f64::from(POSITION_MAX);

@@ -7,10 +7,10 @@ use serde::{Deserialize, Deserializer};
 use std::fmt;
 use std::marker::PhantomData;
 
-/// The most values of a wrong type that are remembered of one list.
+/// The maximum number of wrongly typed items recorded per list.
 const WRONG_MAX: usize = 100;
 
-/// A text, number or truth value, or the type of what is there instead. `null` counts as absent.
+/// A string, number or boolean, or else the name of the type found. `null` counts as absent.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(super) enum Scalar {
     #[default]
@@ -23,7 +23,7 @@ pub(super) enum Scalar {
     Not(&'static str),
 }
 
-/// An object, or the type of what is there instead.
+/// An object, or else the name of the type found.
 #[derive(Debug, Default)]
 pub(super) enum Part<T> {
     #[default]
@@ -36,9 +36,9 @@ pub(super) enum Part<T> {
 #[derive(Debug)]
 pub(super) struct List<T> {
     pub(super) items: Vec<(usize, T)>,
-    /// The types of items that are no objects, each with its index.
+    /// The index and type of each item that is not an object.
     pub(super) wrong: Vec<(usize, &'static str)>,
-    /// The type of the value, if it is no list.
+    /// The type of the value, if it is not a list.
     pub(super) not: Option<&'static str>,
     pub(super) is_absent: bool,
 }
@@ -70,7 +70,7 @@ impl Scalar {
         }
     }
 
-    /// The number that it is, or that its text is.
+    /// The value as a number, parsing a string if necessary.
     pub(super) fn number(&self) -> Option<f64> {
         match self {
             Self::Integer(number) => Some(*number as f64),
@@ -106,7 +106,7 @@ impl<T> List<T> {
     }
 }
 
-/// Something that can be made of a JSON value of any type.
+/// A type that can be built from any JSON value.
 trait FromAnyJson: Sized {
     fn scalar(scalar: Scalar) -> Self;
 

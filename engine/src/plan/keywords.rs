@@ -1,12 +1,12 @@
-//! What files say about seats, in the words that people and programs have for it.
+//! Multilingual keywords for recognising seat remarks and column titles.
 
 use crate::seat_map::{SEAT_COMPANION, SEAT_BLOCKED, SEAT_RESTRICTED_VIEW, SEAT_STEP_FREE, SEAT_WHEELCHAIR};
 use crate::spelling::plain;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// English, German, French, Dutch, Spanish, Italian and Polish, as [`words`] writes them, without spaces. An ordinary seat
-/// has no flag.
+/// Keywords per flag in English, German, French, Dutch, Spanish, Italian and Polish, normalised by [`words`] and joined
+/// without spaces. An ordinary seat has no flag.
 const FLAG_KEYWORDS: [(u8, &str); 6] = [
     (
         SEAT_WHEELCHAIR,
@@ -42,13 +42,12 @@ const FLAG_KEYWORDS: [(u8, &str); 6] = [
          buchbar verkaufbar sitzplatz sitz platz libre disponible vrij beschikbaar libero disponibile wolne",
     ),
 ];
-/// Words that turn the sense of others round.
 const NEGATIONS: &str = "not no non never un nicht kein keine ohne pas niet geen nie";
 const YES: &str = "x y yes j ja 1 10 t true wahr oui si tak";
 const NO: &str = "n no nein 0 00 f false falsch non nee nie";
-/// What programs write where they have nothing.
+/// Common spellings of a missing value.
 const NULL: &str = "null none nan undefined";
-/// Titles of remarks.
+/// Titles of remark columns.
 const NOTES: &str = "notes note flags flag remark remarks comment comments hinweis hinweise bemerkung bemerkungen anmerkung \
     merkmal merkmale eigenschaft eigenschaften status state zustand art typ type kind attribute attributes tags info \
     remarque statut etat opmerking opmerkingen estado observaciones tipo stato uwagi";
@@ -63,7 +62,7 @@ static KNOWN: LazyLock<BTreeMap<&str, u8>> = LazyLock::new(|| {
     FLAG_KEYWORDS.iter().flat_map(|(flag, words)| words.split_whitespace().map(|word| (word, *flag))).collect()
 });
 
-/// The words of a text, without case, accents and signs. `seatRow` and `seat_row` have two.
+/// Splits a text into words, removing case, accents and punctuation. `seatRow` and `seat_row` are two words each.
 pub fn words(text: &str) -> Vec<String> {
     let mut parted = String::with_capacity(text.len());
     for letter in text.chars() {
@@ -80,16 +79,16 @@ fn is_in(word: &str, words: &str) -> bool {
     words.split_whitespace().any(|known| known == word)
 }
 
-/// What the title of a column, or the name of a member, says about its values.
+/// The meaning of a column or JSON field, inferred from its title.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ColumnKind {
-    /// They are remarks.
+    /// Free-form remarks.
     Notes,
     /// A yes means this flag.
     Mark(u8),
     /// A no means that the seat is not for sale.
     ForSale,
-    /// They are names, of sections or categories: most say nothing of the sale, and some do.
+    /// Section or category names, which only occasionally contain a remark.
     Names,
     Unknown,
 }
@@ -115,17 +114,16 @@ pub fn is_about_seats(title: &str) -> bool {
     !matches!(ColumnKind::of(title), ColumnKind::Names | ColumnKind::Unknown)
 }
 
-/// Whether a text has words that set a seat apart: “sold”, “(Rollstuhl)”.
+/// Whether a text contains a flag keyword: “sold”, “(Rollstuhl)”.
 pub fn is_mark(text: &str) -> bool {
     parse_remark(text).0 != 0
 }
 
-/// Whether a value stands for none.
 pub(super) fn is_null_value(text: &str) -> bool {
     text.chars().all(|letter| matches!(letter, '-' | '–' | '—' | ' ')) || is_in(&text.to_lowercase(), NULL)
 }
 
-/// Whether a value says yes. `None` if it says neither yes nor no.
+/// Parses a yes or no value. `None` if it is neither.
 pub(super) fn parse_yes_no(text: &str) -> Option<bool> {
     let word = words(text).concat();
     if matches!(text, "✓" | "✔" | "☑") || is_in(&word, YES) && !text.starts_with('-') {
@@ -146,16 +144,17 @@ pub(super) fn parse_remark(text: &str) -> (u8, bool) {
         match longest {
             Some((_, flag)) => (flags, has_known) = (flags | flag, true),
             None if is_in(word, NEGATIONS) => return (0, false),
-            // A number beside a known word counts the seats of its kind: “Rollstuhlplatz (R1)”.
+            // A short number next to a keyword just enumerates such seats: “Rollstuhlplatz (R1)”.
             None => is_understood &= word.len() <= 3 && word.ends_with(|letter: char| letter.is_ascii_digit()),
         }
         rest = &rest[longest.map_or(1, |(len, _)| len)..];
     }
-    // Whatever else is said of a seat that is sold, it is not for sale.
+    // A blocking keyword decides the result, even if other words are unrecognised.
     (flags, has_known && is_understood || flags & SEAT_BLOCKED != 0)
 }
 
-/// What is the same for two names of one chair: `01` and `1`, `a1` and `A-1`, and seat `A1` and `1` of row A.
+/// A key that is equal for different spellings of one seat: `01` and `1`, `a1` and `A-1`, or seats `A1` and `1` in row
+/// A.
 pub fn normalised_seat_key(section: &str, row: &str, number: &str) -> [String; 3] {
     let [section, row, number] = [section, row, number].map(|name| {
         let mut bare = String::with_capacity(name.len());

@@ -1,5 +1,5 @@
-//! A plan of seats that have no positions: rows from the front to the back, their seats side by side and centred,
-//! sections behind each other. So the best seats are in the section that is listed first.
+//! Automatic layout for seats without coordinates: centred rows from front to back, and sections one behind another.
+//! The best seats are therefore in the first section listed.
 
 use super::ExtraArea;
 use super::order::{sort_rows_front_to_back, arrange_row_seats};
@@ -25,20 +25,20 @@ pub struct ListedSeat {
     pub number: String,
     /// Its price category; empty for a seat that is not for sale.
     pub category: String,
-    /// The `SEAT_*` flags, but for the gap.
+    /// The `SEAT_*` flags, except `SEAT_GAP_AFTER`.
     pub flags: u8,
 }
 
-/// A row by its name.
+/// A row's name and seats.
 type ListedRow<'a> = (&'a str, Vec<&'a ListedSeat>);
 
-/// Draws the plan of these seats. Sections keep the order of the list. Rows begin with 1 or A. Seats keep the order of
-/// the list, unless that is no order at all, as when a program sorted 10 before 2.
+/// Generates a plan for these seats. Sections keep the list's order, and rows start at 1 or A. Seats keep the list's
+/// order unless it is implausible, as when a text sort has put 10 before 2.
 pub fn lay_out(name: &str, seats: &[ListedSeat]) -> String {
     lay_out_with_areas(name, seats, &[])
 }
 
-/// The same with areas for standing.
+/// Like [`lay_out`], with standing areas.
 pub fn lay_out_with_areas(name: &str, seats: &[ListedSeat], areas: &[ExtraArea]) -> String {
     let (mut categories, mut known) = (Vec::new(), BTreeSet::from([""]));
     let mut sections: Vec<(&str, Vec<ListedRow<'_>>)> = Vec::new();
@@ -62,7 +62,7 @@ pub fn lay_out_with_areas(name: &str, seats: &[ListedSeat], areas: &[ExtraArea])
     let mut guids = 0..;
     let mut zones = Vec::with_capacity(sections.len());
     let (mut top, mut widest) = (0, 0);
-    // More than ten thousand rows stand closer together.
+    // Beyond about ten thousand rows, reduce the spacing to stay within `DEPTH_MAX`.
     let closer = (row_numbers.len() as i64 * ROW_DEPTH + sections.len() as i64 * AISLE) / DEPTH_MAX + 1;
     for (name, rows) in &mut sections {
         let DrawnSection { name, rows, width } = DrawnSection::new(name, rows, ROW_DEPTH / closer, &mut guids);

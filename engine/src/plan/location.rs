@@ -1,9 +1,9 @@
-//! Places in a plan, as paths for programs and in words for people.
+//! Locations in a plan, formatted as JSON paths or as readable text.
 
 use super::format::{Plan, Row, Zone};
 use super::json::Scalar;
 
-/// A part of a plan, by positions that count from 0.
+/// A part of a plan, identified by zero-based indexes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Location {
     Whole,
@@ -13,11 +13,11 @@ pub(super) enum Location {
     Seat([usize; 3]),
     /// An area of a zone.
     Area([usize; 2]),
-    /// An area that is given beside the plan.
+    /// An area supplied separately from the plan.
     Extra(usize),
 }
 
-/// Writes places as paths and in words.
+/// Formats locations as JSON paths or as readable text.
 #[derive(Clone, Copy)]
 pub(super) struct LocationFormatter<'a> {
     pub(super) plan: &'a Plan,
@@ -42,7 +42,7 @@ impl LocationFormatter<'_> {
         format!("{prefix}{part}{dot}{field}")
     }
 
-    /// The place in words, like `zone 3 (Balcony), row 1 (A), seat 15`.
+    /// The readable location, like `zone 3 (Balcony), row 1 (A), seat 15`.
     pub(super) fn name(self, place: Location) -> String {
         match place {
             Location::Whole => "the plan".to_owned(),
@@ -70,7 +70,7 @@ impl LocationFormatter<'_> {
     }
 }
 
-/// Its position from 1, and its name if that says more.
+/// Formats an item's one-based position, plus its name if that differs.
 fn numbered_label(what: &str, position: usize, name: Option<&Scalar>) -> String {
     let number = (position + 1).to_string();
     let name = name.and_then(|name| name.text().ok()).unwrap_or_default();

@@ -1,31 +1,29 @@
-//! Venue plans: reads the open seating-plan JSON into a [`SeatMap`], generates such plans, and draws plans from lists
-//! of seats.
+//! Seating plans: imports the open seating-plan JSON into a [`SeatMap`], generates sample plans, and lays out seat
+//! lists.
 //!
-//! The format is the one pretix reads and writes, with our optional fields under `x-vestibule`. Fields of pretix that
-//! say nothing about what is for sale (drawings, colours of areas, radii) are accepted and ignored. A plan is read like
-//! this:
+//! The format is that of pretix, with optional extensions under `x-vestibule`. Fields that do not affect sales
+//! (drawings, area colours, radii) are ignored. The import rules are:
 //!
-//! - A zone is a section. Zones sharing a name are one section, in plan order. A zone without a name is called by its
-//!   `zone_id`, or else `Zone n` by its position in the plan, counted from 1; without seats it needs no name.
-//! - Rows sharing a `row_number` in one section are the pieces of one row, with an aisle between them. Rows without
-//!   seats are ignored.
-//! - A seat is called `Section-Row-Number`, or `Section-Number` where the row has no `row_number`; two seats may not be
-//!   called the same. Of two seats that share a `seat_guid`, the second gets another.
-//! - A seat without a category is not for sale, and neither is one whose `status` is anything but `available`, `free`
-//!   or `open`. Each showtime begins with these seats blocked, and the import warns of them.
-//! - Other members of a zone, row or seat are [`Remarks`], unless the seat's `x-vestibule` has `keptBack`.
-//! - Of two seats that are one [`chair`], such as `01` and `1`, the second is kept back.
-//! - Positions of zone, row and seat add up. Seats are listed as they stand along their row, whatever the order in the
-//!   plan, and an aisle is marked wherever there is one by position.
-//! - An area is on sale if it has an `x-vestibule`, with name, category and capacity; otherwise it is a drawing.
-//! - Names are trimmed. Two that look the same and are spelled with other characters are refused: people could not tell
-//!   them apart. A colour other than `#rrggbb` is dropped: it only matters to drawings.
-//! - A number is accepted as a text, and a text that is a number as a number. The file may be UTF-8 or UTF-16. It may
-//!   also be an answer of the pretix API, which has the plan under `layout`.
+//! - A zone is a section. Zones sharing a name are one section, in plan order. An unnamed zone uses its `zone_id`, or
+//!   else `Zone n`, counted from 1. A zone without seats needs no name.
+//! - Rows sharing a `row_number` in one section are joined, with an aisle between them. Rows without seats are ignored.
+//! - A seat is labelled `Section-Row-Number`, or `Section-Number` if the row has no `row_number`. Labels must be
+//!   unique. A duplicate `seat_guid` is replaced.
+//! - A seat is not for sale if it has no category, or a `status` other than `available`, `free` or `open`. Each
+//!   showtime starts with these seats blocked, and the import warns about them.
+//! - Other fields of a zone, row or seat are [`Remarks`], unless the seat's `x-vestibule` has `keptBack`.
+//! - If two seats have the same [`normalised_seat_key`], such as `01` and `1`, the second is blocked.
+//! - Zone, row and seat positions are added together. Seats are sorted by position along their row, and aisles are
+//!   detected from the gaps.
+//! - An area is on sale if it has an `x-vestibule` with name, category and capacity; otherwise it is a drawing.
+//! - Names are trimmed. Names that look identical but use different characters are rejected. A colour other than
+//!   `#rrggbb` is dropped, since it only affects drawing.
+//! - Numbers are accepted as strings, and numeric strings as numbers. The file may be UTF-8 or UTF-16. It may also be a
+//!   pretix API response, which has the plan under `layout`.
 //!
-//! Inside `x-vestibule` unknown fields are refused, because they are misspelt ones of ours.
+//! Unknown fields inside `x-vestibule` are rejected as likely typos.
 //!
-//! [`read`] reports all problems of a plan at once, each with its place.
+//! [`read`] reports all problems at once, each with its location.
 
 mod third_party;
 mod format;

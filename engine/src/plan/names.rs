@@ -1,11 +1,11 @@
-//! Finds names that look the same to people.
+//! Detects duplicate and visually confusable names.
 
 use crate::seat_map::is_joiner;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use unicode_normalization::UnicodeNormalization;
 
-/// Known names, each with the number of the thing that has it. Names of different scopes are independent.
+/// Known names, each with the index of its item. Scopes are independent.
 #[derive(Debug, Default)]
 pub(super) struct Names(BTreeMap<(usize, String), (String, usize)>);
 
@@ -13,9 +13,9 @@ pub(super) struct Names(BTreeMap<(usize, String), (String, usize)>);
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum NameMatch {
     No,
-    /// The thing with this number has it.
+    /// The item at this index has exactly this name.
     Yes(usize),
-    /// The thing with this number has a name that looks the same and is spelled with other characters.
+    /// The item at this index has a name that looks identical but uses different characters.
     Confusable(usize),
 }
 
@@ -33,7 +33,7 @@ impl Names {
     }
 }
 
-/// A key that is equal for texts that look the same: ü is one character or two, and a joiner may change nothing.
+/// Normalises a name so that look-alikes compare equal: ü may be one code point or two, and joiners may be invisible.
 fn visual_key(name: &str) -> Cow<'_, str> {
     if name.is_ascii() {
         return Cow::Borrowed(name);

@@ -1,11 +1,11 @@
-//! The order of the venue: which row of a list is in front, and which seats stand side by side.
+//! Infers the physical order of rows and seats from their names in a seat list.
 
 use super::ListedSeat;
 
 /// Missing numbers in a row leave room for this many seats at most.
 const MISSING_MAX: u64 = 4;
 
-/// The numbers in these names, if all have one behind the same letters: `1`, `2`, or `A1`, `A2`.
+/// Parses the numbers in these names, if all share one prefix: `1`, `2`, or `A1`, `A2`.
 fn numbers<'a>(names: impl Iterator<Item = &'a str>) -> Option<Vec<u64>> {
     let mut common = None;
     let number = |name: &'a str| {
@@ -21,12 +21,12 @@ fn sort_by_numbers<T, K: Ord>(things: &mut Vec<T>, numbers: Vec<u64>, key: impl 
     things.extend(both.into_iter().map(|(_, thing)| thing));
 }
 
-/// Row 1 or A is the front. Rows that a program has sorted as text are put right: AA is behind Z. Others stay as listed.
+/// Puts row 1 or A at the front and corrects lexicographic order, so that AA follows Z. Other orders are kept.
 pub(super) fn sort_rows_front_to_back<T>(rows: &mut Vec<(&str, T)>) {
     let names = || rows.iter().map(|(name, _)| *name);
     let is_roman = names().all(|name| name.chars().all(|letter| "IVX".contains(letter)));
     let is_text = names().is_sorted() || names().rev().is_sorted();
-    // AA, B, C are as the venue has them. In A, AA, B the second is out of place.
+    // AA, B, C is a real row order, whereas A, AA, B comes from a text sort.
     let is_between = rows.windows(2).any(|two| two[1].0.starts_with(two[0].0) || two[0].0.starts_with(two[1].0));
     if let Some(numbers) = numbers(names()) {
         sort_by_numbers(rows, numbers, |number| number);
@@ -40,10 +40,10 @@ pub(super) fn sort_rows_front_to_back<T>(rows: &mut Vec<(&str, T)>) {
     }
 }
 
-/// Orders the seats of a row, and gives their places, counted in seats from the first. Missing numbers leave room.
+/// Orders the seats of a row and returns their offsets, in seat widths. Missing numbers leave gaps.
 ///
-/// Upwards, downwards, and one way to the middle and the other way from there are orders. Odd and even numbers that are
-/// listed apart lead from the middle to both walls. Numbers in no order are sorted.
+/// The listed order is kept if it ascends, descends or changes direction once. Odd and even numbers that are listed
+/// separately run from the middle to opposite walls. Any other order is sorted.
 pub(super) fn arrange_row_seats(seats: &mut Vec<&ListedSeat>) -> Vec<i64> {
     let numbered = |seats: &[&ListedSeat]| numbers(seats.iter().map(|seat| &*seat.number));
     let mut are_apart = false;
@@ -51,7 +51,7 @@ pub(super) fn arrange_row_seats(seats: &mut Vec<&ListedSeat>) -> Vec<i64> {
         let ups: Vec<bool> = numbers.windows(2).map(|pair| pair[0] < pair[1]).collect();
         let turns = ups.windows(2).filter(|pair| pair[0] != pair[1]).count();
         let sides: Vec<usize> = numbers.chunk_by(|one, next| one % 2 == next % 2).map(<[u64]>::len).collect();
-        // A remark gives some seats a line of their own, so a side may be listed in several pieces.
+        // Seats with a remark may have their own line in the list, so one side can be split into several runs.
         are_apart =
             turns > 0 && (matches!(sides[..], [(2..), (2..)]) || sides.len() > 1 && sides.len() * 3 <= numbers.len());
         let left = numbers.first().map(|first| first % 2);

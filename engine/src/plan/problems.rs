@@ -1,4 +1,4 @@
-//! What is wrong with a plan, and where in it.
+//! Errors and warnings of a plan import, with their locations.
 
 use std::fmt;
 
@@ -7,15 +7,15 @@ pub const PROBLEMS_MAX: usize = 100;
 /// How many equal problems are listed, so that there is room for others.
 const ALIKE_MAX: usize = 10;
 
-/// A problem that has to be fixed in a plan, or something that is worth a look.
+/// An error or warning about a plan.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PlanProblem {
-    /// The place in the JSON, like `zones[2].rows[0].seats[14].category`, or `plan` for the whole.
+    /// The JSON path, like `zones[2].rows[0].seats[14].category`, or `plan` for the whole file.
     pub path: String,
-    /// The place as people find it, like `zone 3 (Balcony), row 1 (A), seat 15`.
+    /// The readable location, like `zone 3 (Balcony), row 1 (A), seat 15`.
     pub place: String,
-    /// What is wrong, or worth a look.
+    /// A description of the problem.
     pub message: String,
 }
 
@@ -41,7 +41,7 @@ impl PlanProblems {
         self.named.is_empty()
     }
 
-    /// Adds one behind the others.
+    /// Appends a problem, or only counts it if a limit is reached.
     pub fn push(&mut self, path: String, place: String, message: String) {
         let alike = self.named.iter().filter(|problem| problem.message == message).count();
         if self.named.len() < PROBLEMS_MAX && alike < ALIKE_MAX {

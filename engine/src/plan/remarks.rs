@@ -1,5 +1,5 @@
-//! What a file says about seats besides their names and prices. What is understood becomes a flag. All else becomes a
-//! question, one for each kind, since a seat that is somebody's already must not be sold.
+//! Interprets free-form seat remarks in imported files. Recognised remarks become flags. Each kind of unrecognised
+//! remark becomes a question for the user, because a seat that is already taken must not be sold.
 
 use super::problems::{PlanProblems, excerpt};
 use super::keywords::{ColumnKind, is_null_value, parse_remark, words, parse_yes_no};
@@ -8,27 +8,27 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::ops::Range;
 
-/// The most questions about a file. The last one is about all that is left.
+/// The maximum number of questions per file. The last one covers all remaining remarks.
 const QUESTIONS_MAX: usize = 40;
-/// A column with more different values is asked about as a whole.
+/// A column with more distinct values than this has them grouped into one question.
 const KINDS_MAX: usize = 12;
-/// The most columns or members that are told apart.
+/// The maximum number of columns or JSON fields tracked separately.
 const SOURCES_MAX: usize = 100;
-/// Stands for more than is named.
+/// The placeholder for omitted values.
 const OTHERS: &str = "…";
 
-/// What becomes of the seats of a [`Question`].
+/// How to treat the seats of a [`Question`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Answer {
-    /// They are not for sale.
+    /// Block the seats.
     KeepBack,
-    /// They are sold like any other.
+    /// Sell as ordinary seats.
     Sell,
-    /// They are sold as wheelchair spaces.
+    /// Sell as wheelchair spaces.
     Wheelchair,
-    /// They are sold as companion seats.
+    /// Sell as companion seats.
     Companion,
-    /// They are sold with a restricted view.
+    /// Sell as restricted-view seats.
     RestrictedView,
 }
 
@@ -49,7 +49,7 @@ impl Answer {
         Self::ALL[self as usize].1
     }
 
-    /// The answer of this name.
+    /// Parses an answer name.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|(_, known, _)| *known == name).map(|(answer, ..)| answer)
     }
@@ -63,20 +63,20 @@ impl Answer {
     }
 }
 
-/// Something that a file says about seats, and that is not understood.
+/// An unrecognised seat remark for the user to resolve.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Question {
-    /// The title of the column, or the name of the member.
+    /// The column title or JSON field name.
     pub source: String,
-    /// What stands there. Of many different values the first ones.
+    /// The remark, or the first few if there are many distinct values.
     pub text: String,
     /// How many seats it concerns.
     pub count: usize,
-    /// All of them, by row: `Stalls A 1–12, 15`.
+    /// The affected seats, by row: `Stalls A 1–12, 15`.
     pub seats: Vec<String>,
-    /// What has become of them. Without an answer they are kept back, unless the column tells no seats from others:
-    /// it says the same of all, or has another value for each.
+    /// The answer applied. By default the seats are blocked, unless the column singles out no seats, because its value
+    /// is the same for all or different for each.
     pub answer: Answer,
 }
 
@@ -97,24 +97,24 @@ struct UnresolvedRemark {
     default_answer: Answer,
 }
 
-/// Collects what a file says.
+/// Collects the seat remarks of a file.
 #[derive(Default)]
 pub struct Remarks {
     sources: Vec<Source>,
 }
 
 impl Remarks {
-    /// Notes what a column or a member says about these seats.
+    /// Records a column's or JSON field's value for these seats.
     pub fn note(&mut self, title: &str, text: &str, seats: Range<usize>) {
         self.add(title, ColumnKind::of, text, seats);
     }
 
-    /// Notes a remark that stands where none is expected.
+    /// Records a remark found in an unexpected position.
     pub fn note_aside(&mut self, title: &str, text: &str, seats: Range<usize>) {
         self.add(title, |_| ColumnKind::Notes, text, seats);
     }
 
-    /// Notes the name of their section, row or category, which may be a remark as well: “Wheelchair”, “Balcony (closed)”.
+    /// Records the seats' section, row or category name, which may contain a remark: “Wheelchair”, “Balcony (closed)”.
     pub fn note_name(&mut self, title: &str, text: &str, seats: Range<usize>) {
         self.add(title, |_| ColumnKind::Names, text, seats);
     }
@@ -137,8 +137,8 @@ impl Remarks {
         }
     }
 
-    /// The flags of each of so many seats, and the questions. `name` gives section, row and number of a seat. Each question
-    /// without an answer is a warning too.
+    /// Returns the flags of all `count` seats, and the questions. `name` returns a seat's section, row and number. Each
+    /// unanswered question also produces a warning.
     pub fn finish<'a>(
         self,
         count: usize,
@@ -148,7 +148,7 @@ impl Remarks {
     ) -> (Vec<u8>, Vec<Question>) {
         let mut flags = vec![0; count];
         let mut doubts: Vec<UnresolvedRemark> = self.sources.into_iter().flat_map(|source| source.read(&mut flags)).collect();
-        // Of seats that are kept back anyway nothing has to be asked.
+        // Skip questions about seats that are blocked anyway.
         doubts.retain(|doubt| seat_indexes(&doubt.seats).any(|seat| flags[seat] & SEAT_BLOCKED == 0));
         if doubts.len() > QUESTIONS_MAX {
             let seats = doubts.drain(QUESTIONS_MAX - 1..).flat_map(|doubt| doubt.seats).collect();
@@ -200,7 +200,7 @@ impl Source {
         }
     }
 
-    /// Sets the flags that are certain, and gives the rest.
+    /// Sets the flags of recognised remarks and returns the unrecognised ones.
     fn read(mut self, flags: &mut [u8]) -> Vec<UnresolvedRemark> {
         let mut is_silent = vec![true; flags.len()];
         let (mut kinds, mut has_ordinary, mut has_marks) = (BTreeMap::<_, (String, Seats)>::new(), false, false);
@@ -217,7 +217,7 @@ impl Source {
         let mut kinds: Vec<(String, Seats)> = kinds.into_values().collect();
         kinds.sort_by_key(|(_, seats)| seats[0].start);
         if kinds.len() > KINDS_MAX {
-            // Among the numbers of tickets, 0 may stand for none.
+            // In a column of ticket numbers, 0 may mean no ticket.
             let commonest = (0..kinds.len()).max_by_key(|&at| kinds[at].1.len()).filter(|&at| kinds[at].1.len() > 1);
             let is_blank =
                 |(text, _): &(String, Seats)| parse_yes_no(text) == Some(false) && !kinds.iter().any(|it| it.0 == "1");
@@ -237,7 +237,7 @@ impl Source {
     }
 }
 
-/// Writes seats by row, and numbers that follow each other as spans.
+/// Formats seats by row, with consecutive numbers as ranges.
 fn format_by_row(seats: Vec<[&str; 3]>) -> Vec<String> {
     let number = |seat: &[&str; 3]| seat[2].parse::<u32>().ok().map(u64::from);
     let write = |row: &[[&str; 3]]| {

@@ -7,7 +7,7 @@ use crate::{Needs, Rules};
 use expect_test::{expect, expect_file};
 use serde_json::{Value, json};
 
-/// A plan as pretix writes it, with fields that we ignore, and with ours.
+/// A plan in pretix's format, including ignored fields and Vestibule's extensions.
 fn fixture() -> Value {
     json!({
         "name": "Kleines Haus", "size": {"width": 800, "height": 600},
@@ -88,7 +88,7 @@ fn imports_a_pretix_plan() {
     .assert_eq(&transcript(&import_value(&fixture()).unwrap()));
 }
 
-/// Each of these is a plan as people really have it.
+/// Each case is a variation found in real plans.
 #[test]
 fn accepts_real_world_plan_variations() {
     type Change = fn(&mut Value);
@@ -191,7 +191,7 @@ fn accepts_json_text_encodings() {
     }
 }
 
-/// A map with newer features needs level 2, because released nodes do not know them.
+/// A map with newer features needs level 2, because released nodes do not support them.
 #[test]
 fn new_map_features_need_level_2() {
     let [mut unnamed, mut blocked] = [import_value(&fixture()).unwrap(), import_value(&fixture()).unwrap()];
@@ -446,7 +446,7 @@ fn rejects_input_that_is_not_a_plan() {
     .assert_eq(&transcript);
 }
 
-/// The work grows no faster than the input: each of these is answered at once, where quadratic work would take minutes.
+/// Import time is linear in the input: each case returns immediately, whereas quadratic work would take minutes.
 #[test]
 fn large_pathological_input_is_handled_quickly() {
     let len = 10 << 20;

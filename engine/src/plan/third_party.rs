@@ -1,4 +1,4 @@
-//! Members that other programs give to zones, rows and seats: `"wheelchair": true`, `"soldTo": "…"`.
+//! Third-party JSON fields on zones, rows and seats, such as `"wheelchair": true` or `"soldTo": "…"`.
 
 use super::format::{Others, Plan, Seat};
 use super::json::{Members, Part};
@@ -9,9 +9,9 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// Members of the format that only say how something is drawn.
+/// Fields that only affect drawing.
 const DRAWING_FIELDS: [&str; 3] = ["number_of_seats", "displayed", "color"];
-/// Our own members for the flags of a seat.
+/// The `x-vestibule` fields for seat flags.
 const FLAG_FIELDS: [(&str, u8); 4] = [
     ("wheelchair", SEAT_WHEELCHAIR),
     ("companion", SEAT_COMPANION),
@@ -19,7 +19,7 @@ const FLAG_FIELDS: [(&str, u8); 4] = [
     ("stepFree", SEAT_STEP_FREE),
 ];
 
-/// The flags that such members give to seats, by zone, row and seat. Empty if they say nothing.
+/// The seat flags implied by third-party fields, keyed by zone, row and seat. Empty if there are none.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct ThirdPartyFlags(BTreeMap<[usize; 3], u8>);
 
@@ -55,7 +55,7 @@ impl ThirdPartyFlags {
         self.0.get(&at).copied().unwrap_or_default()
     }
 
-    /// The plan with these flags as our own members. `None` if there are none.
+    /// Returns the plan with these flags written as `x-vestibule` fields. `None` if there are none.
     pub(super) fn write_into(&self, json: &str) -> Option<String> {
         self.0.first_key_value()?;
         let mut file: Value = serde_json::from_str(json).ok()?;
@@ -71,7 +71,7 @@ impl ThirdPartyFlags {
     }
 }
 
-/// Whether our own members say if the seat is for sale. Then those of others do not count.
+/// Whether `x-vestibule` states if the seat is for sale, in which case third-party fields are ignored.
 fn is_decided(seat: &Seat) -> bool {
     matches!(&seat.ours, Part::Is(Members(ours)) if ours.iter().any(|(name, _)| name == "keptBack"))
 }

@@ -87,7 +87,7 @@ pub(super) fn write(plan: &Plan) -> String {
     write_with_areas(plan, &[])
 }
 
-/// The same with areas, which stand in a zone of their own.
+/// Also writes standing areas, in a zone of their own.
 pub(super) fn write_with_areas(plan: &Plan, areas: &[super::ExtraArea]) -> String {
     let mut out = String::new();
     let head = format!("{{\"name\": {}, \"size\": {},\n", json(&plan.name), json(&plan.size));

@@ -1,20 +1,20 @@
-//! What has changed about a showtime since it went on sale.
+//! Changes to a showtime after it went on sale: prices, cancellation and rescheduling.
 
 use crate::{HoldId, Money, OrderId, Timestamp, TransferTerms, VenueDetails};
 use serde::{Deserialize, Serialize};
 
-/// The prices of a showtime over time, and whether it takes place.
+/// A showtime's price history, cancellation status and payment terms.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShowtimeTerms {
-    /// Those for new holds, one for each category.
+    /// The prices for new holds, one per category.
     pub prices: Vec<Money>,
-    /// Those before, the oldest first.
+    /// Earlier prices, oldest first.
     pub earlier: Vec<EarlierPrices>,
-    /// Set if it was called off.
+    /// Set if the showtime was cancelled.
     pub cancellation: Option<Cancellation>,
     /// Whether nothing is free, and nothing held that could become free.
     pub is_sold_out: bool,
-    /// Whether the seats of channels are held without a ticket, because nothing else is free.
+    /// Whether channel seats can be held without a queue ticket, because no other seats are free.
     pub lets_codes_pass: bool,
     /// Set if buyers can pay by bank transfer.
     pub transfer: Option<TransferTerms>,
@@ -23,71 +23,71 @@ pub struct ShowtimeTerms {
 }
 
 impl ShowtimeTerms {
-    /// The prices of a hold, and of the order that is made of it.
+    /// The prices that apply to a hold and its order.
     pub fn prices_of(&self, hold: HoldId) -> &[Money] {
         EarlierPrices::of(&self.earlier, hold).unwrap_or(&self.prices)
     }
 }
 
-/// Prices that have changed since.
+/// A superseded price list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EarlierPrices {
-    /// The counter of the last hold that the group had made by then.
+    /// The counter of the group's last hold before the prices changed.
     pub last_hold: u64,
     /// One for each category.
     pub prices: Vec<Money>,
 }
 
 impl EarlierPrices {
-    /// Those of a hold, unless it was made after the last change.
+    /// The prices of a hold, or `None` if it was created after the last change.
     pub(crate) fn of(all: &[Self], hold: HoldId) -> Option<&[Money]> {
         all.get(all.partition_point(|earlier| earlier.last_hold < hold.counter())).map(|earlier| &*earlier.prices)
     }
 }
 
-/// That a showtime was called off.
+/// The cancellation of a showtime.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Cancellation {
-    /// When.
+    /// The time.
     pub at: Timestamp,
-    /// Why, in the words of the organiser.
+    /// The organiser's reason.
     pub reason: String,
 }
 
-/// How far the buyers of a showtime have got their money back. Each order that was paid counts once.
+/// The refund progress of a showtime. Each paid order counts once.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RefundProgress {
     /// Orders that still have their seats.
     pub waiting: u64,
-    /// Those whose money is due, and of which no refund has failed.
+    /// Orders with a refund due and no failed attempt.
     pub under_way: u64,
-    /// Those whose last refund has failed. It is tried again.
+    /// Orders whose last refund failed and will be retried.
     pub failed: u64,
-    /// Those that have got everything back.
+    /// Fully refunded orders.
     pub refunded: u64,
-    /// What has gone back.
+    /// The amount refunded.
     pub returned: Money,
-    /// What has not.
+    /// The amount not yet refunded.
     pub outstanding: Money,
-    /// The first 100 of those that have failed, with what each is owed.
+    /// The first 100 orders with a failed refund, and the amount owed on each.
     pub failures: Vec<(OrderId, Money)>,
 }
 
 /// When and where a showtime takes place.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShowtimeSchedule {
-    /// When it begins.
+    /// The start time.
     pub starts_at: Timestamp,
-    /// Set if that is not the time with which it went on sale.
+    /// Set if the showtime was rescheduled.
     pub moved: Option<Move>,
     /// Its venue.
     pub venue: VenueDetails,
 }
 
-/// That a showtime has another start.
+/// The rescheduling of a showtime.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Move {
-    /// The start with which it went on sale. If it has gone back to that, the one that it had in between.
+    /// The original start time or, if the showtime was moved back to that, the interim start time.
     pub from: Timestamp,
     /// When the last change was made.
     pub at: Timestamp,

@@ -1,27 +1,27 @@
-//! What organisers learn of a sale as a whole, and of what was done to an order.
+//! Back-office views: sales statistics and the change history of an order.
 
 use crate::{Millis, Money, Timestamp};
 use serde::{Deserialize, Serialize};
 
-/// How far buyers got, and how fast a showtime sold.
+/// A showtime's conversion funnel and sales velocity.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Demand {
-    /// Every ticket of the line, once; `None` in a sale without a line.
+    /// The funnel, which counts every queue ticket once. `None` for a sale without a queue.
     pub line: Option<Funnel>,
-    /// Buyers who ordered without a ticket and have not paid.
+    /// Buyers who ordered without a queue ticket and have not paid.
     pub direct_unpaid: FunnelStage,
-    /// Buyers who ordered without a ticket and paid.
+    /// Buyers who ordered without a queue ticket and paid.
     pub direct_paid: u64,
     /// Seats and places that are free, held or sold. Blocked ones do not count.
     pub for_sale: u64,
-    /// Those of them that are sold. Refunded places do not count, here and below.
+    /// The seats and places sold. Refunded ones do not count, here and below.
     pub sold: u64,
     /// When the sale opened, or if that is not known, when the first places were ordered.
     pub opened_at: Option<Timestamp>,
     /// Places ordered within each of [`Demand::SPANS`] after the opening.
     pub sold_within: [u64; 3],
-    /// When the order was placed with which each of [`Demand::PERCENTS`] of the places for sale was reached.
+    /// When sales reached each of [`Demand::PERCENTS`] of the places for sale, by order time.
     pub reached_at: [Option<Timestamp>; 4],
     /// Money taken, in minor units.
     pub gross: i64,
@@ -36,7 +36,7 @@ impl Demand {
     pub const PERCENTS: [u64; 4] = [25, 50, 90, 100];
 }
 
-/// The tickets of a line, each at the furthest stage that it has reached.
+/// The tickets of a queue, each at the furthest stage that it has reached.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Funnel {
@@ -46,7 +46,7 @@ pub struct Funnel {
     pub called: FunnelStage,
     /// Claimed, and nothing held.
     pub entered: FunnelStage,
-    /// Held something, and ordered nothing. `None` if the line sold before its group recorded that: then they count as
+    /// Held seats but placed no order. `None` if the sale predates tracking of this stage; such buyers count as
     /// `entered`.
     pub chose: Option<FunnelStage>,
     /// Ordered, and not paid.
@@ -55,25 +55,25 @@ pub struct Funnel {
     pub paid: u64,
 }
 
-/// Those who have reached a stage and not the next one.
+/// The buyers who reached a funnel stage but not the next.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FunnelStage {
-    /// They can still go on.
+    /// Buyers who can still proceed.
     pub still: u64,
-    /// They have left, or their time ran out.
+    /// Buyers who left or timed out.
     pub gave_up: u64,
 }
 
-/// Something that an organiser did to an order.
+/// An entry in an order's change history.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OrderNote {
-    /// When.
+    /// The time.
     pub at: Timestamp,
-    /// What.
+    /// The change.
     pub change: OrderChanged,
 }
 
-/// What an organiser can do to an order. New variants go at the end: they are stored.
+/// A change to an order. Variants are stored by position, so new ones go at the end.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum OrderChanged {
@@ -81,10 +81,10 @@ pub enum OrderChanged {
     Refunded {
         /// How much; 0 for places that were free, or whose price was refunded before.
         amount: Money,
-        /// Why, as it was typed.
+        /// The reason as entered.
         reason: String,
     },
-    /// Changed the e-mail address.
+    /// Changed the email address.
     Readdressed {
         /// The address before.
         from: String,
@@ -94,16 +94,16 @@ pub enum OrderChanged {
         /// The name before, if there was one.
         from: Option<String>,
     },
-    /// Had the tickets sent again.
+    /// Resent the tickets.
     Resent {
-        /// To this address.
+        /// The recipient.
         to: String,
     },
-    /// Nothing that an organiser did: a mail has not arrived.
+    /// An email bounced. This is not an organiser's action.
     Bounced {
-        /// Where it was to go.
+        /// The recipient.
         address: String,
-        /// What the mail server said.
+        /// The mail server's response.
         why: String,
     },
 }

@@ -35,14 +35,14 @@ pub enum DirectoryQuery {
     Organisations,
     /// One version of a venue's layout: [`DirectoryAnswer::SeatMap`].
     SeatMap {
-        /// Of which venue.
+        /// The venue.
         venue: VenueId,
-        /// Which version.
+        /// The version.
         version: u32,
     },
     /// A user: [`DirectoryAnswer::User`].
     User(UserId),
-    /// A user by e-mail address, whatever its case: [`DirectoryAnswer::User`].
+    /// A user by email address, ignoring case: [`DirectoryAnswer::User`].
     UserByEmail(String),
     /// All nodes, in order of number: [`DirectoryAnswer::Nodes`].
     Nodes,
@@ -64,46 +64,46 @@ pub enum DirectoryQuery {
     /// The showtimes of a venue that overlap with planned ones, in order of id, without archived ones:
     /// [`DirectoryAnswer::Showtimes`]. See [`ScheduleOverlapping`](crate::ScheduleOverlapping).
     Overlapping {
-        /// Which venue.
+        /// The venue.
         venue: VenueId,
         /// When the planned ones begin.
         starts: Vec<Timestamp>,
     },
-    /// Which showtimes one has replaced, and which has replaced it: [`DirectoryAnswer::Succession`].
+    /// A showtime's predecessors and successor: [`DirectoryAnswer::Succession`].
     Succession(ShowtimeId),
-    /// The events after this one, in order of id, for a gateway that keeps a copy of the catalogue. As many as can be
-    /// read at once: [`DirectoryAnswer::Catalogue`].
+    /// A page of events, ordered by id, for a gateway's catalogue cache. The page is as large as one query step allows:
+    /// [`DirectoryAnswer::Catalogue`].
     Catalogue {
-        /// The last event of the part before.
+        /// The last event of the previous page.
         after: Option<EventId>,
     },
-    /// What has changed in the catalogue since a copy was made: [`DirectoryAnswer::Catalogue`].
+    /// The catalogue changes since a cache was last updated: [`DirectoryAnswer::Catalogue`].
     CatalogueSince {
-        /// The [`history`](CataloguePart::history) of the copy.
+        /// The cache's [`history`](CataloguePart::history).
         history: u64,
-        /// Its [`sequence`](CataloguePart::sequence).
+        /// The cache's [`sequence`](CataloguePart::sequence).
         sequence: Sequence,
     },
     /// When and where a showtime takes place: [`DirectoryAnswer::Billing`].
     Billing(ShowtimeId),
-    /// Profiles, of the first 200 that are named: [`DirectoryAnswer::Profiles`].
+    /// The profiles of the first 200 entities listed: [`DirectoryAnswer::Profiles`].
     Profiles(Vec<ProfileOf>),
-    /// The level of the directory, which every gateway in use knows: [`DirectoryAnswer::Level`].
+    /// The directory's level, which every running gateway supports: [`DirectoryAnswer::Level`].
     Level,
-    /// The settings of a house: [`DirectoryAnswer::Settings`].
+    /// The settings of an organisation: [`DirectoryAnswer::Settings`].
     Settings(OrganisationId),
     /// When showtimes begin: [`DirectoryAnswer::Starts`].
     Starts {
         /// Only those that begin at this time or later.
         from: Timestamp,
-        /// Only after this one: where the last page ended.
+        /// The pagination cursor: only results after this one.
         after: Option<ShowtimeId>,
     },
-    /// How many groups there are to be, and which are kept: [`DirectoryAnswer::GroupPlan`].
+    /// The planned group count and the reserved groups: [`DirectoryAnswer::GroupPlan`].
     GroupPlan,
-    /// With how many others a showtime shares its group: [`DirectoryAnswer::Company`].
+    /// The occupancy of a showtime's group: [`DirectoryAnswer::Company`].
     Company(ShowtimeId),
-    /// About people and keys: [`DirectoryAnswer::Staff`].
+    /// A query for teams, signing keys or erasures: [`DirectoryAnswer::Staff`].
     Staff(crate::StaffQuery),
 }
 
@@ -114,7 +114,7 @@ impl DirectoryQuery {
     }
 }
 
-/// Which events are wanted. All conditions must hold. Texts are compared without case, accents and spaces around.
+/// A filter for events. All conditions must hold. Text comparison ignores case, accents and surrounding spaces.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EventFilter {
     /// Only of this organisation. Events that have nothing but drafts are found only with this filter.
@@ -130,135 +130,136 @@ pub struct EventFilter {
     pub from: Option<Timestamp>,
     /// With a showtime that starts before this time.
     pub to: Option<Timestamp>,
-    /// Only after this id: where the last page ended.
+    /// The pagination cursor: only results after this id.
     pub after: Option<EventId>,
-    /// The most events to answer with, 1 to 1,000; 0 means 100.
+    /// The maximum number of events to return, 1 to 1,000; 0 means 100.
     pub limit: u32,
 }
 
-/// The answer of the directory. What does not exist is `None`.
+/// The answer of the directory. Missing entities are `None`.
 ///
 /// This list grows with each rules level, so a `match` on it needs a wildcard arm.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DirectoryAnswer {
-    /// To [`DirectoryQuery::Venue`].
+    /// The answer to [`DirectoryQuery::Venue`].
     Venue(Option<Box<VenueRecord>>),
-    /// To [`DirectoryQuery::Event`].
+    /// The answer to [`DirectoryQuery::Event`].
     Event(Option<Box<EventEntry>>),
-    /// To [`DirectoryQuery::Events`].
+    /// The answer to [`DirectoryQuery::Events`].
     Events {
         /// At most as many as the query allows.
         events: Vec<EventEntry>,
-        /// Where the next page begins, if there is one.
+        /// The cursor for the next page, if any.
         next: Option<EventId>,
     },
-    /// To [`DirectoryQuery::Showtime`].
+    /// The answer to [`DirectoryQuery::Showtime`].
     Showtime(Option<Box<ShowtimeRecord>>),
-    /// To [`DirectoryQuery::Showtimes`], [`DirectoryQuery::Provisioning`] and [`DirectoryQuery::Overlapping`].
+    /// The answer to [`DirectoryQuery::Showtimes`], [`DirectoryQuery::Provisioning`] and
+    /// [`DirectoryQuery::Overlapping`].
     Showtimes(Vec<ShowtimeRecord>),
-    /// To [`DirectoryQuery::Groups`].
+    /// The answer to [`DirectoryQuery::Groups`].
     Groups(Vec<GroupRecord>),
-    /// To [`DirectoryQuery::TokenKeys`].
+    /// The answer to [`DirectoryQuery::TokenKeys`].
     TokenKeys {
-        /// 0 before the first, one more at every change.
+        /// 0 before the first, incremented on every change.
         version: u64,
-        /// All of them.
+        /// All token keys.
         keys: Vec<TokenKey>,
     },
-    /// To [`DirectoryQuery::Organisation`].
+    /// The answer to [`DirectoryQuery::Organisation`].
     Organisation(Option<OrganisationRecord>),
-    /// To [`DirectoryQuery::Organisations`].
+    /// The answer to [`DirectoryQuery::Organisations`].
     Organisations(Vec<OrganisationRecord>),
-    /// To [`DirectoryQuery::SeatMap`].
+    /// The answer to [`DirectoryQuery::SeatMap`].
     SeatMap(Option<Arc<SeatMap>>),
-    /// To [`DirectoryQuery::User`] and [`DirectoryQuery::UserByEmail`].
+    /// The answer to [`DirectoryQuery::User`] and [`DirectoryQuery::UserByEmail`].
     User(Option<Box<UserRecord>>),
-    /// To [`DirectoryQuery::Nodes`].
+    /// The answer to [`DirectoryQuery::Nodes`].
     Nodes(Vec<NodeRecord>),
-    /// To [`DirectoryQuery::Placements`].
+    /// The answer to [`DirectoryQuery::Placements`].
     Placements(Vec<PlacementRecord>),
-    /// To [`DirectoryQuery::VenueDetails`].
+    /// The answer to [`DirectoryQuery::VenueDetails`].
     VenueDetails(Option<Box<VenueDetails>>),
-    /// To [`DirectoryQuery::PassKeys`].
+    /// The answer to [`DirectoryQuery::PassKeys`].
     PassKeys(Vec<PassKey>),
-    /// To [`DirectoryQuery::Draft`].
+    /// The answer to [`DirectoryQuery::Draft`].
     Draft(Option<Box<DraftRecord>>),
-    /// To [`DirectoryQuery::Drafts`].
+    /// The answer to [`DirectoryQuery::Drafts`].
     Drafts(Vec<DraftRecord>),
-    /// To [`DirectoryQuery::Venues`].
+    /// The answer to [`DirectoryQuery::Venues`].
     Venues(Vec<VenueDetails>),
-    /// To [`DirectoryQuery::AccessibleHours`]: see [`ScheduleAccessible`](crate::ScheduleAccessible). `None`: anybody
-    /// may pick these places.
+    /// The answer to [`DirectoryQuery::AccessibleHours`]: see [`ScheduleAccessible`](crate::ScheduleAccessible).
+    /// `None`: anybody may pick these places.
     AccessibleHours(Option<u32>),
-    /// To [`DirectoryQuery::Succession`].
+    /// The answer to [`DirectoryQuery::Succession`].
     Succession {
-        /// Those whose place it took, in order of id.
+        /// The showtimes that this one replaced, ordered by id.
         replaced: Vec<ShowtimeId>,
-        /// The one that took its place. Of a draft: its showtime, if that got another id.
+        /// The showtime that replaced this one or, for a draft published under a different id, that id.
         successor: Option<ShowtimeId>,
-        /// The one of which it is a copy, while it is provisioning.
+        /// The showtime that this one was copied from. Set only during provisioning.
         original: Option<ShowtimeId>,
     },
-    /// To [`DirectoryQuery::Catalogue`], and to [`DirectoryQuery::CatalogueSince`]: `None` if the changes are not known
-    /// any more, so that the copy must be made again.
+    /// The answer to [`DirectoryQuery::Catalogue`] and [`DirectoryQuery::CatalogueSince`]. `None` if the changes are no
+    /// longer available, so the cache must be rebuilt.
     Catalogue(Option<Box<CataloguePart>>),
-    /// To [`DirectoryQuery::Billing`].
+    /// The answer to [`DirectoryQuery::Billing`].
     Billing(Option<Box<ShowtimeSchedule>>),
-    /// To [`DirectoryQuery::Profiles`], without those that are empty.
+    /// The answer to [`DirectoryQuery::Profiles`], without those that are empty.
     Profiles(BTreeMap<ProfileOf, Profile>),
-    /// To [`DirectoryQuery::Level`].
+    /// The answer to [`DirectoryQuery::Level`].
     Level(Level),
-    /// To [`DirectoryQuery::Settings`], by name.
+    /// The answer to [`DirectoryQuery::Settings`], by name.
     Settings(BTreeMap<String, crate::Setting>),
-    /// To [`DirectoryQuery::Starts`].
+    /// The answer to [`DirectoryQuery::Starts`].
     Starts(crate::Starts),
-    /// To [`DirectoryQuery::GroupPlan`].
+    /// The answer to [`DirectoryQuery::GroupPlan`].
     GroupPlan(GroupPlan),
-    /// To [`DirectoryQuery::Company`].
+    /// The answer to [`DirectoryQuery::Company`].
     Company(Option<GroupOccupancy>),
-    /// To [`DirectoryQuery::Staff`].
+    /// The answer to [`DirectoryQuery::Staff`].
     Staff(crate::StaffAnswer),
 }
 
 /// The shard groups of a cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupPlan {
-    /// How many get showtimes.
+    /// The number of groups that accept showtimes.
     pub count: u32,
-    /// How many there are to be: more than `count` while some are being formed.
+    /// The target number of groups, which exceeds `count` while groups are being formed.
     pub planned: u32,
-    /// Those that are kept for one showtime, as of the directory's last command.
+    /// The groups reserved for one showtime, as of the directory's last command.
     pub kept: BTreeMap<GroupId, GroupReservation>,
 }
 
-/// For which showtime a group is kept, and until when.
+/// The reservation of a group for one showtime.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupReservation {
-    /// Which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Until when.
+    /// The expiry time.
     pub until: Timestamp,
 }
 
-/// What a showtime shares its group with.
+/// The occupancy of a showtime's group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupOccupancy {
-    /// Other showtimes of the group that have not begun, and drafts.
+    /// The number of other upcoming showtimes and drafts in the group.
     pub others: u64,
-    /// The same of the group that a hot showtime would get now; `None` if no more can be kept.
+    /// That number for the group that a high-demand showtime would get now. `None` if no more groups can be reserved.
     pub elsewhere: Option<u64>,
-    /// For which showtime the group is kept, if for any.
+    /// The group's reservation, if any.
     pub kept: Option<GroupReservation>,
 }
 
-/// A part of the catalogue for a gateway that keeps a copy.
+/// A page of updates for a gateway's catalogue cache.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CataloguePart {
-    /// The name of the directory's event history.
+    /// The id of the directory's event history.
     pub history: u64,
-    /// The last event of the directory that this part takes into account. Of several parts of a copy the lowest counts.
+    /// The last log event reflected in this page. For a snapshot of several pages, use the lowest value.
     pub sequence: Sequence,
-    /// Events as they are now: all after the last part, or those that have changed.
+    /// The current state of the next events, or of those that changed.
     pub events: Vec<CatalogueEvent>,
     /// Events that were deleted.
     pub deleted: Vec<EventId>,
@@ -268,14 +269,14 @@ pub struct CataloguePart {
     pub has_more: bool,
 }
 
-/// An event in a copy of the catalogue.
+/// An event in the catalogue cache.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CatalogueEvent {
     /// The event.
     pub entry: EventEntry,
     /// When and where its showtimes start, in order.
     pub starts: Vec<(Timestamp, VenueId)>,
-    /// Those venues, in order of id.
+    /// The venues of its showtimes, ordered by id.
     pub venues: Vec<VenueDetails>,
 }
 
@@ -284,7 +285,7 @@ pub struct CatalogueEvent {
 pub struct DraftRecord {
     /// The id that its showtime will have.
     pub showtime: ShowtimeId,
-    /// Whose.
+    /// The owning organisation.
     pub organisation: OrganisationId,
     /// The event that gets another showtime. `None` if the event itself is part of the plan.
     pub event: Option<EventId>,
@@ -292,7 +293,7 @@ pub struct DraftRecord {
     pub plan: String,
     /// When it was last stored.
     pub changed_at: Timestamp,
-    /// 1 when made, one more each time it is stored.
+    /// Starts at 1, incremented on every save.
     pub version: u64,
 }
 
@@ -301,19 +302,19 @@ pub struct DraftRecord {
 pub struct UserRecord {
     /// The pseudonymous subject.
     pub user: UserId,
-    /// As it was given.
+    /// The address as entered.
     pub email: String,
     /// The salted hash of the password.
     pub password_hash: String,
-    /// As it was given.
+    /// The name as entered.
     pub name: String,
     /// Roles by organisation, `None` for everywhere.
     pub roles: BTreeMap<Option<OrganisationId>, Role>,
     /// Whether the user may sign in.
     pub is_active: bool,
-    /// When it was made.
+    /// The creation time.
     pub created_at: Timestamp,
-    /// 1 when made, one more at every change.
+    /// Starts at 1, incremented on every change.
     pub version: u64,
 }
 
@@ -328,24 +329,24 @@ impl std::fmt::Debug for UserRecord {
 pub struct NodeRecord {
     /// Its number.
     pub node: NodeNumber,
-    /// Where it listens.
+    /// The listen address.
     pub address: String,
     /// Identifies its data directory.
     pub incarnation: u128,
     /// Its state.
     pub state: NodeState,
-    /// 1 when registered, one more at every change.
+    /// Starts at 1, incremented on every change.
     pub version: u64,
 }
 
 /// The desired placement of a group.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlacementRecord {
-    /// Which group.
+    /// The group.
     pub group: GroupId,
     /// Its voters in order, each once.
     pub voters: Vec<NodeNumber>,
-    /// 1 when placed first, one more at every change.
+    /// Starts at 1, incremented on every change.
     pub version: u64,
 }
 
@@ -356,7 +357,7 @@ pub struct OrganisationRecord {
     pub organisation: OrganisationId,
     /// Its name.
     pub name: String,
-    /// 1 when made, one more at every change.
+    /// Starts at 1, incremented on every change.
     pub version: u64,
 }
 
@@ -365,7 +366,7 @@ pub struct OrganisationRecord {
 pub struct VenueRecord {
     /// Its id.
     pub venue: VenueId,
-    /// Whose.
+    /// The owning organisation.
     pub organisation: OrganisationId,
     /// Its name.
     pub name: String,
@@ -373,9 +374,9 @@ pub struct VenueRecord {
     pub city: String,
     /// Its country.
     pub country: String,
-    /// 1 when made, one more at every change.
+    /// Starts at 1, incremented on every change.
     pub version: u64,
-    /// The version of its seat map: 1 when made, one more with every new layout.
+    /// The seat map version. Starts at 1, incremented with every new layout.
     pub seat_map_version: u32,
     /// Its layout.
     pub map: Arc<SeatMap>,
@@ -386,7 +387,7 @@ pub struct VenueRecord {
 pub struct VenueDetails {
     /// Its id.
     pub venue: VenueId,
-    /// Whose.
+    /// The owning organisation.
     pub organisation: OrganisationId,
     /// Its name.
     pub name: String,
@@ -403,9 +404,9 @@ pub struct VenueDetails {
 pub struct EventEntry {
     /// Its id.
     pub event: EventId,
-    /// Whose.
+    /// The owning organisation.
     pub organisation: OrganisationId,
-    /// 1 when made, one more at every change.
+    /// Starts at 1, incremented on every change.
     pub version: u64,
     /// Its public details.
     pub details: EventDetails,
@@ -416,32 +417,32 @@ pub struct EventEntry {
 pub struct ShowtimeRecord {
     /// Its id, with its group inside.
     pub showtime: ShowtimeId,
-    /// Whose.
+    /// The owning organisation.
     pub organisation: OrganisationId,
-    /// Of which event.
+    /// The event.
     pub event: EventId,
-    /// In which venue.
+    /// The venue.
     pub venue: VenueId,
     /// The version of the venue's seat map it was scheduled with.
     pub seat_map_version: u32,
-    /// When the curtain rises.
+    /// The start time.
     pub starts_at: Timestamp,
     /// One price per category of the seat map.
     pub prices: Vec<Money>,
     /// The settings it was scheduled with. Its group has the current ones.
     pub sale: Sale,
-    /// Secret until the line opens. Only its group may have it, never the public.
+    /// Secret until the queue opens. Only its group may have it, never the public.
     pub draw_secret: [u8; 32],
     /// Its state.
     pub state: ShowtimeState,
-    /// 1 when scheduled, one more at every change.
+    /// Starts at 1, incremented on every change.
     pub version: u64,
 }
 
 /// A shard group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupRecord {
-    /// Which.
+    /// The group.
     pub group: GroupId,
     /// Showtimes placed there, archived ones not counted.
     pub showtimes: u64,

@@ -1,14 +1,14 @@
-//! What gateways and bookkeepers ask about money.
+//! Query types for payments, refunds and the ledger.
 
 use crate::{
     PaymentHistory, DueRefund, Money, OrderId, OrderView, OrganisationId, PaymentId, ShowtimeId, Timestamp, TransactionKind,
 };
 use serde::{Deserialize, Serialize};
 
-/// The most references in one query.
+/// The maximum number of references in one query.
 pub const REFERENCES_MAX: usize = 1_000;
 
-/// An order, and all that is known of its money.
+/// An order with its full payment state.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MoneyView {
     /// The order.
@@ -21,61 +21,61 @@ pub struct MoneyView {
     pub refund: Option<DueRefund>,
 }
 
-/// Which orders with a payment or refund under way are wanted.
+/// A filter for orders with a payment or refund in progress.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MoneyFilter {
-    /// Only payments and refunds about which a gateway should have asked by then.
+    /// Only payments and refunds that are due for polling by this time.
     pub due_at: Option<Timestamp>,
     /// Only the refunds of this organisation.
     pub owed_by: Option<OrganisationId>,
-    /// Only after this order: where the last page ended.
+    /// The pagination cursor: only results after this order.
     pub after: Option<OrderId>,
 }
 
-/// Orders with a payment or refund under way, in order of id. Each shows only what the filter asked for.
+/// Orders with a payment or refund in progress, in order of id. Each shows only what the filter asked for.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MoneyPage {
     /// At most 50.
     pub orders: Vec<MoneyView>,
-    /// After which order the next page begins, if there is one. An empty page can have a next one too.
+    /// The cursor for the next page, if any. An empty page can have one too.
     pub next: Option<OrderId>,
-    /// How many orders of the group owe money.
+    /// The number of orders in the group with a refund due.
     pub owing: u64,
 }
 
-/// Which lines of the ledger are wanted.
+/// A filter for ledger entries.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LedgerFilter {
     /// Of this organisation.
     pub organisation: OrganisationId,
-    /// From this time on.
+    /// The start of the period, inclusive.
     pub from: Timestamp,
-    /// And before this one.
+    /// The end of the period, exclusive.
     pub until: Timestamp,
-    /// Only of orders before this one: where the last page ended.
+    /// The pagination cursor: only orders before this one.
     pub before: Option<OrderId>,
 }
 
-/// Money that has moved. A text that is not known is empty.
+/// A ledger entry. Unknown text fields are empty.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LedgerLine {
-    /// When.
+    /// The time.
     pub at: Timestamp,
-    /// For which order.
+    /// The order.
     pub order: OrderId,
-    /// Of which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
     /// The id of the transaction.
     pub id: PaymentId,
-    /// What it is. A refund above 0 has bounced, and a dispute above 0 was won.
+    /// The kind of transaction. A positive refund has bounced, and a positive dispute was won.
     pub kind: TransactionKind,
-    /// Above 0 if it came to the house.
+    /// The amount, positive if the organisation received it.
     pub amount: Money,
-    /// Which way it took.
+    /// The payment method or account.
     pub way: String,
-    /// What the provider calls it.
+    /// The provider's reference.
     pub reference: String,
-    /// What the provider calls the money that it took.
+    /// The provider's charge id.
     pub charge: String,
     /// The memo of the transaction.
     pub memo: String,

@@ -1,31 +1,31 @@
-//! What relays and those who look after them ask.
+//! Query types for relays: sink leases, the dead-letter queue and notification data.
 
 use crate::{
     BoughtView, Lane, Lanes, LanguageCode, OutboxMessage, Secret, Sequence, DeliveryFailure, ShowtimeId, TicketNumber, Timestamp,
 };
 use serde::{Deserialize, Serialize};
 
-/// What a relay needs to go on where the last one has stopped.
+/// A sink lease, with the position from which the relay resumes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lease {
-    /// When it ends, by log time.
+    /// The expiry, in log time.
     pub until: Timestamp,
-    /// The last event that is dealt with.
+    /// The last acknowledged event.
     pub acknowledged: Sequence,
     /// Set if events were dropped that the sink had not acknowledged.
     pub gap: Option<Gap>,
-    /// The first event and the name of each history of the group, the oldest first.
+    /// The first event and id of each of the group's histories, oldest first.
     pub histories: Vec<(Sequence, u64)>,
 }
 
-/// Events that a sink has missed. The relay looks at the orders instead.
+/// A range of events that a sink missed. The relay catches up by scanning orders instead.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Gap {
-    /// The first of them.
+    /// The first missed event.
     pub sequence: Sequence,
-    /// None was before this.
+    /// A lower bound on the times of the missed events.
     pub from: Timestamp,
-    /// None was after this.
+    /// An upper bound on the times of the missed events.
     pub to: Timestamp,
 }
 
@@ -38,87 +38,87 @@ pub struct SinksView {
     pub sinks: Vec<SinkView>,
 }
 
-/// How far one of them has come.
+/// The delivery progress of a sink.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SinkView {
     /// Its name.
     pub sink: String,
-    /// The last event that is dealt with.
+    /// The last acknowledged event.
     pub acknowledged: Sequence,
-    /// When the oldest event happened that is not. Of a sink that has missed events: when the gap begins.
+    /// The time of the oldest unacknowledged event, or the start of the gap if the sink missed events.
     pub waits_since: Option<Timestamp>,
-    /// Until when a relay has it or had it.
+    /// The expiry of the current or last lease.
     pub leased_until: Timestamp,
-    /// How many parcels are parked.
+    /// How many messages are dead-lettered.
     pub parked: u64,
-    /// How many of those are tried again only when somebody asks for that.
+    /// The number of dead-lettered messages that are retried only on manual request.
     pub given_up: u64,
-    /// When the next parked lane is due.
+    /// When the next dead-lettered lane is due.
     pub next_at: Option<Timestamp>,
 }
 
-/// The most lanes or parcels in an answer.
+/// The maximum number of lanes or messages in an answer.
 pub const PARKED_PER_ANSWER_MAX: u32 = 500;
 
-/// Which parked lanes are wanted.
+/// A filter for dead-lettered lanes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LaneFilter {
-    /// Of which sink.
+    /// The sink.
     pub sink: String,
-    /// Which of its lanes.
+    /// The lanes to include.
     pub lanes: Lanes,
-    /// Only after this one: where the last page ended.
+    /// The pagination cursor: only results after this one.
     pub after: Option<Lane>,
-    /// The most lanes to answer with; never more than [`PARKED_PER_ANSWER_MAX`].
+    /// The maximum number of lanes to return; never more than [`PARKED_PER_ANSWER_MAX`].
     pub limit: u32,
 }
 
-/// A parked lane.
+/// A dead-lettered lane.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LaneView {
-    /// Which.
+    /// The lane.
     pub lane: Lane,
-    /// How many parcels wait in it.
+    /// The number of messages in the lane.
     pub len: u64,
-    /// The first of them.
+    /// The first message.
     pub first: crate::OutboxMessageId,
-    /// The name of that one's event.
+    /// The event type of the first message.
     pub kind: String,
-    /// When that happened.
+    /// The event time of the first message.
     pub since: Timestamp,
-    /// How often it has failed since it is parked.
+    /// The number of failures since the lane was dead-lettered.
     pub failures: u32,
-    /// Why, and when it is due.
+    /// The last failure and the next retry time.
     pub setback: DeliveryFailure,
 }
 
-/// The parcels at the front of a parked lane.
+/// The messages at the front of a dead-lettered lane.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ParkedView {
-    /// In order. Empty if the lane is not parked.
+    /// In order. Empty if the lane is not dead-lettered.
     pub parcels: Vec<OutboxMessage>,
     /// As in [`LaneView`].
     pub failures: u32,
 }
 
-/// The most places that one query for [`Reachable`] looks at.
+/// The maximum number of queue positions that one [`Reachable`] query scans.
 pub const PLACES_PER_ANSWER_MAX: u64 = 256;
 
-/// Those of some places in line who have left a contact.
+/// The tickets in a range of queue positions that have contact details.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reachable {
-    /// In order of place.
+    /// In order of queue position.
     pub tickets: Vec<TicketNumber>,
-    /// The place with which to ask again, if there may be more.
+    /// The queue position to continue from, if there may be more.
     pub next: Option<u64>,
 }
 
-/// An order with all that a mail about it needs.
+/// An order with the data needed to email its buyer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Addressee {
     /// The order.
     pub bought: BoughtView,
-    /// The buyer's.
+    /// The buyer's language.
     pub language: LanguageCode,
     /// The generation of the link to its tickets.
     pub link: u8,
@@ -135,22 +135,22 @@ pub struct HolderMessage {
     pub text: String,
 }
 
-/// A setting of a house.
+/// A setting of an organisation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Setting {
-    /// 1 at first, one more at each change.
+    /// Starts at 1, incremented on every change.
     pub version: u64,
-    /// As it was stored.
+    /// The stored value.
     pub value: Secret,
 }
 
-/// A page of the showtimes that are on sale or were, with what [`SetStart`](crate::SetStart) says of each.
+/// A page of start times of active and archived showtimes, as [`SetStart`](crate::SetStart) commands.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Starts {
     /// The last event of the directory.
     pub sequence: Sequence,
     /// In order of id.
     pub starts: Vec<crate::SetStart>,
-    /// Where the next page begins, if there is one. An empty page can have a next one too.
+    /// The cursor for the next page, if any. An empty page can have a next one too.
     pub next: Option<ShowtimeId>,
 }

@@ -1,4 +1,4 @@
-//! The parts of a shard's answers.
+//! The read-only views that shard queries return.
 
 use crate::{
     BeaconPlan, CategoryId, DrawBundle, HoldId, Method, Money, OfferId, OrderId, OrderState, OrganisationId, PaymentId,
@@ -10,23 +10,23 @@ use std::collections::BTreeMap;
 /// Everything public about a showtime on sale.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ShowtimeView {
-    /// Which.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Whose.
+    /// The owning organisation.
     pub organisation: OrganisationId,
-    /// The state of its line.
+    /// The state of its queue.
     pub state: QueueState,
     /// Tickets in the draw; without a draw, tickets taken before the opening. 0 before the opening.
     pub entrants: u64,
-    /// Tickets taken, given up or not.
+    /// Tickets issued, including those that left.
     pub joined: u64,
-    /// The last place called; places are called in order from 1.
+    /// The last queue position called. Positions are called in order from 1.
     pub cursor: u64,
-    /// Buyers called or shopping. In a sale without a line: 0.
+    /// Buyers called or shopping. In a sale without a queue: 0.
     pub active: u64,
-    /// Places called per minute recently, at most the configured rate; 0 if nobody was called.
+    /// Queue positions called per minute recently, at most the configured rate; 0 if nobody was called.
     pub rate_achieved: u32,
-    /// The message to everybody in line.
+    /// The message to everybody in the queue.
     pub message: Option<String>,
     /// Per category of the seat map, in its order.
     pub availability: Vec<CategoryCounts>,
@@ -43,7 +43,7 @@ pub struct ShowtimeView {
 }
 
 impl ShowtimeView {
-    /// How buyers get to the seats.
+    /// The admission method.
     pub fn method(&self) -> Method {
         self.sale.method
     }
@@ -52,11 +52,11 @@ impl ShowtimeView {
 /// Seats and places of one category.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CategoryCounts {
-    /// Which category.
+    /// The category.
     pub category: CategoryId,
     /// Its name.
     pub name: String,
-    /// The price of one.
+    /// The unit price.
     pub price: Money,
     /// Free to be held.
     pub available: u32,
@@ -64,7 +64,7 @@ pub struct CategoryCounts {
     pub held: u32,
     /// Sold.
     pub sold: u32,
-    /// Kept back.
+    /// Blocked.
     pub blocked: u32,
 }
 
@@ -82,7 +82,7 @@ pub struct SeatsView {
 /// Places of one area.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AreaCounts {
-    /// All of them.
+    /// The total capacity.
     pub capacity: u32,
     /// In holds.
     pub held: u32,
@@ -97,37 +97,38 @@ impl AreaCounts {
     }
 }
 
-/// A ticket as it is now.
+/// The current state of a queue ticket.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TicketView {
-    /// In the line of which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
     /// Its number.
     pub number: TicketNumber,
-    /// Whose.
+    /// The buyer.
     pub user: UserId,
     /// Its state.
     pub state: TicketState,
-    /// Its place in line, from 1; `None` before the opening.
+    /// The queue position, from 1; `None` before the opening.
     pub place: Option<u64>,
-    /// Places still to be called before it; `None` before the opening.
+    /// The number of uncalled positions ahead; `None` before the opening.
     pub ahead: Option<u64>,
-    /// Estimated seconds until it is called, from the recent speed of the line; `None` unless waiting in an open line.
+    /// Estimated seconds until it is called, from the recent speed of the queue; `None` unless waiting in an open
+    /// queue.
     pub eta_secs: Option<u64>,
-    /// Until when it can be claimed, while called.
+    /// The claim deadline, while the ticket is called.
     pub claim_by: Option<Timestamp>,
-    /// Until when its owner may shop, while shopping.
+    /// The session expiry, while the buyer is shopping.
     pub session_expires_at: Option<Timestamp>,
 }
 
-/// What is known about a hold.
+/// The result of looking up a hold.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum HoldAnswer {
-    /// It is live.
+    /// The hold is active.
     Live(Box<HoldView>),
-    /// It existed and has ended.
+    /// The hold has ended.
     Gone,
-    /// It was never made.
+    /// The hold never existed.
     Unknown,
 }
 
@@ -136,15 +137,15 @@ pub enum HoldAnswer {
 pub struct HoldView {
     /// Its id.
     pub hold: HoldId,
-    /// In which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Whose.
+    /// The buyer.
     pub user: UserId,
-    /// What it holds.
+    /// The seats and standing places.
     pub places: Places,
-    /// What that costs.
+    /// The total price.
     pub total: Money,
-    /// Until when.
+    /// The expiry time.
     pub expires_at: Timestamp,
     /// Its order, if one was placed.
     pub order: Option<OrderId>,
@@ -153,15 +154,15 @@ pub struct HoldView {
 /// A payment of an order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PaymentView {
-    /// Which.
+    /// The payment.
     pub payment: PaymentId,
-    /// How it ended.
+    /// The outcome.
     pub outcome: PaymentOutcome,
-    /// How much.
+    /// The amount.
     pub amount: Money,
     /// When it was recorded.
     pub at: Timestamp,
-    /// Whether it is a refund: money that went back.
+    /// Whether this is a refund.
     pub refund: bool,
 }
 
@@ -170,19 +171,19 @@ pub struct PaymentView {
 pub struct OrderView {
     /// Its id.
     pub order: OrderId,
-    /// The hold it was made of, gone once the order is paid or given up.
+    /// The hold that the order was created from. It ends once the order is paid or abandoned.
     pub hold: HoldId,
-    /// In which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Whose.
+    /// The buyer.
     pub user: UserId,
-    /// Where the tickets go.
+    /// The email address for the tickets.
     pub email: String,
-    /// What it is for; shrinks when seats are refunded.
+    /// The seats and standing places, excluding refunded ones.
     pub places: Places,
     /// The channel through which its places were held, by name.
     pub channel: Option<String>,
-    /// The admitted ticket with which its places were held; none in a sale without a line, and for an offer of the
+    /// The admitted ticket with which its places were held; none in a sale without a queue, and for an offer of the
     /// waitlist.
     pub ticket: Option<TicketNumber>,
     /// The price of everything that was ordered.
@@ -191,7 +192,7 @@ pub struct OrderView {
     pub state: OrderState,
     /// When it was placed.
     pub placed_at: Timestamp,
-    /// Until when it is to be paid.
+    /// The payment deadline.
     pub pay_by: Timestamp,
     /// Money taken, refunds not subtracted.
     pub captured: Money,
@@ -211,13 +212,13 @@ pub struct OrderView {
 pub struct BoughtView {
     /// The order.
     pub order: OrderView,
-    /// Its seats and places that were refunded since the group has level 2.
+    /// Its seats and places that were refunded since the group reached level 2.
     pub refunded: Places,
     /// The buyer's name, if it was given.
     pub name: Option<String>,
 }
 
-/// An order with a payment or refund under way.
+/// An order with a payment or refund in progress.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MoneyUnderWay {
     /// The order.
@@ -228,15 +229,15 @@ pub struct MoneyUnderWay {
     pub refund: Option<DueRefund>,
 }
 
-/// The next refund of an order. Its id and amount stay the same until its result is known. So anybody may ask the
-/// payment provider for it, any number of times, and it is still one refund.
+/// The next refund of an order. Its id and amount are fixed until its result is known, so requesting it from the
+/// provider is idempotent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DueRefund {
     /// Its id.
     pub refund: PaymentId,
-    /// How much: all that is due in one currency, up to the most that one refund may have.
+    /// The amount: everything due in one currency, up to the limit per refund.
     pub amount: Money,
-    /// The earliest time at which it may be asked for.
+    /// The earliest time to request the refund.
     pub from: Timestamp,
     /// How many attempts before this one have failed.
     pub failures: u32,
@@ -251,7 +252,7 @@ pub struct ForeignMoney {
     pub refunded: Money,
 }
 
-/// Figures for the organiser.
+/// Statistics for the organiser.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
     /// Per category of the seat map, in its order.
@@ -268,16 +269,16 @@ pub struct Report {
     pub refunded: Money,
     /// Live holds.
     pub holds: u64,
-    /// The line.
+    /// The queue.
     pub queue: QueueReport,
 }
 
-/// Figures of a line.
+/// Queue statistics.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct QueueReport {
-    /// Tickets taken.
+    /// Tickets issued.
     pub joined: u64,
-    /// Places called.
+    /// Queue positions called.
     pub called: u64,
     /// Tickets claimed.
     pub claimed: u64,
@@ -296,14 +297,14 @@ pub struct QueueReport {
 pub struct DrawView {
     /// SHA-256 of the secret.
     pub commitment: [u8; 32],
-    /// The rest, once the line is open.
+    /// The full draw data, once the queue is open.
     pub bundle: Option<Box<DrawBundle>>,
 }
 
-/// Who takes part in a draw. Fixed before the randomness exists, and never changed after.
+/// The entrants of a draw. Fixed before the randomness exists, and never changed afterwards.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entrants {
-    /// The tickets with the numbers 1 to this.
+    /// The number of tickets in the draw, which are numbered from 1.
     pub count: u64,
     /// RFC 6962 root over them.
     pub merkle_root: [u8; 32],
@@ -314,7 +315,7 @@ pub struct Entrants {
 pub struct DrawTimes {
     /// When its entrants were fixed. `None` before that.
     pub closed_at: Option<Timestamp>,
-    /// An opening that was announced and is later than the one that counts now. Who trusted it may come too late.
+    /// Set if a later opening had been announced. Buyers who relied on it may arrive too late.
     pub moved: Option<MovedOpening>,
 }
 
@@ -342,18 +343,18 @@ pub struct Inclusion {
     pub merkle_root: [u8; 32],
 }
 
-/// Public randomness that a line will be drawn with.
+/// Public randomness that a queue will be drawn with.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PlannedBeacon {
-    /// The line of which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// When its entrants are fixed at the latest. It takes no randomness before that.
+    /// The latest time at which the entrants are fixed. Randomness is not accepted until they are.
     pub opens_at: Option<Timestamp>,
-    /// Which randomness.
+    /// The beacon source and round.
     pub plan: BeaconPlan,
 }
 
-/// The proof that a ticket was in the draw, and its place: an [`Inclusion`] once the line is drawn.
+/// The proof that a ticket was in the draw: an [`Inclusion`] plus the resulting queue position.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Receipt {
     /// The ticket.
@@ -366,7 +367,7 @@ pub struct Receipt {
     pub proof: Vec<[u8; 32]>,
     /// RFC 6962 root.
     pub merkle_root: [u8; 32],
-    /// Its place.
+    /// The queue position.
     pub place: u64,
 }
 
@@ -375,9 +376,9 @@ pub struct Receipt {
 pub struct WaitlistView {
     /// Its id.
     pub entry: OfferId,
-    /// In which showtime.
+    /// The showtime.
     pub showtime: ShowtimeId,
-    /// Whose.
+    /// The buyer.
     pub user: UserId,
     /// How many seats.
     pub quantity: u32,
@@ -391,7 +392,7 @@ pub struct WaitlistView {
     pub hold: Option<HoldId>,
 }
 
-/// What a buyer has in a showtime.
+/// A buyer's holds and orders in one showtime.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BuyerView {
     /// Seats and places held and bought.
@@ -402,11 +403,11 @@ pub struct BuyerView {
     pub orders: Vec<OrderId>,
 }
 
-/// What a buyer has in all showtimes of a group.
+/// A buyer's orders and active showtimes across a group.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BuyerHoldings {
-    /// Orders, by showtime and then in order: of each showtime the last 20, and 200 in all.
+    /// Orders, sorted by showtime and id: the last 20 per showtime, and at most 200 in total.
     pub orders: Vec<OrderView>,
-    /// Showtimes in which the buyer holds something, or has a ticket that is not over.
+    /// Showtimes in which the buyer has a hold or an active queue ticket.
     pub places: Vec<ShowtimeId>,
 }

@@ -1,4 +1,4 @@
-//! The limit for a buyer, counted by e-mail address as well: see [`CountAddresses`](crate::CountAddresses).
+//! Applies the per-buyer seat limit to each email address too: see [`CountAddresses`](crate::CountAddresses).
 
 use super::Shard;
 use super::hold::count;
@@ -7,17 +7,17 @@ use crate::{OrderId, OrderState, OrderView, Refusal, ShowtimeId};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 
-/// A hash of a mailbox.
+/// The hash of a normalised email address.
 type Mailbox = [u8; 16];
 
-/// The places that the orders of each mailbox have, ordered and bought.
+/// The number of places in pending and completed orders, by mailbox.
 pub(super) type Addresses = BTreeMap<Mailbox, u32>;
 
-/// The mailbox of an address. Only the case of ASCII letters is ignored: the tables of Unicode differ between versions,
-/// and every replica has to find the same.
+/// Normalises and hashes an email address. Only ASCII case is folded: Unicode tables differ between versions, and all
+/// replicas must agree.
 pub(crate) fn mailbox(email: &str) -> Mailbox {
     let (name, domain) = email.rsplit_once('@').unwrap_or((email, ""));
-    // Mail to `ann+theatre@…` goes to `ann@…`.
+    // Strip the subaddress: `ann+theatre@…` is delivered to `ann@…`.
     let name = name.split_once('+').map_or(name, |(name, _)| if name.is_empty() { email } else { name });
     let hash: [u8; 32] = Sha256::digest(format!("{name}@{domain}").to_ascii_lowercase()).into();
     *hash.first_chunk().expect("16 is less than 32")
@@ -32,11 +32,11 @@ fn places_of(order: &OrderView) -> u32 {
 }
 
 impl Shard {
-    /// Counts the places of all orders of a showtime by mailbox. Nothing if the sale does not count them.
+    /// Counts a showtime's ordered places by mailbox. Empty if the sale has no per-address limit.
     pub(super) fn addresses_of(&self, showtime: &Showtime) -> Addresses {
         let mut addresses = Addresses::new();
         if showtime.counts_addresses() {
-            // Only sums are made of them, so their order does not matter.
+            // The orders are only summed, so iteration order does not matter.
             let orders = showtime.buyers.values().flat_map(|buyer| &buyer.orders);
             for order in orders.filter_map(|order| self.orders.get(order.counter())) {
                 let taken = addresses.entry(mailbox(&order.email)).or_default();
@@ -58,7 +58,7 @@ impl Shard {
         if taken.saturating_add(more) > max { Err(Refusal::AddressLimit { max, taken }) } else { Ok(()) }
     }
 
-    /// Changes how many places the address of an order has. The caller found the order.
+    /// Updates the place count for an order's email address. The order must exist.
     pub(super) fn update_address_count(&mut self, order: OrderId, change: impl FnOnce(u32) -> u32) {
         let order = self.orders.get(order.counter()).expect("the caller found the order");
         let (id, email) = (order.showtime, &order.email);
@@ -84,7 +84,7 @@ impl Shard {
         self.update_address_count(id, |taken| taken + places);
     }
 
-    /// Counts the places of all orders by mailbox, once they are loaded.
+    /// Rebuilds the per-mailbox counts after the orders are loaded.
     pub(super) fn load_addresses(&mut self) {
         let counted = self.showtimes.iter().filter(|(_, showtime)| showtime.counts_addresses());
         let addresses: BTreeMap<ShowtimeId, Addresses> =
@@ -113,7 +113,7 @@ mod tests {
         assert!(same("ann@b.example", "Ann+theatre@B.Example"));
         assert!(same("ann+a+b@b.example", "ann@b.example"));
         assert!(!same("ann@b.example", "anna@b.example") && !same("ann@b.example", "ann@c.example"));
-        // Nothing is left of this one without the tag.
+        // Stripping the tag would leave an empty local part.
         assert!(!same("+ann@b.example", "+bob@b.example"));
         // Letters outside ASCII are compared as they are.
         assert!(!same("é@b.example", "É@b.example"));

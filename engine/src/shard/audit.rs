@@ -1,8 +1,8 @@
-//! The audit: every invariant, recounted from scratch.
+//! Consistency check: verifies every shard invariant from scratch.
 //!
-//! One thing cannot be recounted: the total of an order with refunded seats, because only the events tell which they
-//! were. Such an order must have a payment of exactly its total, which completed it, or transfers that added up to it,
-//! and its remaining seats must cost no more.
+//! The total of an order with refunded seats cannot be recomputed, because only the events record which seats they
+//! were. Such an order must have been completed by a payment of exactly its total, or by bank transfers that add up to
+//! the total. Its remaining seats must not cost more than the total.
 
 use super::Shard;
 use super::hold::count;
@@ -18,7 +18,7 @@ use crate::{
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Shard {
-    /// Recounts the whole state, the logs included.
+    /// Verifies the whole state, including the logs.
     pub(super) fn audit_all(&self) -> Result<(), String> {
         for (showtime, link) in self.state.audit()? {
             let chain = match showtime {
@@ -32,7 +32,7 @@ impl Shard {
         self.audit_showtimes()
     }
 
-    /// Recounts everything but the logs.
+    /// Verifies everything except the logs.
     pub(super) fn audit_showtimes(&self) -> Result<(), String> {
         self.audit_holds()?;
         self.audit_waitlists()?;
@@ -43,7 +43,7 @@ impl Shard {
         })
     }
 
-    /// Checks who owns what, and the deadlines: everything that needs no look at every ticket.
+    /// Verifies ownership and deadlines: all invariants that need no scan of the queue tickets.
     pub(super) fn audit_holds(&self) -> Result<(), String> {
         let mut owners: BTreeMap<(ShowtimeId, SeatId), SeatState> = BTreeMap::new();
         let mut areas: BTreeMap<(ShowtimeId, u16), (u32, u32)> = BTreeMap::new();
@@ -178,7 +178,7 @@ impl Shard {
             self.audit_total(order, showtime.price_of(order.hold, &order.places))
                 .map_err(|reason| format!("{id}: {reason}"))?;
             let gone = i128::from(order.refunded.amount) + i128::from(order.refund_due.amount);
-            // The buyer may have got money back and kept the seats.
+            // The buyer may have been refunded and kept the seats.
             let least = if order.state == OrderState::Completed { 0 } else { kept };
             if !(least..=kept).contains(&(i128::from(order.captured.amount) - gone)) {
                 return Err(format!("{id} has kept another sum than its seats cost"));

@@ -1,21 +1,19 @@
-//! The search for the best seats.
+//! Best-available seat search.
 //!
-//! The best seats have the lowest sum of distances from the [focus](super::seating::layout). Among equals the first in
-//! order of spots wins, so that replicas and auditors agree. The first of these steps that finds anything gives the
-//! answer:
+//! The best seats have the lowest sum of distances from the [focus](super::seating::layout). Ties go to the lowest
+//! spot, so that replicas and auditors agree. The search tries these steps in order and returns the first match:
 //!
-//! 1. side by side, leaving no free seat alone;
-//! 2. side by side;
-//! 3. in two parts side by side, in neighbouring rows of a section, the larger part as large as can be;
-//! 4. anywhere: the nearest one by one.
+//! 1. adjacent seats that leave no orphan seat;
+//! 2. any adjacent seats;
+//! 3. two runs in neighbouring rows of a section, with the larger run as long as possible;
+//! 4. the nearest individual seats anywhere.
 //!
 //! The last two apply only if the request allows seats that are not together.
 //!
-//! Wheelchair spaces and companion seats are given only to those who ask for them. If they are needed, they must be
-//! among the seats at every step: at the third within one of the parts, and at the fourth the nearest of them comes
-//! first.
+//! Wheelchair spaces and companion seats are assigned only on request. Every step must then include them: step 3 within
+//! one of the runs, and step 4 by picking the nearest of them first.
 //!
-//! The search goes by [spots](super::seating::layout): seats numbered in the order in which they stand.
+//! The search works on [spots](super::seating::layout), which number the seats in physical order.
 
 use super::seating::BlockId;
 use super::seating::best_runs::{CACHED_QUANTITY_MAX, Run};
@@ -25,7 +23,7 @@ use crate::{BestSeats, Refusal, SEAT_WHEELCHAIR, SeatId, SeatState};
 use std::cell::OnceCell;
 use std::cmp::Reverse;
 
-/// The special seats that must be in the answer.
+/// The accessible seats that the result must include.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Need {
     /// None: wheelchair spaces and companion seats are not chosen.
@@ -36,11 +34,11 @@ enum Need {
     SpaceAndCompanion,
 }
 
-/// The blocks whose seats a channel may take: a bit for each number of a block.
+/// A bitset of the blocks whose seats a channel may take.
 struct ChannelBlocks(Vec<u64>);
 
 impl ChannelBlocks {
-    /// `None` if no block is for this channel: then no seat has to be looked at by itself.
+    /// Returns `None` if the channel has no blocks, in which case seats need no individual check.
     fn by(showtime: &Showtime, channel: Option<&str>) -> Option<Self> {
         let channel = channel?;
         let mut bits = Vec::new();
@@ -66,10 +64,9 @@ struct SeatSearch<'a> {
     section: Option<u16>,
     need: Need,
     opened: Option<ChannelBlocks>,
-    /// Taken seats that count as free, because the buyer gives them back. In order.
+    /// Taken seats that count as free because the buyer is releasing them. Sorted.
     given_back: &'a [SeatId],
-    /// A bit for each seat that can be part of the answer. Computed once a step needs all of them: the first two steps
-    /// seldom look far.
+    /// A bitset of eligible seats. Computed lazily, because the first two steps rarely scan far.
     fitting: OnceCell<Vec<u64>>,
 }
 
@@ -82,8 +79,8 @@ struct Parts {
     small_must: Option<Run>,
 }
 
-/// Two runs in neighbouring rows. The lowest in this order is the best. At equal distance that is the one with the
-/// lowest spots, compared one by one. So with equal first spots more seats in the front row win, whose spots are lower.
+/// Two runs in neighbouring rows, ordered best first. Ties in distance are broken by comparing spots lexicographically.
+/// With equal first spots, the split with more seats in the front row therefore wins.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Split {
     distance: u64,
@@ -116,7 +113,7 @@ impl<'a> SeatSearch<'a> {
         }
     }
 
-    /// Whether the seat of a spot can be part of the answer.
+    /// Whether the seat at `spot` is eligible.
     fn fits(&self, spot: u32) -> bool {
         let index = spot as usize;
         self.is_free(spot)
@@ -124,7 +121,7 @@ impl<'a> SeatSearch<'a> {
             && (self.need != Need::Nothing || self.layout.flags[index] & RESERVED == 0)
     }
 
-    /// Word `number` of a stretch: a bit for each seat that can be part of the answer.
+    /// Word `number` of a stretch's bitset of eligible seats.
     fn fitting_word(&self, stretch: &Stretch, number: u32) -> u64 {
         let word = (stretch.word + number) as usize;
         if let Some(fitting) = self.fitting.get() {
@@ -145,7 +142,7 @@ impl<'a> SeatSearch<'a> {
         (from..to).filter(|&spot| self.fits(spot)).fold(0, |bits, spot| bits | 1 << (spot - from))
     }
 
-    /// Whether these spots, which are side by side, have the special seats that are needed.
+    /// Whether these adjacent spots include the required accessible seats.
     fn has_need(&self, from: u32, to: u32) -> bool {
         let flags = &self.layout.flags[from as usize..to as usize];
         match self.need {
@@ -155,8 +152,8 @@ impl<'a> SeatSearch<'a> {
         }
     }
 
-    /// The stretches that have the needed special seats left, the nearest first. Empty if none are needed: then every
-    /// stretch will do.
+    /// The stretches that still have the required accessible seats, nearest first. Empty if none are required, in which
+    /// case every stretch qualifies.
     fn with_need(&self) -> Vec<&Stretch> {
         let (numbers, wanted) = match self.need {
             Need::Nothing => return Vec::new(),
@@ -182,16 +179,16 @@ impl<'a> SeatSearch<'a> {
         all.filter(|stretch| self.section.is_none_or(|section| stretch.section == section)).filter(has_need).collect()
     }
 
-    /// Computes the bits of all seats once, for steps that look at each stretch many times.
+    /// Caches the bitset of eligible seats, for steps that scan each stretch many times.
     fn cache_fitting(&self) {
         let words = |stretch: &Stretch| 0..stretch.len.div_ceil(64);
         let all = self.layout.by_distance.iter();
-        // The bits lie in this order.
+        // The bitset stores stretches in order of distance.
         let fitting = all.flat_map(|stretch| words(stretch).map(|number| self.fitting_word(stretch, number))).collect();
         self.fitting.get_or_init(|| fitting);
     }
 
-    /// How many seats of a stretch can be part of the answer, and the most of them side by side.
+    /// The number of eligible seats in a stretch, and the length of their longest run.
     fn room_in(&self, stretch: &Stretch) -> (u32, u32) {
         let (mut count, mut longest, mut run) = (0, 0, 0);
         for number in 0..stretch.len.div_ceil(64) {
@@ -218,7 +215,7 @@ impl<'a> SeatSearch<'a> {
         self.layout.by_distance.iter().filter(|stretch| self.section.is_none_or(|section| stretch.section == section))
     }
 
-    /// The runs of `quantity` fitting seats of a stretch of 64 seats at most: a bit for the first seat of each.
+    /// A bit for the first seat of each run of `quantity` eligible seats. The stretch must have at most 64 seats.
     fn starts(&self, stretch: &Stretch, quantity: u32) -> u64 {
         // Seats whose next `reach` seats fit too; the reach doubles until it is the quantity.
         let mut starts = self.fitting_word(stretch, 0);
@@ -260,7 +257,7 @@ impl<'a> SeatSearch<'a> {
         }
     }
 
-    /// Whether taking `from..to` leaves a free seat alone beside it.
+    /// Whether taking `from..to` creates an orphan seat.
     fn leaves_orphan(&self, stretch: &Stretch, from: u32, to: u32) -> bool {
         let spots = stretch.spots();
         let is_free = |spot: u32| spots.contains(&spot) && self.is_free(spot);
@@ -268,8 +265,8 @@ impl<'a> SeatSearch<'a> {
         before || is_free(to) && !is_free(to + 1)
     }
 
-    /// The best run of `quantity` seats of a stretch: with `spare_alone` one that leaves no free seat alone, with
-    /// `must` one that has the special seats that are needed.
+    /// The best run of `quantity` seats in a stretch. With `avoid_orphans` the run must create no orphan seat, and with
+    /// `must` it must include the required accessible seats.
     fn best_of(&self, stretch: &Stretch, quantity: u32, avoid_orphans: bool, must: bool) -> Option<Run> {
         self.best_before(None, stretch, quantity, avoid_orphans, must)
     }
@@ -303,7 +300,7 @@ impl<'a> SeatSearch<'a> {
 
         let starts = self.starts(stretch, quantity);
         let first_at = |bit: u32| stretch.first + bit;
-        // Behind the valley runs only get worse, so the first that is right is the best of them.
+        // After the valley, runs only get worse, so the first acceptable one is the best.
         let behind = u64::MAX.checked_shl(valley + 1).unwrap_or(0);
         let mut after = starts & behind;
         while after != 0 {
@@ -317,8 +314,7 @@ impl<'a> SeatSearch<'a> {
             }
             after &= after - 1;
         }
-        // Towards the front runs get worse once they end before the valley; of those that are equal the last one is the
-        // best.
+        // Scanning backwards, runs get worse once they end before the valley. Among ties, the last one scanned wins.
         let ends_before = (valley + 1).saturating_sub(quantity);
         let mut before = starts & !behind;
         while before != 0 {
@@ -338,13 +334,13 @@ impl<'a> SeatSearch<'a> {
         best
     }
 
-    /// Step 1 or 2 by the remembered runs of each stretch. `None` if those do not answer this request.
+    /// Performs step 1 or 2 from the cached runs. Returns `None` if the cache does not cover this request.
     fn cached_run(&self, avoid_orphans: bool) -> Option<Option<Run>> {
         let is_plain = self.need == Need::Nothing && self.opened.is_none() && self.given_back.is_empty();
         let runs = self.showtime.seats.best_runs(self.quantity, avoid_orphans).filter(|_| is_plain)?;
         let mut best: Option<Run> = None;
         for ((distances, stale), stretches) in runs.chunks().zip(self.layout.by_distance.chunks(64)) {
-            // Every further stretch is at least as far away: nothing better is to come.
+            // The remaining stretches are at least as far away, so none can be better.
             let nearest = stretches[0].nearest.saturating_mul(u64::from(self.quantity));
             if best.is_some_and(|best| nearest > best.distance) {
                 break;
@@ -380,11 +376,11 @@ impl<'a> SeatSearch<'a> {
         .map(seats)
     }
 
-    /// The best run of these stretches, the nearest of which comes first.
+    /// The best run in `stretches`, which must be sorted nearest first.
     fn best_among<'b>(&self, stretches: impl Iterator<Item = &'b Stretch>, avoid_orphans: bool) -> Option<Run> {
         let mut best: Option<Run> = None;
         for stretch in stretches {
-            // Every further stretch is at least as far away: nothing better is to come.
+            // The remaining stretches are at least as far away, so none can be better.
             if best.is_some_and(|best| stretch.nearest.saturating_mul(u64::from(self.quantity)) > best.distance) {
                 break;
             }
@@ -393,7 +389,7 @@ impl<'a> SeatSearch<'a> {
         best
     }
 
-    /// Step 3: two parts in neighbouring rows, the larger as large as can be.
+    /// Step 3: two runs in neighbouring rows, with the larger as long as possible.
     fn split(&self, with_need: &[&Stretch]) -> Option<Vec<u32>> {
         let mut rows: Vec<(u16, u32, Vec<&Stretch>)> = Vec::new();
         for stretch in &self.layout.stretches {
@@ -417,7 +413,7 @@ impl<'a> SeatSearch<'a> {
         let is_looked_at = |index: usize| {
             has_need[index] || index > 0 && has_need[index - 1] || has_need.get(index + 1) == Some(&true)
         };
-        // No part can have more seats than are side by side anywhere.
+        // Neither part can exceed the longest free run.
         let longest = self.stretches().map(|stretch| self.room_in(stretch).1).max().unwrap_or(0);
         for larger in (self.quantity.div_ceil(2)..self.quantity.min(longest + 1)).rev() {
             let smaller = self.quantity - larger;
@@ -519,19 +515,19 @@ impl Showtime {
         }
     }
 
-    /// The category and the section of a request. Refused if there is none of that name.
+    /// Resolves the category and section names of a request. Refuses unknown names.
     pub(crate) fn best_named(&self, best: &BestSeats) -> Result<(Option<u16>, Option<u16>), Refusal> {
         let category = self.category_named("best.category", best.category.as_deref())?;
         let sections = self.seat_map.sections.iter().map(|section| section.name.as_str());
         Ok((category, position_named("best.section", best.section.as_deref(), sections)?))
     }
 
-    /// The category of a name. Refused if there is none.
+    /// Resolves a category name. Refuses an unknown name.
     pub(crate) fn category_named(&self, field: &str, name: Option<&str>) -> Result<Option<u16>, Refusal> {
         position_named(field, name, self.seat_map.categories.iter().map(|category| category.name.as_str()))
     }
 
-    /// Updates the remembered runs of `quantity` seats, for stretches that changed since the last request.
+    /// Refreshes the cached runs of `quantity` seats for stretches that changed since the last request.
     pub(crate) fn cache_best_runs(&mut self, quantity: u32) {
         if (1..=CACHED_QUANTITY_MAX).contains(&quantity) {
             for avoid_orphans in [true, false] {
@@ -543,7 +539,7 @@ impl Showtime {
         }
     }
 
-    /// Compares everything that is remembered with a new search.
+    /// Verifies the caches against a fresh search.
     pub(crate) fn check_best(&self) -> Result<(), String> {
         for quantity in 1..=CACHED_QUANTITY_MAX {
             for avoid_orphans in [true, false] {
@@ -561,7 +557,7 @@ impl Showtime {
         Ok(())
     }
 
-    /// The best seats for a request, in order of id. Seats `given_back`, in order, count as free.
+    /// The best seats for a request, sorted by id. Seats in `given_back` (sorted) count as free.
     pub(crate) fn best_seats(
         &self,
         best: &BestSeats,
@@ -590,12 +586,12 @@ impl Showtime {
         Ok(seats)
     }
 
-    /// How many seats of a category are free to buyers without special needs, and the most of them side by side.
+    /// The number of free seats in a category and their longest run, excluding wheelchair spaces and companion seats.
     pub(crate) fn free_room(&self, category: Option<u16>) -> (u32, u32) {
         self.seats.free_room(category).unwrap_or_else(|| self.count_free_room(category))
     }
 
-    /// Updates the free room of a category, for stretches that changed since the last time.
+    /// Refreshes a category's cached free-seat counts for stretches that changed.
     pub(crate) fn refresh_free_room(&mut self, category: Option<u16>) {
         let mut room = self.seats.take_free_room(category);
         let search = SeatSearch::new(self, 1, category);

@@ -1,5 +1,5 @@
-//! Queries of a box office: orders, figures, sales by day, and blocked seats. Each goes through the orders in several
-//! looks, because a venue sells a hundred thousand.
+//! Box office queries: orders, statistics, daily sales and blocked seats. They scan the orders incrementally, because a
+//! venue can have a hundred thousand.
 
 use super::Shard;
 use super::order::{net_captured, owes};
@@ -13,12 +13,12 @@ use crate::{
 };
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most orders per page.
+/// The maximum number of orders per page.
 const ORDERS_MAX: usize = 1_000;
-/// The most orders whose failed refunds are listed.
+/// The maximum number of orders listed with a failed refund.
 const FAILURES_MAX: usize = 100;
 
-/// A search for orders that is under way.
+/// The state of an incremental order search.
 struct OrderSearch {
     filter: OrderFilter,
     limit: usize,
@@ -33,8 +33,8 @@ struct OrderSearch {
 }
 
 impl OrderSearch {
-    /// Whether address and name contain all the words, or the order has one of the seats. Without either every order
-    /// matches.
+    /// Whether the email address and name contain all search words, or the order has one of the seats. Every order
+    /// matches if neither words nor seats are given.
     fn matches(&self, order: &OrderView, name: Option<&String>) -> bool {
         let has_seat = || {
             let of_showtime = self.seats.get(&order.showtime);
@@ -51,14 +51,14 @@ struct OrderSums {
     captured: i64,
     refund_due: i64,
     refunded: i64,
-    /// What the places that are sold have cost, by category.
+    /// Revenue from sold places, by category.
     revenue: BTreeMap<CategoryId, i64>,
 }
 
 /// Sums over the orders of a showtime, by the day on which they were placed.
 struct DaySums {
     days: Vec<Timestamp>,
-    /// How many, and what they have cost.
+    /// Quantity and revenue.
     sold: BTreeMap<(usize, Option<String>, CategoryId), (u64, i64)>,
     returned: BTreeMap<(usize, Option<String>), i64>,
 }
@@ -120,8 +120,8 @@ impl Shard {
         QueryStep::Answer(ShardAnswer::Orders { orders: search.found, next })
     }
 
-    /// Goes through the orders of a showtime in as many looks as needed, from number `from` of its list on. Answers with
-    /// what `add` has made of them.
+    /// Incrementally folds a showtime's orders into `sums` with `add`, starting at index `from`, then passes the result
+    /// to `answer`.
     fn fold_orders<T: Send + 'static>(
         &self,
         id: ShowtimeId,
@@ -144,7 +144,7 @@ impl Shard {
         QueryStep::Answer(answer(Some(showtime), sums))
     }
 
-    /// The figures of a showtime. What is sold, held and called is as of the last look.
+    /// A showtime's statistics. The sold, held and called counts are as of the scan's last step.
     pub(super) fn report(&self, id: ShowtimeId) -> QueryStep<Self> {
         let sums =
             OrderSums { orders: BTreeMap::new(), captured: 0, refund_due: 0, refunded: 0, revenue: BTreeMap::new() };
@@ -163,7 +163,8 @@ impl Shard {
         })
     }
 
-    /// The seats that each channel has sold. Their blocks are gone, so the channel is the reason too.
+    /// The seats sold through each channel. Their blocks no longer exist, so the channel name also serves as the
+    /// reason.
     pub(super) fn sold_by_channel(&self, id: ShowtimeId) -> QueryStep<Self> {
         let add = |sold: &mut BTreeMap<String, Vec<SeatId>>, _: &Showtime, order: &OrderView| {
             if let Some(channel) = order.channel.as_ref().filter(|_| order.state == OrderState::Completed) {
@@ -177,7 +178,7 @@ impl Shard {
         })
     }
 
-    /// The sales of a showtime, by days that begin at these times.
+    /// A showtime's daily sales. `days` gives the start of each day.
     pub(super) fn sales(&self, id: ShowtimeId, days: &[Timestamp]) -> QueryStep<Self> {
         let sums = DaySums { days: days.to_vec(), sold: BTreeMap::new(), returned: BTreeMap::new() };
         self.fold_orders(id, 0, sums, DaySums::add, |showtime, sums| {
@@ -185,7 +186,7 @@ impl Shard {
         })
     }
 
-    /// The same, with what the places have cost.
+    /// A showtime's daily sales, including revenue.
     pub(super) fn takings(&self, id: ShowtimeId, days: &[Timestamp]) -> QueryStep<Self> {
         let sums = DaySums { days: days.to_vec(), sold: BTreeMap::new(), returned: BTreeMap::new() };
         self.fold_orders(id, 0, sums, DaySums::add, |showtime, sums| {
@@ -193,7 +194,7 @@ impl Shard {
         })
     }
 
-    /// How far the buyers of a showtime have got their money back.
+    /// The progress of refunds to a showtime's buyers.
     pub(super) fn repayment(&self, id: ShowtimeId) -> QueryStep<Self> {
         let Some(nothing) = self.showtimes.get(&id).map(Showtime::zero_amount) else {
             return QueryStep::Answer(ShardAnswer::Repayment(None));
@@ -252,7 +253,7 @@ impl DaySums {
 }
 
 impl Showtime {
-    /// What an order has bought and still has: a category, how many places of it, and what they have cost.
+    /// The sold places that an order still has, as category, quantity and total price.
     fn sold_to(&self, order: &OrderView) -> impl Iterator<Item = (CategoryId, u32, i64)> {
         let prices = self.prices_of(order.hold);
         let sold = self.categories_of(&order.places).take_while(|_| order.state == OrderState::Completed);
@@ -285,7 +286,7 @@ impl Showtime {
         self.blocks_among((0..self.seats.len() as u32).map(SeatId))
     }
 
-    /// The blocks of these seats, with those seats alone, in order of their first seats.
+    /// The blocks that cover `seats`, restricted to those seats and sorted by first seat.
     pub(super) fn blocks_of(&self, seats: &[SeatId]) -> Vec<BlockView> {
         let mut blocks = self.blocks_among(seats.iter().copied());
         blocks.sort_by_key(|block| block.seats.first().copied());

@@ -1,5 +1,7 @@
-//! Time stands still for buyers called and inside while their line is closed. Nobody can enter then, and the line may have
-//! been closed by mistake. If it opens again, they have the time that they had left, and the seats that they held.
+//! Freezes the deadlines of called and admitted buyers while their queue is closed.
+//!
+//! Buyers cannot enter a closed queue, and it may have been closed by mistake. If it reopens, they keep their remaining
+//! time and their held seats.
 
 use super::Shard;
 use super::deadlines::Due;
@@ -9,20 +11,20 @@ use crate::group_state::Events;
 use crate::{Millis, QueueState, ShowtimeId, Timestamp};
 use serde::{Deserialize, Serialize};
 
-/// For how long time stands still in a closed line.
+/// The maximum time for which deadlines stay frozen in a closed queue.
 pub(super) const FREEZE_MAX: Millis = Millis(30 * 60_000);
 
-/// How a line was closed.
+/// The state recorded when a queue is closed.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Closing {
-    /// Whether it still waited for its opening.
+    /// Whether the queue had not opened yet.
     pub(crate) was_ahead: bool,
-    /// Since when time stands still, if somebody was called or inside, and if that is not over.
+    /// When deadlines were frozen. `None` if no buyer was called or admitted, or if the freeze has ended.
     pub(crate) still_since: Option<Timestamp>,
 }
 
 impl Showtime {
-    /// Since when time stands still for those called and inside.
+    /// When the deadlines of called and admitted buyers were frozen.
     pub(super) fn still_since(&self) -> Option<Timestamp> {
         self.closing.get()?.still_since
     }
@@ -38,7 +40,7 @@ impl Showtime {
 }
 
 impl Shard {
-    /// Remembers how a line is closed, and stops the time. It is not closed yet.
+    /// Records the queue's state and freezes its deadlines. Call this before closing the queue.
     pub(crate) fn freeze_deadlines(&mut self, id: ShowtimeId) {
         if !self.state.rules().closing_stops_time {
             return;
@@ -53,7 +55,7 @@ impl Shard {
         self.showtime_mut(id).closing.set(Some(Closing { was_ahead, still_since }));
     }
 
-    /// Lets time go on, because the line opens again. Gives whether it had been closed before its opening.
+    /// Unfreezes deadlines when the queue reopens. Returns whether it had been closed before its opening.
     pub(crate) fn unfreeze_deadlines(&mut self, id: ShowtimeId, events: &mut Events) -> bool {
         let Some(Closing { was_ahead, still_since }) = self.showtimes[&id].closing.get() else { return false };
         self.showtime_mut(id).closing.set(None);
@@ -65,8 +67,8 @@ impl Shard {
         was_ahead
     }
 
-    /// Keeps a hold or an unpaid order a little longer, if time stands still in a line that was closed by hand. Gives
-    /// whether it does. The deadline is already removed.
+    /// Briefly extends a hold or unpaid order if its queue was closed manually and is frozen. Returns whether it was
+    /// extended. The caller has already removed the deadline.
     pub(super) fn extend_while_frozen(&mut self, due: Due, events: &mut Events) -> bool {
         let (Some(id), now) = (self.showtime_of(due), self.state.now) else { return false };
         let showtime = &self.showtimes[&id];
@@ -78,7 +80,7 @@ impl Shard {
         is_still
     }
 
-    /// Ends what stood still for too long. The deadline is already removed.
+    /// Ends a freeze that has reached its time limit. The caller has already removed the deadline.
     pub(super) fn end_freeze(&mut self, id: ShowtimeId) {
         let now = self.state.now;
         let showtime = self.showtime_mut(id);
@@ -91,7 +93,7 @@ impl Shard {
         }
     }
 
-    /// Removes the end of a call or a session from the deadlines. While time stands still it is not among them.
+    /// Removes the deadline of a call or session. Frozen deadlines are not scheduled, so they need no removal.
     pub(crate) fn remove_admission_deadline(&mut self, id: ShowtimeId, at: Timestamp, due: Due) {
         if self.showtimes[&id].still_since().is_none() {
             self.deadlines.remove(at, due);

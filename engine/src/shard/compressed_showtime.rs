@@ -1,4 +1,4 @@
-//! A showtime in which nothing has happened for long, as compressed rows.
+//! In-memory compression of showtimes that have been idle for a long time.
 
 use super::Shard;
 use super::address_limit::Addresses;
@@ -15,28 +15,28 @@ use std::sync::{Arc, OnceLock};
 
 /// The bytes that are compressed in one step, which takes about half a millisecond.
 const PIECE_LEN: usize = 32 << 10;
-/// A showtime with more tickets and orders than this stays as it is: its group would wait too long when it is unpacked.
+/// A showtime with more tickets and orders than this is not compressed, because decompressing it would stall its group.
 const RECORDS_MAX: u64 = 200_000;
 
-/// A showtime at rest. Its orders are in the tables of the shard, and are packed there.
+/// A compressed showtime. Its orders stay in the shard's tables, which are compressed separately.
 #[derive(Debug)]
 pub(super) struct CompressedShowtime {
-    /// Its rows and what is derived. The first pieces are compressed, and in the end all.
+    /// The rows and derived state, in chunks that are compressed one at a time from the start.
     pieces: Vec<Box<[u8]>>,
     compressed: usize,
-    /// A few bits of everybody who has a ticket or an order, in order: looking for a buyer unpacks few showtimes.
+    /// Sorted hashes of all users with a ticket or an order, so that a search for a buyer decompresses few showtimes.
     user_hashes: Box<[u32]>,
     seat_map: Arc<SeatMap>,
     map_digest: MapDigest,
     /// The rules when it was compressed. Raising the level past 3 does not update them.
     rules: Rules,
-    /// The showtime, once somebody has read it.
+    /// The decompressed showtime, cached on first read.
     copy: OnceLock<Box<Showtime>>,
-    /// Whether the copy was read since the last tidying.
+    /// Whether the cached copy was read since the last compression pass.
     is_read: AtomicBool,
 }
 
-/// What a showtime knows from the tables of its shard.
+/// The showtime's state that is derived from the shard's tables.
 #[derive(Serialize, Deserialize)]
 struct Derived {
     buyers: Vec<(UserId, u32, Vec<OrderId>)>,
@@ -60,7 +60,7 @@ fn take<'a>(bytes: &mut &'a [u8]) -> Option<&'a [u8]> {
 }
 
 impl Showtime {
-    /// Whether it has not changed since `before`, and nobody waits for it to.
+    /// Whether the showtime is unchanged since `before`, has nothing pending, and is small enough to compress.
     pub(super) fn can_compress(&self, before: Timestamp) -> bool {
         self.updated_at <= before
             && !matches!(self.queue.head.state, QueueState::Scheduled | QueueState::Prequeue)
@@ -72,11 +72,11 @@ impl Showtime {
 }
 
 impl CompressedShowtime {
-    /// Takes the rows of a showtime that [may rest](Showtime::may_rest), and has no changes to write.
+    /// Serialises a showtime that [can be compressed](Showtime::can_compress) and has no unwritten changes.
     pub(super) fn of(showtime: &Showtime, rules: Rules) -> Self {
         let mut buyers: Vec<_> =
             showtime.buyers.iter().map(|(user, it)| (*user, it.taken, it.orders.to_vec())).collect();
-        // Numbers that rise are compressed better.
+        // Ascending numbers compress better.
         buyers.sort_unstable_by_key(|(.., orders)| orders.first().copied());
         let mut user_hashes: Vec<u32> = showtime.queue.owners().chain(showtime.buyers.keys().copied()).map(user_hash).collect();
         user_hashes.sort_unstable();
@@ -119,14 +119,14 @@ impl CompressedShowtime {
         self.copy.get().is_some()
     }
 
-    /// The showtime, to be read.
+    /// Returns the showtime for reading, decompressing and caching it if necessary.
     #[cold]
     pub(super) fn get(&self, bounds: &Bounds) -> &Showtime {
         self.is_read.store(true, Ordering::Relaxed);
         self.copy.get_or_init(|| self.unpack(bounds))
     }
 
-    /// The showtime, to be changed.
+    /// Returns an owned, decompressed showtime for modification.
     #[cold]
     pub(super) fn take_decompressed(&mut self, bounds: &Bounds) -> Box<Showtime> {
         self.copy.take().unwrap_or_else(|| self.unpack(bounds))

@@ -1,7 +1,7 @@
-//! Packs what is old, a little at a time: see [`StateMachine::tidy`](crate::StateMachine::tidy).
+//! Incremental in-memory compression of old data: see [`StateMachine::tidy`](crate::StateMachine::tidy).
 //!
-//! Orders of all showtimes lie side by side in the order in which they were placed. So their pages are packed by age, and
-//! the [showtimes](super::resting) by themselves.
+//! Orders of all showtimes are interleaved in order of creation. Their pages are therefore compressed by age, and the
+//! [showtimes](super::compressed_showtime) are compressed separately.
 
 use super::Shard;
 use crate::Timestamp;
@@ -35,7 +35,7 @@ impl Shard {
             || self.past_holders.compress_below(holds)
     }
 
-    /// Counts one more page of orders as old, if it is full and all of them were placed until `before`.
+    /// Marks the next page of orders as old if it is full and all of its orders were placed at or before `before`.
     fn advance_watermarks(&mut self, before: Timestamp) -> bool {
         let Some((first, _)) = self.orders.iter_from(self.compression.orders).next() else { return false };
         let end = (first / PAGE_LEN + 1) * PAGE_LEN;

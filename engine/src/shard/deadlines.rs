@@ -1,16 +1,16 @@
-//! Everything that falls due, in one ordered set.
+//! The shard's deadlines (timers), in one ordered set.
 
 use crate::{HoldId, OrderId, ShowtimeId, TicketNumber, Timestamp};
 use std::collections::BTreeSet;
 
-/// What falls due. Of several in the same millisecond, the first listed comes first, then the lower id.
+/// The action due at a deadline. Ties within a millisecond are ordered by variant, then by id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Due {
     /// Joining begins.
     Prequeue(ShowtimeId),
-    /// The places of those who joined first are drawn.
+    /// The earliest buyers in a FIFO queue get their random positions.
     Lots(ShowtimeId),
-    /// The line opens.
+    /// The queue opens.
     Opening(ShowtimeId),
     /// The sale closes.
     Closing(ShowtimeId),
@@ -18,21 +18,21 @@ pub(crate) enum Due {
     Order(OrderId),
     /// A hold without an order ends.
     Hold(HoldId),
-    /// The time to shop is over.
+    /// A shopping session expires.
     Session(ShowtimeId, TicketNumber),
-    /// The time to claim is over, for all places called in one step.
+    /// The claim window expires for all buyers called in one step.
     Claims(ShowtimeId, u64),
-    /// The same for a buyer who was called again after a missed call.
+    /// The claim window expires for a buyer who was called again after a missed call.
     ClaimAgain(ShowtimeId, TicketNumber),
-    /// The next places can be called; of a line that is closed, the next entries of its waitlist end.
+    /// The next buyers are called or, in a closed queue, the next waitlist entries end.
     Admission(ShowtimeId),
     /// More of the free seats can be offered to the waitlist.
     Offers(ShowtimeId),
-    /// What stood still in a closed line ends.
+    /// The deadline freeze of a closed queue ends.
     Resumption(ShowtimeId),
-    /// More orders of a showtime that was called off are paid back.
+    /// The next batch of a cancelled showtime's orders is refunded.
     Repayment(ShowtimeId),
-    /// More ticket holders are told news, or more contacts are removed.
+    /// The next batch of ticket holders is notified, or of contacts removed.
     Notifications(ShowtimeId),
 }
 
@@ -71,12 +71,12 @@ impl Deadlines {
         }
     }
 
-    /// All of them, in order.
+    /// All deadlines, in order.
     pub(crate) fn into_all(self) -> impl Iterator<Item = (Timestamp, Due)> {
         self.set.into_iter()
     }
 
-    /// From all of them, in any order.
+    /// Builds the set from deadlines in any order.
     pub(crate) fn from_all(all: Vec<(Timestamp, Due)>) -> Self {
         let set: BTreeSet<_> = all.into_iter().collect();
         Self { first: set.first().map(|&(at, _)| at), set }
@@ -87,7 +87,7 @@ impl Deadlines {
         self.first
     }
 
-    /// Removes the earliest deadline, if its time has come.
+    /// Removes and returns the earliest deadline if it is due.
     pub(crate) fn pop_due(&mut self, now: Timestamp) -> Option<Due> {
         if self.first? > now {
             return None;

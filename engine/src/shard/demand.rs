@@ -1,5 +1,7 @@
-//! The query [`Demand`]: goes through the orders of a showtime and then through its tickets, in as many looks as needed.
-//! Each ticket and each buyer without one is counted once, so the figures add up whatever happens between two looks.
+//! The [`Demand`] query (sales funnel): incrementally scans a showtime's orders, then its queue tickets.
+//!
+//! Each ticket, and each buyer without one, is counted once, so the totals add up even if the state changes between
+//! steps.
 
 use super::Shard;
 use super::hold::count;
@@ -11,10 +13,10 @@ use crate::{
     TicketNumber, Timestamp, UserId,
 };
 
-/// So many flags of tickets are read in one unit of effort.
+/// The number of ticket flags read per unit of effort.
 const FLAGS_PER_UNIT: u64 = 16;
 
-/// A count that is under way.
+/// The state of an incremental demand scan.
 #[derive(Default)]
 struct DemandScan {
     demand: Demand,
@@ -25,11 +27,11 @@ struct DemandScan {
     funnel: Funnel,
     unclaimed: u64,
     chose: FunnelStage,
-    /// Whether a ticket has ordered of which no choice is recorded.
+    /// Whether some ticket has an order but no recorded seat selection.
     lacks_choices: bool,
 }
 
-/// The furthest that some orders got.
+/// How far an order has progressed towards payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum OrderProgress {
     Unpaid,
@@ -50,7 +52,7 @@ impl OrderProgress {
 }
 
 impl Shard {
-    /// Records that something is held with a ticket.
+    /// Records that a queue ticket was used to hold seats.
     pub(super) fn record_choice(&mut self, id: ShowtimeId, ticket: TicketNumber) {
         if self.state.rules().counts_choices {
             let chose = &mut self.showtime_mut(id).chose;
@@ -111,7 +113,7 @@ impl Shard {
         QueryStep::Answer(ShardAnswer::Demand(Some(Box::new(demand))))
     }
 
-    /// The orders of a buyer, in order.
+    /// A buyer's orders, oldest first.
     fn orders_by(&self, showtime: &Showtime, user: UserId, effort: &mut QueryBudget) -> Vec<&OrderView> {
         let ids = showtime.buyers.get(&user).map(|buyer| &*buyer.orders).unwrap_or_default();
         effort.spend(cost::READ * (1 + ids.len()));
@@ -190,7 +192,7 @@ impl DemandScan {
     }
 }
 
-/// The last opening up to this time. The record of calls begins with the first one, which may have been undone.
+/// The latest opening at or before `until`. The call history starts at the first opening, which may have been reverted.
 fn opening(showtime: &Showtime, until: Timestamp) -> Option<Timestamp> {
     let recorded = showtime.queue.calls.as_ref().map(|calls| calls.since);
     recorded.into_iter().chain(showtime.sale().opens_at).filter(|&at| at <= until).max()

@@ -1,11 +1,12 @@
-//! The next refund of each order that owes money. One refund at a time is planned, and its id and amount stay the same
-//! until its result is known. So any gateway can ask the payment provider for it, again and again, and the provider
-//! pays once.
+//! Refund scheduling, with retries and exponential backoff.
+//!
+//! An order that owes money has one planned refund at a time, whose id and amount stay fixed until its result is known.
+//! The id serves as an idempotency key: any gateway can retry the request, and the provider pays only once.
 //!
 //! ```text
-//!   owes ──▶ planned ──succeeded──▶ (the next one, if it still owes)
+//!   owes ──▶ planned ──succeeded──▶ (the next refund, if more is owed)
 //!               ▲│
-//!               └┴──failed: a new id, and a while later
+//!               └┴──failed: a new id, after a backoff
 //! ```
 
 use super::Shard;
@@ -14,14 +15,14 @@ use crate::{DueRefund, Money, MoneyUnderWay, OrderId, OrderView, PaymentId, Paym
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 
-/// The most orders in one answer.
+/// The maximum number of orders per page.
 const PAGE_MAX: usize = 100;
-/// The pause after the first failure of a refund, in milliseconds. Each further failure makes it four times as long.
+/// The backoff after a refund's first failure, in milliseconds. Each further failure quadruples it.
 const RETRY_MIN: u64 = 5_000;
-/// The longest such pause.
+/// The maximum backoff, in milliseconds.
 const RETRY_MAX: u64 = 24 * 60 * 60 * 1_000;
 
-/// The pause after this many failures.
+/// The backoff after `failures` failures, in milliseconds.
 pub(super) fn retry_backoff(failures: u32) -> u64 {
     match failures.checked_sub(1) {
         Some(more) => RETRY_MIN.saturating_mul(4_u64.saturating_pow(more)).min(RETRY_MAX),
@@ -29,7 +30,8 @@ pub(super) fn retry_backoff(failures: u32) -> u64 {
     }
 }
 
-/// The next money to refund: all that is due in one currency, its own first, up to the most that one refund may have.
+/// The next amount to refund: everything due in one currency, capped at the per-refund maximum. The order's own
+/// currency comes first.
 fn next_due(order: &OrderView) -> Option<Money> {
     let currencies = std::iter::once(&order.total).chain(order.foreign.iter().map(|foreign| &foreign.captured));
     let due = currencies.map(|money| Money { amount: due_in(order, money.currency).min(AMOUNT_MAX), ..*money });
@@ -67,7 +69,7 @@ impl Shard {
         self.transactions.set_next_poll(id, TransactionKind::Refund, None);
     }
 
-    /// Plans refunds for all money that became due before the group planned any.
+    /// Plans refunds for amounts that became due before the group's level supported planned refunds.
     pub(super) fn plan_all_refunds(&mut self) {
         let owing: Vec<OrderId> =
             self.orders.iter().filter(|(_, order)| owes(order)).map(|(_, order)| order.order).collect();
@@ -91,7 +93,7 @@ impl Shard {
     }
 }
 
-/// The id of a refund. It differs from that of the last one, because there was an event or one more failure since.
+/// Derives a refund id. It differs from the previous id because the event sequence or the failure count has advanced.
 pub(super) fn refund_id(order: OrderId, sequence: u64, amount: Money, failures: u32) -> PaymentId {
     let mut digest = Sha256::new_with_prefix("refund");
     digest.update(order.0.to_be_bytes());

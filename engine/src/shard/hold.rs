@@ -1,4 +1,4 @@
-//! Holds: how they are made, kept and given back.
+//! Holds: creation, release and expiry.
 
 use super::Shard;
 use super::deadlines::Due;
@@ -20,14 +20,14 @@ use serde::{Deserialize, Serialize};
 pub(crate) struct Hold {
     pub(crate) showtime: ShowtimeId,
     pub(crate) user: UserId,
-    /// The admitted ticket it was made with; none in a sale without a line.
+    /// The admitted queue ticket that created the hold. `None` in a sale without a queue.
     pub(crate) ticket: Option<TicketNumber>,
     pub(crate) places: Places,
-    /// The channel through which they were taken. An order that is paid late may take them again through it.
+    /// The channel through which the places were taken. An order paid late may rebook them through the same channel.
     pub(crate) channel: Option<String>,
     pub(crate) total: Money,
     pub(crate) held_at: Timestamp,
-    /// With an order: its payment deadline.
+    /// The expiry time, which becomes the payment deadline once there is an order.
     pub(crate) expires_at: Timestamp,
     pub(crate) order: Option<OrderId>,
     /// The waitlist entry that it is offered to. Cleared once the buyer orders.
@@ -48,12 +48,12 @@ impl Hold {
     }
 }
 
-/// How many seats and places these are.
+/// The total number of seats and standing places.
 pub(crate) fn count(places: &Places) -> u32 {
     places.areas.iter().fold(places.seats.len() as u32, |sum, &(_, count)| sum.saturating_add(count))
 }
 
-/// Seats of two lists in order, each once.
+/// The sorted union of two seat lists.
 pub(super) fn sorted(one: &[SeatId], other: &[SeatId]) -> SeatList {
     let mut seats: SeatList = one.iter().chain(other).copied().collect();
     seats.sort_unstable();
@@ -61,7 +61,7 @@ pub(super) fn sorted(one: &[SeatId], other: &[SeatId]) -> SeatList {
     seats
 }
 
-/// Places after adding some and removing others, in order.
+/// Returns `places` plus `added` minus `removed`, sorted.
 pub(super) fn exchanged(places: &Places, added: &Places, removed: &Places) -> Places {
     let mut seats = sorted(&places.seats, &added.seats);
     seats.retain(|seat| removed.seats.binary_search(seat).is_err());
@@ -100,7 +100,7 @@ impl Shard {
         id.group() == self.state.group && (1..=self.counters.hold).contains(&id.counter())
     }
 
-    /// Makes a hold of free places. The caller has decided.
+    /// Creates a hold on free places. The caller has validated the request.
     pub(super) fn create_hold(
         &mut self,
         showtime_id: ShowtimeId,
@@ -184,7 +184,7 @@ impl Shard {
         hold
     }
 
-    /// Reports which of the released seats fell under their block again: they are not free for everybody.
+    /// Emits `SeatsBlocked` for released seats that return to their block instead of becoming available.
     pub(super) fn emit_blocked_again(&self, showtime_id: ShowtimeId, seats: &[SeatId], events: &mut Events) {
         let showtime = &self.showtimes[&showtime_id];
         let mut blocked: Vec<(BlockId, Vec<SeatId>)> = Vec::new();
@@ -210,7 +210,7 @@ impl Shard {
         self.end_admission_if_bought(&hold, events);
     }
 
-    /// Ends a hold without an order whose time is over. The deadline is already removed.
+    /// Expires a hold that has no order. The caller has already removed the deadline.
     pub(super) fn expire_hold(&mut self, id: HoldId, events: &mut Events) {
         let expires_at = self.live_hold(id).expect("a live hold has a deadline").expires_at;
         self.deadlines.insert(expires_at, Due::Hold(id));

@@ -1,4 +1,4 @@
-//! The seat maps of a shard. Showtimes with the same map share one copy of it, and of its layout for searching.
+//! Seat map deduplication: showtimes with the same map share one copy of the map and its search layout.
 
 use super::seating::layout::Layout;
 use crate::{Rules, SeatMap, ShareSeatMap, codec};
@@ -17,7 +17,7 @@ pub(crate) struct SharedLayout {
     pub(crate) layout: Arc<Layout>,
 }
 
-/// Derived.
+/// A cache of seat maps and layouts by digest. Derived state, not stored.
 #[derive(Debug, Default)]
 pub(crate) struct Layouts {
     known: BTreeMap<MapDigest, SharedLayout>,
@@ -25,12 +25,12 @@ pub(crate) struct Layouts {
 }
 
 impl Layouts {
-    /// The copy of a map that has been checked.
+    /// Returns the shared copy of a validated map.
     pub(crate) fn intern(&mut self, map: &Arc<SeatMap>, rules: Rules) -> SharedLayout {
         self.get_or_insert(Sha256::digest(codec::encode(&**map)).into(), map, rules)
     }
 
-    /// The copy of a stored map.
+    /// Returns the shared copy of a stored map, decoding and validating it if it is new.
     pub(crate) fn load(&mut self, bytes: &[u8], rules: Rules) -> Result<SharedLayout, String> {
         let digest = Sha256::digest(bytes).into();
         if let Some(known) = self.known.get(&digest) {
@@ -47,24 +47,24 @@ impl Layouts {
         self.known.entry(digest).or_insert(SharedLayout { digest, map, layout }).clone()
     }
 
-    /// The copy of a map that was returned with this digest, as it is now.
+    /// Returns the current shared copy of a map whose digest is already known.
     pub(crate) fn get_or_insert(&mut self, digest: MapDigest, map: &Arc<SeatMap>, rules: Rules) -> SharedLayout {
         self.known.get(&digest).cloned().unwrap_or_else(|| self.add(digest, Arc::clone(map), rules))
     }
 
-    /// Forgets the layouts of which all showtimes rest.
+    /// Evicts layouts that only compressed showtimes use.
     pub(crate) fn evict_unused(&mut self) {
         self.known.retain(|_, known| Arc::strong_count(&known.layout) > 1);
     }
 
-    /// Lays out all maps by other rules.
+    /// Rebuilds all layouts under new rules.
     pub(crate) fn rebuild(&mut self, rules: Rules) {
         for known in self.known.values_mut() {
             known.layout = Arc::new(Layout::new(&known.map, rules.seats_by_place));
         }
     }
 
-    /// Exchanges all maps, and those to come, for what `share` returns.
+    /// Replaces every current and future map with the copy that `share` returns.
     pub(crate) fn share(&mut self, share: ShareSeatMap) {
         self.share = Some(share);
         for known in self.known.values_mut() {

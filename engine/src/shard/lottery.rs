@@ -1,9 +1,11 @@
-//! Lots in a line that is in join order. Whoever is there when joining begins presses the button within seconds, and the
-//! fastest connection would win. So everybody who joins in the first minute gets a place by lot, by the same proof as in
-//! a [draw](crate::draw). Those who join later stand behind them, in join order.
+//! The lottery for the first minute of a FIFO queue.
 //!
-//! This needs time between the begin of joining and the opening: if joining begins with the opening, the first in line
-//! is called at once, and the order is that of joining.
+//! Buyers who are waiting when joining begins all press the button within seconds, so the fastest connection would win.
+//! Instead, all who join in the first minute get random positions, with the same proof as in a [draw](crate::draw).
+//! Later buyers follow in join order.
+//!
+//! The lottery needs joining to begin before the opening. Otherwise the first buyer is called immediately, and the
+//! queue is in plain join order.
 
 use super::Shard;
 use super::showtime::Showtime;
@@ -12,7 +14,7 @@ use crate::sale::LOTTERY_WINDOW;
 use crate::{Event, Method, QueueState, Rules, ShowtimeId, Timestamp};
 
 impl Showtime {
-    /// Whether somebody who joins now gets a place by lot, although the line is in join order.
+    /// Whether a buyer who joins this FIFO queue now enters the lottery.
     pub(crate) fn joins_by_lot(&self, rules: Rules) -> bool {
         let (queue, sale) = (&self.queue, self.sale());
         rules.draws_first_joiners
@@ -23,8 +25,7 @@ impl Showtime {
             && queue.takes_entrants()
     }
 
-    /// When the places of those who joined first are drawn, if there are any and that is still to come: a function of
-    /// the state alone.
+    /// When the lottery is due, if it has entrants and has not run yet. Depends only on the state.
     pub(super) fn wanted_lots(&self, rules: Rules) -> Option<Timestamp> {
         let is_wanted = self.queue.head.joined > 0 && self.joins_by_lot(rules);
         self.sale().prequeue_at.filter(|_| is_wanted).map(|joins_at| joins_at + LOTTERY_WINDOW)
@@ -32,15 +33,15 @@ impl Showtime {
 }
 
 impl Shard {
-    /// Draws the places of those who joined first. The deadline is already removed.
+    /// Runs the lottery. The caller has already removed the deadline.
     pub(super) fn draw_lots(&mut self, id: ShowtimeId, events: &mut Events) {
         self.showtime_mut(id).lots_due = None;
         self.draw_places(id, events);
         self.schedule_step(id);
     }
 
-    /// Remembers when the list of entrants was closed, unless that was earlier. It closes at its planned time, however
-    /// late the group finds out: whoever joined later is not on it.
+    /// Records when the entrant list closed, unless already recorded. This is the scheduled time even if the group
+    /// processes the deadline late, because buyers who joined after that time are not entrants.
     pub(super) fn record_entrants_closed(&mut self, id: ShowtimeId) {
         let (rules, now) = (self.state.rules(), self.state.now);
         let showtime = self.showtime_mut(id);
@@ -54,7 +55,7 @@ impl Shard {
         showtime.set_closed_at(closed_at);
     }
 
-    /// Draws the places of all entrants, and publishes how.
+    /// Draws the entrants' positions and publishes the data needed to verify the draw.
     pub(super) fn draw_places(&mut self, id: ShowtimeId, events: &mut Events) {
         self.record_entrants_closed(id);
         let showtime = self.showtime_mut(id);

@@ -1,12 +1,12 @@
-//! The state machine of a shard: everything of the showtimes placed there.
+//! The shard state machine, which holds all state of the showtimes assigned to one Raft group.
 //!
-//! `commands` has one file per command. They work on [`showtime`] (settings and seat map), [`seating`] (packed pages of
-//! seats, and the search for the best ones), [`line`](mod@line) (the cursor and the tickets), [`hold`], [`order`], and
-//! [`deadlines`] (everything that falls due). [`post`] has who is to be told what, and [`relays`] how far those have come who tell it.
-//! [`people`] has accounts and gates. [`tidying`] packs what is old.
+//! `commands` has one file per command. The commands work on [`showtime`] (settings and seat map), [`seating`] (seat
+//! states and best-seat caches), [`queue`] (cursor and queue tickets), [`hold`], [`order`] and [`deadlines`].
+//! [`notifications`] schedules messages to buyers, and [`relays`] tracks outbox delivery. [`identity`] has accounts and
+//! gates. [`compression`] compresses old data.
 //!
-//! Before and after each command everything happens that is due, in order of time. So the result depends on the
-//! commands and their times alone, not on how they were cut into batches.
+//! All due deadlines are processed in time order before and after each command. The result therefore depends only on
+//! the commands and their timestamps, not on how they were batched.
 
 mod address_limit;
 mod orphans;
@@ -71,7 +71,7 @@ use showtimes::Showtimes;
 use std::collections::BTreeSet;
 use waitlist::Entry;
 
-/// The state machine of a shard: everything of the showtimes placed there.
+/// The shard state machine, which holds all state of the showtimes assigned to one Raft group.
 #[derive(Debug)]
 pub struct Shard {
     state: GroupState,
@@ -81,24 +81,24 @@ pub struct Shard {
     holds: Table<Hold>,
     /// All orders by counter.
     orders: Table<OrderView>,
-    /// Payments that the orders no longer name.
+    /// Payments that their orders no longer list.
     older_payments: OlderPayments,
-    /// Refunded places of orders, by the counters of the orders.
+    /// Refunded places, by order counter.
     refunded: Table<Places>,
-    /// Buyers' names, by the counters of their orders.
+    /// Buyers' names, by order counter.
     names: Table<String>,
-    /// The generations of links that were replaced, by the counters of their orders.
+    /// The generation of each renewed ticket link, by order counter.
     links: Table<u8>,
     pictures: pictures::Pictures,
-    /// What organisers did to orders, by the counters of the orders.
+    /// The history of organisers' changes, by order counter.
     notes: Table<Vec<crate::OrderNote>>,
     /// Places of orders that were refunded although the buyer keeps them.
     paid_back: Table<Places>,
-    /// Buyers of the newest holds that have ended, by the counters of the holds.
+    /// The buyers of the most recent ended holds, by hold counter.
     past_holders: Table<Holder>,
-    /// Payments under way, by the counters of their orders.
+    /// Pending payments, by order counter.
     pending_payments: Table<PaymentUnderWay>,
-    /// The next refund of each order that owes money, by the counters of the orders.
+    /// The next refund of each order that owes money, by order counter.
     due_refunds: Table<DueRefund>,
     transactions: transactions::Transactions,
     relays: relays::Relays,
@@ -110,17 +110,17 @@ pub struct Shard {
     counters_dirty: bool,
     /// Derived from all of the above.
     deadlines: Deadlines,
-    /// Showtimes in which something came free during the current command.
+    /// Showtimes in which places became free during the current command.
     freed: BTreeSet<ShowtimeId>,
     /// How many more offers the current step may make.
     offers_left: usize,
     /// Events of the current command.
     events: Events,
-    /// What is packed. It differs between replicas.
+    /// The compression state, which differs between replicas.
     compression: compression::Watermarks,
 }
 
-/// The counters of the ids made last.
+/// The counters of the most recently issued ids.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 struct Counters {
     hold: u64,
@@ -129,8 +129,8 @@ struct Counters {
 }
 
 impl Shard {
-    /// Leaves out so many numbers of orders, for a group that is restored. The old cluster may have given them out after
-    /// its backup, and a ticket's code is made of the number. Not a command.
+    /// Skips `count` order numbers in a group restored from a backup. The old cluster may have issued them after the
+    /// backup, and ticket codes are derived from the order number. This is not a replicated command.
     pub fn skip_orders(&mut self, count: u64) {
         // A group in which nothing has ever happened has no rows.
         if self.state.level() > 1 || self.state.journal.last_sequence() > 0 {
@@ -221,7 +221,7 @@ impl Shard {
                 }
                 if rules.seats_by_place != before.seats_by_place {
                     showtime.seats.lay_out(layout);
-                    // Other seats count as side by side now, and some may fit an entry of the waitlist.
+                    // Seat adjacency has changed, so some seats may now fit a waitlist entry.
                     self.freed.insert(id);
                 }
             }
@@ -233,7 +233,7 @@ impl Shard {
         Ok(outcome)
     }
 
-    /// Numbers the events and links them into the chains of their showtimes.
+    /// Numbers the events and appends them to their showtimes' hash chains.
     fn record(&mut self, events: &mut Events) {
         let now = self.state.now;
         for (showtime, event) in events.0.drain(..) {
@@ -277,7 +277,8 @@ impl Shard {
         }
     }
 
-    /// Updates the next step of each line whose free seats may have changed: it calls no more buyers than find one.
+    /// Reschedules admission for each showtime whose free seats may have changed, because a queue calls no more buyers
+    /// than can get a seat.
     fn reschedule_admission(&mut self, events: &Events) {
         if !self.state.rules().calls_for_free_seats {
             return;
@@ -410,7 +411,8 @@ impl StateMachine for Shard {
 
     fn growth(&self, ask: &Envelope<ShardCommand>) -> Option<Growth> {
         let growth = ask.command.growth()?;
-        // Who has a ticket may come back to it at any time, and a request that comes again gets its first answer.
+        // Neither case grows the state: a buyer may always return to an existing ticket, and a retried request gets its
+        // original reply.
         let has_ticket = match &ask.command {
             ShardCommand::JoinQueue(join) => self.showtime(join.showtime).ok()?.queue.ticket_of(join.user).is_some(),
             ShardCommand::People(ask) => match **ask {

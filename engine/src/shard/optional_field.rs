@@ -1,9 +1,9 @@
-//! Facts that only some showtimes have. Each has a table of its own, with one row for each showtime where it is known.
+//! Optional showtime fields. Each is stored in its own table, with one row per showtime that has a value.
 
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
 use serde::{Serialize, de::DeserializeOwned};
 
-/// A fact about one showtime. `None` is what a showtime starts with.
+/// An optional showtime field with dirty tracking. Initially `None`.
 #[derive(Debug)]
 pub(super) struct OptionalField<T> {
     value: Option<T>,

@@ -1,4 +1,4 @@
-//! Orders: what they owe, how they end. The table of payments is in `docs/engine/payments.md`.
+//! Order balances, completion and expiry. `docs/engine/payments.md` has the table of payment outcomes.
 
 use super::Shard;
 use super::hold::{Hold, count};
@@ -8,14 +8,14 @@ use crate::{
     UserId,
 };
 
-/// The most money of one currency that an order books: a hundred of the highest payments, so that no sum overflows.
+/// The maximum that an order can capture in one currency: a hundred maximum payments, so that no sum overflows.
 pub(super) const CAPTURED_MAX: i64 = 100 * AMOUNT_MAX;
-/// The most currencies besides its own that an order books. Fewer codes are in use than that.
+/// The maximum number of foreign currencies per order. This exceeds the number of currency codes in use.
 const FOREIGN_MAX: usize = 200;
 /// The highest amount of a payment, in minor units.
 pub(super) const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
 
-/// Money of this currency that was taken, refunded or not.
+/// The amount captured in `currency`, including any part refunded since.
 pub(super) fn captured_in(order: &OrderView, currency: crate::Currency) -> i64 {
     if currency == order.total.currency {
         return order.captured.amount;
@@ -24,7 +24,7 @@ pub(super) fn captured_in(order: &OrderView, currency: crate::Currency) -> i64 {
     foreign.map_or(0, |foreign| foreign.captured.amount)
 }
 
-/// Whether this currency would be one more than an order may have.
+/// Whether adding `currency` would exceed the order's limit on currencies.
 pub(super) fn exceeds_currency_limit(order: &OrderView, currency: crate::Currency) -> bool {
     let is_known = |foreign: &ForeignMoney| foreign.captured.currency == currency;
     currency != order.total.currency && order.foreign.len() >= FOREIGN_MAX && !order.foreign.iter().any(is_known)
@@ -39,7 +39,7 @@ pub(super) fn due_in(order: &OrderView, currency: crate::Currency) -> i64 {
     foreign.map_or(0, |foreign| foreign.captured.amount - foreign.refunded.amount)
 }
 
-/// Money of its own currency that an order has taken, and that is neither refunded nor due for refund.
+/// The amount captured in the order's own currency that is neither refunded nor due for refund.
 pub(super) fn net_captured(order: &OrderView) -> i64 {
     order.captured.amount - order.refunded.amount - order.refund_due.amount
 }
@@ -54,7 +54,7 @@ pub(super) fn closed_state(order: &OrderView, otherwise: OrderState) -> OrderSta
     if owes(order) { OrderState::RefundDue } else { otherwise }
 }
 
-/// Books money that was taken. It is due for refund unless `is_kept`. Money of another currency is always due.
+/// Records a captured amount, which is due for refund unless `is_kept`. Foreign currency is always due for refund.
 pub(super) fn capture(order: &mut OrderView, amount: Money, is_kept: bool) {
     if amount.currency == order.total.currency {
         order.captured.amount += amount.amount;
@@ -81,7 +81,7 @@ impl Shard {
         self.order(id).ok().filter(|order| order.user == user).ok_or(Refusal::NoSuchOrder)
     }
 
-    /// An order that the caller found.
+    /// Returns an order, which must exist.
     pub(super) fn order_mut(&mut self, id: OrderId) -> &mut OrderView {
         self.orders.get_mut(id.counter()).expect("the caller found the order")
     }
@@ -118,7 +118,7 @@ impl Shard {
         }
     }
 
-    /// Ends the admission of a ticket that has bought, unless something is held with it.
+    /// Ends the admission of a ticket that has a purchase and no remaining hold.
     fn end_bought_admission(&mut self, id: ShowtimeId, user: UserId, ticket: TicketNumber, events: &mut Events) {
         if !self.holds_with(id, user, ticket) && self.showtimes[&id].queue.has_bought(ticket) {
             self.finish_admission(id, ticket, events);
@@ -127,7 +127,7 @@ impl Shard {
 
     /// Whether the places of an order that lost its hold can still be sold to it; if not, why.
     pub(super) fn check_rebook(&self, order: &OrderView) -> Result<(), &'static str> {
-        // Canceled and expired orders still list their places. This one has none, because the organiser took them back.
+        // Cancelled and expired orders still list their places. An empty list means that the organiser refunded them.
         if order.places == Places::default() {
             return Err("the order was refunded");
         }
@@ -158,7 +158,7 @@ impl Shard {
             .map_err(|_| "the address has as many seats as the sale allows")
     }
 
-    /// Sells the free places of an order that lost its hold. The caller has decided.
+    /// Sells the still-free places to an order that lost its hold. The caller has run `check_rebook`.
     pub(super) fn rebook_order(&mut self, id: OrderId, events: &mut Events) {
         let order = self.order_mut(id);
         let (showtime_id, user, ticket, places) = (order.showtime, order.user, order.ticket, order.places.clone());
@@ -173,7 +173,7 @@ impl Shard {
         }
     }
 
-    /// Completes an order: reports it, and marks its ticket as having bought.
+    /// Marks an order as completed, records the purchase on its queue ticket, and emits the events.
     fn mark_completed(&mut self, id: OrderId, events: &mut Events) {
         let order = self.order_mut(id);
         order.state = OrderState::Completed;

@@ -1,13 +1,13 @@
-//! What organisers did to an order, and why.
+//! Order history: the changes that organisers made to an order, with their reasons.
 
 use super::Shard;
 use crate::{OrderChanged, OrderId, OrderNote};
 
-/// The most notes of one order. The oldest make room.
+/// The maximum number of notes per order. The oldest are dropped first.
 const NOTES_MAX: usize = 20;
 
 impl Shard {
-    /// Records a change of an order that the caller found.
+    /// Records a change to an order, which must exist.
     pub(super) fn record_order_change(&mut self, order: OrderId, change: OrderChanged) {
         if self.state.rules().keeps_order_notes {
             self.append_order_note(order, OrderNote { at: self.state.now, change });

@@ -1,17 +1,17 @@
-//! Seats that a pick leaves alone: free ones without a free neighbour, which hardly anybody buys.
+//! Orphan seats: free seats without a free neighbour, which are hard to sell.
 
 use super::showtime::Showtime;
 use crate::SeatId;
 
 impl Showtime {
-    /// Whether a buyer with this channel may have the seat at a spot. Seats `given_back`, in order, count as free.
+    /// Whether the seat at `spot` is available through `channel`. Seats in `given_back` (sorted) count as free.
     fn is_open(&self, spot: u32, channel: Option<&str>, given_back: &[SeatId]) -> bool {
         let seat = self.seats.layout().seat(spot);
         self.is_free(seat, channel) || given_back.binary_search(&seat).is_ok()
     }
 
-    /// The free seats that a pick would leave alone, in order: both neighbours are taken or missing, one of them
-    /// because of this pick. `pick` and `given_back` are in order too, and seats `given_back` count as free.
+    /// Returns, sorted, the free seats that `pick` would orphan: both neighbours are taken or missing, at least one
+    /// because of `pick`. Both slices must be sorted. Seats in `given_back` count as free.
     pub(crate) fn orphaned_by(&self, pick: &[SeatId], channel: Option<&str>, given_back: &[SeatId]) -> Vec<SeatId> {
         let layout = self.seats.layout();
         let stays_open =
@@ -24,17 +24,17 @@ impl Showtime {
         alone
     }
 
-    /// Whether a seat is free to a buyer with this channel and no seat beside it is.
+    /// Whether a seat is available through `channel` but none of its neighbours is.
     pub(crate) fn is_orphan(&self, seat: SeatId, channel: Option<&str>) -> bool {
         let layout = self.seats.layout();
         self.is_free(seat, channel) && !layout.beside(layout.spot(seat)).any(|spot| self.is_open(spot, channel, &[]))
     }
 
-    /// Whether any pick of `quantity` seats free to a buyer with this channel leaves none alone. Seats `given_back`, in
-    /// order, count as free.
+    /// Whether `quantity` seats can be picked through `channel` without creating an orphan. Seats in `given_back`
+    /// (sorted) count as free.
     pub(crate) fn can_avoid_orphans(&self, quantity: u32, channel: Option<&str>, given_back: &[SeatId]) -> bool {
-        // Of L free seats side by side, any number but L - 1 can be taken without leaving one alone. Bit n: n is
-        // possible.
+        // From L adjacent free seats, any number except L - 1 can be taken without creating an orphan. Bit n is set if
+        // a total of n is achievable.
         let all: u128 = (1 << (quantity + 1)) - 1;
         let mut possible: u128 = 1;
         for stretch in &self.seats.layout().stretches {

@@ -1,34 +1,34 @@
-//! Time stands still for buyers while a group has no leader.
+//! Outage compensation: buyers' deadlines are extended by the time that the group had no leader.
 //!
-//! A leader proposes a tick as soon as something is due. So a deadline that is found long overdue shows that there was
-//! none, and that no buyer could act. Then everything that ends for buyers by itself ends later by that time. This follows
-//! from the state and the log time alone, so replicas agree.
+//! A leader proposes a tick as soon as a deadline is due. A long-overdue deadline therefore shows that there was no
+//! leader and that buyers could not act, so all their deadlines are postponed by that delay. This depends only on the
+//! state and the log time, so replicas agree.
 
 use super::Shard;
 use super::deadlines::{Deadlines, Due};
 use crate::group_state::Events;
 use crate::{Event, HoldAnswer, HoldView, Millis, OrderView, ShardAnswer, ShowtimeId, TicketView, Timestamp};
 
-/// A group that is late by this much had no leader. Electing one takes about a second.
+/// A deadline overdue by this much indicates an outage. A leader election takes about a second.
 const OUTAGE_MIN: Millis = Millis(5_000);
-/// What every buyer has left after an outage, to find the way back.
+/// The minimum time that every buyer has left after an outage, to reconnect.
 const LEFT_MIN: Millis = Millis(30_000);
 
-/// By how much deadlines of buyers move.
+/// A postponement of buyers' deadlines.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Shift {
     pub(crate) by: Millis,
-    /// None of them ends before this.
+    /// No shifted deadline is earlier than this.
     pub(crate) earliest: Timestamp,
 }
 
 impl Shift {
-    /// The shift after an outage of which `overdue` is the first deadline that nobody kept.
+    /// The shift for an outage, if `overdue`, the earliest missed deadline, is late enough to indicate one.
     fn after(overdue: Option<Timestamp>, now: Timestamp) -> Option<Self> {
         Some(Self::since(overdue?, now)).filter(|shift| shift.by >= OUTAGE_MIN)
     }
 
-    /// The shift if time stood still until now.
+    /// The shift that compensates for the time from `since` to `now`.
     pub(super) fn since(since: Timestamp, now: Timestamp) -> Self {
         Self { by: now - since, earliest: now + LEFT_MIN }
     }
@@ -50,7 +50,7 @@ impl Shard {
         }
     }
 
-    /// Moves the ends of all calls, sessions, holds and unpaid orders, or of those of one showtime.
+    /// Postpones the deadlines of calls, sessions, holds and unpaid orders, in all showtimes or in `only`.
     pub(crate) fn move_deadlines(&mut self, only: Option<ShowtimeId>, shift: Shift, events: &mut Events) {
         let (mut moved, mut has_moved) = (Vec::new(), false);
         for (at, due) in std::mem::take(&mut self.deadlines).into_all() {
@@ -72,7 +72,7 @@ impl Shard {
         }
     }
 
-    /// The showtime of a deadline that ends something for a buyer.
+    /// The showtime of a buyer's deadline; `None` for other kinds of deadline.
     pub(super) fn showtime_of(&self, due: Due) -> Option<ShowtimeId> {
         match due {
             Due::Order(order) => self.order(order).ok().map(|order| order.showtime),
@@ -83,7 +83,7 @@ impl Shard {
         }
     }
 
-    /// Lets something end at another time. The caller moves the deadline.
+    /// Sets the stored expiry of the call, session, hold or order behind `due`. The caller moves the deadline.
     pub(super) fn set_expiry(&mut self, due: Due, at: Timestamp, by: Millis) {
         let now = self.state.now;
         let hold = match due {
@@ -101,12 +101,12 @@ impl Shard {
         };
         let hold = self.holds.get_mut(hold.counter()).expect("a live hold has a deadline");
         hold.expires_at = at;
-        // The time does not count in what the hold may last with its extensions either.
+        // The lost time does not count against the hold's maximum lifetime either.
         hold.held_at = (hold.held_at + by).min(now);
     }
 
-    /// An answer as of `at`. While the group has no leader, what is overdue has not ended: it will end later by at least
-    /// the time that has passed.
+    /// Adjusts the deadlines in a query answer as of `at`. During an outage, overdue items have not expired: they will
+    /// be extended by at least the elapsed time.
     pub(super) fn adjust_for_outage(&self, at: Timestamp, mut answer: ShardAnswer) -> ShardAnswer {
         let shift = Shift::after(self.deadlines.first(), at).filter(|_| self.state.rules().outages_stop_time);
         if let Some(shift) = shift {

@@ -1,12 +1,12 @@
-//! Older payments and refunds that succeeded and that their orders no longer list, and refunds that bounced.
+//! An archive of successful payments and refunds that their orders no longer list, and of bounced refunds.
 //!
-//! Every success is remembered for ever: if the provider reports it again, it must not be booked again. But an order is
-//! part of every answer about it, and its page is written whole, so it lists only its last successes. The others are
-//! here, by id.
+//! Every success is kept for ever, so that a duplicate report from the provider is not booked twice. An order lists
+//! only its latest successes, because the whole order is included in every reply and its page is written whole. Older
+//! successes are stored here, by id.
 //!
-//! A refund that is here as failed had succeeded before, and then the bank returned the money. That is final, while a
-//! refund that only its order lists as failed may still succeed. The order lists a bounced refund too, while it has
-//! room.
+//! A refund stored here as failed has bounced: it succeeded, and then the bank returned the money. A bounce is final,
+//! whereas a refund that only its order lists as failed may still succeed. The order also lists a bounced refund if it
+//! has room.
 
 use super::Shard;
 use crate::row::{CorruptRow, Row, RowWriter};
@@ -15,7 +15,7 @@ use crate::{OrderId, OrderView, PaymentId, PaymentOutcome, PaymentView};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// The most failures that an order remembers, of payments and refunds together.
+/// The maximum number of failed payments and refunds that an order stores.
 pub(super) const FAILURES_MAX: usize = 100;
 
 /// An older payment or refund.
@@ -25,7 +25,7 @@ pub(super) struct OlderPayment {
     pub(super) payment: PaymentView,
 }
 
-/// All older payments and refunds, numbered from 1 as they came, with an index by order.
+/// All older payments and refunds, numbered from 1 in insertion order and indexed by order id.
 #[derive(Debug, Default)]
 pub(super) struct OlderPayments {
     table: Table<OlderPayment>,
@@ -37,9 +37,9 @@ pub(super) struct OlderPayments {
 #[derive(Debug, Default)]
 struct OrderIndex {
     numbers: BTreeMap<PaymentId, u64>,
-    /// How many of them are refunds.
+    /// The number of refunds.
     refunds: u64,
-    /// How many of those have bounced.
+    /// The number of bounced refunds.
     bounced: u64,
 }
 
@@ -67,7 +67,7 @@ impl OlderPayments {
         self.table.insert(number, older);
     }
 
-    /// Adds one to the index.
+    /// Adds an entry to the index.
     fn add_to_index(&mut self, number: u64, older: &OlderPayment) {
         let of_order = self.of_orders.entry(older.order).or_default();
         of_order.numbers.insert(older.payment.payment, number);
@@ -80,7 +80,7 @@ impl OlderPayments {
         self.get(order, refund).is_some_and(|older| older.outcome == PaymentOutcome::Failed)
     }
 
-    /// How many older payments an order has, or refunds.
+    /// The number of an order's older payments or, if `refund` is set, older refunds.
     fn count(&self, order: OrderId, refund: bool) -> u64 {
         let Some(of_order) = self.of_orders.get(&order) else { return 0 };
         if refund { of_order.refunds } else { of_order.numbers.len() as u64 - of_order.refunds }
@@ -111,8 +111,8 @@ impl OlderPayments {
         self.table = table;
     }
 
-    /// Checks them: they are numbered without gaps, the index has each, each is a success or a refund that bounced, and
-    /// their orders exist and do not list them, but `listed_max` newer successes.
+    /// Verifies that entries are numbered without gaps, are indexed, and are successes or bounced refunds. Each entry's
+    /// order must exist and list `listed_max` newer successes instead of the entry.
     pub(super) fn audit(&self, orders: &Table<OrderView>, listed_max: usize) -> Result<(), String> {
         for ((number, older), wanted) in self.table.iter().zip(1..) {
             let OlderPayment { order, payment } = older;
@@ -152,9 +152,8 @@ fn successes(payments: &[PaymentView]) -> impl Iterator<Item = (usize, &PaymentV
     payments.iter().enumerate().filter(|(_, payment)| payment.outcome == PaymentOutcome::Succeeded)
 }
 
-/// Whether there is no room for one more failure. It is answered all the same and leaves no trace, so it has no effect
-/// however often it is reported. Dropping the oldest failure instead would make that one count as new when it is
-/// reported again.
+/// Whether the order's failure limit is reached. Further failures get the usual reply but are not stored, so duplicates
+/// have no effect. Evicting the oldest failure instead would make its duplicate look new.
 pub(super) fn is_at_failure_limit(order: &OrderView) -> bool {
     failures(&order.payments) >= FAILURES_MAX
 }
@@ -188,8 +187,8 @@ impl Shard {
         self.older_payments.has_bounced(order, refund)
     }
 
-    /// Records that a successful refund has bounced. It is kept with the older ones for good, and in the list of the
-    /// order as long as that has room for one more failure.
+    /// Records that a successful refund has bounced. It is archived permanently, and stays in the order's list unless
+    /// the failure limit is reached.
     pub(super) fn record_refund_bounce(&mut self, id: OrderId, known: Option<usize>, refund: PaymentView) {
         let Some(index) = known else { return self.older_payments.bounce(id, &refund) };
         let order = self.order_mut(id);
@@ -201,14 +200,14 @@ impl Shard {
         self.older_payments.push(id, refund);
     }
 
-    /// Whether one more successful payment, or refund, would be more than an order may have.
+    /// Whether the order has reached its limit of successful payments or, if `refund` is set, refunds.
     pub(super) fn is_at_success_limit(&self, order: &OrderView, refund: bool) -> bool {
         let named = successes(&order.payments).filter(|(_, payment)| payment.refund == refund).count() as u64;
         named + self.older_payments.count(order.order, refund) >= self.state.bounds.successes_max
     }
 
-    /// Adds a payment to the end of the order's list, in place of an earlier result of the same id. If the list has too
-    /// many successes, the oldest moves to the older ones.
+    /// Appends a payment to the order's list, replacing an earlier result with the same id. If the list then has too
+    /// many successes, the oldest is archived.
     pub(super) fn append_payment(&mut self, id: OrderId, known: Option<usize>, payment: PaymentView) {
         let listed_max = self.state.bounds.payments_listed_max;
         let order = self.order_mut(id);

@@ -1,4 +1,4 @@
-//! Queries about money: what is under way, what a provider's reference stands for, and the ledger.
+//! Payment queries: pending payments and refunds, look-up by provider reference, and the ledger.
 
 use super::Shard;
 use crate::incremental::{QueryBudget, cost};
@@ -8,14 +8,14 @@ use crate::{
 };
 use std::collections::BTreeSet;
 
-/// The most orders in a page of what is under way.
+/// The maximum number of orders per page of pending payments and refunds.
 const PAGE_LEN: usize = 50;
-/// The most payments, and the most refunds, that are looked at for one such page.
+/// The maximum number of payments, and of refunds, scanned for one page.
 const SCANNED_MAX: usize = 1_000;
-/// A page of the ledger ends after the order with which it has this many lines.
+/// A ledger page ends after the order that brings it to this many lines.
 const LINES_MAX: usize = 2_000;
 
-/// A page of the ledger that is being made.
+/// The state of an incremental scan for one ledger page.
 struct LedgerScan {
     filter: LedgerFilter,
     showtimes: BTreeSet<ShowtimeId>,
@@ -97,7 +97,7 @@ impl Shard {
         QueryStep::Answer(ShardAnswer::Ledger { lines: reading.lines, next })
     }
 
-    /// All money of an order that has moved. A refund that bounced has two lines, so that a past day never changes.
+    /// The ledger lines of an order. A bounced refund has two lines, so that a past day's totals never change.
     fn ledger_lines_of(&self, order: &OrderView) -> Vec<LedgerLine> {
         let line = |of: &Transaction, at, sign: i64| LedgerLine {
             at,
@@ -116,7 +116,7 @@ impl Shard {
         let mut lines = Vec::new();
         for payment in self.older_payments.of(order.order).chain(&order.payments) {
             let kind = if payment.refund { Kind::Refund } else { Kind::Payment };
-            // One that was opened under this id afterwards has no line that could stand for it.
+            // A transaction opened later under the same id has no ledger line, so it does not represent this payment.
             let has_transaction =
                 transactions.iter().any(|it| (it.id, it.kind) == (payment.payment, kind) && it.moved_at.is_some());
             if payment.outcome == PaymentOutcome::Succeeded && !has_transaction {

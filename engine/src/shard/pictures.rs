@@ -1,4 +1,4 @@
-//! `PutPicture`: the pictures of events, within their quotas.
+//! `PutPicture`: stores event images, subject to quotas.
 
 use super::Shard;
 use crate::row::{CorruptRow, Row, RowWriter, row_key, row_value};
@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 /// One row for each picture.
 pub(super) const TABLE_PICTURES: u8 = 0x3b;
-/// What a picture counts for at least, so that the quotas bound their number too.
+/// The minimum size charged per picture, so that the quotas also bound the number of pictures.
 const QUOTA_SIZE_MIN: usize = 1 << 10;
 
 type Key = (OrganisationId, EventId);
@@ -17,7 +17,7 @@ type Key = (OrganisationId, EventId);
 #[derive(Debug, Default)]
 pub(super) struct Pictures {
     all: BTreeMap<Key, Arc<Picture>>,
-    /// What they count for together. Derived.
+    /// The total quota used, in bytes. Derived.
     taken: usize,
     dirty: BTreeSet<Key>,
 }

@@ -1,5 +1,5 @@
-//! What places cost. A hold has the prices of when it was made. Holds are numbered in that order, so a showtime keeps only
-//! its earlier prices, each list with the number of the last hold that had it.
+//! Pricing. A hold keeps the prices that applied when it was created. Holds are numbered in creation order, so a
+//! showtime only stores each earlier price list with the number of the last hold that used it.
 
 use super::check_prices;
 use super::showtime::Showtime;
@@ -22,8 +22,8 @@ impl Showtime {
             .chain(places.areas.iter().map(|&(area, count)| (self.seat_map.areas[usize::from(area.0)].category, count)))
     }
 
-    /// The price of these seats and places in a hold. Damaged rows may list any number of places. So the sum saturates,
-    /// and the check of the total finds the damage.
+    /// The total price of `places` in a hold. Corrupt rows may list any number of places, so the sum saturates and the
+    /// check of the total detects the corruption.
     pub(crate) fn price_of(&self, hold: HoldId, places: &Places) -> Money {
         let (prices, mut total) = (self.prices_of(hold), self.zero_amount());
         for (category, count) in self.categories_of(places) {

@@ -1,4 +1,4 @@
-//! Answers to queries. Nothing here changes the state.
+//! Read-only shard queries.
 
 use super::Shard;
 use super::queue::TicketStanding;
@@ -10,15 +10,15 @@ use crate::{
     UserId,
 };
 
-/// The most orders of one showtime in an answer about a buyer.
+/// The maximum number of orders per showtime in a buyer's holdings.
 const ORDERS_OF_SHOWTIME_MAX: usize = 20;
-/// The most orders in an answer about a buyer.
+/// The maximum total number of orders in a buyer's holdings.
 const ORDERS_MAX: usize = 200;
-/// The most planned beacons in one answer.
+/// The maximum number of planned beacons per answer.
 const BEACONS_MAX: usize = 1_000;
 
 impl Shard {
-    /// Begins to answer a query.
+    /// Runs the first step of a query.
     pub(super) fn start_query(&self, query: &ShardQuery) -> QueryStep<Self> {
         let of = |id| self.showtimes.get(id);
         QueryStep::Answer(match query {
@@ -139,7 +139,7 @@ impl Shard {
         BoughtView { order: order.clone(), refunded, name: self.names.get(number).cloned() }
     }
 
-    /// A ticket as it is now; it must exist.
+    /// The current view of a queue ticket, which must exist.
     pub(super) fn ticket_view(&self, showtime: &Showtime, number: TicketNumber) -> TicketView {
         let standing = showtime.queue.standing(number);
         let place = showtime.queue.public_place(number, showtime.sale().method);
@@ -168,11 +168,11 @@ impl Shard {
         }
     }
 
-    /// The public randomness for draws of lines that have not opened yet. `planned` has that of the showtimes up to
-    /// `after`.
+    /// Lists the beacon rounds that unopened queues need for their draws. `planned` holds the results for showtimes up
+    /// to `after`.
     fn planned_beacons(&self, after: Option<ShowtimeId>, mut planned: Vec<PlannedBeacon>) -> QueryStep<Self> {
         let mut effort = QueryBudget::new(&self.state.bounds);
-        // A showtime whose opening is ahead does not rest.
+        // Compressed showtimes can be skipped: a showtime is never compressed before its opening.
         for (id, showtime, cost) in self.showtimes.after(after, None) {
             if let Some(showtime) = showtime
                 && matches!(showtime.queue.head.state, QueueState::Scheduled | QueueState::Prequeue)
@@ -190,7 +190,8 @@ impl Shard {
         QueryStep::Answer(ShardAnswer::Beacons(planned))
     }
 
-    /// What a buyer has in all showtimes, under each of these ids. `found` has that of the last id up to `after`.
+    /// Collects a buyer's holdings in all showtimes, under each id in `users`. `found` already covers the last id up to
+    /// showtime `after`.
     fn holdings(&self, mut users: Vec<UserId>, mut after: Option<ShowtimeId>, mut found: BuyerHoldings) -> QueryStep<Self> {
         let mut effort = QueryBudget::new(&self.state.bounds);
         while let Some(&user) = users.last() {
@@ -207,7 +208,7 @@ impl Shard {
         QueryStep::Answer(ShardAnswer::Belongings(Box::new(found)))
     }
 
-    /// Adds what a buyer has in one showtime, and returns the cost of that.
+    /// Adds a buyer's holdings in one showtime, and returns the query cost.
     fn add_holdings(&self, showtime: &Showtime, user: UserId, found: &mut BuyerHoldings) -> usize {
         let buyer = showtime.buyers.get(&user);
         let ticket = showtime.queue.ticket_of(user);

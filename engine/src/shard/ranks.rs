@@ -1,12 +1,12 @@
-//! The rank of a number in a growing list from which others are removed.
+//! Order statistics: the rank of a number in a sorted list that supports appending and removal.
 
-/// Numbers in ascending order, each of which can be removed, and the rank of any of them in logarithmic time: a Fenwick
-/// tree over all numbers ever added. Once more than half are removed, the tree is built anew without them.
+/// An ascending list with removal and rank queries in logarithmic time, implemented as a Fenwick tree over all numbers
+/// added. The tree is rebuilt once more than half have been removed.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Ranks {
     /// Everything added, in order.
     added: Vec<u64>,
-    /// At index i the count of numbers that remain among the last `lowest_bit(i + 1)` up to and with i.
+    /// Entry i counts the remaining numbers among the `lowest_bit(i + 1)` that end at index i.
     sums: Vec<u32>,
     len: usize,
 }
@@ -17,7 +17,6 @@ fn lowest_bit(position: usize) -> usize {
 }
 
 impl Ranks {
-    /// How many there are.
     pub(crate) fn len(&self) -> usize {
         self.len
     }
@@ -73,7 +72,7 @@ impl Ranks {
     }
 }
 
-/// Removed numbers make no difference.
+/// Compares only the remaining numbers.
 impl PartialEq for Ranks {
     fn eq(&self, other: &Self) -> bool {
         self.len == other.len && self.iter().eq(other.iter())
@@ -93,7 +92,7 @@ mod tests {
         let mut dice = 1_u64;
         for step in 1..=4_000 {
             dice = dice.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-            // It grows for long, then shrinks to nothing, over and over.
+            // Alternate between long phases of growing and shrinking.
             let grows = step % 1_000 < 600;
             if list.is_empty() || (dice >> 33) % 8 < if grows { 6 } else { 1 } {
                 list.push(step * 3);

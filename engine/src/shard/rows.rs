@@ -1,4 +1,4 @@
-//! The shard as rows, and back.
+//! Serialises a shard to storage rows and loads it from them.
 
 use super::closing::FREEZE_MAX;
 use super::deadlines::Deadlines;
@@ -22,7 +22,7 @@ const TABLE_ENTRIES: u8 = 0x32;
 const TABLE_ORDERS: u8 = 0x31;
 /// Pages of older payments, which the orders no longer list.
 const TABLE_OLDER_PAYMENTS: u8 = 0x33;
-/// Pages of payments under way.
+/// Pages of pending payments.
 const TABLE_PENDING_PAYMENTS: u8 = 0x34;
 /// Pages of refunded places.
 const TABLE_REFUNDED: u8 = 0x35;
@@ -34,9 +34,9 @@ const TABLE_PAID_BACK: u8 = 0x37;
 const TABLE_PAST_HOLDERS: u8 = 0x38;
 /// Pages of buyers' names.
 const TABLE_NAMES: u8 = 0x39;
-/// Pages of the generations of links.
+/// Pages of ticket link generations.
 const TABLE_LINKS: u8 = 0x3a;
-/// Pages of what organisers did to orders.
+/// Pages of order notes, which record organisers' changes.
 const TABLE_NOTES: u8 = 0x3f;
 
 fn corrupt_state(reason: impl Into<String>) -> CorruptRow {
@@ -233,7 +233,7 @@ impl Shard {
             if id.counter() != counter {
                 return Err(corrupt_state(format!("there is no hold of number {counter}")));
             }
-            // Checked before there are deadlines: two holds of one order would have the same deadline.
+            // Check this before rebuilding the deadlines: two holds of one order would insert the same deadline.
             if let Some(order) = hold.order
                 && self.orders.get(order.counter()).is_none_or(|order| order.hold != id)
             {

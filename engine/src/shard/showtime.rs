@@ -1,4 +1,4 @@
-//! One showtime on sale: its settings, its seats, its line and its buyers.
+//! The state of one showtime on sale: settings, seats, queue and buyers.
 
 use super::address_limit::Addresses;
 use super::closing::Closing;
@@ -25,11 +25,11 @@ use smallvec::SmallVec;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-/// Settings, prices, secret: what changes only by an organiser's command.
+/// Settings, prices and the draw secret, which only an organiser's command changes.
 pub(super) const TABLE_SETTINGS: u8 = 0x10;
 /// The seat map in pieces.
 pub(super) const TABLE_SEAT_MAP: u8 = 0x11;
-/// Chain and line head: small, and changed all the time.
+/// The event hash chain and the queue head, which are small and change often.
 pub(super) const TABLE_PROGRESS: u8 = 0x12;
 /// Pages of seats.
 pub(super) const TABLE_SEATS: u8 = 0x13;
@@ -37,47 +37,46 @@ pub(super) const TABLE_SEATS: u8 = 0x13;
 pub(super) const TABLE_AREAS: u8 = 0x14;
 /// Blocks.
 pub(super) const TABLE_BLOCKS: u8 = 0x15;
-/// When more is offered to a waitlist. Only for showtimes where one step could not offer everything that is free.
+/// When the next waitlist offers are due. Present only if one step could not offer all free seats.
 pub(super) const TABLE_OFFERS: u8 = 0x16;
-/// Until how many hours before the show wheelchair spaces and companion seats are reserved for buyers who need them.
-/// Only for showtimes where this was set.
+/// How many hours before the show wheelchair spaces and companion seats go on general sale. Present only if set.
 pub(super) const TABLE_ACCESSIBLE: u8 = 0x17;
 /// When the draw closed, and whether it was moved.
 pub(super) const TABLE_DRAW_TIMES: u8 = 0x18;
-/// Whether the limit for a buyer also holds for each address.
+/// Whether the per-buyer seat limit also applies to each email address.
 pub(super) const TABLE_ADDRESSES: u8 = 0x19;
-/// Pages of the time that was given to sessions beyond their first end.
+/// Pages of session extensions.
 pub(super) const TABLE_EXTENDED: u8 = 0x1a;
-/// How the line was closed.
+/// The state recorded when the queue was closed.
 pub(super) const TABLE_CLOSING: u8 = 0x1b;
-/// The places of areas, where they are no longer those of the seat map.
+/// Area sizes that override the seat map.
 pub(super) const TABLE_AREA_SIZES: u8 = 0x1c;
 /// The prices before each change.
 pub(super) const TABLE_EARLIER_PRICES: u8 = 0x1d;
-/// That it was called off.
+/// The showtime's cancellation.
 pub(super) const TABLE_CANCELLATION: u8 = 0x1e;
 /// Pages of tickets.
 pub(super) const TABLE_TICKETS: u8 = 0x20;
 /// Pages of segments.
 pub(super) const TABLE_SEGMENTS: u8 = 0x21;
 
-/// Pages of roots over pages of entrants.
+/// Pages of Merkle roots, one root per page of entrants.
 pub(super) const TABLE_ROOTS: u8 = 0x22;
-/// The calls over time, of lines that opened since the group records them.
+/// The call history, for queues that opened after the group began to record it.
 pub(super) const TABLE_CALLS: u8 = 0x23;
 
-/// The reports of gateways about those inside, and how many came back after a missed call.
+/// Gateways' presence reports, and the number of returns after a missed call.
 pub(super) const TABLE_ATTENDANCE: u8 = 0x24;
-/// Pages of buyers inside of whom gateways have heard.
+/// Pages of the last-seen times of called and admitted buyers.
 pub(super) const TABLE_HEARD: u8 = 0x25;
 /// Pages of buyers who came back after a missed call.
 pub(super) const TABLE_RETURNED: u8 = 0x26;
 /// How long orders wait for a bank transfer.
 pub(super) const TABLE_TRANSFER: u8 = 0x27;
-/// Pages of the tickets with which something was ever held.
+/// Pages of the queue tickets that ever had a hold.
 pub(super) const TABLE_CHOSE: u8 = 0x2f;
 
-/// The tables of the line.
+/// The queue's tables.
 const QUEUE_TABLES: QueueTables = QueueTables {
     tickets: TABLE_TICKETS,
     segments: TABLE_SEGMENTS,
@@ -91,14 +90,14 @@ const QUEUE_TABLES: QueueTables = QueueTables {
 /// Bytes of one piece of a seat map.
 const SEAT_MAP_PIECE_LEN: usize = 32 << 10;
 
-/// What one buyer has in the showtime.
+/// One buyer's holds and orders in the showtime.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Buyer {
     /// Seats and places held and bought.
     pub(crate) taken: u32,
     /// Live holds, in order.
     pub(crate) holds: BuyerHolds,
-    /// Orders, in order.
+    /// Orders, oldest first.
     pub(crate) orders: SmallVec<[OrderId; 2]>,
 }
 
@@ -111,7 +110,7 @@ pub(crate) struct BuyerHolds {
 }
 
 impl BuyerHolds {
-    /// Adds the hold made last: no other was made after it.
+    /// Adds a hold, which must be newer than all others.
     pub(crate) fn push(&mut self, hold: HoldId) {
         match self.first {
             None => self.first = Some(hold),
@@ -176,14 +175,15 @@ pub(crate) struct Showtime {
     pub(crate) updated_at: Timestamp,
     /// Iterated only where the order does not matter.
     pub(crate) buyers: HashMap<UserId, Buyer, FixedState>,
-    /// The counters of all its orders, in order. Derived.
+    /// The counters of the showtime's orders, ascending. Derived.
     pub(crate) orders: Vec<u64>,
     /// How many holds are live. Derived.
     pub(crate) live_holds: u64,
     pub(super) waitlist: Waitlist,
-    /// When the next step of admission, or of ending the waitlist, is due: the same time as in the deadlines.
+    /// When the next step that admits buyers or ends waitlist entries is due. Matches the entry in the shard's
+    /// deadlines.
     pub(crate) step_due: Option<Timestamp>,
-    /// When the places of those who joined first are drawn: the same time as in the deadlines.
+    /// When the FIFO lottery is due. Matches the entry in the shard's deadlines.
     pub(crate) lots_due: Option<Timestamp>,
     offers_due: OptionalField<Timestamp>,
     accessible_hours: OptionalField<u32>,
@@ -193,13 +193,13 @@ pub(crate) struct Showtime {
     pub(super) earlier_prices: OptionalField<Vec<EarlierPrices>>,
     pub(super) cancellation: OptionalField<CancellationProgress>,
     pub(super) transfer: OptionalField<TransferTerms>,
-    /// How the line was closed, if it is.
+    /// The state recorded when the queue was closed, while it stays closed.
     pub(super) closing: OptionalField<Closing>,
     /// Derived.
     pub(super) addresses: Addresses,
-    /// The time that was given to sessions beyond their first end, by ticket number.
+    /// The total extension granted to each session, by ticket number.
     pub(crate) extended: Table<Millis>,
-    /// The tickets with which something was ever held, by number.
+    /// The queue tickets that ever had a hold, by number.
     pub(super) chose: Table<bool>,
     is_new: bool,
     settings_dirty: bool,
@@ -208,7 +208,7 @@ pub(crate) struct Showtime {
     progress_dirty: bool,
 }
 
-/// SHA-256 of a command that creates a showtime: tells a retry from another showtime under the same id.
+/// The SHA-256 of a `CreateShowtime` command, which distinguishes a retry from a different showtime with the same id.
 pub(crate) fn content_hash(ask: &CreateShowtime) -> [u8; 32] {
     Sha256::digest(codec::encode(ask)).into()
 }
@@ -308,7 +308,7 @@ impl Showtime {
         self.settings_dirty = true;
     }
 
-    /// When more is offered to the waitlist, if the last step could not offer everything that is free.
+    /// When the next waitlist offers are due, if the last step could not offer all free seats.
     pub(crate) fn offers_due(&self) -> Option<Timestamp> {
         self.offers_due.get()
     }
@@ -317,8 +317,7 @@ impl Showtime {
         self.offers_due.set(at);
     }
 
-    /// Until how many hours before the show wheelchair spaces and companion seats are reserved for buyers who need
-    /// them.
+    /// How many hours before the show wheelchair spaces and companion seats go on general sale.
     pub(crate) fn accessible_hours(&self) -> Option<u32> {
         self.accessible_hours.get()
     }
@@ -327,7 +326,7 @@ impl Showtime {
         self.accessible_hours.set(hours);
     }
 
-    /// Whether the limit for a buyer also holds for each e-mail address.
+    /// Whether the per-buyer seat limit also applies to each email address.
     pub(crate) fn counts_addresses(&self) -> bool {
         self.counts_addresses.get().is_some()
     }
@@ -345,8 +344,8 @@ impl Showtime {
         self.draw_times.set(Some(DrawTimes { closed_at: Some(at), ..self.draw_times() }));
     }
 
-    /// Notes that another opening is announced than `before`. One that was moved to a later time is not remembered:
-    /// nobody comes too late for it.
+    /// Records that the announced opening changed from `before`. A postponement is not recorded, because it cannot make
+    /// a buyer miss the opening.
     pub(crate) fn record_opening_change(&mut self, before: Option<Timestamp>, now: Timestamp) {
         let times = self.draw_times();
         let latest = before.max(times.moved.map(|moved| moved.from));
@@ -389,7 +388,7 @@ impl Showtime {
         self.settings_dirty = true;
     }
 
-    /// Puts a new block on untaken seats. The caller has decided: there is room for one more block.
+    /// Puts a new block on untaken seats. The caller has checked the limit on blocks.
     pub(crate) fn block(&mut self, seats: &[SeatId], reason: &str, channel: Option<&str>) {
         let free = (1..).find(|number| !self.blocks.contains_key(number)).expect("there is room for one more");
         for &seat in seats {
@@ -407,7 +406,7 @@ impl Showtime {
         self.seats.lift_block(seat);
     }
 
-    /// The free seats that are blocked for everybody but this channel, in order.
+    /// The free seats that are reserved for `channel`, sorted.
     pub(crate) fn reserved_for_channel(&self, channel: &str) -> Vec<SeatId> {
         let is_theirs = |block: &Block| block.channel.as_deref() == Some(channel);
         let theirs: BTreeSet<BlockId> =
@@ -420,7 +419,7 @@ impl Showtime {
         blocked.filter(|&seat| theirs.contains(&self.seats.block(seat))).collect()
     }
 
-    /// Counts one seat less for its block, and removes a block without seats.
+    /// Decrements the seat count of a seat's block, and removes the block once it is empty.
     fn lift_block(&mut self, seat: SeatId) {
         let number = self.seats.block(seat);
         if let Some(block) = self.blocks.get_mut(&number) {
@@ -443,7 +442,7 @@ impl Showtime {
         Money::zero(self.settings.prices.first().map_or(crate::Currency(*b"XXX"), |price| price.currency))
     }
 
-    /// The places of each area.
+    /// The current size of each area.
     pub(crate) fn area_sizes(&self) -> impl Iterator<Item = AreaSize> + use<'_> {
         self.seat_map.areas.iter().zip(0..).map(|(area, id)| {
             let sized = self.sized_areas.as_ref().and_then(|sized| sized.get(&id));
@@ -451,7 +450,7 @@ impl Showtime {
         })
     }
 
-    /// Gives an area other places. The caller has decided: what is held and sold fits.
+    /// Resizes an area. The caller has checked that the held and sold places fit.
     pub(crate) fn size_area(&mut self, area: AreaId, size: AreaSize) {
         let at = usize::from(area.0);
         let before = std::mem::replace(&mut self.areas[at].capacity, size.on_sale());
@@ -473,8 +472,7 @@ impl Showtime {
         places.seats.iter().all(|&seat| self.seats.contains(seat)) && places.areas.iter().all(fits)
     }
 
-    /// The seats of the list that a buyer with this channel cannot have: those not free, and those reserved for the
-    /// waitlist.
+    /// The subset of `seats` that is unavailable through `channel` or reserved for the waitlist.
     pub(crate) fn unavailable_seats(&self, seats: &[SeatId], channel: Option<&str>) -> Vec<SeatId> {
         let promised = self.promised();
         let is_free = |&seat: &SeatId| self.is_free(seat, channel) && !self.is_promised(&promised, seat);
@@ -503,7 +501,7 @@ impl Showtime {
         }
     }
 
-    /// Holds places. The caller has decided: all of them are free.
+    /// Holds places. The caller has checked that all are free.
     pub(crate) fn hold(&mut self, places: &Places) {
         places.seats.iter().for_each(|&seat| self.seats.hold(seat));
         self.move_areas(places, SeatState::Available, SeatState::Held);
@@ -538,20 +536,20 @@ impl Showtime {
         buyer
     }
 
-    /// Removes a buyer who has nothing any more.
+    /// Removes a buyer's record if it has no holds or orders.
     pub(crate) fn tidy_buyer(&mut self, user: UserId) {
         if self.buyers.get(&user) == Some(&Buyer::default()) {
             self.buyers.remove(&user);
         }
     }
 
-    /// Whether a seat or place is free for everybody.
+    /// Whether any seat or standing place is publicly available.
     pub(crate) fn has_free_seats(&self) -> bool {
         self.seats.counts.iter().any(|counts| counts.of(SeatState::Available) > 0)
     }
 
-    /// Free seats and places for those in line. Seats that only a channel sells do not count, unless nothing else was
-    /// ever on sale: most who wait have no code for them.
+    /// The number of free seats and standing places for queued buyers. Most of them have no channel code, so
+    /// channel-only seats count only if nothing else was ever on sale.
     fn free_for_queue(&self) -> u64 {
         let count = |state| self.seats.counts.iter().map(|counts| u64::from(counts.of(state))).sum::<u64>();
         let available = count(SeatState::Available);
@@ -562,7 +560,7 @@ impl Showtime {
         count(SeatState::Blocked).saturating_sub(of_nobody.map(|block| u64::from(block.seats)).sum())
     }
 
-    /// How many free seats there are for the line to call buyers to.
+    /// The number of free seats that limits admission; unlimited without the `calls_for_free_seats` rule.
     pub(crate) fn free_to_call(&self) -> u64 {
         if self.queue.calls_for_free_seats() { self.free_for_queue() } else { u64::MAX }
     }
@@ -597,7 +595,7 @@ impl Showtime {
         self.write_own(rows);
     }
 
-    /// Writes all but the seat map, which it shares with others.
+    /// Writes all rows except the seat map, which showtimes share.
     pub(super) fn write_own(&self, rows: &mut RowWriter) {
         let id = self.id.0;
         rows.put(row_key(TABLE_SETTINGS, &[id]), row_value(&self.settings));
@@ -676,7 +674,7 @@ impl Loading {
         Ok((id, Self { id, settings: row.decode()?, pieces: Vec::new(), piece_count: 0 }))
     }
 
-    /// The showtime of the rows that [`Showtime::write_own`] wrote, in order.
+    /// Rebuilds a showtime from the sorted rows that [`Showtime::write_own`] wrote.
     pub(super) fn from_rows(rows: &[Row], laid_out: SharedLayout, bounds: &Bounds) -> Result<Showtime, CorruptRow> {
         let (id, Self { settings, .. }) = Self::begin(&rows[0])?;
         let mut showtime = Showtime::empty(id, settings, laid_out, bounds);
@@ -697,7 +695,7 @@ impl Loading {
         Ok(())
     }
 
-    /// The showtime with its seat map, everything available and nobody in line.
+    /// Builds the showtime with its seat map, all seats available and an empty queue.
     pub(super) fn finish(self, layouts: &mut Layouts, rules: Rules, bounds: &Bounds) -> Result<Showtime, String> {
         let laid_out = layouts.load(&self.pieces, rules)?;
         super::check_prices(&laid_out.map, &self.settings.prices).map_err(|refusal| refusal.to_string())?;
@@ -720,7 +718,7 @@ pub(super) fn parse_key(table: u8, row: &Row) -> Result<(ShowtimeId, u64), Corru
 }
 
 impl Showtime {
-    /// Loads one of the other rows. The caller has parsed its key.
+    /// Loads a row other than the settings and seat map. The caller has parsed its key.
     pub(super) fn load_row(&mut self, table: u8, page: u64, row: &Row) -> Result<(), CorruptRow> {
         match table {
             TABLE_PROGRESS => {
@@ -777,7 +775,7 @@ impl Showtime {
         Ok(())
     }
 
-    /// Checks that every part was there and rebuilds what is derived.
+    /// Checks that all parts were loaded, and rebuilds the derived state.
     pub(super) fn finish_load(&mut self) -> Result<(), String> {
         if self.progress_dirty || self.areas_dirty || self.blocks_dirty || !self.seats.is_complete() {
             return Err("parts of the showtime are missing".into());
@@ -797,7 +795,7 @@ impl Showtime {
         self.queue.finish_load()
     }
 
-    /// Recounts everything that the showtime keeps counts of.
+    /// Recomputes and verifies the showtime's counters and caches.
     pub(super) fn audit(&self) -> Result<(), String> {
         let mut counts = vec![super::seating::Counts::default(); self.seat_map.categories.len()];
         for seat in (0..self.seats.len() as u32).map(SeatId) {

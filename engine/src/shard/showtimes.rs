@@ -1,5 +1,5 @@
-//! The showtimes of a shard. They remember which of them changed, so that a checkpoint looks only at those. Some
-//! [rest](super::resting), which nobody outside can tell.
+//! A shard's showtimes, with dirty tracking so that a checkpoint writes only those that changed. Idle showtimes are
+//! [compressed](super::compressed_showtime) transparently.
 
 use super::compressed_showtime::CompressedShowtime;
 use super::showtime::Showtime;
@@ -10,9 +10,9 @@ use crate::{OrganisationId, QueueState, Rules, ShowtimeId, Timestamp, UserId};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, Index};
 
-/// How many showtimes one step of tidying looks at.
+/// The maximum number of showtimes that one compression step scans.
 const SCANNED_PER_STEP_MAX: usize = 512;
-/// How many openings on each side of a time are looked at for one whose sale has not ended.
+/// How many openings on each side of a time are scanned for a sale that has not ended.
 const OPENINGS_MAX: usize = 128;
 
 /// The showtimes by id. They change only through [`get_mut`](Self::get_mut), which marks them as changed.
@@ -20,15 +20,15 @@ const OPENINGS_MAX: usize = 128;
 pub(crate) struct Showtimes {
     map: BTreeMap<ShowtimeId, Slot>,
     bounds: Bounds,
-    /// Those of each organisation.
+    /// An index by organisation.
     of_organisation: BTreeSet<(OrganisationId, ShowtimeId)>,
-    /// Those with an announced opening.
+    /// An index by announced opening time.
     openings: BTreeSet<(Timestamp, ShowtimeId)>,
-    /// Those that may have changed since they were last written.
+    /// Showtimes that may have changed since they were last written.
     dirty: BTreeSet<ShowtimeId>,
-    /// The one touched last. Most changes touch the same showtime as the change before, and need no look into the set.
+    /// The showtime last marked dirty. Consecutive changes usually touch the same one, so this saves a set look-up.
     last: Option<ShowtimeId>,
-    /// Where tidying goes on.
+    /// Where the compression pass resumes.
     tidy_from: ShowtimeId,
 }
 
@@ -89,13 +89,13 @@ impl Showtimes {
         Some(self.map.get(id)?.get(&self.bounds))
     }
 
-    /// All of them, in order. This unpacks those that rest: it is for loading and for audits.
+    /// Iterates over all showtimes in id order. This decompresses them, so use it only for loading and audits.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (&ShowtimeId, &Showtime)> {
         self.map.iter().map(|(id, slot)| (id, slot.get(&self.bounds)))
     }
 
-    /// Those after this one, in order, each with what it costs a query. One that rests is `None`, unless `user` may have
-    /// something in it.
+    /// Iterates over the showtimes after `after`, each with its query cost. A compressed showtime yields `None`, unless
+    /// `user` may have a ticket or order in it.
     pub(crate) fn after(
         &self,
         after: Option<ShowtimeId>,
@@ -125,7 +125,7 @@ impl Showtimes {
         self.map.insert(id, Slot::Active(Box::new(showtime)));
     }
 
-    /// Notes that a showtime has another announced opening.
+    /// Updates the index after a showtime's announced opening changes.
     pub(crate) fn move_opening(&mut self, id: ShowtimeId, from: Option<Timestamp>, to: Option<Timestamp>) {
         if let Some(from) = from {
             self.openings.remove(&(from, id));
@@ -133,7 +133,7 @@ impl Showtimes {
         self.openings.extend(to.map(|to| (to, id)));
     }
 
-    /// The announced opening that is nearest to this time, of a sale that has not ended.
+    /// The announced opening nearest to `at`, among sales that have not ended.
     pub(crate) fn opening_near(&self, at: Timestamp) -> Option<Timestamp> {
         let is_on = |&&(_, id): &&(Timestamp, ShowtimeId)| {
             self.map[&id].as_active().is_some_and(|showtime| showtime.queue.head.state != QueueState::Closed)
@@ -153,7 +153,7 @@ impl Showtimes {
         self.of_organisation.contains(&(organisation, id))
     }
 
-    /// A showtime, to be changed.
+    /// Returns a showtime for modification and marks it dirty.
     pub(crate) fn get_mut(&mut self, id: &ShowtimeId) -> Option<&mut Showtime> {
         self.touch(*id);
         Some(self.map.get_mut(id)?.get_mut(&self.bounds))
@@ -176,8 +176,8 @@ impl Showtimes {
         }
     }
 
-    /// Takes one step of a round through all showtimes, in which those come to rest that have not changed since `before`.
-    /// Returns whether the round goes on.
+    /// Runs one step of a pass that compresses showtimes unchanged since `before`. Returns whether the pass has more
+    /// steps.
     pub(crate) fn tidy(&mut self, before: Timestamp, rules: Rules) -> bool {
         for (looked, (&id, slot)) in self.map.range_mut(self.tidy_from..).enumerate() {
             self.tidy_from = id;
@@ -198,18 +198,18 @@ impl Showtimes {
         false
     }
 
-    /// How many take all their memory.
+    /// The number of showtimes held uncompressed in memory.
     #[cfg(test)]
     pub(crate) fn unpacked(&self) -> usize {
         self.map.values().filter(|slot| !matches!(slot, Slot::Compressed(compressed) if !compressed.has_copy())).count()
     }
 
-    /// All of them, for a change that no row shows.
+    /// Iterates mutably without marking showtimes dirty, for changes that affect no stored row.
     pub(crate) fn unchanged_mut(&mut self) -> impl Iterator<Item = &mut Showtime> {
         self.map.values_mut().map(|slot| slot.get_mut(&self.bounds))
     }
 
-    /// All of them, to be loaded: none of them counts as changed afterwards.
+    /// Iterates mutably during loading, and marks all showtimes clean.
     pub(crate) fn loading(&mut self) -> impl Iterator<Item = (ShowtimeId, &mut Showtime)> {
         self.last = None;
         self.dirty.clear();

@@ -1,4 +1,4 @@
-//! The transactions of all orders, with an index of their references, and when gateways next ask about them.
+//! Storage for the orders' transactions, with an index by provider reference and the status polling schedule.
 
 use super::Shard;
 use crate::group_state::{check_text, check_user_text};
@@ -11,22 +11,23 @@ use crate::{
 use sha2::{Digest, Sha256};
 use std::collections::BTreeSet;
 
-/// Pages of the dealings of orders.
+/// Pages of the orders' payment histories.
 pub(super) const TABLE_PAYMENT_HISTORY: u8 = 0x40;
-/// Pages of the times at which gateways next ask a provider.
+/// Pages of the times at which gateways next poll a provider.
 pub(super) const TABLE_POLLS: u8 = 0x41;
 
-/// All that is stored by the counters of orders about their transactions.
+/// All transaction data, by order counter.
 #[derive(Debug, Default)]
 pub(super) struct Transactions {
     histories: Table<PaymentHistory>,
-    /// Two numbers for each order: see [`look_number`].
+    /// The next poll times, with two keys per order: see [`poll_key`].
     polls: Table<Timestamp>,
     /// The hash of each reference and charge, with the counter of its order. Derived.
     references: BTreeSet<(u64, u64)>,
 }
 
-/// An order has at most one payment under way and one planned refund.
+/// The key of a poll time. Two keys per order suffice, because an order has at most one pending payment and one planned
+/// refund.
 fn poll_key(counter: u64, kind: TransactionKind) -> u64 {
     2 * counter + u64::from(kind == TransactionKind::Refund)
 }
@@ -40,7 +41,7 @@ fn index_of(counter: u64, history: &PaymentHistory) -> impl Iterator<Item = (u64
     names.filter(|name| !name.is_empty()).map(move |name| (hash(name), counter))
 }
 
-/// Whether it is over and has moved no money, so that it may be forgotten.
+/// Whether a transaction ended without moving money, so that it may be evicted.
 fn is_evictable(transaction: &Transaction) -> bool {
     !transaction.is_under_way() && transaction.moved_at.is_none()
 }
@@ -66,7 +67,7 @@ impl Transactions {
         self.of(order)?.get(id)
     }
 
-    /// Changes the dealings of an order, and keeps the index in step.
+    /// Updates an order's payment history and the reference index.
     pub(super) fn change(&mut self, order: OrderId, change: impl FnOnce(&mut PaymentHistory)) {
         let counter = order.counter();
         let mut history = self.histories.remove(counter).unwrap_or_default();
@@ -88,7 +89,7 @@ impl Transactions {
         })
     }
 
-    /// When a gateway next asks about the payment or the refund of an order, if one has said so.
+    /// When a gateway next polls the order's payment or refund, if a poll is scheduled.
     pub(super) fn next_poll(&self, counter: u64, kind: TransactionKind) -> Option<Timestamp> {
         self.polls.get(poll_key(counter, kind)).copied()
     }
@@ -101,7 +102,7 @@ impl Transactions {
         }
     }
 
-    /// See [`Table::pack_below`].
+    /// See [`Table::compress_below`].
     pub(super) fn compress_below(&mut self, counter: u64) -> bool {
         self.histories.compress_below(counter)
     }
@@ -132,7 +133,7 @@ impl Transactions {
 }
 
 impl Shard {
-    /// A transaction that a command names.
+    /// Looks up a transaction. Refuses an unknown order or id.
     pub(super) fn transaction(&self, order: OrderId, id: PaymentId) -> Result<&Transaction, Refusal> {
         self.order(order)?;
         self.transactions
@@ -140,7 +141,7 @@ impl Shard {
             .ok_or_else(|| Refusal::out_of_bounds("id", "the order has no such transaction"))
     }
 
-    /// Refuses a transaction that is new and for which the order has no room.
+    /// Refuses a new transaction if the order is at its limit and none can be evicted.
     pub(super) fn check_transaction_limit(&self, order: OrderId, id: PaymentId) -> Result<(), Refusal> {
         let all = self.transactions.of(order).map_or(&[][..], |history| &history.transactions);
         let has_room =
@@ -166,7 +167,7 @@ impl Shard {
         transaction
     }
 
-    /// Gives the transaction of a payment or refund its outcome, if there is one.
+    /// Records the outcome on the transaction of a payment or refund, if that transaction exists.
     pub(super) fn close_transaction(
         &mut self,
         order: OrderId,
@@ -185,13 +186,13 @@ impl Shard {
         self.put_transaction(order, closed);
     }
 
-    /// The planned refund of an order, if a provider was asked for it.
+    /// The transaction of an order's planned refund, if it is pending at a provider.
     pub(super) fn open_refund_of(&self, order: OrderId) -> Option<&Transaction> {
         let planned = self.due_refunds.get(order.counter())?;
         self.transactions.get(order, planned.refund).filter(|transaction| transaction.is_under_way())
     }
 
-    /// Checks that transactions and looks belong to something, and that the index has every reference.
+    /// Verifies that transactions and poll times refer to existing records, and that the reference index is complete.
     pub(super) fn audit_transactions(&self) -> Result<(), String> {
         for (counter, PaymentHistory { transactions, .. }) in self.transactions.histories.iter() {
             let ids: BTreeSet<PaymentId> = transactions.iter().map(|transaction| transaction.id).collect();

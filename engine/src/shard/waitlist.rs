@@ -1,15 +1,15 @@
-//! The waitlist: seats that come free go to the first entry that they satisfy, before anybody else can ask.
+//! The waitlist: freed seats are offered to the first entry that they satisfy, before other buyers can take them.
 //!
 //! ```text
 //!   waiting ──seats come free──▶ offered ──order──▶ accepted (gone)
 //!      └──leave, close──▶ (gone)    └──release, expire──▶ (gone), the seats go to the next
 //! ```
 //!
-//! While the line is open or paused, no entry waits for seats that are free: whatever frees a seat makes the offers in
-//! the same step. A new entry that free seats satisfy is refused, because those seats are for the line.
+//! While the queue is open or paused, no entry waits for seats that are free, because the step that frees a seat also
+//! makes the offers. A new entry that free seats would satisfy is refused, because those seats are for the queue.
 //!
-//! If more comes free than one step offers, the next steps continue. Until they are done, the showtime's offers are
-//! *due*, and nobody else gets seats that a waiting entry could have.
+//! If more seats are freed than one step can offer, later steps continue. Until they finish, the showtime's offers are
+//! *due*, and seats that a waiting entry could get are withheld from other buyers.
 
 use super::Shard;
 use super::deadlines::Due;
@@ -27,10 +27,10 @@ use crate::{
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The pause between a step that did not offer everything that is free and the next one.
+/// The delay before the next step, when one step could not offer all free seats.
 const OFFERS_STEP: Millis = Millis(20);
 
-/// What an entry waits for. Entries with the same wish are satisfied by the same seats.
+/// The seats that an entry requests. Equal requests are satisfied by the same seats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct SeatRequest {
     quantity: u32,
@@ -65,7 +65,7 @@ impl Entry {
     }
 }
 
-/// Everything that decides whether an entry gets an offer. Among entries with the same want the earliest is first.
+/// All inputs that decide whether an entry gets an offer. Among entries with the same key, the earliest goes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct MatchKey {
     wish: SeatRequest,
@@ -78,16 +78,16 @@ struct MatchKey {
 struct BuyerEntry {
     counter: u64,
     wish: SeatRequest,
-    /// While it waits: how many places the buyer has already.
+    /// The number of places that the buyer already has; `None` once the entry has an offer.
     waits_with: Option<u32>,
 }
 
-/// The entries of a showtime, in look-up order. Derived from the entries and from what their buyers have.
+/// Indexes over a showtime's waitlist entries. Derived from the entries and their buyers' holdings.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Waitlist {
-    /// Counters of waiting entries, by want. So entries that may have nothing now are skipped together.
+    /// Counters of waiting entries, grouped by key so that unsatisfiable entries are skipped together.
     waiting: BTreeMap<MatchKey, BTreeSet<u64>>,
-    /// The first entry of each want, the earliest first.
+    /// The first entry of each key, earliest first.
     heads: BTreeSet<(u64, MatchKey)>,
     /// Counters of waiting entries, by position.
     ranks: Ranks,
@@ -180,13 +180,13 @@ impl Waitlist {
     }
 }
 
-/// How much is free in a category, or in all.
+/// The free capacity of one category, or of all.
 struct Room {
     /// Free seats.
     seats: u32,
-    /// The most of them side by side.
+    /// The longest run of adjacent free seats.
     together: u32,
-    /// The most places in one area.
+    /// The largest number of free places in one area.
     places: u32,
 }
 
@@ -254,7 +254,7 @@ impl Showtime {
         }
     }
 
-    /// Free seats or places that satisfy a wish.
+    /// Finds free seats or standing places that satisfy a request.
     fn satisfy(&self, wish: SeatRequest) -> Option<Places> {
         if self.available(wish.category) < wish.quantity {
             return None;
@@ -327,7 +327,7 @@ impl Shard {
         if !showtime.may_take_beside(taken, ask.quantity) {
             return Err(Refusal::BuyerLimit { max: sale.seats_per_buyer_max, taken });
         }
-        // While offers are due, free seats are for the waitlist and not for the line.
+        // While offers are due, free seats are for the waitlist and not for the queue.
         if showtime.offers_due().is_none() && showtime.satisfy(wish).is_some() {
             return Err(Refusal::SeatsFit);
         }
@@ -371,7 +371,7 @@ impl Shard {
         entry
     }
 
-    /// Ends the first waiting entries, because a closed line makes no offers any more. The next step ends more.
+    /// Ends one batch of waiting entries, because a closed queue makes no more offers. Later steps end the rest.
     pub(super) fn end_waiting(&mut self, id: ShowtimeId, events: &mut Events) {
         let (now, count) = (self.state.now, self.state.bounds.ended_per_step);
         let showtime = self.showtime_mut(id);
@@ -387,7 +387,7 @@ impl Shard {
         }
     }
 
-    /// Ends an offer whose hold has ended. `tell` makes the event.
+    /// Ends an offer whose hold has ended. `to_event` builds the event.
     pub(super) fn end_offer(
         &mut self,
         offer: Option<OfferId>,
@@ -405,9 +405,8 @@ impl Shard {
         if !showtime.offers() {
             return None;
         }
-        // If one entry of a want cannot be satisfied, no other can. There may be many wants, and each look through the
-        // seats takes long, and each search longer. So the seats are looked through only if the counts allow it, and
-        // searched only if there is room.
+        // Entries with the same key are equally satisfiable, so check only the first. There may be many keys, so do the
+        // cheapest check first: the counts, then a scan of the seats. The expensive seat search runs only if both pass.
         let mut available: BTreeMap<Option<u16>, u32> = BTreeMap::new();
         let mut rooms: BTreeMap<Option<u16>, Room> = BTreeMap::new();
         showtime.waitlist.heads.iter().find_map(|&(counter, MatchKey { wish, taken })| {
@@ -423,7 +422,7 @@ impl Shard {
         })
     }
 
-    /// Refreshes the free room of each category that a waiting entry could get seats of.
+    /// Refreshes the free-seat cache of each category that could satisfy a waiting entry.
     fn refresh_rooms(showtime: &mut Showtime) {
         let mut available: BTreeMap<Option<u16>, u32> = BTreeMap::new();
         let mut wanted = BTreeSet::new();
@@ -448,7 +447,7 @@ impl Shard {
         self.freed.insert(id);
     }
 
-    /// Offers free seats to waiting entries, first come, first served, as many as one step may.
+    /// Offers free seats to waiting entries, first come, first served, up to the per-step limit.
     pub(super) fn make_offers(&mut self, events: &mut Events) {
         while let Some(id) = self.freed.pop_first() {
             let offers = |showtime: &Showtime| showtime.offers() && showtime.waitlist.len() > 0;
@@ -467,7 +466,8 @@ impl Shard {
                 self.offers_left -= 1;
                 let offer = OfferId::new(self.state.group, counter);
                 let user = self.entries.get(counter).expect("it was found just now").user;
-                // The waitlist knows only what one id has. An entry ends if the buyer has too much under the others.
+                // The waitlist index counts places per user id. End the entry if the buyer would exceed the limit
+                // across all of their ids.
                 let showtime = &self.showtimes[&id];
                 if !showtime.may_take_beside(self.taken_by_linked_ids(showtime, user), wish.quantity) {
                     self.remove_entry(counter);
@@ -540,8 +540,8 @@ impl Shard {
                 return Err(format!("the waitlist of {id} does not match its entries"));
             }
             if let Some(at) = showtime.offers_due() {
-                // Since the last step made offers, the line may have closed, the organiser may have switched the
-                // waitlist off, and everybody who waited may have left it.
+                // Since the last step made offers, the queue may have closed, the organiser may have disabled the
+                // waitlist, and all waiting buyers may have left.
                 let state = showtime.queue.head.state;
                 let is_ahead =
                     matches!(state, QueueState::Scheduled | QueueState::Prequeue) && showtime.queue.calls.is_none();

@@ -1,16 +1,16 @@
-//! The clients of one stream: each message is written once for all of them.
+//! Broadcast channels for live streams. Each message is serialised once for all subscribers.
 
 use super::seats::RenderedSeats;
 use bytes::Bytes;
 use parking_lot::Mutex;
 use tokio::sync::broadcast::{self, Receiver, Sender, WeakSender};
 
-/// The most messages about seats that wait for a client. One that is further behind is disconnected.
+/// The number of seat messages buffered for a client. A client that lags further is disconnected.
 const MESSAGES_MAX: usize = 64;
 
-/// The clients of both streams of one showtime.
+/// The broadcasters of one showtime.
 pub(crate) struct Broadcasters {
-    /// Only the newest status waits for a client.
+    /// Buffers only the newest status.
     pub(crate) queue: Broadcaster<StatusEvent>,
     pub(crate) seats: Broadcaster<RenderedSeats>,
 }
@@ -21,9 +21,10 @@ impl Broadcasters {
     }
 }
 
-/// The clients of one stream. While there are any, a task writes for all of them.
+/// The broadcast channel of one stream. A publisher task runs while there are subscribers.
 pub(crate) struct Broadcaster<T> {
-    /// Only the task owns the sender: if it fails, its clients are disconnected, and the next one starts a new task.
+    /// Only the publisher owns the sender. If it fails, its subscribers are disconnected, and the next subscriber
+    /// starts a new publisher.
     sender: Mutex<Option<WeakSender<T>>>,
     capacity: usize,
 }
@@ -33,7 +34,7 @@ impl<T: Clone> Broadcaster<T> {
         Self { sender: Mutex::new(None), capacity: waiting_max }
     }
 
-    /// Adds a client. If no task writes, `start` must spawn one.
+    /// Adds a subscriber. If no publisher is running, `start` must spawn one.
     pub(crate) fn subscribe(&self, start: impl FnOnce(Sender<T>)) -> Receiver<T> {
         let mut current = self.sender.lock();
         if let Some(sender) = current.as_ref().and_then(WeakSender::upgrade) {
@@ -45,7 +46,7 @@ impl<T: Clone> Broadcaster<T> {
         receiver
     }
 
-    /// Whether the task should go on writing. If not, the next client starts a new one.
+    /// Whether the publisher should continue. After `false`, the next subscriber starts a new publisher.
     pub(crate) fn has_subscribers(&self, sender: &Sender<T>) -> bool {
         let mut current = self.sender.lock();
         if sender.receiver_count() == 0 {
@@ -55,8 +56,8 @@ impl<T: Clone> Broadcaster<T> {
     }
 }
 
-/// A status as an event. Two are equal if nothing happened to this showtime in between: the sequence alone also counts
-/// changes of others.
+/// A queue status as a server-sent event. Equality means that this showtime did not change; it ignores the sequence,
+/// which other showtimes advance too.
 #[derive(Debug, Clone)]
 pub(crate) struct StatusEvent {
     pub(crate) history: u64,

@@ -1,14 +1,13 @@
-//! The gateway's own copy of the catalogue. Searches look at the copy, so however many people search, the nodes have
-//! nothing to do with it.
+//! An in-memory copy of the event catalogue, so that searches put no load on the nodes.
 //!
 //! ```text
-//!   a search finds no copy ──▶ read all events, in parts ──▶ a search finds the copy too old ──▶ read the changes
-//!                                      ▲                                                              │
-//!                                      └──────────────── they are not known any more ─────────────────┘
+//!   search finds no copy ──▶ load all events, paginated ──▶ search finds a stale copy ──▶ load the changes
+//!                                       ▲                                                        │
+//!                                       └────────────── changes no longer available ─────────────┘
 //! ```
 //!
-//! Nothing is read while nobody searches. A search waits shortly for what is being read. Then it takes the copy as it
-//! is; while there is none, it asks the directory.
+//! Only searches trigger a refresh. A search waits briefly for the refresh, then uses the copy as it is. Without a
+//! copy, the search goes to the directory.
 
 use crate::common::error::ServiceError;
 use crate::common::shared_body::SharedBody;
@@ -30,33 +29,33 @@ use vestibule_engine::{
     Timestamp, EventMatcher, codec,
 };
 
-/// From this age on, the copy is brought up to date before a search.
+/// A copy this old is refreshed before a search.
 const TTL: Duration = Duration::from_millis(250);
-/// How long a search waits for that.
+/// How long a search waits for a refresh.
 const WAIT_MAX: Duration = Duration::from_millis(250);
-/// The pause after the directory did not answer.
+/// The backoff after a failed directory query.
 const BACKOFF: Duration = Duration::from_secs(1);
-/// The pause after a node of an older version answered, which has no parts of the catalogue.
+/// The backoff after reaching an older node that does not support catalogue queries.
 const UPGRADE_BACKOFF: Duration = Duration::from_secs(10);
-/// A larger catalogue is not copied, in bytes. The directory searches it.
+/// The size limit of the copy, in bytes. A larger catalogue is searched by the directory.
 const SIZE_MAX: usize = 256 << 20;
-/// The pause until it may have become smaller.
+/// The backoff after the size limit was exceeded.
 const OVERSIZE_BACKOFF: Duration = Duration::from_secs(600);
-/// What an event takes in memory besides its texts, in bytes: rather too much than too little.
+/// A generous estimate of an event's memory use without its texts, in bytes.
 const OVERHEAD: usize = 400;
-/// How many events a search looks at before other requests have their turn: less than a millisecond of work.
+/// Events scanned before a search yields to other requests: under a millisecond of work.
 const SCAN_BATCH_LEN: usize = 1_000;
-/// That holds for a search text of up to this many bytes. A longer text gets proportionally fewer events.
+/// Search texts longer than this many bytes get proportionally smaller batches.
 const USUAL_TEXT_LEN: usize = 200;
 
-/// How many searches are remembered with what they found, and the longest list that is.
+/// The capacity of the search result cache.
 const SEARCHES_MAX: NonZeroUsize = NonZeroUsize::new(64).expect("it is not 0");
 const CACHED_RESULT_LEN_MAX: u32 = 50;
 
 /// The most cities or categories that are offered as a list.
 const FACETS_MAX: usize = 100;
 
-/// So long after its last show has begun, an event leaves the list of what is on. A search still finds it.
+/// An event leaves the default listing this long after its last showtime starts. Searches still find it.
 const DELIST_AFTER: Millis = Millis(24 * 60 * 60 * 1_000);
 
 /// A cheap handle on the copy.
@@ -67,17 +66,17 @@ struct Inner {
     cluster: ClusterCalls,
     copy: RwLock<Option<CatalogueSnapshot>>,
     reading: Mutex<RefreshState>,
-    /// Changes whenever a task has ended.
+    /// Notified when a refresh ends.
     ended: watch::Sender<()>,
     /// Long searches take turns, so that they use one processor at most.
     turns: Semaphore,
     /// The last version that was given to a copy.
     versions: AtomicU64,
-    /// All who ask the same of the same copy share one search.
+    /// Identical searches on the same version share one result.
     searches: Mutex<LruCache<SearchKey, Arc<OnceCell<EventsFound>>>>,
 }
 
-/// All on which the result of a search depends.
+/// Every input that affects a search result.
 #[derive(PartialEq, Eq, Hash)]
 struct SearchKey {
     filter: Vec<u8>,
@@ -86,14 +85,14 @@ struct SearchKey {
     version: u64,
 }
 
-/// Whether a task reads from the directory now, and the earliest time for the next one.
+/// Whether a refresh is running, and when the next may start.
 #[derive(Default)]
 struct RefreshState {
     is_running: bool,
     not_before: Option<Instant>,
 }
 
-/// The task that reads. When it is dropped, for whatever reason, another may begin.
+/// Held by the refresh task. Dropping it, for any reason, allows the next refresh.
 struct RefreshGuard(Arc<Inner>);
 
 impl Drop for RefreshGuard {
@@ -103,10 +102,10 @@ impl Drop for RefreshGuard {
     }
 }
 
-/// The catalogue as it was.
+/// A point-in-time copy of the catalogue.
 struct CatalogueSnapshot {
     events: BTreeMap<EventId, IndexedEvent>,
-    /// Another one after each change, also of `planned`, for which there is no event.
+    /// Changes with every update, including updates to `planned`, which do not advance `sequence`.
     version: u64,
     /// Events that only their organisation may see.
     planned: BTreeSet<EventId>,
@@ -124,49 +123,48 @@ struct CatalogueSnapshot {
 struct IndexedEvent {
     event: CatalogueEvent,
     text: EventText,
-    /// The day of each start, at its venue.
+    /// The local date of each showtime at its venue.
     days: Vec<Date>,
 }
 
-/// What only a search in the copy can do. The directory knows neither time zones nor another order than that of the ids.
+/// Search options that only the cache supports. The directory ignores time zones and sorts only by id.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct DateOptions {
-    /// The first and the last day, at the venue. They stand for `from` and `to` of the filter.
+    /// The first and last local date at the venue. They override the filter's `from` and `to`.
     pub(crate) days: [Option<Date>; 2],
-    /// The time now, if the next show is to come first.
+    /// The current time, if results are sorted by next showtime.
     pub(crate) next_after: Option<Timestamp>,
 }
 
 impl DateOptions {
-    /// With the days that these texts name, if they are days and not times.
+    /// Parses `days`, ignoring values that are not plain dates.
     pub(crate) fn new(days: [Option<&str>; 2], next_after: Option<Timestamp>) -> Self {
         Self { days: days.map(|text| text.filter(|text| text.len() == "2027-03-13".len())?.parse().ok()), next_after }
     }
 }
 
-/// Where an event stands in a list.
 type SortKey = (Timestamp, EventId);
 
-/// Events that were found.
+/// A page of search results.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct EventsFound {
     pub(crate) events: Arc<[EventEntry]>,
-    /// The list as JSON, once somebody has made it.
+    /// The list as JSON, serialised on first use.
     pub(crate) json: Arc<OnceLock<SharedBody>>,
     /// The event after which the next page begins.
     pub(crate) next: Option<EventId>,
-    /// How old this is: zero if the directory itself has answered.
+    /// The age of the data; zero if it came from the directory.
     pub(crate) age: Duration,
 }
 
-/// A search that is under way.
+/// The state of an incremental search.
 struct Search<'a> {
     filter: &'a EventFilter,
     calendar: DateOptions,
     wanted: EventMatcher,
-    /// The last event that was looked at.
+    /// The last event scanned.
     after: Option<EventId>,
-    /// The first of those that were found, and one more.
+    /// The top matches so far: one page plus one, to detect a next page.
     best: BTreeSet<SortKey>,
     found: EventsFound,
 }
@@ -188,7 +186,7 @@ impl CatalogueCache {
 
     /// Searches the copy. `None` if there is none, or if it lacks a change that was made through this gateway.
     pub(crate) async fn find(&self, filter: &EventFilter, calendar: DateOptions) -> Option<EventsFound> {
-        // What is being read may be older than a change made through this gateway. Then the next attempt has it.
+        // A running refresh may predate a write through this gateway. The second refresh then includes the write.
         for _ in 0..2 {
             if self.is_fresh() || !self.refresh().await {
                 break;
@@ -225,7 +223,7 @@ impl CatalogueCache {
         }
     }
 
-    /// The cities and the categories to choose from. None of either if there are too many for a list.
+    /// The cities and categories to filter by. A list that would be too long is returned empty.
     pub(crate) fn facets(&self) -> [Vec<String>; 2] {
         let list = |counts: &BTreeMap<String, usize>| match counts.len() {
             ..=FACETS_MAX => counts.keys().cloned().collect(),
@@ -239,7 +237,7 @@ impl CatalogueCache {
         self.0.copy.read().as_ref().is_some_and(|copy| copy.index >= index && copy.read_at.elapsed() < TTL)
     }
 
-    /// Starts to read from the directory, unless that is under way, and waits a little. Whether it has ended.
+    /// Starts a refresh unless one is running, and waits briefly. Returns whether the refresh ended.
     async fn refresh(&self) -> bool {
         let mut ended = self.0.ended.subscribe();
         {
@@ -256,17 +254,17 @@ impl CatalogueCache {
                 });
             }
         }
-        // When it takes longer, the search goes on with what there is.
+        // On timeout, the search uses the existing copy.
         tokio::time::timeout(WAIT_MAX, ended.changed()).await.is_ok()
     }
 
-    /// Looks at some more events. `true` when the search is over, `None` if there is no copy to search.
+    /// Scans the next batch of events. Returns whether the search is complete, or `None` if there is no usable copy.
     fn scan_batch(&self, search: &mut Search<'_>) -> Option<bool> {
         let copy = self.0.copy.read();
         let copy = copy.as_ref().filter(|copy| copy.index >= self.0.cluster.directory_index())?;
         search.found.age = copy.read_at.elapsed();
         let limit = search.filter.limit as usize;
-        // If the last event of the page before is gone, the list begins again.
+        // If the cursor's event no longer exists, restart from the beginning.
         let last = search.filter.after.and_then(|id| copy.events.get(&id)?.sort_key(search));
         let from = search.after.map_or(Bound::Unbounded, Bound::Excluded);
         let text_len = search.filter.text.as_ref().map_or(0, String::len);
@@ -314,7 +312,7 @@ impl IndexedEvent {
             + size_of_val(&*self.event.starts)
     }
 
-    /// `None` if the search does not find it.
+    /// Returns `None` if the event does not match the search.
     fn sort_key(&self, search: &Search<'_>) -> Option<SortKey> {
         let (EventFilter { organisation, from, to, .. }, entry) = (search.filter, &self.event.entry);
         let DateOptions { days: [first, last], next_after } = search.calendar;
@@ -330,7 +328,7 @@ impl IndexedEvent {
         let Some(now) = next_after.filter(|_| is_wanted) else {
             return is_wanted.then_some((Timestamp(0), entry.event));
         };
-        // Then come events without a date, and those that are over.
+        // Undated events sort after upcoming ones, and past events last.
         let at = match (starts().find(|at| *at > now), self.event.starts.last()) {
             (Some(at), _) => at,
             (None, None) => Timestamp(u64::MAX - 1),
@@ -344,7 +342,7 @@ impl IndexedEvent {
 }
 
 impl Inner {
-    /// Brings the copy up to date. `Err` tells how long to wait before the next attempt.
+    /// Updates the copy. `Err` holds the backoff before the next attempt.
     async fn read(&self) -> Result<(), Duration> {
         loop {
             let (read_at, index) = (Instant::now(), self.cluster.directory_index());
@@ -411,7 +409,7 @@ impl Inner {
         }
     }
 
-    /// Asks any replica that has applied `index`. `Ok(None)`: the changes are not known any more.
+    /// Queries any replica that has applied `index`. `Ok(None)` means that the changes are no longer available.
     async fn fetch_page(&self, query: &DirectoryQuery, index: u64) -> Result<Option<Box<CataloguePart>>, Duration> {
         match self.cluster.catalogue(query, index).await {
             Ok(Some(part)) => Ok(part),

@@ -1,4 +1,4 @@
-//! Single events with their showtimes, and the cache of those that pages show.
+//! Loads events with their showtimes, and caches them for pages.
 
 use crate::common::error::{ServiceError, no_such_event};
 use crate::common::single_flight::SingleFlight;
@@ -21,19 +21,19 @@ const CAPACITY: usize = 1_024;
 /// How long an event is cached.
 const TTL: Duration = Duration::from_secs(10);
 
-/// For how many venues of one event the time zone is looked up. Times at other venues are shown in UTC.
+/// The maximum number of venues per event whose time zone is looked up. Times at further venues are shown in UTC.
 const ZONES_MAX: usize = 100;
 
-/// Events as they were last read, and when.
+/// Cached events with their read times.
 type Entries = Mutex<LruCache<EventId, (Arc<CachedEvent>, Instant)>>;
 
-/// Events that were shown lately. Every page of a showtime needs its event, which seldom changes.
+/// An LRU cache of events. Every showtime page needs its event, which rarely changes.
 pub(crate) struct EventCache {
     entries: Arc<Entries>,
     reading: SingleFlight<EventId, Arc<CachedEvent>>,
 }
 
-/// An event with its showtimes, by start.
+/// An event with its showtimes, sorted by start time.
 #[derive(Debug)]
 pub(crate) struct CachedEvent {
     pub(crate) event: Box<EventEntry>,
@@ -41,12 +41,12 @@ pub(crate) struct CachedEvent {
     /// The name of its organisation.
     pub(crate) seller: String,
     venues: BTreeMap<VenueId, VenueDetails>,
-    /// Those of the event, its organisation and its venues.
+    /// The profiles of the event, its organisation and its venues.
     profiles: BTreeMap<ProfileOf, Profile>,
 }
 
 impl CachedEvent {
-    /// The showtimes that buyers may choose from: not those that others have replaced.
+    /// The showtimes offered to buyers, excluding replaced ones.
     pub(crate) fn on_offer(&self) -> impl Iterator<Item = &ShowtimeRecord> {
         self.showtimes.iter().filter(|showtime| showtime.state != ShowtimeState::Archived)
     }
@@ -60,7 +60,7 @@ impl CachedEvent {
         self.venues.values()
     }
 
-    /// A text of a profile.
+    /// Looks up a profile field.
     pub(crate) fn text(&self, of: ProfileOf, name: &str) -> Option<&str> {
         self.profiles.get(&of)?.get(name).map(String::as_str)
     }
@@ -91,7 +91,7 @@ impl EventCache {
         };
         match (self.reading.join(id, read).await, known) {
             (Ok(entry), _) => Ok(entry),
-            // An old version is better than none. It is kept as long as a fresh one before the next try.
+            // Serve the stale entry, and retry after another TTL.
             (Err(error), Some((entry, _))) if error.is_server_error() => {
                 self.entries.lock().put(id, (Arc::clone(&entry), Instant::now()));
                 Ok(entry)
@@ -103,7 +103,7 @@ impl EventCache {
         }
     }
 
-    /// An event with its showtimes as of now. Pages show that from now on.
+    /// Reloads an event with a linearizable read and caches it.
     pub(crate) async fn refresh(&self, cluster: &ClusterCalls, id: EventId) -> Result<Arc<CachedEvent>, ServiceError> {
         let entry = Arc::new(load_entry(cluster, id, Consistency::Linearizable).await?);
         self.entries.lock().put(id, (Arc::clone(&entry), Instant::now()));
@@ -130,7 +130,7 @@ async fn load_entry(cluster: &ClusterCalls, id: EventId, consistency: Consistenc
     let mut found = BTreeMap::new();
     for &venue in venues.iter().take(ZONES_MAX) {
         let query = DirectoryQuery::VenueDetails(venue);
-        // Nodes of an older version know neither this query nor time zones.
+        // Older nodes support neither this query nor time zones.
         if let Ok(DirectoryAnswer::VenueDetails(Some(details))) = cluster.ask_directory(&query, consistency).await {
             found.insert(venue, *details);
         }
@@ -146,8 +146,8 @@ async fn load_entry(cluster: &ClusterCalls, id: EventId, consistency: Consistenc
     Ok(CachedEvent { event, showtimes, seller, venues: found, profiles })
 }
 
-/// An event with its showtimes, by start, without those that are still being set up. An event that has only drafts is found
-/// only if its house `is_own`.
+/// Reads an event and its showtimes, sorted by start time, omitting those still being provisioned. An event with only
+/// drafts is found only if `is_own` accepts its organisation.
 pub(crate) async fn read_event(
     cluster: &ClusterCalls,
     id: EventId,

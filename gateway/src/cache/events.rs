@@ -1,4 +1,4 @@
-//! What this gateway knows of the events of one group: to which history they belong, and which were applied.
+//! Tracks one group's event log: its history id and the last event applied by this gateway.
 
 use super::holders::HolderCache;
 use crate::common::single_flight::SingleFlight;
@@ -10,18 +10,18 @@ use tokio::time::Instant;
 use vestibule_cluster::{ClusterCalls, Consistency};
 use vestibule_engine::{EventRecord, GroupId, Sequence};
 
-/// How long the number of a history is trusted. It changes when a group gets its first one, and when a cluster is
-/// restored from a backup.
+/// The TTL of the cached history id. The id changes when it is first assigned and when the cluster is restored from a
+/// backup.
 const HISTORY_AGE_MAX: Duration = Duration::from_secs(1);
 
-/// A client may have seen later events than this gateway. The group is then asked for its last event, at most this
-/// often.
+/// The minimum interval between queries for the group's last event. They are needed when a client is ahead of this
+/// gateway.
 const HEAD_AGE_MAX: Duration = Duration::from_millis(100);
 
 pub(crate) struct GroupEvents {
     group: GroupId,
     cluster: ClusterCalls,
-    /// The number of the history, and when it was read.
+    /// The history id, and when it was read.
     history: Mutex<Option<(u64, Instant)>>,
     history_fetch: SingleFlight<(), Option<u64>>,
     head: Mutex<LogHead>,
@@ -35,7 +35,7 @@ pub(crate) struct GroupEvents {
 struct LogHead {
     last: Sequence,
     asked_at: Option<Instant>,
-    /// Whether the last question is still open, or got no answer.
+    /// Whether the last query is pending or failed.
     is_unanswered: bool,
 }
 
@@ -57,13 +57,13 @@ impl GroupEvents {
         self.holders.record_event(record);
     }
 
-    /// Call this when the feed has found that another history has begun.
+    /// Resets the state after the feed detects a new history.
     pub(super) fn begin_history(&self) {
         *self.head.lock() = LogHead::default();
         self.holders.clear();
     }
 
-    /// The number of the history, at most a moment old; 0 while it has none, or if no node answers.
+    /// The briefly cached history id; 0 if none is assigned or known.
     pub(super) async fn history(self: &Arc<Self>) -> u64 {
         let known = *self.history.lock();
         if let Some((history, at)) = known
@@ -76,7 +76,7 @@ impl GroupEvents {
         asked.ok().flatten().or(known.map(|(history, _)| history)).unwrap_or(0)
     }
 
-    /// The number of the history, as any replica has it now.
+    /// Reads the history id from any replica.
     pub(super) async fn fetch_history(&self) -> Option<u64> {
         let answer = self.cluster.history(self.group, Consistency::AppliedMin(0)).await.ok()?;
         let history = answer.map_or(0, |(history, _)| history);
@@ -94,8 +94,8 @@ impl GroupEvents {
         *self.applied.borrow()
     }
 
-    /// The last event that may exist, whether or not the feed has applied it. While the group does not say, a client is
-    /// believed: otherwise it would be shown older seats than it has seen.
+    /// An upper bound on the group's last event. While the group is unresponsive, any client sequence is trusted, so
+    /// that clients never get older seats than they have already seen.
     pub(super) fn last_possible(&self) -> Sequence {
         let head = self.head.lock();
         if head.is_unanswered { Sequence::MAX } else { self.applied().max(head.last) }

@@ -24,7 +24,7 @@ use tokio::time::{Instant, MissedTickBehavior};
 use vestibule_cluster::{ClusterCalls, Consistency, WatchError};
 use vestibule_engine::{GroupId, SeatsView, Sequence, ShardAnswer, ShardQuery, ShowtimeId};
 
-/// The pause before a broken watch or a failed snapshot is retried; it doubles up to the maximum.
+/// Exponential backoff for retrying a broken watch or a failed snapshot.
 const BACKOFF_MIN: Duration = Duration::from_millis(20);
 const BACKOFF_MAX: Duration = Duration::from_secs(1);
 /// How often a watch is checked against the group's leader.
@@ -33,7 +33,7 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// A cheap handle on the task that follows a group.
 #[derive(Clone)]
 pub(super) struct Feed {
-    /// It needs no bound of its own: a showtime in the cache is sent once.
+    /// Needs no bound, because each cached showtime is sent only once.
     subscribe_tx: mpsc::UnboundedSender<Arc<Showtime>>,
     /// When the feed was last known to have all events.
     complete_at: Arc<Mutex<Instant>>,
@@ -170,7 +170,7 @@ impl Task {
     async fn watch(&mut self, from: Sequence, pause: &mut Duration) -> WatchEnd {
         let mut next = from;
         let mut events = self.cluster.watch(self.group, from);
-        // Each showtime has one snapshot under way at most.
+        // Each showtime has at most one snapshot request in flight.
         let (loads, mut loaded) = mpsc::unbounded_channel::<SnapshotResult>();
         // A showtime whose seats do not reach up to `from` needs a new snapshot.
         for showtime in self.followed.values().filter_map(Weak::upgrade) {
@@ -211,7 +211,7 @@ impl Task {
                 Some(load) = loaded.recv() => {
                     let Some(showtime) = self.followed.get(&load.showtime).and_then(Weak::upgrade) else { continue };
                     let joined = match load.answer {
-                        // A replica that lags may not know the number of the history yet.
+                        // A lagging replica may not have the history id yet.
                         Ok(Some((history, view))) => history == self.history && showtime.finish_loading(history, *view),
                         Ok(None) => {
                             self.followed.remove(&load.showtime);
@@ -250,8 +250,8 @@ impl Task {
         }
     }
 
-    /// Asks the leader, in the background, for the last event. A watch that delivers nothing may have nothing to
-    /// deliver, or come from a replica that is cut off. A query to any replica afterwards must be at least as new.
+    /// Queries the leader for its last event, in the background. This distinguishes an idle watch from one on a
+    /// partitioned replica. Later queries to any replica must be at least as recent.
     fn check(&self, checks: &mpsc::Sender<LeaderPosition>) {
         let Some(showtime) = self.followed.values().find_map(Weak::upgrade) else {
             // No showtime is in use, so nothing shown can be out of date.

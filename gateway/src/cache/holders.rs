@@ -1,11 +1,11 @@
-//! Who has or had a hold, without a query to the engine.
+//! Caches the owners of holds, to avoid engine queries.
 
 use lru::LruCache;
 use parking_lot::Mutex;
 use std::num::NonZeroUsize;
 use vestibule_engine::{Event, EventRecord, HoldId, Holder};
 
-/// How many holds are remembered, the newest ones.
+/// The capacity of the LRU cache.
 const HOLDS_MAX: usize = 100_000;
 
 /// Holders of holds that were made here, or that a feed has reported.
@@ -33,7 +33,7 @@ impl HolderCache {
         }
     }
 
-    /// Another history has begun: it may give the same ids to other people.
+    /// Call this when a new history begins, since it may reuse hold ids for other users.
     pub(super) fn clear(&self) {
         self.0.lock().clear();
     }

@@ -19,9 +19,9 @@ pub(crate) struct Layout {
     pub(crate) name: String,
     pub(crate) city: String,
     pub(crate) seat_map_version: u32,
-    /// As it is stored. New showtimes use it.
+    /// The map as stored, used for new showtimes.
     pub(crate) map: Arc<SeatMap>,
-    /// The same map, with all aisles marked.
+    /// The map for display, with all aisles marked.
     pub(crate) display_map: Arc<SeatMap>,
     pub(crate) index: SeatIndex,
     /// Wheelchair spaces and companion seats, in order.
@@ -66,12 +66,12 @@ impl Layout {
         })
     }
 
-    /// The names that people use for these seats.
+    /// The display labels of these seats.
     pub(crate) fn labels(&self, seats: &[SeatId]) -> Vec<&str> {
         seats.iter().filter_map(|&seat| self.index.label(seat)).collect()
     }
 
-    /// What is special about a seat: the `SEAT_…` bits.
+    /// The seat's `SEAT_…` flags.
     pub(crate) fn flags(&self, seat: SeatId) -> u8 {
         let found = self.index.row_of(seat).and_then(|span| {
             let row = self.map.sections.get(span.section as usize)?.rows.get(span.row as usize)?;

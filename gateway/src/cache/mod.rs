@@ -1,11 +1,10 @@
-//! What the gateway caches so that reads do not reach the leaders: layouts, seats, public status, the catalogue.
+//! In-memory caches that keep reads away from the leaders: layouts, seats, public status, the catalogue and pages.
 //!
-//! All of it can be dropped at any time: it is read from the cluster again when it is needed.
+//! Any entry can be dropped at any time, and is reloaded from the cluster on demand.
 //!
-//! `layout`: a venue's seats and their names. `showtime`: one showtime, with its `seats` and the `rooms` of its streams. `feed`:
-//! follows the `events` of a group. `cache`: all showtimes and layouts. `catalogue`: the list of events, for searches.
-//! `playbill`: single events, for pages, with `glances` at their showtimes and their `pictures`. `showtime::amended`: what changes
-//! about a showtime while it sells. `pages`: those that are the same for everybody.
+//! Start at `showtime_cache`, which holds each `showtime` and `layout`. A `feed` follows one group's event log and
+//! updates the `seats`, which `broadcast` sends to live streams. `catalogue` serves searches. Pages use `event_cache`,
+//! `summaries` and `pictures`.
 
 mod showtime_cache;
 mod catalogue;

@@ -1,7 +1,7 @@
-//! Pages that are the same for everybody: rendered once for each change, and compressed once.
+//! A cache of public pages, rendered and compressed once per change.
 //!
-//! A page is taken from here only if all that it is made from is equal. So it is never older than one that is rendered
-//! anew. The key of its forms is the one thing that differs between visitors: a mark stands in its place.
+//! A cached page is used only if all its inputs are equal, so it is never stale. Only the form key differs between
+//! visitors, and a placeholder replaces it in the cached text.
 
 use crate::common::shared_body::SharedBody;
 use lru::LruCache;
@@ -13,12 +13,12 @@ use vestibule_web::{Frame, RenderError, View};
 
 /// How many pages are kept.
 const PAGES_MAX: NonZeroUsize = NonZeroUsize::new(256).expect("it is not 0");
-/// Longer pages are not kept, in bytes.
+/// The maximum size of a cached page, in bytes.
 const LEN_MAX: usize = 256 << 10;
 
-/// The newest page for each address and language.
+/// The latest page for each path and language.
 pub(crate) struct PageCache {
-    /// Random, so that it stands in nobody's text.
+    /// Random, so that it cannot occur in user content.
     placeholder: String,
     pages: Mutex<LruCache<(String, &'static str), Arc<CachedPage>>>,
 }
@@ -32,13 +32,13 @@ struct CachedPage {
 
 enum Text {
     Whole(SharedBody),
-    /// What stands before, between and after the keys.
+    /// The page, split at its form keys.
     AroundKeys(Vec<String>),
 }
 
 /// A page to be sent.
 pub(crate) enum PageBody {
-    /// It has no secret, and may be compressed.
+    /// Contains no secret, and may be compressed.
     Public(SharedBody),
     Private(String),
 }
@@ -50,7 +50,7 @@ impl PageCache {
 
     /// Renders a page, unless that was done before.
     pub(crate) fn render(&self, view: &View, mut frame: Frame, details: &Details) -> Result<PageBody, RenderError> {
-        // The query stands in the links of a page, and may differ for each visitor.
+        // The query string appears in the page's links, and may differ for each visitor.
         if !is_cacheable(view, details) || frame.path.contains('?') {
             return vestibule_web::render_with(view, &frame, details).map(PageBody::Private);
         }
@@ -87,7 +87,7 @@ impl Text {
     }
 }
 
-/// Whether nothing on the page is about its visitor.
+/// Whether the page has no visitor-specific content.
 fn is_cacheable(view: &View, details: &Details) -> bool {
     let is_public = match view {
         View::Home(_) | View::Event(_) | View::Canceled(_) => true,

@@ -1,4 +1,4 @@
-//! The pictures of events that were shown lately.
+//! An LRU cache of event pictures.
 
 use crate::common::error::ServiceError;
 use crate::common::single_flight::SingleFlight;
@@ -12,10 +12,11 @@ use std::sync::Arc;
 use vestibule_cluster::ClusterCalls;
 use vestibule_engine::{EventId, GroupId, OrganisationId, Picture};
 
-/// How many are cached: 40 MiB at most.
+/// Bounds the cache to 40 MiB.
 const CAPACITY: NonZeroUsize = NonZeroUsize::new(256).expect("it is not 0");
 
-/// Where a picture lies, and a hash of it. The profile of its event has it as text, and so has its address.
+/// The group that stores a picture, and its content hash. The text form appears in the event's profile and the
+/// picture's URL.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct PictureName {
     pub(crate) group: GroupId,
@@ -48,7 +49,7 @@ impl fmt::Display for PictureName {
 /// A picture, ready to be sent.
 #[derive(Clone)]
 pub(crate) struct CachedPicture {
-    /// It may be newer than the one that was asked for.
+    /// May identify a newer picture than the one requested.
     pub(crate) name: PictureName,
     pub(crate) small: Bytes,
     pub(crate) large: Bytes,

@@ -10,9 +10,9 @@ use vestibule_engine::{Event, EventRecord, HoldId, OrderId, Sequence};
 
 /// The longest wait for a change. A healthy feed lags much less.
 pub(super) const AWAIT_MAX: Duration = Duration::from_millis(250);
-/// Changes that are remembered because the feed delivered them before the reply.
+/// The maximum number of remembered changes that the feed delivered before the reply.
 const DELIVERED_MAX: usize = 8_192;
-/// Changes waited for at once; further ones are not waited for.
+/// The maximum number of pending changes. Further changes are not awaited.
 const AWAITED_MAX: usize = 8_192;
 
 /// A change that a feed delivers exactly once.
@@ -20,8 +20,8 @@ const AWAITED_MAX: usize = 8_192;
 pub(crate) enum SeatWrite {
     /// This hold was created.
     Held(HoldId),
-    /// This hold has other seats or places. It may be changed again, also through another gateway: then the first
-    /// change that the feed delivers counts.
+    /// This hold's seats or standing places changed. If it changes several times, even through another gateway, the
+    /// first change that the feed delivers counts.
     Changed(HoldId),
     /// This hold was released.
     Released(HoldId),
@@ -104,12 +104,12 @@ impl OwnWrites {
         self.sequence
     }
 
-    /// Higher than the turn of every change confirmed so far.
+    /// A number above that of every change confirmed so far.
     pub(super) fn watermark(&self) -> u64 {
         self.next
     }
 
-    /// Whether every change before `turn` was delivered, or is not waited for any longer.
+    /// Whether every change numbered below `turn` was delivered or has timed out.
     pub(super) fn is_delivered(&mut self, turn: u64) -> bool {
         self.evict_expired();
         self.awaited.first_key_value().is_none_or(|(&first, _)| first >= turn)

@@ -20,7 +20,7 @@ const HELD: u8 = SeatState::Held as u8;
 const SOLD: u8 = SeatState::Sold as u8;
 const BLOCKED: u8 = SeatState::Blocked as u8;
 
-/// How many orders are remembered that lost their hold.
+/// The maximum size of `lost_orders`.
 const LOST_ORDERS_MAX: usize = 100_000;
 
 /// Seat states by their byte.
@@ -44,7 +44,8 @@ pub(crate) struct Seats {
     /// `changes` has every change after this sequence.
     changes_after: Sequence,
     changes_max: usize,
-    /// Orders with places in areas that lost their hold: a late payment takes free places for them, not held ones.
+    /// Orders with standing places that lost their hold. A late payment for one takes free places rather than held
+    /// ones.
     lost_orders: BTreeSet<OrderId>,
     /// The last rendered bodies that show all seats.
     full: Option<CachedBody>,
@@ -107,7 +108,7 @@ impl Seats {
         self.history
     }
 
-    /// Whether something is free, and nothing but some of these seats.
+    /// Whether at least one of `seats` is available, and nothing else is.
     pub(crate) fn has_only_available(&self, seats: &[SeatId]) -> bool {
         let free = seats.iter().filter(|seat| self.states.get(seat.0 as usize) == Some(&AVAILABLE)).count();
         free > 0
@@ -120,11 +121,10 @@ impl Seats {
         SeatsView { sequence: self.sequence, states: self.states.clone(), areas: self.areas.clone() }
     }
 
-    /// Takes over a snapshot. Changes before it are unknown: a seat may have changed and changed back, and a client
-    /// that saw that through another gateway must be told. So requests for changes since an earlier sequence get all
-    /// seats.
+    /// Installs a snapshot. Requests for changes since an earlier sequence then get all seats. Comparing states would
+    /// miss a seat that changed and changed back, which a client may have seen through another gateway.
     pub(crate) fn replace(&mut self, history: u64, view: SeatsView) {
-        // A replica that lags may not know the number of the history yet.
+        // A lagging replica may not have the history id yet.
         let history = if history == 0 { self.history } else { history };
         if history == self.history && view.sequence < self.sequence {
             return;
@@ -149,7 +149,7 @@ impl Seats {
         (self.full, self.compact) = (None, None);
     }
 
-    /// Applies an event of this showtime. One that was applied before changes nothing.
+    /// Applies an event of this showtime. Duplicates are ignored.
     pub(crate) fn apply(&mut self, record: &EventRecord) {
         if record.sequence <= self.sequence {
             return;
@@ -230,8 +230,8 @@ impl Seats {
         self.changes.push_back((sequence, seat));
     }
 
-    /// The body that shows all seats, as of `sequence_min` or later if this has got that far. Rendered again only if
-    /// something has changed and `age_max` has passed.
+    /// Renders all seats, as of at least `sequence_min` if that has been applied. Otherwise the cached body is reused
+    /// until the seats have changed and `age_max` has passed.
     pub(crate) fn render_all(&mut self, media: Media, sequence_min: Sequence, age_max: Duration) -> RenderedSeats {
         let is_compact = media == Media::CompactSeats;
         let written = if is_compact { &self.compact } else { &self.full };
@@ -265,8 +265,8 @@ impl Seats {
         RenderedSeats { history: self.history, sequence, body: SharedBody::new(text) }
     }
 
-    /// The body that shows what changed after `since`; `None` if that is not known. The group may have events up to
-    /// `last`, so clients may know sequences up to there from another gateway.
+    /// Renders the changes after `since`, or `None` if they are unavailable. Sequences up to `last` are accepted, since
+    /// clients may have seen them at another gateway.
     pub(crate) fn changes(&self, media: Media, since: Since, last: Sequence) -> Option<RenderedSeats> {
         let is_known = since.is_of(self.history) && since.sequence <= last.max(self.sequence);
         if !is_known || since.sequence < self.changes_after {
@@ -288,7 +288,7 @@ impl Seats {
         self.changes.range(first..).map(|&(_, seat)| seat.0).collect()
     }
 
-    /// From here on, changes go to the live stream.
+    /// Starts the live stream at the current sequence.
     pub(crate) fn begin_live(&mut self) {
         self.live = (self.history, self.sequence);
     }

@@ -1,4 +1,4 @@
-//! One showtime in the cache: what never changes, its seats from the feed, its public status.
+//! A cached showtime: immutable data, seats from the feed, and the public status.
 
 mod mutable_details;
 
@@ -29,14 +29,14 @@ use vestibule_engine::{
     ShowtimeId, ShowtimeRecord, ShowtimeView, Timestamp, VenueId,
 };
 
-/// While a new status is fetched, an old one is served up to this many times its normal age.
+/// Stale-while-revalidate: during a refresh, the old status is served for up to this multiple of its TTL.
 const STALE_FACTOR: u32 = 4;
-/// A status counts as late only if it is this much older still.
+/// The additional grace period before a status is reported as stale.
 const LATE_MIN: Duration = Duration::from_secs(1);
 /// The most events that are buffered while a snapshot is loaded. If there are more, a new snapshot is needed.
 const BUFFER_MAX: usize = 100_000;
 
-/// What never changes about a showtime.
+/// The immutable data of a showtime.
 #[derive(Debug)]
 pub(crate) struct ShowtimeInfo {
     pub(crate) showtime: ShowtimeId,
@@ -76,7 +76,7 @@ pub(crate) struct Showtime {
     /// Notified after each event that was applied.
     applied: Notify,
     status: Mutex<Option<Status>>,
-    /// By the log index that the new status must reflect.
+    /// Status fetches, keyed by the log index that they must reflect.
     fetching: SingleFlight<u64, Status>,
     /// The next status must reflect this log index.
     index_min: Mutex<u64>,
@@ -106,12 +106,12 @@ pub(crate) struct Status {
     /// The log index that it reflects.
     index: u64,
     fetched_at: Instant,
-    /// Older than this it is shown only because there is no newer one.
+    /// Beyond this age, the status is served only as a fallback.
     age_max: Duration,
 }
 
 impl Status {
-    /// How old it is, if the group does not answer and there is no newer one.
+    /// The age of the status, if it is stale because the group is not responding.
     pub(crate) fn stale_age(&self) -> Option<Duration> {
         Some(self.fetched_at.elapsed()).filter(|age| *age > self.age_max)
     }
@@ -150,13 +150,13 @@ impl Showtime {
         self.info.showtime.group()
     }
 
-    /// What gives its seats and areas their names, with these prices.
+    /// The data for labelling and pricing this showtime's seats and areas.
     pub(crate) fn seating<'a>(&'a self, prices: &'a [Money]) -> Seating<'a> {
         Seating { map: &self.layout.map, index: &self.layout.index, prices }
     }
 
-    /// The public status, at most a little older than configured. However many clients ask, only one query is under
-    /// way. While the group does not answer, this is the last status, which says its [age](Status::overage).
+    /// Returns the public status, at most slightly older than its TTL. Concurrent callers share one query. If the group
+    /// is unresponsive, returns the last status, which reports its [age](Status::stale_age).
     pub(crate) async fn status(self: &Arc<Self>) -> Result<Status, ServiceError> {
         let (age_max, index_min) = (self.config.status_age_max, *self.index_min.lock());
         let known = self.status.lock().clone();
@@ -181,7 +181,7 @@ impl Showtime {
         }
     }
 
-    /// The body of the public status, if that is not due to be read again.
+    /// The cached status body, if it is fresh.
     pub(crate) fn cached_status(&self) -> Option<SharedBody> {
         let index_min = *self.index_min.lock();
         let status = self.status.lock();
@@ -189,7 +189,7 @@ impl Showtime {
         status.as_ref().filter(is_fresh).map(|status| status.body.clone())
     }
 
-    /// The status as of now.
+    /// Fetches the status with a linearizable read.
     pub(crate) async fn status_now(&self) -> Result<Status, ServiceError> {
         let query = ShardQuery::Showtime(self.id());
         let asked = self.cluster.ask_shard(self.group(), &query, Consistency::Linearizable);
@@ -230,14 +230,14 @@ impl Showtime {
         *index_min = index.max(*index_min);
     }
 
-    /// When the line opens, if a recent status is cached and says it.
+    /// The queue's opening time, if an up-to-date status is cached and has one.
     pub(crate) fn opens_at(&self) -> Option<Timestamp> {
         let index_min = *self.index_min.lock();
         let status = self.status.lock();
         status.as_ref().filter(|status| status.index >= index_min).and_then(|status| status.view.sale.opens_at)
     }
 
-    /// Waits until the seats are loaded, but no longer than `patience`, and not for a group that does not answer.
+    /// Waits up to `timeout` for the seats to load. Fails early if the group is unresponsive.
     pub(crate) async fn seats_ready(&self, timeout: Duration) -> Result<(), ServiceError> {
         let mut ready = self.ready.subscribe();
         let is_ready = tokio::select! {
@@ -250,7 +250,7 @@ impl Showtime {
         if is_ready { Ok(()) } else { Err(error()) }
     }
 
-    /// This gateway has confirmed a change to a client: whoever asks it for the seats from now on must see it.
+    /// Records a write that was confirmed to a client, so that later seat reads on this gateway include it.
     pub(crate) fn record_write(&self, write: SeatWrite) {
         let mut followed = self.seats.lock();
         if followed.seats.is_some() {
@@ -299,7 +299,7 @@ impl Showtime {
         }))
     }
 
-    /// From here on, changes go to the live stream.
+    /// Starts the live stream at the current sequence.
     pub(crate) fn begin_live(&self) {
         if let Some(seats) = &mut self.seats.lock().seats {
             seats.begin_live();
@@ -325,17 +325,17 @@ impl Showtime {
         self.seats.lock().seats.as_ref().map(Seats::view)
     }
 
-    /// Whether all that is free are wheelchair spaces and companion seats, as far as the seats are followed.
+    /// Whether only wheelchair spaces and companion seats are available. `false` if the seats are not loaded.
     pub(crate) fn has_only_accessible(&self) -> bool {
         self.seats.lock().seats.as_ref().is_some_and(|seats| seats.has_only_available(&self.layout.accessible))
     }
 
-    /// Whether this call is the first to ask for the seats to be followed.
+    /// Marks the seats as followed. Returns `true` if they were not already.
     pub(super) fn start_following(&self) -> bool {
         !std::mem::replace(&mut self.seats.lock().followed, true)
     }
 
-    /// The group does not know the showtime: the next request for its seats starts again.
+    /// Call this when the group does not have the showtime. The next seat request subscribes again.
     pub(super) fn stop_following(&self) {
         self.seats.lock().followed = false;
     }
@@ -345,7 +345,8 @@ impl Showtime {
         self.seats.lock().loading = Some(Loading { from, buffer: Vec::new() });
     }
 
-    /// Takes over a snapshot. `false` if it ends before the buffered events begin: then another is needed.
+    /// Installs a snapshot. Returns `false` if there is a gap before the buffered events, so that a newer snapshot is
+    /// needed.
     pub(super) fn finish_loading(&self, history: u64, view: SeatsView) -> bool {
         let mut followed = self.seats.lock();
         let FeedState { seats, loading, own_writes, .. } = &mut *followed;

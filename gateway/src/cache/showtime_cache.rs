@@ -1,4 +1,4 @@
-//! The showtimes and layouts that are in memory, and the feeds that keep them current.
+//! [`ShowtimeCache`]: cached showtimes and layouts, and the feeds that keep them current.
 
 use super::events::GroupEvents;
 use super::feed::Feed;
@@ -24,15 +24,15 @@ use vestibule_engine::{
     VenueId,
 };
 
-/// Showtimes that do not exist are remembered for this long, so that guessed ids do not reach the directory.
+/// The TTL of negative cache entries, which keep guessed showtime ids from reaching the directory.
 const ABSENT_AGE_MAX: Duration = Duration::from_secs(1);
 const ABSENT_MAX: usize = 10_000;
-/// Tickets whose last change through this gateway is remembered.
+/// The maximum number of tickets tracked for read-your-writes.
 const TICKET_INDEXES_MAX: usize = 200_000;
-/// When somebody names an unknown group, the number of groups is asked for at most this often.
+/// The minimum interval between group count queries triggered by unknown groups.
 const GROUPS_AGE_MIN: Duration = Duration::from_secs(1);
 
-/// The cache of a gateway.
+/// The gateway's cache of showtimes and venue layouts.
 pub(crate) struct ShowtimeCache {
     cluster: ClusterCalls,
     config: Arc<GatewayConfig>,
@@ -47,7 +47,7 @@ pub(crate) struct ShowtimeCache {
     layouts_loading: SingleFlight<VenueId, Arc<Layout>>,
     feeds: Mutex<BTreeMap<GroupId, Feed>>,
     events: Mutex<BTreeMap<GroupId, Arc<GroupEvents>>>,
-    /// The last group that is known to exist, and when the directory was last asked for more.
+    /// The highest group known to exist.
     groups: AtomicU32,
     groups_asked_at: Mutex<Option<Instant>>,
     /// The log index of the last change of a ticket made through this gateway.
@@ -93,12 +93,12 @@ impl ShowtimeCache {
         Ok(showtime)
     }
 
-    /// The same, if it is in memory. Its billing may be old.
+    /// Returns a showtime only if it is cached. Its schedule may be stale.
     pub(crate) fn cached_showtime(&self, id: ShowtimeId) -> Option<Arc<Showtime>> {
         self.showtimes.lock().get(&id).cloned()
     }
 
-    /// A showtime that is in memory. Fails if it did not exist a moment ago.
+    /// Looks up a showtime in memory. Fails on a negative cache hit.
     fn lookup_showtime(&self, id: ShowtimeId) -> Result<Option<Arc<Showtime>>, ServiceError> {
         if let Some(showtime) = self.cached_showtime(id) {
             return Ok(Some(showtime));
@@ -125,7 +125,7 @@ impl ShowtimeCache {
             self.absent.lock().put(id, Instant::now());
             return Err(no_such_showtime());
         };
-        // Its group exists, so no buyer's first command needs the directory to say so.
+        // The showtime's group exists, which saves the first command a directory query.
         self.groups.fetch_max(id.group().0, Ordering::Relaxed);
         let layout = self.layout(record.venue).await?;
         let (cluster, config) = (self.cluster.clone(), Arc::clone(&self.config));
@@ -140,13 +140,13 @@ impl ShowtimeCache {
         Ok(showtime)
     }
 
-    /// A showtime now exists. Forget that it did not.
+    /// Clears the negative cache entry of a newly created showtime.
     pub(crate) fn record_created(&self, id: ShowtimeId) {
         self.showtimes_loading.invalidate(&id);
         self.absent.lock().pop(&id);
     }
 
-    /// The events of a group, as far as this gateway knows them.
+    /// The shared event log state of a group.
     fn events(&self, group: GroupId) -> Arc<GroupEvents> {
         let mut events = self.events.lock();
         let new = || Arc::new(GroupEvents::new(group, self.cluster.clone(), Arc::clone(&self.holders)));
@@ -183,14 +183,14 @@ impl ShowtimeCache {
         self.layouts.lock().pop(&venue);
     }
 
-    /// The name or the city of a venue has changed.
+    /// Invalidates cached data after a venue's name or city changed.
     pub(crate) fn evict_venue(&self, venue: VenueId) {
         self.evict_layout(venue);
         let held: Vec<_> = self.in_use.lock().values().filter_map(Weak::upgrade).collect();
         held.iter().filter(|showtime| showtime.info.venue == venue).for_each(|showtime| showtime.invalidate_schedule());
     }
 
-    /// A showtime whose seats are followed by a feed.
+    /// Returns a showtime with its seats loaded and subscribed to the group's feed.
     pub(crate) async fn seats(self: &Arc<Self>, id: ShowtimeId) -> Result<Arc<Showtime>, ServiceError> {
         let showtime = self.showtime(id).await?;
         if showtime.start_following() {
@@ -214,7 +214,7 @@ impl ShowtimeCache {
         showtime.record_write(SeatWrite::Held(hold));
     }
 
-    /// Who has or had a hold, if this gateway knows it.
+    /// The current or former owner of a hold, if cached.
     pub(crate) fn holder(&self, hold: HoldId) -> Option<Holder> {
         self.holders.get(hold)
     }

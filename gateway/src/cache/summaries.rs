@@ -1,5 +1,5 @@
-//! What the list of events says of a showtime: its prices, and whether it is sold out or called off. It is read without the
-//! showtime's layout, which may be megabytes.
+//! Caches showtime summaries for event listings: prices, and whether the showtime is sold out or cancelled. This avoids
+//! loading the layout, which can take megabytes.
 
 use super::showtime::initial_terms;
 use crate::common::single_flight::SingleFlight;
@@ -31,7 +31,8 @@ impl Default for SummaryCache {
 }
 
 impl SummaryCache {
-    /// Up to ten seconds old. While its group does not answer, what was last known, or else what was scheduled.
+    /// Returns a summary up to ten seconds old. If the group is unresponsive, falls back to the last cached value, then
+    /// to the initial terms.
     pub(crate) async fn get(&self, cluster: &ClusterCalls, record: &ShowtimeRecord) -> Arc<ShowtimeTerms> {
         let id = record.showtime;
         let before = match self.entries.lock().get(&id) {
@@ -45,7 +46,7 @@ impl SummaryCache {
             }
             Ok(())
         };
-        // Whatever came of it stands in the cache.
+        // A successful fetch stores its result in the cache.
         let _ = tokio::time::timeout(WAIT_MAX, self.reading.join(id, read)).await;
         let mut known = self.entries.lock();
         let fallback = || (before.unwrap_or_else(|| Arc::new(initial_terms(record))), Instant::now());

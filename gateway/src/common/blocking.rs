@@ -1,11 +1,11 @@
-//! Expensive work that would hold up other requests: where it runs, and how much of it at once.
+//! A bounded blocking pool for CPU-heavy work that would stall other requests.
 
 use super::config::HeavyWork;
 use super::error::ServiceError;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 
-/// Runs expensive work where the configuration wants it. Cheap to clone.
+/// Runs CPU-heavy work on blocking threads or inline, as configured. Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct BlockingPool {
     /// `None` if work runs inline.
@@ -30,7 +30,7 @@ impl BlockingPool {
         let Some(permits) = &self.permits else {
             return Ok(work());
         };
-        // The permit moves into the work, so that a caller who stops waiting does not make room for more.
+        // The job owns the permit, so a cancelled caller does not release it early.
         let permit = Arc::clone(permits).acquire_owned().await.map_err(ServiceError::internal)?;
         let (sender, result) = tokio::sync::oneshot::channel();
         // Boxed, so that tokio's task code is compiled once and not for each caller.

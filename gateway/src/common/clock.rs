@@ -1,15 +1,14 @@
-//! The time of day as the gateway goes by it.
+//! The gateway's wall clock, corrected for clock skew.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
 use vestibule_cluster::seams::Clock;
 use vestibule_engine::Timestamp;
 
-/// The clock of the machine. While it is off, the gateway goes by the time of the nodes, by which everything on sale
-/// begins and ends.
+/// The local clock. While it is skewed, the gateway follows the nodes' time, which governs all sale deadlines.
 pub(crate) struct CorrectedClock {
     local: Arc<dyn Clock>,
-    /// How far it is ahead while it is off; 0 otherwise.
+    /// The correction while the clock is skewed, otherwise 0.
     ahead_ms: AtomicI64,
 }
 
@@ -18,12 +17,11 @@ impl CorrectedClock {
         Arc::new(Self { local: own, ahead_ms: AtomicI64::new(0) })
     }
 
-    /// What the clock of the machine shows.
     pub(crate) fn uncorrected(&self) -> Timestamp {
         self.local.now()
     }
 
-    /// From now on the clock of the machine counts as so many milliseconds ahead.
+    /// Sets how far the local clock is ahead of the nodes.
     pub(crate) fn set_skew(&self, ahead_ms: i64) {
         self.ahead_ms.store(ahead_ms, Ordering::Relaxed);
     }

@@ -6,51 +6,52 @@ use vestibule_engine::TokenKey;
 /// The settings of a gateway. All gateways of a cluster need the same `issuer`; the rest may differ.
 #[derive(Debug, Clone)]
 pub struct GatewayConfig {
-    /// The claim `iss` of the tokens, the same on every gateway of the cluster. A URL where OpenID discovery is wanted.
+    /// The `iss` claim of tokens, which must be the same on every gateway of the cluster. OpenID discovery requires a
+    /// URL.
     pub issuer: String,
     /// Whether anybody may become a guest.
     pub guests: bool,
     /// Lifetime of the access token of a guest or organiser. Whole seconds.
     pub access_ttl: Duration,
-    /// Least lifetime of a `ticketToken`; it lives until a day after the beginning of the show if that is later. Whole
-    /// seconds.
+    /// Minimum lifetime of a `ticketToken`, in whole seconds. The token lasts until a day after the showtime starts if
+    /// that is later.
     pub ticket_token_ttl: Duration,
-    /// For how long a token is accepted after its end, since clocks differ. Whole seconds. Before its beginning it is
-    /// accepted for a minute at least.
+    /// How long a token is accepted after its expiry, to allow for clock skew. Whole seconds. The leeway before a token
+    /// becomes valid is at least a minute.
     pub token_leeway: Duration,
     /// The keys to install where the cluster has none, instead of generated ones. For tests and simulations, which must
     /// not depend on the randomness inside the cryptography.
     pub first_token_keys: Option<Vec<TokenKey>>,
-    /// Where expensive work runs, which would hold up other requests: RSA signatures, reading large plans.
+    /// Where to run CPU-heavy work, such as RSA signing and parsing large seating plans.
     pub heavy_work: HeavyWork,
-    /// How long a command may take to find the leader and get its answer.
+    /// Timeout for a command, including finding the leader.
     pub write_patience: Duration,
-    /// How long a query may take.
+    /// Timeout for a query.
     pub read_patience: Duration,
-    /// How long any request may take, reading its body included. [`provider_patience`](Self::provider_patience) follows
+    /// Timeout for any request, including reading its body. [`provider_timeout`](Self::provider_timeout) is derived
     /// from it.
     pub request_timeout: Duration,
-    /// Requests under way at once; more are refused with 503. One show gets three quarters of them at most.
+    /// Maximum number of in-flight requests; further requests get 503. One showtime may use at most three quarters.
     pub requests_max: usize,
-    /// Connections open at once; more wait to be accepted.
+    /// Maximum number of open connections; further connections wait to be accepted.
     pub connections_max: usize,
     /// How long a connection may take to send the head of a request.
     pub head_timeout: Duration,
     /// How long a body may take to arrive.
     pub body_timeout: Duration,
-    /// How long a client may read nothing of what is written to it. The whole response may take longer.
+    /// How long a write may stall because the client is not reading. The whole response may take longer.
     pub write_timeout: Duration,
-    /// The longest body, in bytes.
+    /// Maximum request body size, in bytes.
     pub body_len_max: usize,
-    /// The longest body of a new venue, in bytes.
+    /// Maximum request body size for creating a venue, in bytes.
     pub plan_len_max: usize,
-    /// The most that the public status of a line is out of date while somebody asks for it.
+    /// How long the cached public queue status counts as fresh.
     pub status_age_max: Duration,
-    /// The least time between two versions of the body that shows all seats.
+    /// Minimum interval between renderings of the response that lists all seats.
     pub seats_age_max: Duration,
-    /// Showtimes whose seats and status are cached; the least recently used goes first.
+    /// Capacity of the LRU cache of showtimes, with their seats and status.
     pub showtimes_max: usize,
-    /// Venue layouts cached, each a few MB for a large arena; the least recently used goes first.
+    /// Capacity of the LRU cache of venue layouts. A large arena takes a few MB.
     pub layouts_max: usize,
     /// Seat changes remembered per showtime, for `?since=`.
     pub changes_max: usize,
@@ -59,13 +60,13 @@ pub struct GatewayConfig {
 }
 
 impl GatewayConfig {
-    /// How long a request waits for a payment provider: three quarters of its own time, so that the buyer is still told not to
-    /// pay again. At most 30 seconds.
+    /// How long a request waits for a payment provider: three quarters of the request timeout, at most 30 seconds. This
+    /// leaves time to tell the buyer not to pay again.
     pub fn provider_timeout(&self) -> Duration {
         (self.request_timeout * 3 / 4).min(PROVIDER_CALL_MAX)
     }
 
-    /// Refuses a time limit for requests that leaves a payment provider no time.
+    /// Rejects a request timeout that is too short for payment provider calls.
     pub(crate) fn check(&self) -> Result<(), String> {
         if self.provider_timeout() >= PROVIDER_TIMEOUT_MIN {
             return Ok(());
@@ -77,14 +78,14 @@ impl GatewayConfig {
     }
 }
 
-/// How long any call to a payment provider may take, also when no request waits for it.
+/// Timeout for any payment provider call, including background calls.
 pub(crate) const PROVIDER_CALL_MAX: Duration = Duration::from_secs(30);
 const PROVIDER_TIMEOUT_MIN: Duration = Duration::from_secs(2);
 
-/// Where work runs that takes a quarter of a millisecond or more.
+/// Where to run work that takes a quarter of a millisecond or more.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HeavyWork {
-    /// On tokio's blocking threads, this many at once: other requests are not held up.
+    /// On tokio's blocking threads, with this concurrency limit, so that other requests are not stalled.
     Pool(usize),
     /// In the task of the request. For simulations, which have one thread.
     Inline,

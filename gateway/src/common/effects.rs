@@ -1,29 +1,29 @@
-//! What the commands of one request have done, for the audit log. So no use case can forget to say it.
+//! Tracks the effects of a request's commands for the audit log. Tracking is task-local and automatic, so no service
+//! can omit it.
 
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 use vestibule_cluster::{Applied, CallError, ProposeError};
 use vestibule_engine::{OrderId, Outcome};
 
-/// What the commands of a request have done.
 #[derive(Debug, Default)]
 pub(crate) struct Effects {
-    /// Whether one was carried out, and not just repeated.
+    /// Whether any command took effect. Idempotent replays do not count.
     pub(crate) has_changed: bool,
-    /// Whether the outcome of one is not known.
+    /// Whether any command has an unknown outcome.
     pub(crate) has_unknown_outcome: bool,
-    /// The orders that they have changed.
+    /// The orders that the commands changed.
     pub(crate) orders: BTreeSet<OrderId>,
 }
 
 tokio::task_local!(static EFFECTS: RefCell<Effects>);
 
-/// Does the work, and tells what its commands have done.
+/// Runs `work` and returns its result with the effects of its commands.
 pub(crate) async fn track<T>(work: impl Future<Output = T>) -> (T, Effects) {
     EFFECTS.scope(RefCell::default(), async { (work.await, EFFECTS.with(RefCell::take)) }).await
 }
 
-/// Notes the result of a command, if somebody wants to know.
+/// Records a command's result, if effects are being tracked.
 pub(crate) fn record(result: Result<&Applied, &CallError>) {
     let _ = EFFECTS.try_with(|effects| match (result, &mut *effects.borrow_mut()) {
         (Ok(Applied { result: Ok(outcome), replayed: false, .. }), effects) => {

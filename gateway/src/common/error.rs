@@ -1,7 +1,7 @@
-//! Why a use case did not do what it was asked: one enum for everything below the faces.
+//! [`ServiceError`], the error type of every layer below the HTTP handlers.
 //!
-//! A fault has its facts in its fields, its reason in words as `Display`, and a [`Code`] of the public contract. What becomes of
-//! it in a response is decided in `http/problem.rs`.
+//! Each error has structured fields, a `Display` message and a public [`Code`]. `http/problem.rs` converts it to a
+//! response.
 
 use std::fmt::Display;
 use vestibule_api::Code;
@@ -10,19 +10,19 @@ use vestibule_cluster::admin::AdminError;
 use vestibule_cluster::{CallError, ProposeError};
 use vestibule_engine::{GroupId, Outcome, Refusal, SeatIndex, ShowtimeId, Timestamp};
 
-/// Why a use case did not do what it was asked.
+/// Why a service call failed.
 ///
-/// `replayed` tells whether it follows from the remembered reply to an earlier command under the same key.
+/// `replayed` is set if the error comes from the stored reply to an earlier command with the same idempotency key.
 #[derive(Debug, Clone, PartialEq, thiserror::Error)]
 pub(crate) enum ServiceError {
-    /// The engine has refused, or would. `seats` are the names of those that the refusal is about.
+    /// The engine refused the command, or would refuse it. `seats` holds the labels of the affected seats.
     #[error("{}", refusal_message(.refusal))]
     Refused { refusal: Refusal, seats: Vec<String>, replayed: bool },
-    /// Another fault, which is about this field of the input.
+    /// An error attributed to one input field.
     #[error("{error}")]
     InField { field: &'static str, error: Box<ServiceError> },
 
-    // Who asks.
+    // Authentication and authorisation.
     #[error(transparent)]
     Token(#[from] TokenError),
     #[error("{0}")]
@@ -39,12 +39,12 @@ pub(crate) enum ServiceError {
     WeakPassword(#[from] vestibule_auth::password::Weakness),
     #[error("there is no such API key")]
     NoSuchKey,
-    /// With a code of OAuth 2.
+    /// An error with an OAuth 2 error code.
     #[error("{1}")]
     OAuth(Code, &'static str),
     #[error(transparent)]
     Busy(#[from] vestibule_auth::password::Busy),
-    /// It may be tried again in so many seconds.
+    /// Throttled. Holds the number of seconds until a retry is allowed.
     #[error("there were too many tries for this address")]
     Throttled(u32),
     #[error("this belongs to another organisation")]
@@ -60,7 +60,7 @@ pub(crate) enum ServiceError {
     #[error("this link was replaced by a new one")]
     LinkReplaced,
 
-    // What they ask for.
+    // Invalid input.
     #[error("this needs an Idempotency-Key header, so that repeating it is safe")]
     IdempotencyKeyRequired,
     #[error("{0}")]
@@ -71,7 +71,7 @@ pub(crate) enum ServiceError {
     DuplicateSeats { seats: Vec<String> },
     #[error("{} of the seats do not exist here", .seats.len())]
     UnknownSeats { seats: Vec<String> },
-    /// A line of a text that names seats.
+    /// A line of a seat list cannot be parsed.
     #[error("{line}: {reason}")]
     InvalidSeatList { line: String, reason: String },
     #[error("there is no area called {area:?}")]
@@ -103,7 +103,7 @@ pub(crate) enum ServiceError {
     #[error("the file makes no picture: {0}")]
     InvalidImage(vestibule_picture::ImageError),
 
-    // How things stand.
+    // Conflicts with the current state.
     #[error("this ticket does not take part in a draw yet")]
     NoReceipt,
     #[error("only wheelchair spaces and companion seats are left: whoever needs one asks with accessible")]
@@ -118,14 +118,15 @@ pub(crate) enum ServiceError {
     NotInOrder { replayed: bool },
     #[error("no payment provider is set up here, so nothing that costs money can be bought")]
     NoPaymentProvider,
-    /// A draft would open at once, while everybody was told another time, and a draw would be held among nobody.
+    /// The draft's opening time has passed. It would open immediately instead of as announced, and a draw would have no
+    /// participants.
     #[error("{} has passed: plan another opening, or open now with openNow", time_text(*.0))]
     OpeningPassed(Timestamp),
     #[error(
         "this showtime is on sale: its date, prices and venue are promised to buyers, and only its sale can be changed"
     )]
     AlreadyOnSale,
-    /// With the other showtimes, and when they begin.
+    /// Holds the overlapping showtimes and their start times.
     #[error(
         "the venue has another show at that time: name it in replaces if this one takes its place, or in alongside if both \
          take place"
@@ -138,13 +139,13 @@ pub(crate) enum ServiceError {
     #[error("this showtime cannot have a group for itself: {0}")]
     CannotMove(&'static str),
 
-    /// No relay has ever sent this for the cluster.
+    /// No relay has ever delivered this kind of message for the cluster.
     #[error("{0} is not set up here: the operator has to start a relay that sends it")]
     NotRelayed(&'static str),
     #[error("there is no such endpoint")]
     NoSuchEndpoint,
 
-    // What operators ask of the nodes.
+    // Cluster administration.
     #[error("this gateway is not configured to manage the cluster")]
     AdminNotConfigured,
     #[error("this gateway can view the cluster, but not change it: use `{command}`")]
@@ -158,7 +159,7 @@ pub(crate) enum ServiceError {
     #[error("{0}")]
     AdminFailed(String),
 
-    // Accidents.
+    // Server-side failures.
     #[error(transparent)]
     Cluster(CallError),
     #[error("{0}")]
@@ -171,7 +172,7 @@ pub(crate) enum ServiceError {
     TooManyOrders,
     #[error("too many streams are open here: ask every few seconds instead")]
     TooManyStreams,
-    /// A bug of ours: see [`Fault::internal`].
+    /// A bug: see [`ServiceError::internal`].
     #[error("something went wrong on our side")]
     Internal,
 }
@@ -202,13 +203,13 @@ pub(crate) enum TokenError {
 }
 
 impl ServiceError {
-    /// A bug of ours. The cause goes to the log, not to whoever asked.
+    /// Reports a bug. The cause is logged and is not shown to the client.
     pub(crate) fn internal(what: impl Display) -> Self {
         tracing::error!(%what, "a request met a mistake of ours");
         Self::Internal
     }
 
-    /// A refusal of the engine. `names` turns seat ids into the names that people use.
+    /// Wraps an engine refusal. `names` maps seat ids to labels.
     pub(crate) fn refused(refusal: Refusal, names: Option<&SeatIndex>, replayed: bool) -> Self {
         let seats = match &refusal {
             Refusal::NoSuchSeat(seat) => std::slice::from_ref(seat),
@@ -219,12 +220,12 @@ impl ServiceError {
         Self::Refused { refusal, seats, replayed }
     }
 
-    /// The same fault, as one of this field of the input.
+    /// Attributes this error to an input field.
     pub(crate) fn for_field(self, field: &'static str) -> Self {
         Self::InField { field, error: Box::new(self) }
     }
 
-    /// Its code in the public contract.
+    /// The public problem code.
     pub(crate) fn code(&self) -> Code {
         match self {
             Self::Refused { refusal, .. } => Code::of(refusal),
@@ -294,12 +295,12 @@ impl ServiceError {
         }
     }
 
-    /// Whether the request was all right, and failed on our side.
+    /// Whether the request was valid and failed on the server side.
     pub(crate) fn is_server_error(&self) -> bool {
         self.code().is_server_error()
     }
 
-    /// Whether what was named does not exist, or belongs to somebody else.
+    /// Whether the resource does not exist or belongs to someone else.
     pub(crate) fn is_not_found(&self) -> bool {
         self.code().is_absence()
     }
@@ -368,7 +369,7 @@ pub(crate) fn code_of_call(error: &CallError) -> Code {
             ProposeError::UnknownOutcome(_) => Code::OutcomeUnknown,
             ProposeError::TooLarge(_) => Code::CommandTooLarge,
             ProposeError::ShortOfMemory(_) if *group == GroupId::DIRECTORY => Code::ShortOfMemory,
-            // For a buyer it is the line that is full.
+            // Buyers see this as a full queue.
             ProposeError::ShortOfMemory(_) => Code::QueueFull,
             ProposeError::Forbidden(_) | ProposeError::Malformed(_) => Code::Internal,
         },
@@ -380,7 +381,7 @@ pub(crate) fn out_of_bounds(field: &str, reason: impl Into<String>) -> ServiceEr
     Refusal::out_of_bounds(field, reason).into()
 }
 
-/// An outcome that does not belong to its command.
+/// An internal error for an outcome that does not match its command.
 pub(crate) fn unexpected(outcome: &Outcome) -> ServiceError {
     ServiceError::internal(format!("a command gave {outcome:?}"))
 }
@@ -405,7 +406,7 @@ pub(crate) fn no_such_order() -> ServiceError {
     Refusal::NoSuchOrder.into()
 }
 
-/// The text of a refusal. The engine counts in milliseconds; for fields whose name ends in `Seconds`, callers do not.
+/// Formats a refusal, converting the engine's milliseconds for fields whose name ends in `Seconds`.
 fn refusal_message(refusal: &Refusal) -> String {
     let Refusal::OutOfBounds { field, reason } = refusal else { return refusal.to_string() };
     if !field.ends_with("Seconds") {

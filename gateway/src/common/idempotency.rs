@@ -1,4 +1,4 @@
-//! Idempotency keys, and the request ids that follow from them.
+//! Idempotency keys and the request ids derived from them.
 
 use super::error::ServiceError;
 use sha2::{Digest, Sha256};
@@ -11,12 +11,11 @@ use vestibule_engine::{RequestId, UserId};
 pub(crate) struct IdempotencyKey(Option<String>);
 
 impl IdempotencyKey {
-    /// The key that a caller has given, or none.
     pub(crate) const fn new(key: Option<String>) -> Self {
         Self(key)
     }
 
-    /// The key of a form: a digest of what was sent.
+    /// Derives a form's key from the digest of the submitted data.
     pub(crate) fn of_form(digest: &[u8; 32]) -> Self {
         Self(Some(hex(digest)))
     }
@@ -26,8 +25,8 @@ impl IdempotencyKey {
         Self(self.0.as_ref().map(|key| format!("{key}/{name}")))
     }
 
-    /// The request id for this user and key: always the same, on every gateway. The engine compares the commands under
-    /// one request id, so a key that is reused for something else is refused. Without a key: a fresh id.
+    /// Derives the request id from the user and key, identically on every gateway. The engine compares commands that
+    /// share a request id, so reusing a key for a different command is refused. Without a key, the id is random.
     pub(crate) fn request_id(&self, ids: &dyn IdSource, subject: UserId) -> RequestId {
         match &self.0 {
             Some(key) => derive(&[subject.to_string().as_bytes(), key.as_bytes()]),
@@ -35,7 +34,7 @@ impl IdempotencyKey {
         }
     }
 
-    /// The key itself, where one is required.
+    /// Returns the key, or an error if the request has none.
     pub(crate) fn required(&self) -> Result<&str, ServiceError> {
         self.0.as_deref().ok_or(ServiceError::IdempotencyKeyRequired)
     }

@@ -1,4 +1,4 @@
-//! The gateway's metrics for Prometheus. Labels take few values: routes are patterns, never paths.
+//! The gateway's Prometheus metrics. Labels have low cardinality: routes are patterns, never paths.
 
 use super::error::code_of_call;
 use prometheus_client::encoding::EncodeLabelSet;
@@ -60,7 +60,7 @@ pub(crate) enum StreamEnd {
     Slow,
     /// The gateway stopped.
     Stopped,
-    /// It was refused: there were too many.
+    /// The stream limit was reached.
     Refused,
 }
 
@@ -228,26 +228,26 @@ impl Metrics {
         self.0.seconds.get_or_create(&labels).observe(took.as_secs_f64());
     }
 
-    /// The metrics of one kind of answer, for who counts so many that looking them up would show.
+    /// Resolves the metrics for one route and status in advance, so that hot paths avoid the label lookup.
     pub(crate) fn for_route(&self, method: &'static str, route: &str, status: u16) -> RouteMetrics {
         let requests = self.0.requests.get_or_create(&RequestLabels { method, route: route.into(), status }).clone();
         let seconds = self.0.seconds.get_or_create(&RouteLabels { method, route: route.into() }).clone();
         RouteMetrics { requests, seconds }
     }
 
-    /// Counts a request as under way while the value lives.
+    /// Counts a request as in flight until the guard is dropped.
     pub(crate) fn in_flight(&self) -> GaugeGuard {
         self.0.in_flight.inc();
         GaugeGuard(self.0.in_flight.clone())
     }
 
-    /// Counts a connection as open while the value lives.
+    /// Counts a connection as open until the guard is dropped.
     pub(crate) fn connected(&self) -> GaugeGuard {
         self.0.connections.inc();
         GaugeGuard(self.0.connections.clone())
     }
 
-    /// Counts a stream as open while the value lives.
+    /// Counts a stream as open until the guard is dropped.
     pub(crate) fn stream_opened(&self, stream: &'static str) -> GaugeGuard {
         let streams = self.0.streams.get_or_create(&StreamLabels { stream }).clone();
         streams.inc();
@@ -264,7 +264,7 @@ impl Metrics {
         self.0.reconciled.get_or_create(&ReconciledLabels { outcome: outcome.as_str() }).inc();
     }
 
-    /// Shows the counters of an account from the start.
+    /// Initialises a payment account's counters to zero.
     pub(crate) fn add_account(&self, account: &str) {
         let labels = |outcome| AccountLabels { account: account.to_owned(), outcome };
         for outcome in ["silent", "limited", "key", "refused"] {
@@ -288,7 +288,7 @@ impl Metrics {
         self.0.refunds_due.set(i64::try_from(orders).unwrap_or(i64::MAX));
     }
 
-    /// A request got no place.
+    /// Counts a request rejected by load shedding.
     pub(crate) fn shed(&self, full: ShedReason) {
         self.0.shed.inc();
         if full == ShedReason::Share {
@@ -300,9 +300,9 @@ impl Metrics {
         self.0.groups_silent.set(i64::try_from(groups).unwrap_or(i64::MAX));
     }
 
-    /// Which nodes there are, and whether each cannot be reached.
+    /// Sets the unreachable flag of every node.
     pub(crate) fn set_unreachable_nodes(&self, nodes: impl Iterator<Item = (NodeId, bool)>) {
-        // A node that was removed has no figure any more.
+        // Drop the series of removed nodes.
         self.0.nodes_unreached.clear();
         for (node, is_unreached) in nodes {
             self.0.nodes_unreached.get_or_create(&NodeLabels { node }).set(i64::from(is_unreached));
@@ -326,7 +326,7 @@ impl Metrics {
         self.0.cache_showtimes.set(i64::try_from(showtimes).unwrap_or(i64::MAX));
     }
 
-    /// Everything in the text format of Prometheus.
+    /// Encodes all metrics in the Prometheus text format.
     pub(crate) fn render(&self) -> String {
         let mut text = String::new();
         match encode(&mut text, &self.0.registry) {
@@ -339,7 +339,7 @@ impl Metrics {
     }
 }
 
-/// The metrics of one kind of answer.
+/// The metrics for one route and status.
 pub(crate) struct RouteMetrics {
     requests: Counter,
     seconds: Histogram,
@@ -352,7 +352,7 @@ impl RouteMetrics {
     }
 }
 
-/// Counts as one in a gauge while it exists.
+/// Decrements a gauge on drop.
 pub(crate) struct GaugeGuard(Gauge);
 
 impl Drop for GaugeGuard {
@@ -391,34 +391,33 @@ impl CallCounter for Metrics {
     }
 }
 
-/// Why there is no place.
+/// Why a request was shed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ShedReason {
-    /// All places are taken.
+    /// All slots are taken.
     Gateway,
-    /// The show, or its group, has its share.
+    /// The showtime or its group has used its share of slots.
     Share,
 }
 
-/// What became of a payment or refund under way.
+/// The result of reconciling a pending payment or refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ReconcileOutcome {
     /// The card had been charged.
     Charged,
     /// The card had been declined.
     Declined,
-    /// The provider was never asked to charge it, or its outcome will never be known.
+    /// The charge never reached the provider, or its outcome will never be known.
     GivenUp,
-    /// The money has gone back.
+    /// The refund succeeded.
     Refunded,
     /// The refund failed, and will be retried later.
     RefundFailed,
-    /// The provider did not answer, or the cluster.
+    /// The provider or the cluster did not respond.
     Unanswered,
 }
 
 impl ReconcileOutcome {
-    /// All of them.
     pub(crate) const ALL: [Self; 6] =
         [Self::Charged, Self::Declined, Self::GivenUp, Self::Refunded, Self::RefundFailed, Self::Unanswered];
 
@@ -429,7 +428,7 @@ impl ReconcileOutcome {
         }
     }
 
-    /// The name in metrics.
+    /// The metric label.
     pub(crate) fn as_str(self) -> &'static str {
         match self {
             Self::Charged => "charged",

@@ -1,4 +1,4 @@
-//! What all other floors stand on. Nothing here knows a use case.
+//! Utilities shared by all layers of the gateway. Nothing here depends on a service.
 
 pub(crate) mod blocking;
 pub(crate) mod clock;

@@ -1,26 +1,27 @@
-//! When those come again who are turned away because the gateway or the cluster has too much to do, or is down.
+//! Staggers `Retry-After` for clients rejected because the gateway or cluster is overloaded or down.
 //!
-//! If all came again after a second, they would keep it from recovering. So each is given a moment of its own, one after
-//! the other: the pause follows from how many were turned away before, and ends at once when the last of them is served.
+//! If all clients retried after one second, the thundering herd would prevent recovery. Each client therefore gets the
+//! next free retry time. The delay grows with the backlog of rejected clients, and resets once that backlog has
+//! cleared.
 
 use parking_lot::Mutex;
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// How many people may come again to one gateway in a second.
+/// The retry rate that one gateway schedules.
 pub(crate) const RETRIES_PER_SECOND: u32 = 2_000;
-/// Nobody is sent away for longer. When all moments until then are given away, they are given a second time.
+/// The maximum delay. When the schedule is full, it wraps around.
 const DELAY_MAX: Duration = Duration::from_secs(60);
 
-/// The moments at which clients come again.
+/// Assigns retry times to rejected clients.
 #[derive(Debug, Default)]
 pub(crate) struct RetrySchedule {
-    /// The last moment that was given away.
+    /// The most recently assigned time.
     last: Mutex<Option<Instant>>,
 }
 
 impl RetrySchedule {
-    /// After how many seconds the next client that is turned away may come again.
+    /// Returns the `Retry-After` value for the next rejected client.
     pub(crate) fn next_secs(&self) -> u32 {
         let now = Instant::now();
         let mut last = self.last.lock();
@@ -46,7 +47,7 @@ mod tests {
         }
         assert_eq!(by_second.keys().copied().collect::<Vec<_>>(), (1..=51).collect::<Vec<_>>());
         assert!(by_second.values().all(|&count| count <= RETRIES_PER_SECOND), "{by_second:?}");
-        // More than can come within a minute are spread over that minute all the same.
+        // More than a minute's worth of retries is still spread over one minute.
         for _ in 0..140_000 {
             *by_second.entry(schedule.next_secs()).or_default() += 1;
         }

@@ -1,7 +1,7 @@
-//! Bodies for many responses: written once, and compressed once.
+//! Response bodies that are serialised and compressed once, then shared.
 //!
-//! Only public data is compressed. If a secret were compressed together with somebody else's input, the length would
-//! reveal parts of the secret.
+//! Only public data is compressed. Compressing a secret together with attacker-controlled input leaks the secret
+//! through the length (BREACH).
 
 use super::blocking::BlockingPool;
 use super::error::ServiceError;
@@ -15,7 +15,8 @@ use vestibule_api::hex::hex;
 
 /// Shorter bodies are not compressed: it would save next to nothing.
 const GZIP_LEN_MIN: usize = 512;
-/// Longer bodies are compressed by [`Heavy`]; up to this length it takes less than a quarter of a millisecond.
+/// Longer bodies are compressed on the [`BlockingPool`]. Up to this length, compression takes under a quarter of a
+/// millisecond.
 const INLINE_GZIP_LEN_MAX: usize = 16 << 10;
 
 /// A body for many responses. Clones share the bytes.
@@ -51,7 +52,7 @@ impl SharedBody {
         pool.run(move || body.gzip()).await
     }
 
-    /// The same, unless it is heavy work that is still to be done.
+    /// Like [`gzip_for`](Self::gzip_for), but returns `None` if the blocking pool would be needed.
     pub(crate) fn try_gzip(&self, takes_gzip: bool) -> Option<Option<Bytes>> {
         let len = self.0.plain.len();
         if len < GZIP_LEN_MIN || !takes_gzip {
@@ -61,11 +62,11 @@ impl SharedBody {
     }
 }
 
-/// A shared body that stays as it is for long: whoever has it is not sent it again.
+/// A long-lived shared body with an ETag, for conditional requests.
 #[derive(Debug)]
 pub(crate) struct TaggedBody {
     pub(crate) body: SharedBody,
-    /// Names these bytes and no others, in hex.
+    /// The content hash, in hex.
     pub(crate) tag: String,
 }
 

@@ -1,7 +1,7 @@
-//! One fetch for everybody who wants the same thing.
+//! Single-flight: concurrent requests for one key share one fetch.
 //!
-//! Whoever asks while a fetch is under way gets its answer, also if that is a failure. So however many people wait for a
-//! part of the cluster that is gone, it is asked once, and nobody waits for the others.
+//! All callers get the result of the in-flight fetch, even if it is an error. An unreachable group is therefore queried
+//! once, and callers do not queue behind each other.
 
 use super::error::ServiceError;
 use futures::future::BoxFuture;
@@ -12,7 +12,7 @@ use tokio::sync::watch;
 
 type InFlight<K, T> = Arc<Mutex<BTreeMap<K, PendingFetch<T>>>>;
 
-/// The answer of a fetch that is under way.
+/// A handle to the result of an in-flight fetch.
 pub(crate) struct PendingFetch<T>(watch::Receiver<Option<Result<T, ServiceError>>>);
 
 impl<T> Clone for PendingFetch<T> {
@@ -22,14 +22,13 @@ impl<T> Clone for PendingFetch<T> {
 }
 
 impl<T: Clone> PendingFetch<T> {
-    /// Waits for it.
     pub(crate) async fn wait(mut self) -> Result<T, ServiceError> {
         let answered = self.0.wait_for(Option::is_some).await.ok().and_then(|answer| answer.clone());
         answered.unwrap_or_else(|| Err(ServiceError::internal("a fetch ended without an answer")))
     }
 }
 
-/// The fetches under way, by what they fetch.
+/// In-flight fetches, by key.
 pub(crate) struct SingleFlight<K, T>(InFlight<K, T>);
 
 impl<K, T> Default for SingleFlight<K, T> {
@@ -39,10 +38,10 @@ impl<K, T> Default for SingleFlight<K, T> {
 }
 
 impl<K: Ord + Clone + Send + 'static, T: Clone + Send + Sync + 'static> SingleFlight<K, T> {
-    /// The answer of the fetch of `key` that is under way, or of `fetch` if there is none.
+    /// Awaits the in-flight fetch for `key`, or starts `fetch` if there is none.
     ///
-    /// `fetch` must store what it gets, and look first whether it is there: a caller who has just missed the end of one
-    /// fetch begins another.
+    /// `fetch` must check the cache first and store its result, because a caller that just misses one fetch starts
+    /// another.
     pub(crate) async fn join<F>(&self, key: K, fetch: impl FnOnce() -> F) -> Result<T, ServiceError>
     where
         F: Future<Output = Result<T, ServiceError>> + Send + 'static,
@@ -50,7 +49,7 @@ impl<K: Ord + Clone + Send + 'static, T: Clone + Send + Sync + 'static> SingleFl
         self.start(key, fetch).wait().await
     }
 
-    /// The same for callers who do not have to wait for it.
+    /// Like [`join`](Self::join), but does not wait for the result.
     pub(crate) fn start<F>(&self, key: K, fetch: impl FnOnce() -> F) -> PendingFetch<T>
     where
         F: Future<Output = Result<T, ServiceError>> + Send + 'static,
@@ -70,18 +69,18 @@ impl<K: Ord + Clone + Send + 'static, T: Clone + Send + Sync + 'static> SingleFl
             drop(entry);
             answered.send_replace(Some(fetched));
         });
-        // It goes on if its callers have left.
+        // The fetch continues even if all callers are cancelled.
         tokio::spawn(task);
         pending
     }
 
-    /// What is under way may be out of date: whoever asks from now on begins another fetch.
+    /// Marks the in-flight fetch as stale, so that later callers start a new one.
     pub(crate) fn invalidate(&self, key: &K) {
         self.0.lock().remove(key);
     }
 }
 
-/// Removes a fetch from those under way when it ends, even by a panic.
+/// Unregisters a fetch when it ends, even by a panic.
 struct FetchGuard<K: Ord, T> {
     in_flight: InFlight<K, T>,
     key: K,

@@ -1,10 +1,10 @@
-//! The public address of this gateway: links begin with it, and forms must come from it.
+//! The gateway's public origin, used for links and CSRF checks.
 
 /// The origin of the pages, as browsers write it: scheme, host, and the port if it is not the default of the scheme.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Site {
     pub(crate) origin: String,
-    /// Whether the address was configured. If not, it is that of the socket.
+    /// Whether the origin was configured rather than taken from the listening socket.
     pub(crate) is_configured: bool,
 }
 
@@ -19,7 +19,7 @@ impl Site {
         self.origin.starts_with("https:")
     }
 
-    /// Whether others on the network can read what browsers send here.
+    /// Whether the origin uses plain HTTP on a non-loopback host.
     pub(crate) fn is_insecure(&self) -> bool {
         let host = self.origin.strip_prefix("http://");
         let is_loopback = |host: &str| ["localhost", "127.", "[::1]"].iter().any(|own| host.starts_with(own));

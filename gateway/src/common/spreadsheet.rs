@@ -1,4 +1,4 @@
-//! Tables that people open in a spreadsheet. Text stays text there, never a formula, whoever wrote it.
+//! CSV and XLSX exports, with protection against formula injection.
 
 use super::error::ServiceError;
 use jiff::civil::Date;
@@ -16,12 +16,12 @@ pub(crate) enum Cell {
     Day(Date),
 }
 
-/// A table with column heads.
+/// A table with column headers.
 #[derive(Debug, Clone)]
 pub(crate) struct Table {
     pub(crate) heads: Vec<String>,
     pub(crate) rows: Vec<Vec<Cell>>,
-    /// That of its reader.
+    /// The reader's language.
     pub(crate) language: Language,
 }
 
@@ -128,10 +128,10 @@ pub(crate) fn headers(export: &str, keys: &str, language: Language) -> Vec<Strin
     keys.split_whitespace().map(|key| export_text(export, key, language)).collect()
 }
 
-/// A text that no spreadsheet takes for a formula, even without quotes: if needed, an apostrophe is put before it.
+/// Prefixes an apostrophe if a spreadsheet could interpret the text as a formula.
 fn escape_formula(text: &str) -> Cow<'_, str> {
     let first = text.trim_start_matches([' ', '\u{a0}']).chars().next();
-    // Where people write Chinese or Japanese, the wide forms count as well.
+    // In Chinese and Japanese locales, the full-width forms also start a formula.
     let begins_formula = matches!(first, Some('=' | '+' | '-' | '@' | '\t' | '\r' | '\n' | '＝' | '＋' | '－' | '＠'));
     if begins_formula { format!("'{text}").into() } else { text.into() }
 }

@@ -1,4 +1,4 @@
-//! The streams that are open: how many there may be, and how they end when the gateway stops.
+//! Limits the number of open live streams, and ends them on shutdown.
 
 use super::config::GatewayConfig;
 use super::error::ServiceError;
@@ -9,11 +9,11 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
 
-/// After so much silence something is sent, so that either end notices when the other is gone.
+/// The heartbeat interval on idle streams, so that either end detects a dead connection.
 pub(crate) const HEARTBEAT: Duration = Duration::from_secs(20);
-/// The least time over which clients spread when they reconnect.
+/// The minimum window over which reconnects are spread.
 const RECONNECT_WINDOW_MIN: Duration = Duration::from_secs(5);
-/// The most streams that a gateway can be told to allow.
+/// The upper bound for the configured stream limit.
 const STREAMS_MAX: u32 = 1 << 24;
 
 /// All open streams of a gateway.
@@ -22,7 +22,7 @@ pub(crate) struct Streams {
     count_max: AtomicU32,
     metrics: Metrics,
     stopping: watch::Sender<bool>,
-    /// The time over which the clients spread when the gateway stops.
+    /// The reconnect window, frozen at shutdown.
     shutdown_window: OnceLock<Duration>,
 }
 
@@ -35,7 +35,7 @@ impl Streams {
         Self { permits, count_max: AtomicU32::new(count_max), metrics, stopping, shutdown_window: OnceLock::new() }
     }
 
-    /// Sets how many streams may be open at once. It is called before there are any.
+    /// Sets the stream limit. Must be called before any stream opens.
     pub(crate) fn set_limit(&self, count: u32) {
         let count = count.clamp(1, STREAMS_MAX);
         let before = self.count_max.swap(count, Ordering::Relaxed);
@@ -43,8 +43,8 @@ impl Streams {
         self.permits.forget_permits(before.saturating_sub(count) as usize);
     }
 
-    /// The time over which the clients of this gateway spread when they reconnect to others. It follows their number,
-    /// since they all lose their streams at once.
+    /// The window over which clients should spread their reconnects. It grows with the number of streams, since all of
+    /// them may close at once.
     pub(crate) fn reconnect_window(&self) -> Duration {
         if let Some(spread) = self.shutdown_window.get() {
             return *spread;
@@ -58,7 +58,7 @@ impl Streams {
         self.permits.available_permits() == 0
     }
 
-    /// Counts one more stream, if there is room for it.
+    /// Registers a new stream, unless the limit is reached.
     pub(crate) fn try_open(&self, kind: &'static str) -> Result<OpenStream, ServiceError> {
         let Ok(permit) = Arc::clone(&self.permits).try_acquire_owned() else {
             self.metrics.stream_ended(kind, StreamEnd::Refused);
@@ -71,7 +71,7 @@ impl Streams {
 
     /// Ends all streams, also those that open later. Their clients are told to reconnect.
     pub(crate) fn stop(&self) {
-        // From now on there are fewer with each one that is told.
+        // Freeze the window, which would otherwise shrink as streams close.
         let _ = self.shutdown_window.set(self.reconnect_window());
         self.stopping.send_replace(true);
     }
@@ -88,7 +88,7 @@ pub(crate) struct OpenStream {
     kind: &'static str,
     metrics: Metrics,
     stopping: watch::Receiver<bool>,
-    /// The reason for the metrics. Until another is set: the client has left.
+    /// The end reason reported in metrics. Defaults to a client disconnect.
     pub(crate) end: StreamEnd,
     _taken: (OwnedSemaphorePermit, GaugeGuard),
 }

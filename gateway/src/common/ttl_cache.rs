@@ -1,4 +1,4 @@
-//! Answers that are believed for a moment.
+//! A bounded cache with a short TTL.
 
 use lru::LruCache;
 use parking_lot::Mutex;
@@ -7,7 +7,7 @@ use std::num::NonZeroUsize;
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// For how long an answer is believed, from when it was asked for.
+/// Measured from the start of the read.
 const TTL: Duration = Duration::from_secs(2);
 
 pub(crate) struct TtlCache<K, T>(Mutex<LruCache<K, (T, Instant)>>);
@@ -17,7 +17,7 @@ impl<K: Hash + Eq, T: Clone> TtlCache<K, T> {
         Self(Mutex::new(LruCache::sparse(NonZeroUsize::new(len_max).unwrap_or(NonZeroUsize::MIN))))
     }
 
-    /// The last answer if it is young and `will_do`, and else what `read` gives.
+    /// Returns the cached value if it is fresh and passes `is_usable`. Otherwise awaits `read` and caches the result.
     pub(crate) async fn get<E>(
         &self,
         key: K,
@@ -32,7 +32,7 @@ impl<K: Hash + Eq, T: Clone> TtlCache<K, T> {
         read.await.inspect(|value| drop(self.0.lock().put(key, (value.clone(), asked_at))))
     }
 
-    /// The last answer, however old.
+    /// Returns the cached value regardless of its age.
     pub(crate) fn get_stale(&self, key: &K) -> Option<T> {
         self.0.lock().peek(key).map(|(value, _)| value.clone())
     }

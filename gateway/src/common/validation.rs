@@ -1,10 +1,10 @@
-//! Checks for text that people type. They apply only to new input: stored data was accepted by the rules of its time.
+//! Validation of user-entered text. It applies only to new input, since stored data may predate the current rules.
 
 use super::error::{ServiceError, out_of_bounds};
 use vestibule_engine::BUYER_LEN_MAX;
 pub(crate) use vestibule_notifications::links::order_number;
 
-/// Refuses control characters in a name or title, and text of which nothing is visible.
+/// Rejects a name or title that contains control characters or only invisible characters.
 pub(crate) fn check_name(field: &str, text: &str) -> Result<(), ServiceError> {
     if !text.is_empty() && text.chars().all(is_blank) {
         return Err(out_of_bounds(field, "it contains no visible text"));
@@ -31,7 +31,7 @@ fn check(field: &str, text: &str, is_allowed: fn(char) -> bool) -> Result<(), Se
     }
 }
 
-/// The name of a buyer, trimmed.
+/// Trims and validates a buyer's name.
 pub(crate) fn parse_buyer_name(text: &str) -> Result<String, ServiceError> {
     let name = text.trim_matches(is_blank);
     check_line("name", name)?;
@@ -42,8 +42,8 @@ pub(crate) fn parse_buyer_name(text: &str) -> Result<String, ServiceError> {
     }
 }
 
-/// An e-mail address, without what keyboards and copying add: spaces, invisible characters, the wide forms of Japanese
-/// keyboards, and the name in `Ann <ann@example.org>`.
+/// Validates an email address and normalises typing and pasting artefacts: surrounding spaces and invisible characters,
+/// full-width forms, and the display name in `Ann <ann@example.org>`.
 pub(crate) fn parse_email(text: &str) -> Result<String, ServiceError> {
     let narrow = |letter| match letter {
         '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
@@ -70,19 +70,19 @@ pub(crate) fn parse_email(text: &str) -> Result<String, ServiceError> {
     }
 }
 
-/// Hosts at which many people have their addresses.
+/// Popular email domains.
 const COMMON_HOSTS: [&str; 8] =
     ["gmail.com", "googlemail.com", "hotmail.com", "outlook.com", "yahoo.com", "icloud.com", "t-online.de", "web.de"];
-/// Hosts that exist, and differ from a common one by one letter.
+/// Real domains that differ from a popular one by one letter.
 const SIMILAR_HOSTS: [&str; 4] = ["mail.com", "email.com", "ymail.com", "cloud.com"];
 
-/// The address that somebody probably meant who typed this: with a comma for a dot, without the end of a common host, or
-/// with one slip in it.
+/// Suggests a correction for a mistyped email address: a comma for a dot, or a popular domain with a missing suffix or
+/// one typo.
 pub(crate) fn suggest_email(text: &str) -> Option<String> {
     let (name, typed) = text.trim().rsplit_once('@')?;
     let host = typed.trim_end_matches(['.', ',']).replace(',', ".").to_lowercase();
     let is_known = COMMON_HOSTS.contains(&&*host) || SIMILAR_HOSTS.contains(&&*host);
-    // A short name is one slip away from many others.
+    // Short domains are one typo away from many real ones.
     let is_meant = |common: &&str| {
         common.split('.').next() == Some(&host) || common.len() > 8 && is_one_typo(host.as_bytes(), common.as_bytes())
     };
@@ -90,7 +90,7 @@ pub(crate) fn suggest_email(text: &str) -> Option<String> {
     parse_email(&format!("{name}@{host}")).ok().filter(|_| *host != typed.to_lowercase())
 }
 
-/// Whether one letter is wrong, missing or too many, or two are swapped.
+/// Whether the inputs differ by one substitution, deletion, insertion or transposition.
 fn is_one_typo(typed: &[u8], right: &[u8]) -> bool {
     let same = typed.iter().zip(right).take_while(|(a, b)| a == b).count();
     match (&typed[same..], &right[same..]) {

@@ -1,21 +1,21 @@
-//! The known chains of drand: when they publish their rounds, and how a round is checked.
+//! The known drand chains: their round schedules and signature verification.
 
 use drand_verify::{G1Pubkey, G2PubkeyRfc, Pubkey};
 use serde::Deserialize;
 use vestibule_api::hex::{bytes_of_hex, from_hex};
 use vestibule_engine::Timestamp;
 
-/// The prefix of a source that is a chain of drand; its hash follows.
+/// The prefix of a beacon source that names a drand chain. The chain's hash follows.
 const PREFIX: &str = "drand:";
 /// The length of a signature in a chain whose rounds also sign the previous signature, in bytes.
 const CHAINED_LEN: usize = 96;
 
-/// A chain of drand.
+/// A drand chain.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Chain {
     /// Its name on the drand network.
     pub name: &'static str,
-    /// Its id on the drand network: SHA-256 of its key and its timetable.
+    /// The chain's id on the drand network: SHA-256 of its key and schedule.
     pub hash: &'static str,
     public_key: &'static str,
     /// When round 1 was published, in seconds since 1970.
@@ -26,13 +26,13 @@ pub struct Chain {
     is_chained: bool,
 }
 
-/// Why something is not the wanted round of a chain.
+/// Why a drand round was rejected.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum BadRound {
-    /// It cannot be read.
+    /// The JSON cannot be parsed.
     #[error("this is not a round as drand publishes it: {0}")]
     Unreadable(String),
-    /// It is another round.
+    /// The round number differs from the requested one.
     #[error("this is round {0}, and round {1} is wanted")]
     Other(u64, u64),
     /// The signature is not valid.
@@ -40,7 +40,7 @@ pub enum BadRound {
     Forged(u64, &'static str),
 }
 
-/// A round as drand publishes it. Its other members follow from the signature.
+/// A round as drand publishes it. The omitted fields are derived from the signature.
 #[derive(Deserialize)]
 struct Round {
     round: u64,
@@ -79,12 +79,12 @@ impl Chain {
         KNOWN.iter().find(|chain| chain.hash == name || chain.name == name)
     }
 
-    /// Whether a source names a chain of drand, known or not.
+    /// Whether a source names a drand chain, known or not.
     pub(crate) fn is_drand_source(source: &str) -> bool {
         source.starts_with(PREFIX)
     }
 
-    /// The source that a sale names for this chain.
+    /// The beacon source string that identifies this chain in a sale.
     pub fn source(&self) -> String {
         format!("{PREFIX}{}", self.hash)
     }
@@ -101,8 +101,8 @@ impl Chain {
         secs.div_ceil(self.period) + 1
     }
 
-    /// Reads the JSON that drand publishes for a round. Gives what is recorded for the draw: the signature, followed by
-    /// the previous one if the round signs that too.
+    /// Parses and verifies a round's JSON. Returns the proof to record for the draw: the signature, followed by the
+    /// previous signature if the chain signs that too.
     pub fn read(&self, round: u64, json: &[u8]) -> Result<Vec<u8>, BadRound> {
         let read: Round = serde_json::from_slice(json).map_err(|error| BadRound::Unreadable(error.to_string()))?;
         if read.round != round {
@@ -116,7 +116,7 @@ impl Chain {
         Ok(proof)
     }
 
-    /// Checks the signature that [`read`](Self::read) gave for a round. It takes some milliseconds.
+    /// Verifies a proof returned by [`read`](Self::read). This takes a few milliseconds.
     pub fn check(&self, round: u64, proof: &[u8]) -> Result<(), BadRound> {
         let key = bytes_of_hex(self.public_key).unwrap_or_default();
         let is_genuine = if self.is_chained {
@@ -165,7 +165,7 @@ mod tests {
         }
     }
 
-    /// The hash covers all other fields, and the data with which the chain began.
+    /// The hash covers all other fields and the chain's genesis data.
     #[test]
     fn chain_hash_matches_key_and_schedule() {
         let groups = [

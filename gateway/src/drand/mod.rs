@@ -1,11 +1,8 @@
-//! Public randomness that nobody can choose or foresee: the rounds of [drand](https://drand.love), each a signature by
-//! a group of independent servers over the number of the round.
+//! Public randomness beacon for draws. Each round of [drand](https://drand.love) is a signature over the round number
+//! by a group of independent servers, so nobody can choose or predict it.
 //!
-//! A sale names a chain by `drand:` and its hash, and the number of a round. For the draw, the signature itself is
-//! recorded, so that everybody can check it offline.
-//!
-//! `chain`: the known chains, their timetables, and how signatures are checked. `round`: which round a sale waits for.
-//! `sources`: fetches rounds.
+//! A sale names a chain (`drand:` and its hash) and a round number. The draw records the signature itself, so that
+//! anyone can verify it offline.
 
 mod chain;
 mod round;

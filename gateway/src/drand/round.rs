@@ -1,19 +1,20 @@
-//! Which round a sale waits for.
+//! Selects the drand round for a sale's draw.
 
 use super::chain::Chain;
 use crate::common::error::{ServiceError, out_of_bounds};
 use vestibule_api::bodies::sale::RoundInput;
 use vestibule_engine::{BeaconPlan, Millis, Sale, SalePatch, Timestamp};
 
-/// The source that an organiser writes to get the default chain.
+/// The source name that selects the default chain.
 const DEFAULT_SOURCE: &str = "drand";
-/// The time between the opening and the default round: long enough for everybody to see who takes part before the round
-/// is published, and much longer than clocks may differ.
+/// The delay between the sale's opening and the default round. It is long enough to see the participants before the
+/// round is published, and far exceeds the allowed clock skew.
 const ROUND_DELAY: Millis = Millis(30_000);
 
-/// Completes a change to a sale with its round, if one is asked for, or if the opening changes.
+/// Adds the beacon round to a sale patch, if a round is requested or the opening time changes.
 ///
-/// The round is always published after the opening. Otherwise everybody would know the order while they can still join.
+/// The round is always published after the opening. Otherwise buyers would know the draw order while they can still
+/// join.
 pub(crate) fn with_round(
     mut patch: SalePatch,
     asked: Option<Option<RoundInput>>,
@@ -59,8 +60,8 @@ fn resolve_round(RoundInput { source, round }: RoundInput, opens_at: Option<Time
     }
 }
 
-/// The round of a sale that gets this opening without naming a round. If the opening stays the same, so does a round
-/// that the organiser chose.
+/// Recomputes the round when a patch sets the opening time without naming a round. If the time is unchanged, a round
+/// chosen by the organiser is kept.
 fn reschedule_round(before: &Sale, opens_at: Option<Timestamp>) -> Option<BeaconPlan> {
     let (planned, opens_at) = (before.beacon.as_ref()?, opens_at?);
     let chain = Chain::of(&planned.source)?;
@@ -146,7 +147,7 @@ mod tests {
             let (_, round) = after(&before, moved(at), None).unwrap().unwrap();
             assert_eq!(Chain::KNOWN[0].published_at(round), Timestamp(at + 30_000));
         }
-        // A request that is repeated after it succeeded makes the same change.
+        // Retrying a successful request produces the same patch.
         let (first, patch) = (with_round(moved(OPENING.0 + day), None, &before).unwrap(), moved(OPENING.0 + day));
         assert_eq!(with_round(patch, None, &first.apply(&before)).unwrap(), first);
 

@@ -1,25 +1,23 @@
-//! Fetches rounds from the configured addresses, and from no others.
+//! Fetches drand rounds, only from the configured URLs.
 
 use super::chain::{BadRound, Chain};
 use crate::common::blocking::BlockingPool;
 use std::time::Duration;
 use vestibule_outbound::{Address, Answer, Outbound, OutboundError};
 
-/// How long one address has to answer.
+/// The timeout for each URL.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Addresses that serve rounds by drand's HTTP interface.
+/// Base URLs that serve the drand HTTP API.
 pub(crate) struct DrandSources {
     urls: Vec<String>,
     client: Outbound,
 }
 
-/// Why an address cannot be used.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("rounds of drand are fetched from https:// addresses, or http:// ones of this machine, without ? and #: {0:?}")]
 pub(crate) struct InvalidDrandUrl(String);
 
-/// Why a round could not be fetched from an address.
 #[derive(Debug, thiserror::Error)]
 enum FetchError {
     #[error("it did not answer in time")]
@@ -41,12 +39,11 @@ impl DrandSources {
         Ok(Self { urls, client: Outbound::new() })
     }
 
-    /// Whether no address is configured.
     pub(crate) fn is_empty(&self) -> bool {
         self.urls.is_empty()
     }
 
-    /// What is recorded of a round, from the first address that has it. `None` if none has it; the log says why.
+    /// Returns the round's proof from the first URL that serves it, or `None`. Failures are logged.
     pub(crate) async fn fetch(&self, chain: &'static Chain, round: u64, pool: &BlockingPool) -> Option<Vec<u8>> {
         for url in &self.urls {
             let fetched = tokio::time::timeout(FETCH_TIMEOUT, self.fetch_from(url, chain, round, pool)).await;
@@ -70,7 +67,7 @@ impl DrandSources {
     }
 }
 
-/// The address without a trailing slash, if a path can follow it.
+/// Validates a base URL and strips its trailing slash.
 fn parse_base_url(url: &str) -> Option<String> {
     (Address::of_operator(url).is_ok() && !url.contains(['?', '@'])).then(|| url.trim_end_matches('/').to_owned())
 }

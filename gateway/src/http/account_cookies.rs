@@ -1,4 +1,4 @@
-//! How somebody arrives at a sign-in, and the cookies that come of it.
+//! The request context of a sign-in, and the cookies for each sign-in step.
 
 use super::language;
 use super::problem::Problem;
@@ -10,10 +10,10 @@ use crate::tokens::Caller;
 use http::{HeaderMap, HeaderValue, header};
 use vestibule_engine::AuthLevel;
 
-/// How long a second factor, or another service, is waited for, in seconds.
+/// How long a sign-in may wait for a second factor or an identity provider, in seconds.
 const PENDING_SECS: u64 = 15 * 60;
 
-/// Browser and system, as far as `User-Agent` tells. Nothing else of it is stored.
+/// The browser and operating system from `User-Agent`. The rest of the header is not stored.
 pub(crate) fn device(headers: &HeaderMap) -> String {
     let agent = headers.get(header::USER_AGENT).and_then(|agent| agent.to_str().ok()).unwrap_or_default();
     let find =
@@ -37,8 +37,9 @@ pub(crate) fn device(headers: &HeaderMap) -> String {
     browser.into_iter().chain(system).collect::<Vec<_>>().join(", ")
 }
 
-/// Somebody who signs in with this request. Who they were until now, their bearer token or else their cookie says; one that is not
-/// valid counts as none. A cookie counts only from our own pages, unless the request is a return from another service.
+/// Builds the context of a sign-in request. The previous identity comes from the bearer token, or else the cookie;
+/// invalid ones are ignored. The cookie counts only for same-origin requests or when `is_page` is set, as on return
+/// from an identity provider.
 pub(crate) async fn sign_in_context(
     app: &AppState,
     headers: &HeaderMap,
@@ -58,7 +59,7 @@ pub(crate) async fn sign_in_context(
     Ok(SignInContext { key, device: device(headers), language, previous_caller: before, allows_pending_factor: is_page })
 }
 
-/// The cookies after a sign-in. While it waits for its second factor, the browser stays who it was.
+/// The cookies to set after a sign-in. While a second factor is pending, the browser keeps its previous identity.
 pub(crate) async fn after_sign_in(app: &AppState, entered: &IssuedSession) -> Result<Vec<HeaderValue>, Problem> {
     if entered.strength != AuthLevel::Half {
         return after_authentication(app, entered.caller()).await;
@@ -67,18 +68,18 @@ pub(crate) async fn after_sign_in(app: &AppState, entered: &IssuedSession) -> Re
     Ok(vec![set_cookie("pending", &token, PENDING_SECS, &app.site())?])
 }
 
-/// The session of this browser that waits for its second factor.
+/// The browser's session that is awaiting a second factor, if any.
 pub(crate) async fn pending_session(app: &AppState, headers: &HeaderMap) -> Option<Caller> {
     let verified = app.tokens.verify(&cookie(headers, "pending", &app.site())?).await.ok()?;
     Some(verified.caller).filter(|caller| caller.session().is_ok())
 }
 
-/// The cookies once a session has shown all that its account asks for.
+/// The cookies to set once a session has passed all required factors.
 pub(crate) async fn after_authentication(app: &AppState, caller: Caller) -> Result<Vec<HeaderValue>, Problem> {
     Ok(vec![buyer_cookie(app, caller).await?, set_cookie("pending", "", 0, &app.site())?])
 }
 
-/// The cookies after signing out: the next person at this browser finds nothing of the last.
+/// Clears cookies on sign-out, so that the browser's next user sees nothing of the previous one.
 pub(crate) fn signed_out(app: &AppState) -> Result<Vec<HeaderValue>, Problem> {
     let site = app.site();
     let removed =
@@ -86,12 +87,12 @@ pub(crate) fn signed_out(app: &AppState) -> Result<Vec<HeaderValue>, Problem> {
     removed.chain([clear_organiser_cookie(&site)]).collect()
 }
 
-/// The cookie that a browser keeps while it is at another service. With an empty text it is removed.
+/// The cookie that stores sign-in state during a redirect to an identity provider. An empty value removes it.
 pub(crate) fn login_state_cookie(app: &AppState, kept: &str) -> Result<HeaderValue, Problem> {
     set_cookie("login", kept, if kept.is_empty() { 0 } else { PENDING_SECS }, &app.site())
 }
 
-/// Keeps the sale for which somebody has registered, for as long as the link that confirms their address works.
+/// Remembers the sale that a buyer registered for, for the lifetime of the email confirmation link.
 pub(crate) fn intended_sale_cookie(app: &AppState, sale: Option<vestibule_engine::ShowtimeId>) -> Result<HeaderValue, Problem> {
     let (value, lives_secs) = sale.map_or((String::new(), 0), |sale| (sale.to_string(), 24 * 60 * 60));
     set_cookie("wanted", &value, lives_secs, &app.site())

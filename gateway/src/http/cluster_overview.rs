@@ -1,11 +1,11 @@
-//! The state of the cluster, as operators get it.
+//! The cluster overview for operators.
 
 use crate::services::ClusterOverview;
 use vestibule_api::bodies::cluster::{ClusterBody, FollowerBody, GroupBody, LedBody, NodeBody, ReportBody};
 use vestibule_api::time::Time;
 use vestibule_cluster::admin::{LeaderReport, HealthIssue, is_short_of_memory, version, voters};
 
-/// An overview in the form in which both the JSON call and the page show it.
+/// Builds the overview shared by the API and the cluster page.
 pub(crate) fn cluster_body(seen: &ClusterOverview, may_change: bool) -> ClusterBody {
     let overview = &seen.overview;
     let node = |(id, (address, state)): (u64, (String, String))| {

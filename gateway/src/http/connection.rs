@@ -1,4 +1,4 @@
-//! What a request knows of its connection.
+//! The connection guard attached to each request.
 
 use crate::common::metrics::GaugeGuard;
 use std::sync::Arc;

@@ -1,25 +1,25 @@
-//! Origins as browsers write them: reads the public address, and tells whether a request comes from it.
+//! CSRF protection: parses the public origin and checks that requests are same-origin.
 
 use crate::common::site::Site;
 use http::{HeaderMap, HeaderValue, Uri, header};
 
-/// Why an address cannot be the public one.
+/// The public URL is not a valid origin.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("a public URL is http:// or https:// with a host, and a port if need be; nothing follows: {0:?}")]
 pub(crate) struct InvalidOrigin(String);
 
 impl Site {
-    /// A configured address.
+    /// Parses a configured public URL.
     pub(crate) fn new(url: &str) -> Result<Self, InvalidOrigin> {
         parse_origin(url).map(|origin| Self { origin, is_configured: true }).ok_or_else(|| InvalidOrigin(url.to_owned()))
     }
 
-    /// The address of the socket. Browsers may reach it by other names as well, and those are accepted too.
+    /// Uses the listening socket's URL. Other host names for the socket are accepted too.
     pub(crate) fn listening(url: &str) -> Result<Self, InvalidOrigin> {
         Self::new(url).map(|site| Self { is_configured: false, ..site })
     }
 
-    /// Whether a browser sent this request from one of our own pages. Pages of other sites cannot set these headers.
+    /// The CSRF check, based on `Sec-Fetch-Site` and `Origin`. Other sites cannot forge these headers.
     pub(crate) fn is_same_origin(&self, headers: &HeaderMap) -> bool {
         let text = |name| {
             let mut values = headers.get_all(name).iter();
@@ -29,8 +29,7 @@ impl Site {
             return true;
         }
         let Some(origin) = text(header::ORIGIN) else { return false };
-        // Without a configured address, the host to which the request was sent counts as ours: cookies belong to a host
-        // too.
+        // Without a configured public URL, compare with `Host`, since cookies are also scoped by host.
         let matches_host =
             || text(header::HOST).is_some_and(|host| origin == format!("http://{}", host.to_ascii_lowercase()));
         origin == self.origin || (!self.is_configured && matches_host())

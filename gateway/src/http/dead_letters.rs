@@ -1,4 +1,4 @@
-//! Dead letters as both faces show them.
+//! The dead-letter queue view shared by the API and the pages.
 
 use crate::services::DeadLetters;
 use vestibule_api::bodies::webhooks::{DeadLettersBody, LaneBody, SinkBody};

@@ -1,4 +1,4 @@
-//! The kind and the language of a mail, in a path.
+//! Path extractor for an email template's kind and language.
 
 use super::problem::Problem;
 use axum::extract::{FromRequestParts, Path};

@@ -4,11 +4,11 @@ use super::problem::Problem;
 use axum::response::Response;
 use http::{HeaderMap, HeaderValue, header};
 
-/// The version that `If-Match` requires of a resource whose version is `current`. `None` if any will do.
+/// The version that `If-Match` requires of a resource whose version is `current`. `None` if any version is accepted.
 ///
-/// A weak tag counts like a strong one: proxies that compress a response make `W/"3"` of our `"3"`, and the version in
-/// it names the same state. Of several, the newest version that has existed is taken: so a repeated request asks for
-/// the same as the first.
+/// Weak tags count as strong ones: compressing proxies turn `"3"` into `W/"3"`, which still names the same state. Of
+/// several tags, the newest version that has existed is used, so that a retry requires the same version as the original
+/// request.
 pub(crate) fn expected_version(headers: &HeaderMap, current: u64) -> Result<Option<u64>, Problem> {
     let error = || Problem::malformed("If-Match is not a list of ETags").with("field", "If-Match");
     let mut lines = headers.get_all(header::IF_MATCH).iter().peekable();

@@ -1,4 +1,4 @@
-//! What handlers take from a request, and the problems when it is missing or malformed.
+//! Request extractors for path ids, idempotency keys, JSON bodies and query strings.
 
 use super::problem::Problem;
 use crate::services::AppState;
@@ -16,7 +16,7 @@ use vestibule_api::ids::PathId;
 use vestibule_api::time::parse_time;
 use vestibule_engine::Timestamp;
 
-/// An id in the path. A malformed one cannot exist: 404.
+/// An id in the path. A malformed id gives 404.
 pub(crate) struct Id<T>(pub(crate) T);
 
 impl<T: FromStr + PathId, S: Send + Sync> FromRequestParts<S> for Id<T> {
@@ -30,7 +30,7 @@ impl<T: FromStr + PathId, S: Send + Sync> FromRequestParts<S> for Id<T> {
     }
 }
 
-/// The longest key.
+/// The maximum length of an idempotency key.
 const KEY_LEN_MAX: usize = 255;
 
 impl<S: Send + Sync> FromRequestParts<S> for IdempotencyKey {
@@ -54,7 +54,7 @@ impl<S: Send + Sync> FromRequestParts<S> for IdempotencyKey {
     }
 }
 
-/// A body of JSON. Unknown members are refused by the types read from it.
+/// A JSON body. The target types reject unknown fields.
 pub(crate) struct Body<T>(pub(crate) T);
 
 impl<T: DeserializeOwned> FromRequest<Arc<AppState>> for Body<T> {
@@ -65,7 +65,7 @@ impl<T: DeserializeOwned> FromRequest<Arc<AppState>> for Body<T> {
     }
 }
 
-/// A body of JSON that may be left out, which means the same as an empty object.
+/// An optional JSON body. A missing body is treated as an empty object.
 pub(crate) struct OptionalBody<T>(pub(crate) T);
 
 impl<T: DeserializeOwned + Default> FromRequest<Arc<AppState>> for OptionalBody<T> {
@@ -113,13 +113,13 @@ pub(crate) async fn read_body(request: Request, app: &AppState, len_max: usize) 
     }
 }
 
-/// Reads JSON; a problem names the wrong member.
+/// Parses JSON. Errors name the invalid field.
 pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem> {
-    // serde would read a list as the members in their order.
+    // serde would accept an array as positional fields.
     if bytes.trim_ascii_start().starts_with(b"[") {
         return Err(Problem::malformed("the body is a list, and should be an object"));
     }
-    // Keeping track of the path costs more than reading, so only a body that is refused is read again with it.
+    // Tracking the field path costs more than parsing, so only invalid bodies are parsed again with tracking.
     if let Ok(value) = serde_json::from_slice(bytes) {
         return Ok(value);
     }
@@ -147,13 +147,13 @@ pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem>
     Ok(value)
 }
 
-/// The day in a parameter or member of this name.
+/// Parses a date. `name` identifies the parameter or field in errors.
 pub(crate) fn day(name: &str, text: &str) -> Result<jiff::civil::Date, Problem> {
     let day = text.trim().parse().ok().filter(|_| text.trim().len() == "2027-01-31".len());
     day.ok_or_else(|| Problem::malformed(format!("{name} is no day such as 2027-01-31")).with("field", name))
 }
 
-/// The parameters of the query string, percent-decoded. Of several with one name the first counts.
+/// The percent-decoded query parameters. If a name is repeated, the first value wins.
 #[derive(Debug, Default)]
 pub(crate) struct Query(Vec<(String, String)>);
 
@@ -182,12 +182,12 @@ impl Query {
         self.text(name).map(|text| text.parse().map_err(|_| error())).transpose()
     }
 
-    /// A parameter that is a day, such as `2027-01-31`.
+    /// Parses a date parameter, such as `2027-01-31`.
     pub(crate) fn day(&self, name: &str) -> Result<Option<jiff::civil::Date>, Problem> {
         self.text(name).map(|text| day(name, text)).transpose()
     }
 
-    /// A parameter that is a time in RFC 3339, or only a day, which `of_day` turns into a time.
+    /// Parses an RFC 3339 time, or a date that `of_day` converts to a time.
     pub(crate) fn time(&self, name: &str, of_day: fn(&str) -> Option<Timestamp>) -> Result<Option<Timestamp>, Problem> {
         let error =
             || Problem::malformed(format!("the parameter {name} is neither a time nor a day")).with("field", name);

@@ -1,4 +1,4 @@
-//! The language of a page: the one that was chosen, or the best one that the browser accepts.
+//! Language negotiation: an explicit choice takes precedence over `Accept-Language`.
 
 use super::session;
 use crate::services::AppState;
@@ -14,12 +14,12 @@ use vestibule_web::Language;
 /// How long a choice is remembered: a year.
 pub(crate) const COOKIE_TTL_SECS: u64 = 365 * 24 * 60 * 60;
 
-/// The language that the address sets: `?lang=de`.
+/// The language in the query string: `?lang=de`.
 pub(crate) fn from_query(query: &str) -> Option<Language> {
     pairs(query).find(|(name, _)| name == "lang").and_then(|(_, code)| Language::from_code(&code))
 }
 
-/// The language of a request: the one in its address, the one chosen earlier, or the best one that the browser accepts.
+/// The request's language, from the query string, the cookie or `Accept-Language`, in that order.
 pub(crate) fn negotiate(query: &str, headers: &HeaderMap, site: &Site) -> Language {
     from_query(query).unwrap_or_else(|| {
         let accepted = headers.get(header::ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok());
@@ -43,7 +43,7 @@ pub(crate) fn pairs(query: &str) -> impl Iterator<Item = (Cow<'_, str>, Cow<'_, 
     form_urlencoded::parse(query.as_bytes())
 }
 
-/// The address without parameters that are settings.
+/// The URL without the preference parameters `lang` and `still`.
 pub(crate) fn without_settings(path: &str, query: &str) -> String {
     let mut rest = form_urlencoded::Serializer::new(String::new());
     rest.extend_pairs(pairs(query).filter(|(name, _)| name != "lang" && name != "still"));

@@ -1,14 +1,14 @@
-//! Links that open on another device what somebody has in a showtime.
+//! Links that open a buyer's queue position, hold or tickets on another device.
 
 use crate::services::AppState;
 use crate::common::error::ServiceError;
 use crate::tokens::PlaceGrant;
 use vestibule_engine::{OrderId, Timestamp};
 
-/// How the paths of short links to tickets begin.
+/// The path prefix of short links to tickets.
 pub(crate) const SHORT_LINKS: &str = "/t/";
 
-/// The address of a link, and when it ends. With `order` it leads to the tickets of that order.
+/// Returns a link's URL and expiry. With `order`, the link leads to that order's tickets.
 pub(crate) async fn place_link(
     app: &AppState,
     grant: PlaceGrant,

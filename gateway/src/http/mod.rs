@@ -1,4 +1,4 @@
-//! What the faces share: how a request is read, who sends it, and how an answer is written.
+//! HTTP helpers shared by API, page and stream handlers: extractors, authentication, cookies and responses.
 
 pub(crate) mod account_cookies;
 pub(crate) mod responses;

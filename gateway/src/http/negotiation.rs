@@ -1,4 +1,4 @@
-//! Answers with a shared body, in the form and the encoding that a client asks for.
+//! Content negotiation (`Accept`, `Accept-Encoding`, `If-None-Match`) for shared bodies.
 
 use super::problem::Problem;
 use crate::common::blocking::BlockingPool;
@@ -23,7 +23,7 @@ impl SharedBody {
         Ok(response)
     }
 
-    /// The same for a body that has only one form.
+    /// Like [`respond`](Self::respond), for a body with a single media type.
     pub(crate) async fn respond_as(
         &self,
         headers: &HeaderMap,
@@ -34,7 +34,7 @@ impl SharedBody {
         Ok(self.response(self.gzip_for(accepts_gzip(headers), pool).await?, content_type, cache_control))
     }
 
-    /// The same, if that needs no waiting.
+    /// Like [`respond_as`](Self::respond_as), but returns `None` instead of waiting for compression.
     pub(crate) fn try_respond(
         &self,
         headers: &HeaderMap,
@@ -60,7 +60,7 @@ impl SharedBody {
 }
 
 impl TaggedBody {
-    /// An answer with its `ETag`, and without the body where `If-None-Match` has that.
+    /// Responds with an `ETag`, or with 304 if `If-None-Match` matches.
     pub(crate) async fn respond(
         &self,
         headers: &HeaderMap,
@@ -70,7 +70,7 @@ impl TaggedBody {
     ) -> Result<Response, Problem> {
         let mut response = self.body.respond(headers, pool, media, cache_control).await?;
         let is_gzip = response.headers().contains_key(header::CONTENT_ENCODING);
-        // Other bytes, another tag.
+        // Each encoding needs its own ETag.
         let etag = format!("\"{}{}\"", self.tag, if is_gzip { "-gzip" } else { "" });
         if matches_etag(headers, &etag) {
             *response.status_mut() = StatusCode::NOT_MODIFIED;
@@ -87,7 +87,7 @@ const fn vary(media: Media) -> &'static str {
     if matches!(media, Media::Json) { "Accept-Encoding" } else { "Accept, Accept-Encoding" }
 }
 
-/// The compact form, if the client names it and does not prefer plain JSON. `*/*` does not name it.
+/// Selects the compact media type if the client lists it explicitly (not as `*/*`) and does not prefer plain JSON.
 pub(crate) fn negotiate_media(headers: &HeaderMap, compact: Media) -> Media {
     let quality = |media: Media| weight(headers, &header::ACCEPT, media.name());
     match quality(compact) {
@@ -105,7 +105,8 @@ fn matches_etag(headers: &HeaderMap, etag: &str) -> bool {
         .any(|tag| tag == "*" || tag.strip_prefix("W/").unwrap_or(tag) == etag)
 }
 
-/// Whether the client names gzip. `*` does not count: such clients have always got the plain form.
+/// Whether the client lists gzip explicitly. `*` does not count, because such clients have always received uncompressed
+/// bodies.
 pub(crate) fn accepts_gzip(headers: &HeaderMap) -> bool {
     weight(headers, &header::ACCEPT_ENCODING, "gzip").is_some_and(|weight| weight > 0.0)
 }

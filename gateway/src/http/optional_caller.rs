@@ -1,4 +1,4 @@
-//! Who asks, where everybody may ask.
+//! Optional authentication on public routes, used for presence tracking.
 
 use super::extract::Query;
 use crate::services::AppState;
@@ -10,7 +10,7 @@ use std::convert::Infallible;
 use std::sync::Arc;
 use vestibule_engine::ShowtimeId;
 
-/// Who sends a request that anybody may send, if a header or cookie shows it. A token that is not valid shows nothing.
+/// The caller of a public route, if a header or cookie identifies one. Invalid tokens are ignored.
 pub(crate) struct OptionalCaller(Option<Caller>);
 
 impl FromRequestParts<Arc<AppState>> for OptionalCaller {
@@ -22,7 +22,7 @@ impl FromRequestParts<Arc<AppState>> for OptionalCaller {
 }
 
 impl OptionalCaller {
-    /// Notes that they have asked about this showtime.
+    /// Records the caller as active in this showtime.
     pub(crate) fn record_presence(&self, app: &AppState, showtime: ShowtimeId) {
         if let Some(caller) = self.0.filter(|caller| caller.covers_showtime(showtime)) {
             app.presence.record_request(showtime, caller.user);
@@ -30,8 +30,8 @@ impl OptionalCaller {
     }
 }
 
-/// Who opens a stream, if a header, a cookie or the parameter `token` shows it: browsers let programs set no headers
-/// for streams.
+/// The optional caller of a stream. The `token` query parameter is also accepted, because browser scripts cannot set
+/// headers on streams.
 pub(crate) struct StreamCaller(OptionalCaller);
 
 impl FromRequestParts<Arc<AppState>> for StreamCaller {
@@ -39,7 +39,7 @@ impl FromRequestParts<Arc<AppState>> for StreamCaller {
 
     async fn from_request_parts(parts: &mut Parts, app: &Arc<AppState>) -> Result<Self, Infallible> {
         if app.streams.is_full() {
-            // Refusing many has to cost little.
+            // The stream will be rejected, and rejections must be cheap.
             return Ok(Self(OptionalCaller(None)));
         }
         let query = Query::from_request_parts(parts, app).await.unwrap_or_default();
@@ -57,7 +57,7 @@ impl FromRequestParts<Arc<AppState>> for StreamCaller {
 }
 
 impl StreamCaller {
-    /// They are here as long as the result exists.
+    /// Marks the caller as present until the guard is dropped.
     pub(crate) fn track_presence(&self, app: &AppState, showtime: ShowtimeId) -> Option<PresenceGuard> {
         let caller = self.0.0.filter(|caller| caller.covers_showtime(showtime))?;
         Some(app.presence.track_stream(showtime, caller.user))

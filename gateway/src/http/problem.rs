@@ -1,4 +1,4 @@
-//! Problems (RFC 9457): the error responses, and the one place that makes them of faults.
+//! Error responses (RFC 9457 problem details), and the only conversion from service errors to responses.
 
 use crate::common::error::ServiceError;
 use axum::response::{IntoResponse, Response};
@@ -9,15 +9,15 @@ use vestibule_api::problem::ProblemBody;
 use vestibule_api::time::time_text;
 use vestibule_engine::{Refusal, ShowtimeId};
 
-/// After how many seconds to try again to add something for which the nodes lack memory. It stays so until an operator has
-/// acted, and a client that repeats it sooner only adds to the load.
+/// `Retry-After` when the nodes are low on memory. The condition lasts until an operator acts, so earlier retries only
+/// add load.
 const LOW_MEMORY_RETRY_SECS: u32 = 60;
-/// The member that says for how many seconds a group has not answered. Waiting does not help then.
+/// The problem field that gives how long a group has been unresponsive. If it is present, waiting will not help.
 pub(crate) const SILENT_SECONDS: &str = "silentSeconds";
 
 /// An error response.
 ///
-/// As a response it has no body yet: the edge writes it, since it knows the request id.
+/// The edge middleware renders the body later, because it has the request id.
 #[derive(Debug, Clone)]
 pub(crate) struct Problem(Box<Parts>);
 
@@ -43,12 +43,12 @@ impl Problem {
         Self::new(Code::MalformedRequest, detail)
     }
 
-    /// A bug of ours. The cause goes to the log, not to the client.
+    /// Reports a bug. The cause is logged and is not shown to the client.
     pub(crate) fn internal(what: impl std::fmt::Display) -> Self {
         ServiceError::internal(what).into()
     }
 
-    /// Keeps the status with which hyper or axum has refused a request, instead of that of the code.
+    /// Overrides the code's default status, for requests rejected by hyper or axum.
     pub(crate) fn with_status(mut self, status: StatusCode) -> Self {
         self.0.status = status;
         self
@@ -60,7 +60,7 @@ impl Problem {
         self
     }
 
-    /// Marks it as the remembered reply to an earlier request.
+    /// Marks the problem as an idempotent replay.
     fn replayed(mut self, replayed: bool) -> Self {
         self.0.replayed = replayed;
         self
@@ -83,12 +83,12 @@ impl Problem {
         self.0.members.get(name)
     }
 
-    /// After how many seconds to retry, where that would help.
+    /// The `Retry-After` value, if a retry can help.
     pub(crate) fn retry_after_secs(&self) -> Option<u32> {
         self.0.retry_after_secs
     }
 
-    /// Sets after how many seconds to retry, if the request is refused only for now and that is not set yet.
+    /// Sets `Retry-After` on a 429 or 503 problem that has none yet.
     pub(crate) fn with_retry_after(mut self, secs: impl FnOnce() -> u32) -> Self {
         let is_transient = matches!(self.0.status, StatusCode::SERVICE_UNAVAILABLE | StatusCode::TOO_MANY_REQUESTS);
         if is_transient && self.0.retry_after_secs.is_none() {
@@ -171,7 +171,7 @@ impl From<ServiceError> for Problem {
     }
 }
 
-/// Adds what a refusal says as members. `seats` are the names of those that it is about.
+/// Adds a refusal's data as problem fields. `seats` holds the labels of the affected seats.
 fn with_refusal_fields(problem: Problem, refusal: Refusal, seats: Vec<String>) -> Problem {
     match refusal {
         Refusal::OutOfBounds { field, .. } => problem.with("field", field),

@@ -1,4 +1,4 @@
-//! Answers of JSON, and the headers that say how fresh they are.
+//! Helpers for JSON responses, downloads and caching headers.
 
 use super::problem::Problem;
 use crate::cache::Status;
@@ -7,20 +7,20 @@ use bytes::Bytes;
 use http::{HeaderValue, StatusCode, header};
 use serde::Serialize;
 
-/// A response of JSON that must not be cached.
+/// A JSON response that must not be cached.
 pub(crate) fn json(status: StatusCode, body: &impl Serialize) -> Result<Response, Problem> {
     let bytes = serde_json::to_vec(body).map_err(Problem::internal)?;
     Ok(json_bytes(status, Bytes::from(bytes), HeaderValue::from_static("no-store")))
 }
 
-/// A response of JSON that is already serialized.
+/// A response from already serialised JSON.
 pub(crate) fn json_bytes(status: StatusCode, body: Bytes, cache_control: HeaderValue) -> Response {
     let headers =
         [(header::CONTENT_TYPE, HeaderValue::from_static("application/json")), (header::CACHE_CONTROL, cache_control)];
     (status, headers, body).into_response()
 }
 
-/// Adds the age of a status that is shown because its group gives no newer one.
+/// Adds an `Age` header if the status is stale because its group is not responding.
 pub(crate) fn with_age(mut response: Response, status: &Status) -> Response {
     if let Some(age) = status.stale_age() {
         response.headers_mut().insert(header::AGE, HeaderValue::from(age.as_secs()));
@@ -28,7 +28,7 @@ pub(crate) fn with_age(mut response: Response, status: &Status) -> Response {
     response
 }
 
-/// Marks a response that repeats a remembered one.
+/// Sets `Idempotency-Replayed` if the response is a replay.
 pub(crate) fn replayed(mut response: Response, replayed: bool) -> Response {
     if replayed {
         response.headers_mut().insert("idempotency-replayed", HeaderValue::from_static("true"));
@@ -36,7 +36,7 @@ pub(crate) fn replayed(mut response: Response, replayed: bool) -> Response {
     response
 }
 
-/// A file of a buyer's, to be saved or opened.
+/// Serves a buyer's file as an attachment.
 pub(crate) fn download(file: vestibule_notifications::File) -> Result<Response, Problem> {
     let charset = if file.media_type.starts_with("text/") { "; charset=utf-8" } else { "" };
     let value = |text: String| HeaderValue::try_from(text).map_err(Problem::internal);

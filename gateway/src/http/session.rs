@@ -1,20 +1,20 @@
-//! Cookies: how a browser says whose requests it sends.
+//! Request authentication and session cookies.
 //!
-//! | Cookie             | Holds |
-//! |--------------------|-------|
-//! | `session`          | an access token of the person whose browser this is |
-//! | `organiser`        | an access token of an organiser; only what is for organisers reads it |
-//! | `pending`          | one of a session that still waits for its second factor |
-//! | `login`            | a sign-in that is under way at another service |
-//! | `wanted`           | the showtime for which somebody has registered, until their address is confirmed |
-//! | `place-showtime_…` | a place token: what somebody has in that showtime, opened on another device of theirs |
-//! | `code-showtime_…`  | a code that opens a channel of that showtime |
-//! | `admitted`         | an admission token, by which the edge serves this browser first |
-//! | `queues`           | the showtimes for which this browser waits, so that every page can say where it stands |
-//! | `typed`            | what was typed at the checkout, until the order is placed |
+//! | Cookie             | Contents |
+//! |--------------------|----------|
+//! | `session`          | the user's access token |
+//! | `organiser`        | an organiser's access token, read only by organiser routes |
+//! | `pending`          | the token of a session that is awaiting its second factor |
+//! | `login`            | the state of a sign-in at an identity provider |
+//! | `wanted`           | the showtime that a buyer registered for, until their email is confirmed |
+//! | `place-showtime_…` | a place token, shared from another device, for the buyer's holdings in that showtime |
+//! | `code-showtime_…`  | an access code for a channel of that showtime |
+//! | `admitted`         | an admission token, which gives priority during load shedding |
+//! | `queues`           | the queues that this browser has joined, so that every page can show their status |
+//! | `typed`            | checkout form input, until the order is placed |
 //!
-//! On https their names begin with `__Host-`, so that no other host can set them. If a request has a bearer token,
-//! cookies are ignored.
+//! On HTTPS the names have the `__Host-` prefix, so that no other host can set them. Cookies are ignored if the request
+//! has a bearer token.
 
 use super::problem::Problem;
 use crate::services::AppState;
@@ -35,26 +35,25 @@ use vestibule_api::Code;
 use vestibule_api::rights::Scope;
 use vestibule_engine::{GroupId, HoldId, OrderId, Role, ACCOUNT_SESSION_TTL, ShowtimeId, ResourceId, TicketId, UserId};
 
-/// The longest that browsers keep a cookie, and that any gateway accepts a token: 400 days.
+/// The maximum lifetime of a cookie in browsers, and of a token at any gateway: 400 days.
 const SESSION_SECS: u64 = 400 * 24 * 60 * 60;
-/// Replicas learn of a change after a moment. For so many seconds after one, the pages of its author are read from a
+/// Read-your-writes window. Replicas lag briefly, so for this long after a change, the author's pages are read from a
 /// replica that has applied it.
 const READ_YOUR_WRITES_SECS: u64 = 60;
-/// The name of the cookie of organisers.
 const ORGANISER_COOKIE: &str = "organiser";
-/// Organisers who do nothing for so many seconds have to sign in again: an hour.
+/// The idle timeout of organiser sessions.
 const IDLE_SECS_MAX: u64 = 60 * 60;
-/// Organisers have to sign in again after so many seconds in any case: a day.
+/// The absolute timeout of organiser sessions.
 const SIGNED_IN_SECS_MAX: u64 = 24 * 60 * 60;
 /// The age at which the cookie of an organiser is renewed, in seconds.
 const RENEW_SECS: u64 = 5 * 60;
-/// The most place cookies, and the most code cookies, that are read from one browser.
+/// The maximum number of place cookies, and of code cookies, read from a request.
 const PLACES_MAX: usize = 16;
 
-/// The most queues about which the pages of one browser tell: those that it joined last.
+/// The maximum number of queues tracked per browser. The most recently joined are kept.
 const QUEUES_MAX: usize = 4;
 
-/// The cookies of a request that are ours.
+/// A request's session and place cookies.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Session {
     own: Option<String>,
@@ -78,14 +77,14 @@ impl Session {
         session
     }
 
-    /// The person whose browser this is, if the token is valid.
+    /// The user of the session cookie, if its token is valid.
     pub(crate) async fn own(&self, app: &AppState) -> Result<Option<Verified>, Problem> {
         let Some(token) = &self.own else { return Ok(None) };
         let verified = verify_cookie(app, token, false).await?;
         Ok(verified.filter(|verified| matches!(verified.caller.grant, Grant::Access { .. })))
     }
 
-    /// The owner of what was opened here in this showtime from another device.
+    /// The user of this showtime's place cookie, if its token is valid.
     async fn place(&self, app: &AppState, showtime: ShowtimeId) -> Result<Option<Verified>, Problem> {
         let Some((_, token)) = self.places.iter().find(|(of, _)| *of == showtime) else { return Ok(None) };
         let verified = verify_cookie(app, token, false).await?;
@@ -115,7 +114,7 @@ impl Session {
     }
 }
 
-/// An invalid token counts as none: the browser cannot do anything about it.
+/// Verifies a cookie's token. An invalid token is treated as absent, because the browser cannot fix it.
 async fn verify_cookie(app: &AppState, token: &str, is_change: bool) -> Result<Option<Verified>, Problem> {
     match app.authenticate(token, is_change).await {
         Ok(verified) => Ok(Some(Verified { caller: Caller { by_cookie: true, ..verified.caller }, ..verified })),
@@ -124,7 +123,7 @@ async fn verify_cookie(app: &AppState, token: &str, is_change: bool) -> Result<O
     }
 }
 
-/// What a request is about, as far as its path says. A ticket stands after its showtime.
+/// The resource that a path refers to. The last parameter wins, since a ticket follows its showtime.
 fn path_resource(params: &RawPathParams) -> Option<ResourceId> {
     let resource = |(name, value): (&str, &str)| match name {
         "showtime" => value.parse().ok().map(ResourceId::Showtime),
@@ -136,7 +135,7 @@ fn path_resource(params: &RawPathParams) -> Option<ResourceId> {
     params.iter().filter_map(resource).last()
 }
 
-/// The showtime of that.
+/// The showtime of the resource in the path.
 pub(crate) async fn showtime_of(app: &AppState, params: &RawPathParams) -> Result<Option<ShowtimeId>, ServiceError> {
     match path_resource(params) {
         Some(ResourceId::Showtime(showtime) | ResourceId::Ticket(TicketId { showtime, .. })) => Ok(Some(showtime)),
@@ -146,7 +145,7 @@ pub(crate) async fn showtime_of(app: &AppState, params: &RawPathParams) -> Resul
     }
 }
 
-/// The caller under the id by which they have what the path names.
+/// Resolves the user id under which the caller owns the resource in the path. It may be that of a merged guest.
 pub(super) async fn resolve_owner(app: &AppState, caller: Caller, params: &RawPathParams) -> Result<Caller, Problem> {
     let resource = if matches!(caller.via, AuthSource::Session(..)) { path_resource(params) } else { None };
     let Some(resource) = resource else { return Ok(caller) };
@@ -185,7 +184,7 @@ impl FromRequestParts<Arc<AppState>> for Caller {
     }
 }
 
-/// The organiser who sends a request that anybody may send, if it is one: they see more of their own house.
+/// The organiser calling a public route, if any. Organisers see more of their own organisation's data.
 pub(crate) struct OptionalOrganiser(pub(crate) Option<Caller>);
 
 impl FromRequestParts<Arc<AppState>> for OptionalOrganiser {
@@ -220,7 +219,7 @@ pub(crate) async fn organiser(app: &AppState, parts: &Parts) -> Result<Option<(C
     Ok(Some((verified.caller, cookie)))
 }
 
-/// The cookie of an organiser who signed in at that time, in seconds since 1970. `None` once that is too long ago.
+/// Builds the organiser cookie. `signed_in_at` is in Unix seconds. Returns `None` after the absolute timeout.
 pub(crate) async fn organiser_cookie(
     app: &AppState,
     caller: Caller,
@@ -251,7 +250,7 @@ pub(crate) fn bearer(headers: &HeaderMap) -> Result<Option<&str>, Problem> {
     Ok(parts.filter(|(scheme, _)| scheme.eq_ignore_ascii_case("bearer")).map(|(_, token)| token.trim()))
 }
 
-/// Refuses requests that a page of another site made the browser send: the cookies come along with those too.
+/// CSRF check: rejects cross-origin requests, which can carry cookies too.
 pub(crate) fn require_same_origin(site: &Site, headers: &HeaderMap) -> Result<(), Problem> {
     if site.is_same_origin(headers) {
         return Ok(());
@@ -265,16 +264,16 @@ pub(crate) async fn guest_cookie(app: &AppState, user: UserId) -> Result<HeaderV
     set_cookie("session", &token, SESSION_SECS, &app.site())
 }
 
-/// The cookie of a buyer who has signed in, or for whom a shop vouches.
+/// The session cookie of a buyer who signed in or was authenticated by a shop.
 pub(crate) async fn buyer_cookie(app: &AppState, caller: Caller) -> Result<HeaderValue, Problem> {
     let (caller, ttl_secs) = (Caller { by_cookie: true, ..caller.as_customer() }, ACCOUNT_SESSION_TTL.0 / 1_000);
     set_cookie("session", &app.tokens.issue_for_caller(caller, ttl_secs, None).await?, ttl_secs, &app.site())
 }
 
-/// A new cookie for a guest, once half of the token's lifetime is over, or its key signs no more.
+/// Renews a session cookie whose signing key was rotated, or a guest's cookie after half its lifetime.
 ///
-/// Everybody who came to the same sale a year ago comes to the next one with such a token, at the same moment. So until a
-/// tenth of its lifetime is left, it is renewed only while nobody waits for a signature.
+/// Last year's buyers all return at once for the next sale with such tokens. Until only a tenth of the lifetime is
+/// left, renewal therefore happens only if the signing pool has spare capacity.
 pub(crate) async fn renew_cookie(app: &AppState, own: &Verified) -> Result<Option<HeaderValue>, Problem> {
     if own.has_rotated_key && !app.blocking_pool.is_busy() {
         return match own.caller.via {
@@ -303,14 +302,14 @@ pub(crate) fn place_cookie(
     set_cookie(&format!("place-{showtime}"), token, ttl_secs, &app.site())
 }
 
-/// The cookie with a code that opens a channel, until the code ends.
+/// The cookie for a channel access code. It expires with the code.
 pub(crate) fn code_cookie(app: &AppState, showtime: ShowtimeId, code: &str, ends_at: u64) -> Result<HeaderValue, Problem> {
     let ttl_secs = ends_at.saturating_sub(app.tokens.now_secs()).min(SESSION_SECS);
     // The name of a channel may hold characters that a cookie may not.
     set_cookie(&format!("code-{showtime}"), &BASE64_URL_SAFE_NO_PAD.encode(code), ttl_secs, &app.site())
 }
 
-/// The codes that a browser has, by showtime.
+/// The channel codes in a request's cookies, by showtime.
 pub(crate) fn read_code_cookies(headers: &HeaderMap, site: &Site) -> BTreeMap<ShowtimeId, String> {
     let read = |(name, value): (&str, &str)| {
         let showtime = strip_host_prefix(name, site)?.strip_prefix("code-")?.parse().ok()?;
@@ -319,7 +318,7 @@ pub(crate) fn read_code_cookies(headers: &HeaderMap, site: &Site) -> BTreeMap<Sh
     cookies(headers).filter_map(read).take(PLACES_MAX).collect()
 }
 
-/// The same for a handler, which would otherwise need a copy of all headers.
+/// Extracts the channel code cookies, so that handlers need not clone all headers.
 pub(crate) struct CodeCookies(pub(crate) BTreeMap<ShowtimeId, String>);
 
 impl FromRequestParts<Arc<AppState>> for CodeCookies {
@@ -330,7 +329,7 @@ impl FromRequestParts<Arc<AppState>> for CodeCookies {
     }
 }
 
-/// The showtimes for which a browser waits, the newest first.
+/// The showtimes whose queues the browser has joined, newest first.
 pub(crate) fn read_queues_cookie(headers: &HeaderMap, site: &Site) -> Vec<ShowtimeId> {
     let text = cookie(headers, "queues", site).unwrap_or_default();
     text.split('.').take(QUEUES_MAX).filter_map(|id| id.parse().ok()).collect()
@@ -342,17 +341,17 @@ pub(crate) fn queues_cookie(queues: &[ShowtimeId], site: &Site) -> Result<Header
     set_cookie("queues", &ids.join("."), if ids.is_empty() { 0 } else { SESSION_SECS }, site)
 }
 
-/// Tells a browser the log index of its last change, so that its pages are read from a replica that has applied it.
+/// Stores the log index of the browser's last write, so that its pages are read from a replica that has applied it.
 pub(crate) fn seen_cookie(group: GroupId, index: u64, site: &Site) -> Result<HeaderValue, Problem> {
     set_cookie("seen", &format!("{}.{index}", group.0), READ_YOUR_WRITES_SECS, site)
 }
 
-/// A cookie that lives for so many seconds. Scripts cannot read it, and forms of other sites do not send it.
+/// Builds an `HttpOnly`, `SameSite=Lax` cookie: scripts cannot read it, and cross-site forms do not send it.
 pub(crate) fn set_cookie(name: &str, value: &str, ttl_secs: u64, site: &Site) -> Result<HeaderValue, Problem> {
     build_cookie(name, value, ttl_secs, SameSite::Lax, site)
 }
 
-/// The same; links on other sites do not send it either.
+/// Like [`set_cookie`], but `SameSite=Strict`: cross-site links do not send it either.
 fn strict_cookie(name: &str, value: &str, ttl_secs: u64, site: &Site) -> Result<HeaderValue, Problem> {
     build_cookie(name, value, ttl_secs, SameSite::Strict, site)
 }
@@ -380,7 +379,7 @@ pub(crate) fn cookie(headers: &HeaderMap, name: &str, site: &Site) -> Option<Str
     cookies(headers).find(|(full, _)| strip_host_prefix(full, site) == Some(name)).map(|(_, value)| value.to_owned())
 }
 
-/// A cookie's name without the prefix; `None` if it lacks the prefix that our address requires.
+/// Strips the `__Host-` prefix on HTTPS sites. Returns `None` if the required prefix is missing.
 fn strip_host_prefix<'a>(name: &'a str, site: &Site) -> Option<&'a str> {
     if site.is_https() { name.strip_prefix("__Host-") } else { Some(name) }
 }

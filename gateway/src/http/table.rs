@@ -1,5 +1,5 @@
-//! Who may use which route. Tables list each route with its right, and the router is built from them, so no route is without one.
-//! A route of a house also names the scope that it needs, and what the audit log calls it.
+//! Route tables and authorisation. The router is built from the tables, so every route has an access rule. Organisation
+//! routes also name their required scope and audit log action.
 
 use super::problem::Problem;
 use super::session;
@@ -16,10 +16,10 @@ use http::request::Parts;
 use std::sync::Arc;
 use vestibule_api::rights::{Scope, Who};
 
-/// The scope of a route, and its action.
+/// A route's required scope and audit log action.
 pub(crate) type ScopeRequirement = Option<(Scope, Option<&'static str>)>;
 
-/// Actions that send no command, and are done if they are answered.
+/// Audited actions that send no command. A successful response means that they took effect.
 const STATELESS_ACTIONS: [&str; 2] = ["code", "link"];
 
 /// Makes a function that returns a router, and the list of its rights, from lines such as `GET "/events" Anybody =>
@@ -65,7 +65,7 @@ impl Handler<(), Arc<AppState>> for ErasedHandler {
     }
 }
 
-/// Adds the check of the caller's role to a route. Whether something belongs to the caller is checked where it is read.
+/// Adds the role check to a route. Ownership is checked where the resource is read.
 pub(crate) fn guarded(
     app: &Arc<AppState>,
     (who, need): (Who, ScopeRequirement),
@@ -112,7 +112,7 @@ async fn guard(
     Ok(response)
 }
 
-/// Checks that a key reaches what the path names, and begins the entry of an action in the audit log.
+/// Checks that an API key may access the resource in the path, and opens the action's audit log entry.
 async fn begin_audit(
     app: &Arc<AppState>,
     caller: Caller,
@@ -125,7 +125,7 @@ async fn begin_audit(
     let Some(action) = action else { return Ok(None) };
     let organisation = match caller.organiser()?.organisation() {
         Ok(organisation) => organisation,
-        // An operator acts for the house whose show it is.
+        // An operator acts for the organisation that owns the showtime.
         _ => match session::showtime_of(app, &params).await? {
             Some(id) => match app.cache.showtime(id).await {
                 Ok(showtime) => showtime.info.organisation,

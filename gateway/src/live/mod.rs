@@ -1,16 +1,16 @@
-//! Live streams: changes of a line and of seats, pushed as they happen.
+//! Live streams that push queue and seat changes to clients.
 //!
 //! ```text
-//!   leaders ─▶ status of the line ─┐
-//!                                  ├─▶ one writer for each showtime ─▶ Room ─▶ the same bytes for all readers
-//!   feed ─▶ seats in memory ───────┘
+//!   leaders ─▶ queue status ─┐
+//!                            ├─▶ one publisher per showtime ─▶ Broadcaster ─▶ the same bytes for all subscribers
+//!   feed ─▶ cached seats ────┘
 //! ```
 //!
-//! They send what `GET …/queue` and `GET …/seats` show to everybody, in the same format: no person, no hold, no order.
-//! If the request shows who opens a stream, they count as [present](crate::presence) until it ends.
-//! A stream does not count as a request under way, and may last for ever. The number of streams is bounded, and so are
-//! the messages that wait for each: a client of the line gets only the newest status, and a client of the seats that
-//! falls too far behind is disconnected.
+//! Streams carry the public data of `GET …/queue` and `GET …/seats` in the same format, with no users, holds or orders.
+//! An authenticated subscriber counts as [present](crate::presence) while the stream is open.
+//!
+//! A stream does not count as an in-flight request and has no timeout. The number of streams and their buffers are
+//! bounded: a queue subscriber gets only the newest status, and a seat subscriber that lags too far is disconnected.
 
 pub(crate) mod queue;
 pub(crate) mod seats;

@@ -1,4 +1,4 @@
-//! `GET /showtimes/{id}/queue/live`: the public status of a line, as server-sent events.
+//! `GET /showtimes/{id}/queue/live`: the public queue status, as server-sent events (SSE).
 
 use crate::services::AppState;
 use crate::common::metrics::StreamEnd;
@@ -23,12 +23,12 @@ use tokio::time::{Instant, sleep_until};
 use vestibule_api::since::Since;
 use vestibule_engine::ShowtimeId;
 
-/// How often the status is checked, and sent at most.
+/// How often the status is polled. At most one event is sent per interval.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// The least time that a browser waits before it reconnects, in milliseconds.
+/// The minimum reconnect delay, in milliseconds.
 const RETRY_MS: u128 = 1_000;
 
-/// Sends one event `status` at once, unless `Last-Event-ID` names it already, and one after every change.
+/// Sends a `status` event immediately, unless it matches `Last-Event-ID`, and again after every change.
 pub(crate) async fn watch(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
@@ -61,7 +61,7 @@ pub(crate) async fn watch(
     Ok((headers, body).into_response())
 }
 
-/// Tells a browser after how long to reconnect. It differs between clients: they may all lose their streams at once.
+/// The SSE `retry` field, with jitter because all clients may lose their streams at once.
 fn retry(app: &AppState) -> Bytes {
     let millis = RETRY_MS + app.ids.draw() % app.streams.reconnect_window().as_millis();
     format!("retry: {millis}\n\n").into()
@@ -75,7 +75,7 @@ async fn publish(showtime: Arc<Showtime>, readers: Sender<StatusEvent>) {
             Ok(status) => {
                 let event = event_of(&status);
                 if last.as_ref() != Some(&event) {
-                    // It fails only if all clients have left.
+                    // Sending fails only if all clients have left.
                     let _ = readers.send(event.clone());
                     last = Some(event);
                 }
@@ -101,7 +101,8 @@ fn event_of(status: &Status) -> StatusEvent {
     StatusEvent { history, chain: view.chain, rate_achieved: view.rate_achieved, event: event.into() }
 }
 
-/// An event, since scripts see no comments: without it they cannot tell a quiet line from a dead connection.
+/// The heartbeat lets scripts distinguish a quiet queue from a dead connection. It is an event because scripts cannot
+/// see SSE comments.
 const ALIVE: &[u8] = b"event: alive\ndata: {}\n\n";
 
 struct Subscriber {
@@ -112,7 +113,7 @@ struct Subscriber {
     first: Option<Bytes>,
     /// Whether the last bytes were sent.
     is_over: bool,
-    /// Its client is here as long as it reads.
+    /// Marks the client as present while the stream is open.
     _presence: Option<PresenceGuard>,
 }
 
@@ -139,11 +140,11 @@ impl Subscriber {
                         self.seen = event;
                         return Some(self.seen.event.clone());
                     }
-                    // A newer status has replaced the one that waited: take that.
+                    // A newer status replaced the buffered one. The next iteration receives it.
                     Err(RecvError::Lagged(_)) => {}
                     Err(RecvError::Closed) => return None,
                 },
-                // The number of clients changes, and with it the time over which they spread.
+                // Resend `retry`, because the reconnect window depends on the number of clients.
                 () = sleep_until(silent_until) => return Some([&retry(&self.app), ALIVE].concat().into()),
             }
         }

@@ -23,11 +23,11 @@ use vestibule_api::media::Media;
 use vestibule_api::since::Since;
 use vestibule_engine::ShowtimeId;
 
-/// The least time between two messages, and how much it grows with each client: with many clients, more changes go into
-/// one message.
+/// The minimum interval between messages. The interval grows with the number of clients, so that more changes are
+/// batched.
 const INTERVAL_MIN: Duration = Duration::from_millis(100);
 const INTERVAL_PER_CLIENT: Duration = Duration::from_micros(100);
-/// How long a client has to receive the reason why the stream ends.
+/// How long a client has to receive the close frame.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 /// Clients send no messages; this is for the control frames of the protocol.
 const INPUT_LEN_MAX: usize = 256;
@@ -36,7 +36,7 @@ const INPUT_LEN_MAX: usize = 256;
 const CLOSE_RESTART: u16 = 1012;
 /// The client broke a rule: it sent a message.
 const CLOSE_POLICY: u16 = 1008;
-/// The client was too slow. Our own code, after 408.
+/// The client was too slow. A private close code, modelled on HTTP 408.
 const CLOSE_SLOW: u16 = 4408;
 
 /// Sends the seats in the compact form of `GET /showtimes/{id}/seats`: all of them, or what changed after `?since=`,
@@ -67,7 +67,7 @@ pub(crate) async fn watch(
     let presence = watcher.track_presence(&app, id);
     Ok(upgrade.on_upgrade(async move |socket| {
         Subscriber { app, socket, open, changes }.run(first).await;
-        // Until here the socket counts as a connection, and its client is here.
+        // The connection and the client's presence count until the socket closes.
         drop((connection, presence));
     }))
 }
@@ -76,7 +76,7 @@ pub(crate) async fn watch(
 async fn publish(showtime: Arc<Showtime>, readers: Sender<RenderedSeats>) {
     while showtime.broadcasters.seats.has_subscribers(&readers) {
         if let Some(message) = showtime.next_live(Instant::now() + HEARTBEAT).await {
-            // It fails only if all clients have left.
+            // Sending fails only if all clients have left.
             let _ = readers.send(message);
         }
         sleep(INTERVAL_MIN.max(INTERVAL_PER_CLIENT * readers.receiver_count() as u32)).await;
@@ -92,9 +92,9 @@ struct Subscriber {
 
 /// Why a stream ends.
 enum End {
-    /// The client is gone, or reads nothing.
+    /// The client disconnected or stopped reading.
     Gone,
-    /// The gateway closes it, and says why.
+    /// The gateway closes the stream with this code and reason.
     Closed(u16, Utf8Bytes),
 }
 
@@ -134,7 +134,7 @@ impl Subscriber {
                     return End::Closed(CLOSE_RESTART, reason.into());
                 }
                 changes = self.changes.recv() => match changes {
-                    // It was written before `first` was read.
+                    // The initial message already includes these changes.
                     Ok(changes) if first.history == changes.history && first.sequence > changes.sequence => {}
                     Ok(changes) => {
                         if let Err(end) = self.send_seats(&changes).await {
@@ -172,8 +172,7 @@ impl Subscriber {
         self.send(Message::Text(text)).await
     }
 
-    /// Sends a message. If the client does not read it, this ends by the write timeout of the connection, or when the
-    /// gateway stops.
+    /// Sends a message. If the client is not reading, the write timeout or gateway shutdown ends the wait.
     async fn send(&mut self, message: Message) -> Result<(), End> {
         let Self { socket, open, .. } = self;
         let stopped = async {

@@ -1,4 +1,4 @@
-//! Fills in what pages tell of a show besides its name and date, and serves its picture.
+//! Event, venue and seller information on pages, and the handler that serves event images.
 
 use super::view_models::moment;
 use super::visit::Visit;
@@ -13,7 +13,7 @@ use vestibule_api::Code;
 use vestibule_engine::{EventId, ProfileOf};
 use vestibule_web::views::{Change, Facts, Picture, Seller, VenueAccess};
 
-/// Buyers follow the link if they want to. No page loads anything from there.
+/// Used only as a link target. No page loads anything from this host.
 const MAP_SEARCH_URL: &str = "https://www.openstreetmap.org/search";
 const LINKS: [(&str, &str); 4] = [
     ("terms", "termsUrl"),
@@ -23,7 +23,7 @@ const LINKS: [(&str, &str); 4] = [
 ];
 
 impl Visit {
-    /// For every page about one showtime: who sells it, and whether it was moved or called off.
+    /// Adds the seller and any rescheduling or cancellation to a page about one showtime.
     pub(super) fn add_showtime_info(&mut self, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
         self.details.about.seller = cached_event.map(seller);
         self.add_schedule_change(showtime, cached_event);
@@ -49,7 +49,7 @@ impl Visit {
         }
     }
 
-    /// A list is headed by its seller if all of it has the same.
+    /// Shows the seller in the header of a list if all its events have the same seller.
     pub(super) fn add_common_seller(&mut self, cached_events: &[Arc<CachedEvent>]) {
         let is_common =
             |first: &&Arc<CachedEvent>| cached_events.iter().all(|cached_event| cached_event.event.organisation == first.event.organisation);
@@ -85,8 +85,8 @@ pub(super) fn venue_directions(cached_event: &CachedEvent, showtime: &Showtime) 
     way
 }
 
-/// `GET /pictures/{event}/{name}/{size}`: a picture never changes under its name. For a moment after it was replaced, pages
-/// may ask for the old name: they get the new picture, but must not cache it.
+/// `GET /pictures/{event}/{name}/{size}`: the image under a given name is immutable. Pages may briefly request the old
+/// name after a replacement. They then get the new image, with caching disabled.
 pub(super) async fn get_picture(
     State(app): State<Arc<AppState>>,
     Path((event, name, size)): Path<(String, String, String)>,

@@ -1,4 +1,4 @@
-//! The HTTP calls for those who write programs: the document that programs read, as a page.
+//! The API reference page, rendered from the OpenAPI document.
 
 use super::html::html;
 use crate::services::AppState;
@@ -113,7 +113,7 @@ fn describe_operation(document: &OpenApi, path: &str, method: &str, operation: &
     }
 }
 
-/// `holdSeats` is "Hold seats".
+/// Turns an operation id into a title: `holdSeats` becomes "Hold seats".
 fn operation_title(id: &str) -> String {
     let mut words = String::new();
     for letter in id.chars() {
@@ -129,7 +129,7 @@ fn operation_title(id: &str) -> String {
     words
 }
 
-/// The call as `curl` makes it.
+/// Builds an example `curl` command for the operation.
 fn curl_example(path: &str, method: &str, operation: &Operation) -> String {
     let mut path = path.to_owned();
     let mut headers = String::new();
@@ -171,7 +171,7 @@ fn parameter(document: &OpenApi, parameter: &Parameter) -> ApiMember {
     }
 }
 
-/// What a body can be: its members, for each kind.
+/// Lists the fields of a body, with one list for each alternative schema.
 fn bodies(document: &OpenApi, content: &Content) -> Vec<Vec<ApiMember>> {
     let either = match &content.schema {
         Some(RefOr::T(Schema::OneOf(either))) => either.items.iter().collect(),
@@ -186,7 +186,7 @@ fn bodies(document: &OpenApi, content: &Content) -> Vec<Vec<ApiMember>> {
     members.filter(|list| !list.is_empty()).collect()
 }
 
-/// The schema that something points to. `null` beside it does not count.
+/// Resolves a schema reference, ignoring a `null` alternative.
 fn resolve_schema<'a>(document: &'a OpenApi, schema: &'a RefOr<Schema>) -> &'a RefOr<Schema> {
     match schema {
         RefOr::Ref(to) => {
@@ -200,10 +200,10 @@ fn resolve_schema<'a>(document: &'a OpenApi, schema: &'a RefOr<Schema>) -> &'a R
     }
 }
 
-/// Lists the members of a body, and below each those that it has itself.
+/// Lists the fields of a body recursively, each followed by its nested fields.
 fn collect_fields(document: &OpenApi, schema: &RefOr<Schema>, within: &str, list: &mut Vec<ApiMember>) {
     let schema = resolve_schema(document, schema);
-    // An amount with its currency is told as one thing.
+    // An amount and its currency are documented as a single value.
     if is_money(schema) {
         return;
     }

@@ -1,4 +1,4 @@
-//! Style sheet, scripts and pictures of the pages, built into this program.
+//! Static assets (style sheet, scripts and images), embedded in the binary.
 
 use crate::services::AppState;
 use crate::common::shared_body::SharedBody;
@@ -21,9 +21,8 @@ static FILES: LazyLock<BTreeMap<Cow<'static, str>, (SharedBody, &'static str)>> 
     vestibule_web::asset_paths().into_iter().filter_map(file).collect()
 });
 
-/// `GET /assets/{hash}/{path}`: files under the current hash never change, so browsers keep them for ever. While
-/// gateways are upgraded one after the other, pages may ask for files of another hash: they get the files of this
-/// gateway, but must not cache them.
+/// `GET /assets/{hash}/{path}`: files under the current hash are immutable, so browsers cache them indefinitely. During
+/// a rolling upgrade, pages may request another hash. They then get this gateway's files, with caching disabled.
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
     Path((hash, path)): Path<(String, String)>,
@@ -38,7 +37,7 @@ pub(super) async fn show(
     Ok(response)
 }
 
-/// `GET /sw.js`: the service worker. It stands at the root, since it only serves what lies below its own address.
+/// `GET /sw.js`: the service worker. It is served from the root because its scope is limited to paths below its own.
 pub(super) async fn worker(app: State<Arc<AppState>>, headers: HeaderMap) -> Result<Response, Problem> {
     show(app, Path((String::new(), "js/worker.js".to_owned())), headers).await
 }

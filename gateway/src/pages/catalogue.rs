@@ -19,7 +19,7 @@ use vestibule_web::views::{Card, EventPage, Filters, Home, Money, ShowtimeRow, S
 
 /// The number of events on a page.
 const PAGE_LEN: u32 = 24;
-/// At how many of an event's next showtimes the list of events looks, for prices and for what is sold out.
+/// How many upcoming showtimes of each event are read to find its lowest price and whether it is sold out.
 const SUMMARIES_MAX: usize = 8;
 /// How many showtimes of an event are listed.
 const SHOWTIMES_MAX: usize = 100;
@@ -66,13 +66,13 @@ pub(super) async fn home(mut visit: Visit, query: Query) -> Result<Response, Pro
         visit.add_common_seller(&cached_events);
     }
     let [cities, categories] = app.event_facets();
-    // For a page that the directory has answered.
+    // Needed when the results came from the directory instead of the cache.
     cards.sort_by_key(|card| card.next_at.as_ref().map_or(i64::MAX, |at| at.millis));
     let view = Home { filters, cities, categories, events: cards, next: next.map(|next| next_page_url(&visit.path, next)) };
     visit.render(StatusCode::OK, &View::Home(view), FrameSettings::default()).await
 }
 
-/// The address of the next page of the same search.
+/// Pagination: the URL of the next page of the same search.
 fn next_page_url(path: &str, next: EventId) -> String {
     let query = path.split_once('?').map_or("", |(_, query)| query);
     let mut pairs = form_urlencoded::Serializer::new(String::new());
@@ -84,7 +84,7 @@ fn non_empty(text: &str) -> Option<String> {
     Some(text.to_owned()).filter(|text| !text.is_empty())
 }
 
-/// What the dates of an event that are still to come have in common.
+/// The availability shared by all upcoming showtimes of an event.
 enum EventAvailability {
     SoldOut,
     Canceled,
@@ -173,7 +173,8 @@ pub(super) async fn event(Id(id): Id<EventId>, mut visit: Visit) -> Result<Respo
     visit.render(StatusCode::OK, &View::Event(view), FrameSettings { notice, ..FrameSettings::default() }).await
 }
 
-/// A showtime in the list of its event, and the status that it shows. Without one, the state of the sale is left out.
+/// Builds a showtime's row on the event page, and returns the status used for it. Without a status, the row omits the
+/// sale's state.
 async fn row(app: &AppState, cached_event: &CachedEvent, record: &ShowtimeRecord) -> Option<(ShowtimeRow, Option<Status>)> {
     let showtime = app.cache.showtime(record.showtime).await.ok()?;
     let status = showtime.status().await.ok();

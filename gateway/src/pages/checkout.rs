@@ -1,4 +1,4 @@
-//! The form that pays: for a hold, and again for an order that is not paid.
+//! The payment form, used at checkout and again for an unpaid order.
 
 use super::form::Form;
 use super::showtime_context::{ShowtimeContext, path_of};
@@ -17,19 +17,19 @@ use vestibule_api::hex::hex;
 use vestibule_engine::{BUYER_LEN_MAX, HoldView};
 use vestibule_web::views::{Checkout, FieldProblem, Notice, Pay, TestCard, FormField, PaymentOptions};
 
-/// The longest e-mail address (RFC 5321).
+/// Maximum length of an email address (RFC 5321).
 const EMAIL_LEN_MAX: usize = 254;
-/// The group of an account may be dead while that of the show sells.
+/// Timeout for prefilling the form: the account's group may be down while the showtime's group is still selling.
 const ACCOUNT_TIMEOUT: Duration = Duration::from_millis(500);
 
-/// The page on which a hold is paid.
+/// Builds the checkout page for a hold.
 pub(super) async fn checkout(
     visit: &mut Visit,
     context: &ShowtimeContext,
     hold: &HoldView,
     refused: Option<(&Form, &Problem)>,
 ) -> Checkout {
-    // Only the button that orders has the fields checked.
+    // Only the order button triggers field validation.
     let mut pay = match refused.filter(|(form, _)| !form.has("go")) {
         Some(refused) => pay_form(Some(refused), None),
         None => prefilled_form(visit).await,
@@ -44,7 +44,7 @@ pub(super) async fn checkout(
     Checkout { show: context.show.clone(), hold: hold_view(context, hold), pay, seats_href: path_of(context.showtime.id()) }
 }
 
-/// The same as [`blank_form`], or else with the name and the address of the visitor's account.
+/// Like [`blank_form`], but falls back to the name and email address of the visitor's account.
 async fn prefilled_form(visit: &Visit) -> Pay {
     let mut pay = blank_form(visit);
     if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok() && visit.saved_buyer.is_none())
@@ -55,14 +55,14 @@ async fn prefilled_form(visit: &Visit) -> Pay {
     pay
 }
 
-/// The fields of a payment form with what was typed earlier, unchecked.
+/// Builds a payment form from any previously entered values, without validating them.
 pub(super) fn blank_form(visit: &Visit) -> Pay {
     let SavedBuyer { name, email } = visit.saved_buyer.clone().unwrap_or_default();
     let [name, email] = [name, email].map(|value| FormField { value, problem: None });
     Pay { name, email, ..pay_form(None, None) }
 }
 
-/// The fields of a payment form with what was typed, and what is wrong with each.
+/// Builds a payment form with the submitted values and their validation errors.
 pub(super) fn pay_form(refused: Option<(&Form, &Problem)>, email: Option<&str>) -> Pay {
     let typed = |name: &str| {
         let Some((form, problem)) = refused else { return FormField::default() };
@@ -90,17 +90,17 @@ pub(super) fn pay_form(refused: Option<(&Form, &Problem)>, email: Option<&str>) 
     }
 }
 
-/// Adds to a payment form the ways in which this showtime can be paid.
+/// Adds the showtime's payment methods to a payment form.
 pub(super) async fn add_payment_methods(visit: &mut Visit, pay: &mut Pay, showtime: &Showtime, cached_event: Option<&CachedEvent>) {
     let abilities = visit.app.provider_capabilities(showtime.info.organisation);
     pay.cards = abilities.test_cards.iter().map(|&(token, pays)| TestCard { token: token.to_owned(), pays }).collect();
-    // If this fails, the other ways remain.
+    // If this fails, the other payment methods are still offered.
     let deadline = visit.app.bank_transfer_deadline(showtime).await.ok().flatten();
     let transfer_by = deadline.map(|at| moment(at, cached_event.and_then(|cached_event| cached_event.zone(showtime.info.venue))));
     visit.details.pay.ways = Some(PaymentOptions { has_page: abilities.has_page, is_test: abilities.is_test, transfer_by });
 }
 
-/// A short hash of what a hold has. The page to pay sends it back.
+/// A short hash of a hold's contents. The checkout form submits it so that changes can be detected.
 pub(super) fn hold_fingerprint(hold: &HoldView) -> String {
     hex(&digest(&[&vestibule_engine::codec::encode(&hold.places)])[..8])
 }

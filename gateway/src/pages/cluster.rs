@@ -1,5 +1,5 @@
-//! The page for operators: first what is wrong, then nodes and groups, and what can be done with a node. Changes that
-//! can be undone need no confirmation; the next page offers to undo them.
+//! The cluster status page for operators: problems first, then nodes, groups and node actions. Reversible changes need
+//! no confirmation; the next page offers an undo.
 
 use super::form::Form;
 use super::view_models::moment;
@@ -25,9 +25,9 @@ use vestibule_web::views::{
 const PATH: &str = "/cluster";
 /// Without scripts, the page reloads after this many seconds.
 const REFRESH_SECS: u32 = 5;
-/// From this use on, in percent, a disk is reported as nearly full.
+/// Disk usage, in percent, at which a disk is reported as nearly full.
 const DISK_WARNING_PERCENT: u64 = 90;
-/// A follower that lacks fewer entries than this is up to date: some are always on their way.
+/// A follower that lags by fewer entries than this counts as up to date, because some entries are always in flight.
 const LAG_WARNING_ENTRIES: u64 = 10;
 /// How many moves are listed.
 const MOVES_MAX: usize = 5;
@@ -63,7 +63,7 @@ async fn render_page(
     let moves = overview.moves().into_iter().take(MOVES_MAX);
     details.moves =
         moves.map(|it| (moment(vestibule_engine::Timestamp(it.at), None), it.what.clone(), it.why.clone())).collect();
-    // A question or an error message stays until it is answered or read.
+    // Do not auto-refresh while a confirmation prompt or an error is shown.
     let is_plain = cluster.to_remove.is_none() && cluster.refused.is_none();
     let settings = FrameSettings { refresh_secs: is_plain.then_some(REFRESH_SECS), ..FrameSettings::default() };
     visit.render(status, &View::Cluster(cluster), settings).await
@@ -88,7 +88,7 @@ pub(crate) async fn change(visit: Visit, form: Form) -> Result<Response, Problem
         NodeAction::Remove => app.remove_node(node, force).await,
     };
     match changed {
-        // An undone change is not offered for undoing again.
+        // An undo cannot itself be undone.
         Ok(_) if !form.text("undo").is_empty() => visit.redirect(PATH, None, None),
         Ok(_) => visit.redirect(&format!("{PATH}?did={}&node={node}", order.as_str()), None, None),
         Err(error) => render_error(visit, Some((order, node)), error.into()).await,
@@ -130,7 +130,7 @@ fn cluster(seen: &ClusterOverview, may_change: bool) -> Cluster {
     }
 }
 
-/// The voters of a group, from its leader or, without one, from the latest node that knows.
+/// The voters of a group as reported by its leader or, without a leader, by the node with the highest term.
 fn voters(overview: &Overview, group: &GroupBody) -> Vec<u64> {
     let reports = || overview.answers().flat_map(|report| &report.groups).filter(|status| status.group == group.id);
     match &group.led {
@@ -141,7 +141,7 @@ fn voters(overview: &Overview, group: &GroupBody) -> Vec<u64> {
     }
 }
 
-/// How many more nodes of a group may fail while it keeps its majority; `None` if it has lost it.
+/// How many more nodes of a group can fail without losing quorum; `None` if quorum is already lost.
 fn failure_tolerance(overview: &Overview, group: &GroupBody) -> Option<u64> {
     let voters = voters(overview, group);
     let present = voters.iter().filter(|voter| overview.is_there(**voter)).count();
@@ -152,7 +152,7 @@ fn failure_tolerance_or_zero(overview: &Overview, group: &GroupBody) -> u64 {
     failure_tolerance(overview, group).unwrap_or_default()
 }
 
-/// What is wrong, the most urgent first.
+/// Lists the cluster's problems, most urgent first.
 fn list_problems(overview: &Overview, body: &ClusterBody) -> Vec<ClusterIssue> {
     if overview.answers().next().is_none() {
         return vec![ClusterIssue::Nobody];
@@ -201,7 +201,7 @@ fn list_problems(overview: &Overview, body: &ClusterBody) -> Vec<ClusterIssue> {
     troubles
 }
 
-/// For how many days a certificate is still valid, the last one included.
+/// Days until a certificate expires, rounded up.
 fn days_until_expiry(standing: CertificateStatus) -> u64 {
     match standing {
         CertificateStatus::Ending { seconds_left } => seconds_left.unsigned_abs().div_ceil(86_400),

@@ -1,4 +1,5 @@
-//! Somebody in the queue asks to hear of their turn. It is a page of its own: that of the queue reloads while people type.
+//! The form in which a queued buyer asks to be notified of their turn. It is a separate page because the queue page
+//! would reload while the buyer types.
 
 use super::form::Form;
 use super::showtime_context::{load_event, path_of};

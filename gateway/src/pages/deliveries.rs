@@ -1,4 +1,4 @@
-//! The page for operators about relays: how far each sink has come, and its dead letters.
+//! The operator page for outbox delivery: each sink's lag and its dead-letter queue.
 
 use super::form::Form;
 use super::view_models::moment;

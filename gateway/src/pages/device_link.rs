@@ -1,7 +1,7 @@
-//! Links that open on another device a place in line, or the tickets of an order.
+//! Links that open a queue position or an order's tickets on another device.
 //!
-//! Opening the link shows whose place it is and changes nothing, since programs open links too to show a preview. The
-//! button stores a cookie that opens what its owner has in that showtime, and nothing else of theirs.
+//! A GET only shows the position and changes nothing, because link previewers also open links. Submitting the form sets
+//! a cookie that grants access to the owner's holdings in that one showtime.
 
 use super::showtime_context::{load_event, path_of};
 use super::view_models::{moment, show};
@@ -20,10 +20,10 @@ use vestibule_engine::{Millis, OrderId, ShowtimeId, Timestamp};
 use vestibule_web::View;
 use vestibule_web::views::{PlaceLink, PlacePage};
 
-/// How long the link to a place works after the show has begun.
+/// How long a link stays valid after the show starts.
 const VALID_AFTER_START: Millis = Millis(24 * 60 * 60_000);
 
-/// The link to a place in a queue. `None` if the keys cannot be read now.
+/// Builds the link to a queue position. `None` if the signing keys are unavailable.
 pub(super) async fn link(app: &AppState, grant: PlaceGrant) -> Option<PlaceLink> {
     let until = grant.starts_at.max(app.clock.now()) + VALID_AFTER_START;
     let secret = match app.tokens.ring().await.ok()?.place_code(&grant, until) {
@@ -65,7 +65,7 @@ pub(super) async fn accept_link(Path(token): Path<String>, mut visit: Visit, que
     visit.redirect(&path, None, None)
 }
 
-/// The order to which the link leads. Its page checks whether it belongs to the visitor.
+/// The order that the link points to. The order page checks ownership.
 fn linked_order(query: &Query, showtime: ShowtimeId) -> Option<OrderId> {
     query.parsed("order").ok().flatten().filter(|order: &OrderId| order.group() == showtime.group())
 }
@@ -83,7 +83,7 @@ pub(super) async fn get_qr_code(State(app): State<Arc<AppState>>, Path(token): P
     Ok((headers, picture).into_response())
 }
 
-/// The showtime of a link with a token or a code, the owner of the place, and the token that opens it.
+/// Verifies a link's token or short code. Returns the showtime, the owner of the queue position, and the token.
 async fn verify_link(app: &AppState, secret: &str) -> Result<(ShowtimeId, Verified, String), Problem> {
     let over = |detail: &str| Problem::new(Code::LinkOver, detail);
     let token = match app.tokens.ring().await?.verify_place_code(secret) {

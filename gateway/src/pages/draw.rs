@@ -1,4 +1,4 @@
-//! How the line of a showtime is drawn.
+//! The page that explains the random draw of a showtime's queue.
 
 use super::showtime_context::load_event;
 use super::view_models::{moment, show};

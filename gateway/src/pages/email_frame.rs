@@ -1,4 +1,5 @@
-//! A mail within a page. It has styles of its own, which no page may have, so it is a document of its own in a frame.
+//! Email previews. Emails use inline styles, which the CSP of pages forbids, so each is served as a separate document
+//! in an iframe.
 
 use super::html::html;
 use crate::services::AppState;
@@ -8,11 +9,11 @@ use axum::response::Response;
 use http::{HeaderValue, StatusCode, header};
 use vestibule_notifications::Email;
 
-/// It runs no script, loads nothing, and has no origin. Its links open in a new tab.
+/// The preview's CSP: no scripts, no external resources and an opaque origin. Links open in a new tab.
 const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'; \
                       frame-ancestors 'self'; sandbox allow-popups allow-popups-to-escape-sandbox";
 
-/// The document of a mail.
+/// Renders an email as a standalone HTML document.
 pub(super) async fn render_email_frame(app: &AppState, letter: Email) -> Result<Response, Problem> {
     let page = app.notification_state.render_pool.run(move || letter.html_alone()).await?.map_err(ServiceError::from)?;
     let mut response = html(StatusCode::OK, page, app.site().is_https());

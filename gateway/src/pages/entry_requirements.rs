@@ -1,4 +1,4 @@
-//! What a sale asks of those who take part, as its page tells it.
+//! The hint on a sale's page that lists its entry requirements.
 
 use super::visit::Visit;
 use crate::services::AppState;
@@ -8,9 +8,9 @@ use std::time::Duration;
 use vestibule_engine::{SaleAudience, Gate, ShowtimeId};
 use vestibule_web::views::EntryRequirements;
 
-/// A page does without the hint rather than wait longer: whoever joins is asked anyway.
+/// After this timeout the page omits the hint. The requirements are still enforced when the buyer joins.
 const TIMEOUT: Duration = Duration::from_millis(250);
-/// For how long a browser remembers the last gate that it has passed: 30 days.
+/// Lifetime of the cookie that records the last entry gate that the browser passed: 30 days.
 const PASSED_COOKIE_TTL_SECS: u64 = 30 * 24 * 60 * 60;
 
 pub(super) fn entry_path_of(id: ShowtimeId) -> String {
@@ -31,7 +31,7 @@ pub(super) fn requirements_view(app: &AppState, gate: &Gate) -> EntryRequirement
 }
 
 impl Visit {
-    /// Has the page say what the sale asks, unless this browser has shown it.
+    /// Adds the sale's entry requirements to the page, unless this browser has already met them.
     pub(super) async fn add_entry_requirements(&mut self, id: ShowtimeId) {
         let Ok(Ok(view)) = tokio::time::timeout(TIMEOUT, self.app.get_gate(id, false)).await else { return };
         if view.gate != Gate::default() && self.passed_gate != Some(format!("{id}.{}", view.version)) {
@@ -39,7 +39,7 @@ impl Visit {
         }
     }
 
-    /// Remembers that for the hint. The cookie opens nothing.
+    /// Records in a cookie that the visitor passed the gate. The cookie only hides the hint; it grants no access.
     pub(super) async fn record_gate_passed(&mut self, id: ShowtimeId) -> Result<(), Problem> {
         let passed = format!("{id}.{}", self.app.get_gate(id, false).await?.version);
         self.add_cookie(session::set_cookie("passed", &passed, PASSED_COOKIE_TTL_SECS, &self.app.site())?);

@@ -1,8 +1,8 @@
-//! How long somebody in a queue will wait.
+//! Wait time estimates for queued buyers.
 //!
-//! The engine measures how fast the last places were called. That says little at the start: the first people are called
-//! as fast as the rate allows, until there is no more room, and from then on only as fast as others leave. So until as
-//! many have left as there is room for, the estimate leans on the time that buyers usually take.
+//! The engine measures the recent admission rate, which is misleading at the start of a sale. The first buyers are
+//! called at the configured rate until capacity is reached; later ones are called only as others leave. The estimate
+//! therefore relies on a typical shopping time until as many buyers have left as the sale admits at once.
 
 use super::showtime_context::available_count;
 use vestibule_engine::{QueueState, ShowtimeView, TicketView};
@@ -10,17 +10,19 @@ use vestibule_web::views::Delay;
 
 /// The minutes that a buyer usually takes to choose and pay.
 const TYPICAL_SHOPPING_MINUTES: f64 = 4.0;
-/// A queue that calls fewer people in a minute is slow. The status has whole numbers, which are too coarse below this.
+/// A queue that calls fewer buyers per minute than this is slow. The status reports the rate as an integer, which is
+/// too coarse below this value.
 const SLOW_PER_MINUTE: u32 = 10;
 
-/// A wait in a queue that is open.
+/// The estimated wait in an open queue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Estimate {
     pub(super) secs: u64,
     pub(super) delay: Option<Delay>,
 }
 
-/// The wait until `turns` more places are called, of which the ticket's is the last. `None` unless the queue is open.
+/// Estimates the wait until `turns` more queue positions are called, including the ticket's own. `None` unless the
+/// queue is open.
 pub(super) fn estimate(turns: u64, ticket: &TicketView, status: &ShowtimeView) -> Option<Estimate> {
     if status.state != QueueState::Open {
         return None;
@@ -31,7 +33,7 @@ pub(super) fn estimate(turns: u64, ticket: &TicketView, status: &ShowtimeView) -
     let is_full = is_full(status);
     let is_stalled = is_full && status.rate_achieved == 0;
 
-    // All speeds are in places a minute.
+    // All rates are in queue positions per minute.
     let usual = rate.min(capacity / TYPICAL_SHOPPING_MINUTES.min(admission.session_ttl.0 as f64 / 60_000.0));
     let measured = match (status.rate_achieved, ticket.ahead.zip(ticket.eta_secs)) {
         (0, _) if !is_full => rate,
@@ -47,7 +49,7 @@ pub(super) fn estimate(turns: u64, ticket: &TicketView, status: &ShowtimeView) -
     } else {
         measured
     };
-    // Whoever finds room waits for nobody to leave.
+    // Buyers who fit into the free capacity do not wait for anyone to leave.
     let without_room = (turns - (capacity - status.active as f64).max(0.0)).max(0.0);
     let minutes = if status.cursor < admission.active_max.into() && usual < rate {
         (without_room / speed).max(turns / rate)
@@ -60,7 +62,8 @@ pub(super) fn estimate(turns: u64, ticket: &TicketView, status: &ShowtimeView) -
     Some(Estimate { secs: (minutes * 60.0).ceil() as u64, delay })
 }
 
-/// Whether nobody can be called until somebody leaves: each who is inside takes room, and at least one of the free seats.
+/// Whether admission is stalled until a buyer leaves. Each admitted buyer counts against capacity and against one free
+/// seat.
 pub(super) fn is_full(status: &ShowtimeView) -> bool {
     status.active >= available_count(status).min(status.sale.admission.active_max.into())
 }

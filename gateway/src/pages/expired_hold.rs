@@ -1,6 +1,6 @@
-//! A checkout whose seats are no longer held. The buyer stays on it, with all that was typed, and can take them again.
+//! The checkout page after its hold has ended. The buyer keeps the entered values and can hold the same seats again.
 //!
-//! The cluster forgets what a hold had. So the form of the checkout names its seats, and says when it was to end.
+//! The cluster does not keep the contents of an ended hold, so the checkout form carries the seats and the expiry time.
 
 use super::checkout::blank_form;
 use super::form::Form;
@@ -14,10 +14,10 @@ use vestibule_api::since::Since;
 use vestibule_engine::{AreaId, HoldId, Places, SeatId, SeatState, ShowtimeId, Timestamp};
 use vestibule_web::views::{Checkout, Hold, Loss, Retake};
 
-/// The most areas that a form may name.
+/// Maximum number of areas in a form.
 const AREAS_MAX: usize = 32;
 
-/// The page, and whether its seats can be taken again. `None` if the form names none that exist.
+/// Builds the page and reports whether its seats can be held again. `None` if the form names no existing seats.
 pub(super) async fn view(visit: &Visit, context: &ShowtimeContext, form: &Form) -> Option<(Checkout, Retake)> {
     let layout = &context.showtime.layout;
     let seats = seat_ids(&form.all("seats"), layout).ok()?;
@@ -49,12 +49,12 @@ pub(super) fn end_reason(form: &Form, now: Timestamp) -> Option<Loss> {
     form.parsed("until").map(|until| if Timestamp(until) <= now { Loss::Time } else { Loss::Removed })
 }
 
-/// Holds the seats that the form names. Gives the log index of the change.
+/// Holds the seats named in the form. Returns the log index of the change.
 pub(super) async fn hold_again(visit: &Visit, id: ShowtimeId, form: &Form) -> Result<u64, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let channel = app.channel_from_cookie(id, visit.code_for(id)).await?;
     let labels = form.all("seats");
-    // Whoever had a wheelchair space has confirmed the need before.
+    // A buyer who held a wheelchair space has already confirmed that they need it.
     let seats = (!labels.is_empty()).then_some(SeatRequest::Seats { labels, accessible: true });
     let areas = areas(form).map(|(area, quantity)| SeatRequest::Area { area: area.to_owned(), quantity });
     let wanted: Vec<_> = seats.into_iter().chain(areas).collect();
@@ -71,7 +71,7 @@ fn areas(form: &Form) -> impl Iterator<Item = (&str, u32)> {
     form.fields_with_prefix("area-").filter_map(|(name, quantity)| Some((name, quantity.parse().ok()?))).take(AREAS_MAX)
 }
 
-/// Whether somebody else is known to have one of them.
+/// Whether the cache shows any of these seats or standing places as unavailable.
 async fn is_any_taken(app: &AppState, context: &ShowtimeContext, places: &Places) -> bool {
     let Ok(showtime) = app.cache.seats(context.showtime.id()).await else { return false };
     showtime.wait_for_feed(Some(Since::new(context.status.history, context.status.view.sequence))).await;

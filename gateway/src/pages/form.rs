@@ -1,4 +1,4 @@
-//! Forms as browsers send them.
+//! HTML form parsing, and idempotency keys for forms.
 
 use super::saved_buyer::SavedBuyer;
 use super::upload::parse_multipart;
@@ -19,16 +19,15 @@ use vestibule_api::Code;
 use vestibule_api::hex::hex;
 use vestibule_engine::{Role, UserId};
 
-/// The longest form, in bytes: a thousand seats with long names fit.
+/// Maximum form size in bytes; enough for a thousand seats with long names.
 const LEN_MAX: usize = 256 << 10;
-/// The most fields.
 const FIELDS_MAX: usize = 2_000;
 
 /// The fields of a form.
 #[derive(Clone)]
 pub(super) struct Form {
     fields: Vec<(String, String)>,
-    /// The key of the page, as it was sent.
+    /// The random key embedded in the page, as submitted.
     page_key: String,
     /// The idempotency key of the form. It is derived from the page's key and all fields: a double click is one
     /// request, while another choice on a page from the browser's history is a new one.
@@ -65,7 +64,8 @@ impl Form {
         Ok(Self { fields, page_key, key })
     }
 
-    /// Reads a form that may contain a file as long as a seating plan. The caller must have checked who sends it.
+    /// Parses a form that may contain a file, up to the size limit for seating plans. The caller must already have
+    /// authorised the sender.
     pub(super) async fn with_file(request: Request, app: &Arc<AppState>) -> Result<(Self, Bytes), Problem> {
         let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok()).unwrap_or_default();
         if !kind.to_ascii_lowercase().starts_with("multipart/") {
@@ -78,7 +78,7 @@ impl Form {
         let file = parts.iter().find(|part| part.is_file).map(|part| part.bytes.clone()).unwrap_or_default();
         let fields = parts.into_iter().filter(|part| !part.is_file);
         let fields = fields.map(|part| (part.name, String::from_utf8_lossy(&part.bytes).into_owned())).collect();
-        // The boundary between the parts is random, so only the parts count.
+        // The multipart boundary is random, so the idempotency key hashes only the parts.
         let fields: Vec<(String, String)> = fields;
         let text = fields.iter().map(|(name, value)| format!("{name}={value}\n")).collect::<String>();
         let sent = digest(&[text.as_bytes(), &file]);
@@ -95,7 +95,7 @@ impl Form {
         self.fields.iter().any(|(other, _)| other == name)
     }
 
-    /// The fields whose names begin like this, by the rest of their names.
+    /// The fields whose names start with `prefix`, with the prefix removed.
     pub(super) fn fields_with_prefix(&self, prefix: &str) -> impl Iterator<Item = (&str, &str)> {
         self.fields.iter().filter_map(move |(name, value)| Some((name.strip_prefix(prefix)?, value.trim())))
     }
@@ -124,7 +124,7 @@ impl Form {
 }
 
 impl Visit {
-    /// Keeps what was typed into this form for the next checkout.
+    /// Saves the buyer's name and email address in a cookie, to prefill the next checkout.
     pub(super) fn save_buyer_details(&mut self, form: &Form) -> Result<(), Problem> {
         let typed = SavedBuyer::new(form.text("name"), form.text("email"));
         self.add_cookie(typed.cookie(&self.app.site())?);
@@ -132,7 +132,7 @@ impl Visit {
         Ok(())
     }
 
-    /// Removes what was typed from the browser.
+    /// Clears the cookie with the buyer's name and email address.
     pub(super) fn clear_buyer_details(&mut self) -> Result<(), Problem> {
         if self.saved_buyer.take().is_some() {
             self.add_cookie(SavedBuyer::removal_cookie(&self.app.site())?);
@@ -140,14 +140,14 @@ impl Visit {
         Ok(())
     }
 
-    /// Who will send the forms of the page that is being made.
+    /// The user who will submit the forms of the page being rendered.
     pub(super) fn expected_submitter(&mut self) -> UserId {
         let key = self.key.insert(hex(&self.app.ids.draw().to_be_bytes()));
         self.caller.map_or_else(|| derive_guest_id(key), |caller| caller.user)
     }
 
-    /// The user who sent the form. A first visitor becomes a guest, whose id is derived from the page's key, so that a
-    /// double click makes only one.
+    /// The user who submitted the form. A new visitor becomes a guest whose id is derived from the page's key, so that
+    /// a double click creates only one guest.
     pub(super) async fn caller_or_new_guest(&mut self, form: &Form) -> Result<Caller, Problem> {
         if let Some(caller) = self.caller {
             return Ok(caller);

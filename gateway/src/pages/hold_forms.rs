@@ -1,6 +1,7 @@
-//! The forms that make and change a hold.
+//! Form handlers that create and change a hold.
 //!
-//! The search, the wheelchair switch, an offer and the list are one form. Its buttons say in `do` what is meant.
+//! The seat search, the wheelchair option, a suggested alternative and the seat list share one form. Each button
+//! submits its action in the `do` field.
 
 use super::form::Form;
 use super::showtime_context::{path_of, pay_path_of};
@@ -26,7 +27,7 @@ pub(super) async fn hold(
     choose_seats(id, caller, visit, &query, &form).await
 }
 
-/// `POST /holds/{hold}/change`: adds seats or places to a hold, swaps or removes some.
+/// `POST /holds/{hold}/change`: adds, swaps or removes seats or standing places.
 pub(super) async fn change(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let showtime = visit.showtime_of(id).await?;
@@ -39,7 +40,7 @@ pub(super) async fn change(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Resu
     }
 }
 
-/// Puts into the basket what a form asks for, or leads to an offer.
+/// Adds the requested seats to the basket, or redirects to a suggested alternative.
 async fn choose_seats(id: ShowtimeId, caller: Caller, visit: Visit, query: &Query, form: &Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let channel = app.channel_from_cookie(id, visit.code_for(id)).await?;
@@ -73,7 +74,7 @@ async fn fill_basket(app: &AppState, shopper: BasketRequest<'_>, form: &Form) ->
     Ok(SeatSearchOutcome::Held(app.add_to_basket(caller, showtime, wanted, channel.cloned(), key).await?))
 }
 
-/// What a form removes: the seats that it names, or one place of an area.
+/// Parses the items to remove: the named seats, or one standing place in an area.
 fn parse_removal(form: &Form) -> Option<SeatRequest> {
     let labels = form.all("remove");
     let area = form.text("remove-place");
@@ -106,7 +107,8 @@ async fn remove_from_hold(
             },
             SeatRequest::Best(_) => false,
         },
-        // This very form may have released it: the release under its key then gives the first answer.
+        // An earlier submission of this form may have released the hold. Releasing again with the same idempotency key
+        // replays that response.
         Err(problem) => problem.code() == Code::HoldGone,
     };
     if is_all {
@@ -122,7 +124,7 @@ pub(super) async fn extend(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Resu
     let showtime = visit.showtime_of(id).await?;
     match with_retry(|| app.extend_hold(caller, id, &form.key)).await {
         Ok(written) => {
-            // Back to the page with the button.
+            // Return to the page from which the form was submitted.
             let path = if form.text("pay").is_empty() { path_of(showtime) } else { pay_path_of(showtime) };
             visit.redirect(&path, Some((id.group(), written.index)), Some(Confirmation::Extended))
         }
@@ -143,7 +145,7 @@ pub(super) async fn release(Id(id): Id<HoldId>, visit: Visit, form: Form) -> Res
     }
 }
 
-/// `GET` of the address of a form about a hold: the page of its showtime.
+/// Redirects a `GET` of a hold form's URL to the showtime page.
 pub(super) async fn redirect_to_showtime(Id(id): Id<HoldId>, visit: Visit) -> Result<Response, Problem> {
     let showtime = visit.showtime_of(id).await?;
     visit.redirect(&path_of(showtime), None, None)

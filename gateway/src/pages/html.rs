@@ -1,18 +1,18 @@
-//! What makes a response a page.
+//! HTML responses and their security headers (CSP, HSTS).
 
 use axum::Extension;
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 
-/// Two years: browsers that once came by https will not use http. Subdomains are left out: the house may have others.
+/// HSTS for two years. Subdomains are excluded because the organisation may run other sites on them.
 pub(crate) const HSTS: &str = "max-age=63072000";
 
-/// Marks a response that is a page already: whatever its status, it shows itself what is wrong.
+/// Marks a response as an already rendered page. It displays its own errors, whatever its status.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Page;
 
-/// A page. It is made for one visitor, so it must not be cached.
+/// Builds an HTML response. Pages are specific to one visitor, so caching is disabled.
 pub(super) fn html(status: StatusCode, page: impl Into<Body>, is_https: bool) -> Response {
     let mut headers = HeaderMap::new();
     let mut set = |name, value| headers.insert(name, HeaderValue::from_static(value));
@@ -20,7 +20,7 @@ pub(super) fn html(status: StatusCode, page: impl Into<Body>, is_https: bool) ->
     set(header::CACHE_CONTROL, "no-store");
     set(header::CONTENT_SECURITY_POLICY, vestibule_web::CONTENT_SECURITY_POLICY);
     set(header::X_CONTENT_TYPE_OPTIONS, "nosniff");
-    // With a stricter policy, browsers would not send the origin of a form.
+    // With a stricter policy, browsers would not send a form's origin, which the CSRF check needs.
     set(header::REFERRER_POLICY, "same-origin");
     if is_https {
         set(header::STRICT_TRANSPORT_SECURITY, HSTS);

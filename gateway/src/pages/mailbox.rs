@@ -1,4 +1,4 @@
-//! The mailbox of the demo. It has everybody's tickets, so only this machine may see it.
+//! The demo's mailbox. It contains every buyer's tickets, so it is restricted to localhost.
 
 use super::email_frame::render_email_frame;
 use super::view_models::moment;
@@ -19,7 +19,7 @@ use vestibule_notifications::{Email, Mailbox};
 use vestibule_web::View;
 use vestibule_web::views::{MailRow, NotificationsPage};
 
-/// The mailbox, for a request that has asked for this machine by a name that no other can have, and through no proxy.
+/// Extracts the mailbox only if the request names a loopback host and has no proxy headers.
 pub(super) struct LocalMailbox(Arc<Mailbox>);
 
 fn email_not_found() -> Problem {
@@ -41,7 +41,7 @@ impl FromRequestParts<Arc<AppState>> for LocalMailbox {
     }
 }
 
-/// `GET /mailbox`: the newest is open.
+/// `GET /mailbox`: lists all emails and shows the newest.
 pub(super) async fn show_newest(LocalMailbox(mailbox): LocalMailbox, visit: Visit) -> Result<Response, Problem> {
     render_page(&mailbox, visit, mailbox.all().into_iter().next()).await
 }
@@ -52,7 +52,7 @@ pub(super) async fn show_one(LocalMailbox(mailbox): LocalMailbox, Path(id): Path
     render_page(&mailbox, visit, Some((id, letter))).await
 }
 
-/// `GET /mailbox/{mail}/{part}`: its HTML, or one of its files.
+/// `GET /mailbox/{mail}/{part}`: an email's HTML body or one of its attachments.
 pub(super) async fn show_part(
     LocalMailbox(mailbox): LocalMailbox,
     State(app): State<Arc<AppState>>,

@@ -1,21 +1,18 @@
-//! The pages: the same use cases as the JSON calls, as HTML and forms. `vestibule-web` decides how they look, `desk`
-//! what is allowed.
+//! Server-rendered pages: the use cases of the JSON API as HTML and forms. `vestibule-web` renders them, and `services`
+//! enforces the rules.
 //!
-//! A form that succeeds redirects to the next page (303), so that reloading sends nothing again. A form that is refused
-//! shows its page again, with the entered values and the reason. Browsers may reopen the address of a form by GET: that
-//! redirects to the form's page. No GET changes anything.
+//! A successful form redirects to the next page (Post/Redirect/Get, 303), so that reloading does not resubmit it. A
+//! rejected form shows its page again, with the entered values and the reason. A GET of a form's URL redirects to the
+//! form's page. No GET changes state.
 //!
-//! `visit`: who sends the request. `form`: the fields of a form, `upload`: with a file. `scene`: what the pages of a showtime
-//! are made from; `line`, `seats`, `checkout`: those pages; `showtime`: chooses one for a visitor; `line_forms`, `hold_forms`,
-//! `paying`: what is sent from them. `orders`: the page of an order, with `order_money`: what it waits for.
-//! `returning`: the way back from a payment provider, and `sandbox`: its stand-in. `draw`: how the line was drawn.
-//! `position`, `estimate`: where a ticket stands, and how long it waits. `turns`: the banner that says so. `lapse`: a
-//! checkout whose seats are no longer held. `typed`: what was typed there.
-//! `about`: what all of them tell of a show and its seller. `short_link`: tickets, and
-//! `place`: a place opened on another device. `problem`: error pages. `organiser`: pages for the staff of a house.
-//! `contact`: how to hear of one's turn. `mailbox`: that of the demo, and `letter_frame`: a mail within a page.
-//! `people`: accounts, teams, and who may take part in a sale; `asks`: what the page of a show says of that.
-//! `cluster`, `deliveries`: the pages for operators. `api`: the JSON calls, for programmers.
+//! - Requests: `visit` (the visitor and their cookies), `form`, `upload`, `problem` (error pages).
+//! - Showtime pages: `showtime` picks `queue`, `seats` or `checkout`, all built from `showtime_context`. Their forms go
+//!   to `queue_forms`, `hold_forms` and `payment_forms`. `about` adds event and seller information.
+//! - Waiting: `position`, `estimate`, `draw`, `queue_banner`, `entry_requirements`, `contact` (turn notifications),
+//!   `device_link`.
+//! - Buying: `expired_hold`, `saved_buyer`, `payment_return`, `sandbox`, `orders`, `order_payment`, `short_link`.
+//! - Accounts, teams and entry gates: `identity`. Staff: `organiser`. Operators: `cluster`, `deliveries`.
+//! - Other: `mailbox` (demo), `email_frame`, `api_docs`.
 
 mod about;
 mod api_docs;
@@ -227,7 +224,7 @@ table! {
     GET "/api/docs" Anybody => api_docs::show_api_docs;
 }
 
-/// Redirects a GET of a form's address to the page with the form, which is one level above. Browsers send such a GET
+/// Redirects a GET of a form's URL to the page that contains the form, one path segment up. Browsers send such a GET
 /// after a reload or from a bookmark.
 pub(crate) fn redirect_to_form_page(method: &Method, uri: &Uri, headers: &HeaderMap) -> Option<Response> {
     let (page, _) = uri.path().trim_end_matches('/').rsplit_once('/')?;
@@ -235,10 +232,10 @@ pub(crate) fn redirect_to_form_page(method: &Method, uri: &Uri, headers: &Header
     is_read.then(|| Redirect::to(page).into_response())
 }
 
-/// Redirects an address with a slash at its end to the page without it.
+/// Redirects a URL with a trailing slash to the same URL without it.
 pub(crate) fn redirect_trailing_slash(uri: &Uri, headers: &HeaderMap) -> Option<Response> {
     let path = uri.path().strip_suffix('/').filter(|path| problem::wants_html(uri, headers) && !path.ends_with('/'))?;
-    // After two slashes a browser would read the name of another host.
+    // Prevents an open redirect: browsers read a leading `//` as the start of a host name.
     let path = path.strip_prefix('/').filter(|path| !path.starts_with(['/', '\\']))?;
     let query = uri.query().map(|query| format!("?{query}")).unwrap_or_default();
     Some(Redirect::permanent(&format!("/{path}{query}")).into_response())

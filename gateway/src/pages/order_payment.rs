@@ -1,4 +1,4 @@
-//! What the page of an order says of money that is on its way.
+//! The status of pending payments and refunds on the order page.
 
 use super::view_models::{moment, money};
 use super::visit::{Visit, with_retry};
@@ -8,8 +8,9 @@ use vestibule_engine::{OrderChanged, OrderState, OrderView, TransactionKind, Tra
 use vestibule_payments::bank::reference::in_blocks;
 use vestibule_web::views::{Awaited, Invoice, Notice};
 
-/// The money of an order, if its page has something to say about it. If the buyer may have paid on a provider's page, the
-/// provider is asked: buyers are often faster than its notice. `is_leaving`: they are only just going there.
+/// Loads an order's payment status if the page needs it. If the buyer may have paid on a provider's hosted page, this
+/// queries the provider, because buyers often return before the webhook arrives. `is_leaving` means that the buyer is
+/// only now being redirected there.
 pub(super) async fn load_status(visit: &Visit, here: &OrderWithShowtime, is_leaving: bool) -> Result<Option<OrderPaymentStatus>, Problem> {
     let (app, order) = (&visit.app, &here.order);
     let is_unpaid = order.state == OrderState::PendingPayment;
@@ -22,17 +23,18 @@ pub(super) async fn load_status(visit: &Visit, here: &OrderWithShowtime, is_leav
         }
         found => found,
     };
-    // Without it an unpaid order would ask for money that may be on its way. Other pages only lack a sentence.
+    // Without the status, an unpaid order's page could request a payment that is already in progress. Other pages only
+    // lose a sentence.
     if is_unpaid { found.map(Some) } else { Ok(found.ok()) }
 }
 
-/// How the payment under way stands, if it is on a provider's page.
+/// The stage of the current payment, if it uses a provider's hosted page.
 fn stage(found: &OrderPaymentStatus) -> Option<PaymentStage> {
     let payment = found.view.dealings.get(found.view.payment?.0)?;
     (!payment.reference.is_empty()).then(|| PaymentStage::of(payment))
 }
 
-/// Fills the details of the page. Returns the message for its top, if there is one.
+/// Adds the payment status to the page. Returns the message for the top of the page, if any.
 pub(super) async fn add_status(
     visit: &mut Visit,
     found: &OrderPaymentStatus,
@@ -59,14 +61,14 @@ pub(super) async fn add_status(
     let last = payment_history.transactions.iter().rfind(|it| it.kind == TransactionKind::Payment)?;
     let is_abandoned = match last.state {
         TransactionState::Open => !last.reference.is_empty(),
-        // Unless it was ended because the buyer chose a transfer.
+        // A payment that ended because the buyer switched to a bank transfer was not abandoned.
         TransactionState::Ended => !last.reference.is_empty() && found.transfer.is_none(),
         _ => false,
     };
     is_abandoned.then_some(Notice::PaymentUnfinished)
 }
 
-/// Why the money of an order has bought no tickets, if that is why it goes back.
+/// Why a payment bought no tickets, if that is the reason for its refund.
 async fn unfulfilled_reason(visit: &Visit, found: &OrderPaymentStatus) -> Option<&'static str> {
     let (order, payment_history) = (&found.view.order, &found.view.dealings);
     if order.state == OrderState::Completed || payment_history.transactions.is_empty() {

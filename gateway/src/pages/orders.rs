@@ -1,4 +1,4 @@
-//! The page of an order, in every state.
+//! The buyer's order page, in all its states.
 
 use super::about::{event_facts, venue_directions};
 use super::checkout::{form_level_notice, add_payment_methods, pay_form};
@@ -27,18 +27,18 @@ use vestibule_web::views::{
 
 /// How often a page reloads while the outcome of a payment is unknown.
 const REFRESH_SECS: u32 = 5;
-/// How often it reloads while a provider or a bank is waited for. Each time may be a call to the provider.
+/// How often the page reloads while waiting for a provider or a bank. Each reload may call the provider.
 const PROVIDER_REFRESH_SECS: u32 = 10;
-/// For how long after the start of its show a device keeps its copy of a page. Shows may last for days.
+/// How long after the start of a show a device keeps its offline copy of a page. Shows may last for days.
 const OFFLINE_TTL_SECS: u64 = 14 * 24 * 60 * 60;
 
-/// How the visitor has come to an order.
+/// How the visitor reached the order page.
 pub(super) enum OrderAccess {
-    /// As its buyer, or as an organiser of its house.
+    /// As the buyer, or as staff of the selling organisation.
     ByOwner,
-    /// As its buyer, on the way to the provider's page.
+    /// As the buyer, about to be redirected to the payment provider.
     BeforeRedirect,
-    /// As its buyer, whose payment could not begin for this reason.
+    /// As the buyer, after the payment failed to start for this reason.
     PaymentNotStarted(Notice),
     ByLink {
         code: String,
@@ -75,14 +75,14 @@ fn is_known(order: &OrderView, payment: PaymentId) -> bool {
     order.payments.iter().any(|known| known.payment == payment)
 }
 
-/// The page that asks not to pay again. It reloads until the outcome of the payment is known.
+/// Renders the page that warns the buyer not to pay again. It reloads until the payment's outcome is known.
 pub(super) async fn render_payment_unknown(mut visit: Visit, id: OrderId, status: StatusCode) -> Result<Response, Problem> {
     visit.path = order_path(id);
     let view = View::Problem(Shown::PaymentUnknown { order_href: order_path(id), retry_after: REFRESH_SECS });
     visit.render(status, &view, FrameSettings { refresh_secs: Some(REFRESH_SECS), ..FrameSettings::default() }).await
 }
 
-/// The order's page after a refused form.
+/// Renders the order page after a rejected form.
 pub(super) async fn render_order_error(
     mut visit: Visit,
     id: OrderId,
@@ -104,12 +104,12 @@ pub(super) async fn order_page(
 ) -> Result<Response, Problem> {
     let (app, is_leaving) = (visit.app.clone(), matches!(opened, OrderAccess::BeforeRedirect));
     let found = order_payment::load_status(&visit, here, is_leaving).await?;
-    // The provider may have had news.
+    // Querying the provider may have updated the order.
     let order = found.as_ref().map_or_else(|| here.order.clone(), |found| Box::new(found.view.order.clone()));
     let here = &OrderWithShowtime { order, name: here.name.clone(), showtime: here.showtime.clone() };
     let OrderWithShowtime { order, name, showtime } = here;
     let cached_event = load_event(&app, showtime).await;
-    // The status tells whether the show was called off. Without one the tickets are shown all the same.
+    // Reading the status refreshes the cancellation state. The tickets are shown even if the read fails.
     let _ = showtime.status().await;
     visit.add_showtime_info(showtime, cached_event.as_deref());
     visit.details.relayed = app.cached_relay_capabilities(showtime.group()).await;
@@ -123,15 +123,16 @@ pub(super) async fn order_page(
     if let (OrderAccess::PaymentNotStarted(why), State::PendingPayment) = (&opened, order.state) {
         unfinished = Some(why.clone());
     }
-    // The buyers of a show that is called off had tickets, and get no seats for late money.
+    // Neither message applies to a cancelled showtime: its buyers did have tickets, and a late payment cannot buy
+    // seats.
     if is_cancelled {
         (visit.details.pay.unbought, visit.details.pay.may_arrive) = (None, false);
     }
     let mut back = list_refunds(order);
     let state = match order.state {
-        // Who has only the link does not pay.
+        // The short link does not allow paying.
         State::PendingPayment if matches!(opened, OrderAccess::ByLink { .. }) => return Err(no_such_order().into()),
-        // It is about to be refunded.
+        // The order is about to be refunded.
         State::Completed if is_cancelled => OrderState::Refunded(RefundView { amount: money(left_of(order)), done: false }),
         State::PendingPayment if is_cancelled => OrderState::Canceled,
         State::PendingPayment => {
@@ -176,14 +177,14 @@ pub(super) async fn order_page(
         name: name.clone(),
     };
     let status = refused.map_or(StatusCode::OK, |(_, problem)| problem.status());
-    // Reloads until the codes are there, or the outcome of another payment.
+    // Reload until the pass codes are available, or until a concurrent payment has finished.
     let is_waiting = matches!(&view.state, OrderState::Paid { passes } if passes.is_empty())
         || notice == Some(Notice::PaymentInProgress);
     let renew_after = is_waiting.then_some(REFRESH_SECS).or(is_awaited.then_some(PROVIDER_REFRESH_SECS));
     visit.render(status, &View::Order(view), FrameSettings { heading: None, refresh_secs: renew_after, notice }).await
 }
 
-/// The line for a refunded place.
+/// The line item for a refunded seat or standing place.
 fn refunded_item(pass: &Pass) -> Option<HoldItem> {
     let price = pass.price.clone()?;
     match (&pass.seat, &pass.area) {
@@ -193,7 +194,7 @@ fn refunded_item(pass: &Pass) -> Option<HoldItem> {
     }
 }
 
-/// Refunds under way, followed by refunds that are done.
+/// Lists pending refunds, then completed ones.
 fn list_refunds(order: &OrderView) -> Vec<RefundView> {
     let foreign = order.foreign.iter().map(|foreign| {
         let amount = foreign.captured.amount - foreign.refunded.amount;
@@ -206,8 +207,8 @@ fn list_refunds(order: &OrderView) -> Vec<RefundView> {
     all.map(|(amount, written)| RefundView { amount: money(amount), done: written }).collect()
 }
 
-/// The passes of an order, and the link to them. Empty if there are no pass keys yet, or the order cannot be read now: the
-/// page tries again.
+/// Loads an order's passes and adds their short link to the page. Empty if there are no pass keys yet or the order
+/// cannot be read; the page then reloads.
 async fn passes(visit: &mut Visit, here: &OrderWithShowtime, opened: OrderAccess) -> Vec<Pass> {
     let (app, id) = (visit.app.clone(), here.order.order);
     let (code, mut passes) = match (opened, visit.caller) {
@@ -236,7 +237,7 @@ async fn passes(visit: &mut Visit, here: &OrderWithShowtime, opened: OrderAccess
     passes.into_iter().map(|pass| view_models::pass(pass, here)).collect()
 }
 
-/// What tickets say besides their seats.
+/// Adds the order number, the doors-open time and the venue directions to the tickets.
 fn add_ticket_info(visit: &mut Visit, OrderWithShowtime { order, showtime, .. }: &OrderWithShowtime, cached_event: Option<&CachedEvent>) {
     let ticket = &mut visit.details.ticket;
     (ticket.number, ticket.keep_seconds) = (order_number(order.order), offline_ttl_secs(showtime, visit.app.clock.now()));
@@ -247,7 +248,7 @@ fn add_ticket_info(visit: &mut Visit, OrderWithShowtime { order, showtime, .. }:
     visit.details.about.way = venue_directions(cached_event, showtime);
 }
 
-/// For how long a device should keep its copy of a page about this showtime.
+/// How long a device should keep its offline copy of a page about this showtime.
 pub(super) fn offline_ttl_secs(showtime: &Showtime, now: Timestamp) -> u64 {
     (showtime.starts_at().0 / 1_000 + OFFLINE_TTL_SECS).saturating_sub(now.0 / 1_000)
 }

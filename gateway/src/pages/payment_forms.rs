@@ -1,4 +1,4 @@
-//! The forms that order, pay and cancel.
+//! Form handlers that place, pay and cancel orders.
 
 use super::checkout::hold_fingerprint;
 use super::form::Form;
@@ -18,10 +18,10 @@ use http::StatusCode;
 use vestibule_api::Code;
 use vestibule_engine::{HoldId, OrderId, OrderState as State, ShowtimeId};
 
-/// `POST /holds/{hold}/order`: makes an order from a hold, and pays for it.
+/// `POST /holds/{hold}/order`: places an order for a hold and pays for it.
 ///
-/// The keys of both steps are derived from the form's. So a double click is one order and one charge, and a form that
-/// is sent again after a crash continues where it stopped.
+/// Both steps derive their idempotency keys from the form's key. A double click therefore creates one order and one
+/// charge, and a form resubmitted after a crash resumes where it stopped.
 pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let named = form.parsed::<ShowtimeId>("showtime").filter(|showtime| showtime.group() == id.group());
     if let Some(showtime) = named {
@@ -35,7 +35,7 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
     // Another tab may have changed the seats since the buyer saw them.
     let here = if form.has("seen") { with_retry(|| app.get_hold(caller, id)).await.ok() } else { None };
     let has_changed = here.as_ref().is_some_and(|here| hold_fingerprint(&here.hold) != form.text("seen"));
-    // And the organiser may have moved the show.
+    // The organiser may also have rescheduled the showtime.
     let starts = here.map(|here| here.showtime.starts_at().0);
     let has_moved = starts.zip(form.parsed::<u64>("starts")).is_some_and(|(now, seen)| now != seen);
     visit.details.about.is_just_moved = has_moved;
@@ -55,15 +55,15 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
         visit.clear_buyer_details()?;
     }
     let problem = match placed {
-        // It cost nothing, so it is paid.
+        // A free order is complete immediately.
         Ok(written) if written.value.order.state == State::Completed => {
             return visit.redirect(&order_path(written.value.order.order), Some((id.group(), written.index)), None);
         }
         Ok(written) => return charge(visit, written.value.order.order, &form, &pay).await,
         Err(problem) => problem,
     };
-    // The hold was ordered already, perhaps with another address in another tab. The order's own page shows it, and
-    // takes the payment if it is due.
+    // The hold was already ordered, perhaps in another tab with a different email address. Redirect to that order,
+    // where any payment due can be made.
     if matches!(problem.status(), StatusCode::GONE | StatusCode::CONFLICT)
         && let Some(order) = with_retry(|| app.order_of_hold(caller, id)).await?
     {
@@ -76,9 +76,10 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
     render_checkout_error(showtime, visit, problem, &form).await
 }
 
-/// `POST /showtimes/{id}/checkout`: the buttons of the checkout that do not order. What was typed is kept.
+/// `POST /showtimes/{id}/checkout`: handles the checkout's other buttons, preserving the entered values.
 ///
-/// `go` is `seats`: back to them; `more`: more time; `again`: holds the seats again; `look`: only shows how it stands.
+/// `go` selects the action: `seats` returns to seat selection, `more` extends the hold, `again` holds the same seats
+/// again, and `look` only refreshes the page.
 pub(super) async fn handle_checkout_action(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     if form.text("go") == "seats" {
         visit.save_buyer_details(&form)?;
@@ -104,13 +105,13 @@ pub(super) async fn handle_checkout_action(Id(id): Id<ShowtimeId>, mut visit: Vi
     }
 }
 
-/// Shows the checkout again, or the page that has taken its place.
+/// Shows the checkout again with an error, or whichever page now applies instead.
 async fn render_checkout_error(id: ShowtimeId, mut visit: Visit, problem: Problem, form: &Form) -> Result<Response, Problem> {
     visit.save_buyer_details(form)?;
     render_form_error(id, visit, &Query::of("pay", "1"), RejectedForm { problem, form }).await
 }
 
-/// Whether the address looks mistyped, and the buyer was not asked about it yet.
+/// Whether the email address looks mistyped and the buyer has not yet confirmed it.
 fn has_unconfirmed_email_typo(form: &Form) -> bool {
     form.text("email") != form.text("sure") && validation::suggest_email(form.text("email")).is_some()
 }
@@ -137,7 +138,7 @@ pub(super) async fn cancel(Id(id): Id<OrderId>, visit: Visit, form: Form) -> Res
     }
 }
 
-/// Pays in the way that the form names, and shows how that stands.
+/// Pays with the selected payment method and shows the result.
 async fn charge(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     match parse_payment_method(form) {
@@ -151,17 +152,19 @@ async fn charge(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) ->
     }
 }
 
-/// Waits for a provider only so long that a page can still say what has happened, whatever the request did before.
+/// Times out a provider call shortly before the request's deadline, so that there is always time to render a page.
 async fn with_provider_deadline<T>(visit: &Visit, late: ServiceError, work: impl Future<Output = Result<T, Problem>>) -> Result<T, Problem> {
     let until = visit.started_at + visit.app.config.request_timeout * 7 / 8;
     tokio::time::timeout_at(until, work).await.unwrap_or_else(|_| Err(late.into()))
 }
 
-/// Leads to the provider's page by way of the order's: the content policy lets no form lead to another site.
+/// Redirects to the provider's hosted page via the order page, because the CSP forbids a form from redirecting to
+/// another site.
 async fn redirect_to_provider(visit: Visit, id: OrderId, form: &Form, key: &IdempotencyKey) -> Result<Response, Problem> {
     let (app, caller) = (visit.app.clone(), visit.require_caller()?);
     let sent = with_provider_deadline(&visit, ServiceError::ProviderUnavailable, with_retry(|| app.start_hosted_payment(caller, id, key))).await;
-    // The next try needs the key of a new page. The reason is in its address, since the script that pays loads it twice.
+    // Redirect even on failure, because a retry needs a new page's idempotency key. The reason goes in the URL because
+    // the payment script loads the page twice.
     let query = match sent {
         Ok(HostedPayment { stage: PaymentStage::Redirect(_), .. }) => "?go=1",
         Ok(_) => "",
@@ -188,7 +191,7 @@ async fn charge_card(mut visit: Visit, id: OrderId, form: &Form, key: &Idempoten
     }
 }
 
-/// How a form wants to pay: `page`, `transfer`, or the token of a card.
+/// Parses the payment method: `page`, `transfer` or a card token.
 fn parse_payment_method(form: &Form) -> Result<&str, Problem> {
     let card = form.text("card");
     let missing = || Problem::new(Code::UnknownCard, "no card was chosen").with("field", "card");

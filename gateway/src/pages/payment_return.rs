@@ -1,4 +1,4 @@
-//! Where a provider sends buyers back to, whether they have paid or not.
+//! The return URL to which a payment provider redirects buyers, whether or not they paid.
 
 use super::orders::order_path;
 use super::view_models::order_number;
@@ -14,7 +14,8 @@ use vestibule_engine::{OrderId, PaymentOutcome};
 use vestibule_web::View;
 use vestibule_web::views::PaidElsewhere;
 
-/// `GET /paid/{order}/{payment}`: the buyer's browser goes on to the order. Another one learns only how the payment stands.
+/// `GET /paid/{order}/{payment}`: redirects the buyer's browser to the order. Any other browser sees only the payment
+/// status.
 pub(super) async fn handle_return(
     Id(id): Id<OrderId>,
     Path((_, payment)): Path<(String, String)>,

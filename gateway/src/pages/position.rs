@@ -1,14 +1,14 @@
-//! Where a ticket stands in its queue.
+//! The position of a ticket in its queue.
 
 use vestibule_engine::{Method, ShowtimeView, TicketState, TicketView};
 use vestibule_web::views::Place;
 
-/// Whether the turn of a ticket is still to come, or is now.
+/// Whether a ticket is waiting or has just been called.
 pub(super) fn is_in_queue(ticket: &TicketView) -> bool {
     matches!(ticket.state, TicketState::Prequeue | TicketState::Waiting | TicketState::Called)
 }
 
-/// The place of a ticket, with the progress of the line from the newest status.
+/// A ticket's queue position, with the queue's progress from the latest status.
 pub(super) fn queue_position(ticket: &TicketView, status: &ShowtimeView) -> Option<Place> {
     let place = ticket.place?;
     let called = status.cursor.min(place);
@@ -16,8 +16,8 @@ pub(super) fn queue_position(ticket: &TicketView, status: &ShowtimeView) -> Opti
     Some(Place { place, ahead: turns_until(ticket, status)?.saturating_sub(1), called, number })
 }
 
-/// How many tickets are called until this one, which is included. Some may have left, so the ticket's own count is an
-/// upper bound.
+/// The number of tickets still to be called, up to and including this one. Some buyers may have left, so the ticket's
+/// own count is an upper bound.
 pub(super) fn turns_until(ticket: &TicketView, status: &ShowtimeView) -> Option<u64> {
     let places = ticket.place?.saturating_sub(status.cursor);
     Some(ticket.ahead.map_or(places, |ahead| ahead.min(places)))

@@ -14,10 +14,10 @@ use vestibule_api::hex::hex;
 use vestibule_web::views::{Details, RefusalInfo, Forms, IdentityPage, Problem as Shown, SignIn, Topic};
 use vestibule_web::{Frame, View};
 
-/// Paths for programs. They get JSON, whatever they accept.
+/// Path prefixes that always return JSON errors, regardless of the `Accept` header.
 const MACHINE_PATHS: [&str; 4] = ["/api", "/health", "/metrics", "/.well-known"];
 
-/// Whether the client wants a page.
+/// Content negotiation: whether the client should get HTML.
 pub(crate) fn wants_html(uri: &Uri, headers: &HeaderMap) -> bool {
     let path = uri.path();
     let of_machines =
@@ -30,7 +30,7 @@ pub(crate) fn wants_html(uri: &Uri, headers: &HeaderMap) -> bool {
         })
 }
 
-/// A problem as a page. `None` if even that fails.
+/// Renders a problem as an error page. `None` if rendering fails.
 pub(crate) async fn render_error_page(
     app: &AppState,
     problem: &Problem,
@@ -56,7 +56,7 @@ pub(crate) async fn render_error_page(
     let key = hex(&app.ids.draw().to_be_bytes());
     let frame = Frame::new(language, language::without_settings(uri.path(), query), key);
     let mut details = Details::default();
-    // A gateway that is in trouble does no more work than it has to.
+    // Load the queue banner only for client errors, to avoid extra work on an overloaded or failing gateway.
     if !is_for_organisers && matches!(view, View::Problem(Shown::NotFound | Shown::Gone { .. } | Shown::Refused { .. }))
     {
         let turns = load_queue_statuses(app, &Session::read(headers, &site), &read_queues_cookie(headers, &site), None).await;
@@ -83,7 +83,8 @@ pub(crate) async fn render_error_page(
     }
 }
 
-/// Opens the address once more, from this site. A link in a mail or a chat comes without the cookie of an organiser.
+/// Builds a `Refresh` header that reloads the URL from this site. A cross-site link, as in an email or chat, arrives
+/// without the organiser's `SameSite` cookie.
 fn same_site_refresh(uri: &Uri, headers: &HeaderMap) -> Option<HeaderValue> {
     let is_link = headers.get("sec-fetch-site")? == "cross-site" && !headers.contains_key(header::ORIGIN);
     let query = uri.query().map(|query| format!("{query}&")).unwrap_or_default();
@@ -104,7 +105,7 @@ fn problem_view(problem: &Problem, request_id: &str) -> Shown {
     }
 }
 
-/// A refusal as the pages show it.
+/// Converts a problem into the error view that pages display.
 pub(super) fn error_view(problem: &Problem) -> RefusalInfo {
     let number = |name| problem.member(name).and_then(Value::as_u64);
     let small = |name| number(name).map(|number| u32::try_from(number).unwrap_or(u32::MAX));

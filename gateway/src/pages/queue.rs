@@ -1,4 +1,4 @@
-//! The line of a showtime: its page in every state.
+//! The queue (waiting room) page of a showtime, in all its states.
 
 use super::estimate::{Estimate, estimate, is_full};
 use super::position::{is_in_queue, queue_position, turns_until};
@@ -21,21 +21,21 @@ use vestibule_web::views::{QueuePageDetails, Lots, Message, OtherShowtime, Place
 
 /// How often a page reloads while only the organiser can change something.
 const IDLE_REFRESH_SECS: u32 = 30;
-/// How long pages go on asking after a sale was ended by hand.
+/// How long pages keep refreshing after a sale was closed manually.
 const REOPENS_WITHIN: Millis = Millis(60 * 60_000);
-/// The first so many in a queue reload as often as if their turn came in so many seconds.
+/// The first `NEAR_POSITIONS` buyers in a queue refresh as if their turn were at most `NEAR_SECS` away.
 const NEAR_POSITIONS: u64 = 10;
 const NEAR_SECS: u64 = 20;
 /// How many other showtimes are suggested when this one is sold out.
 const OTHERS_MAX: usize = 5;
 
-/// `GET /turns`: the banner alone, for scripts. `?except=` names the showtime that their page is about.
+/// `GET /turns`: only the queue status banner, for scripts. `?except=` omits the showtime of the current page.
 pub(super) async fn show_queue_banner(mut visit: Visit, query: Query) -> Result<Response, Problem> {
     visit.current_showtime = query.parsed("except")?;
     visit.render_banner().await
 }
 
-/// The page of the line, and after how many seconds it reloads.
+/// Builds the queue page and returns its refresh interval in seconds.
 pub(super) async fn view(
     app: &AppState,
     context: &ShowtimeContext,
@@ -49,7 +49,7 @@ pub(super) async fn view(
             let closed_at = status.sale.closes_at.filter(|at| *at <= context.now).map(|at| context.moment(at));
             (QueueViewState::Closed { closed_at }, Some(IDLE_REFRESH_SECS).filter(|_| may_reopen(context)))
         }
-        // Whoever was called may come in, and get what comes back.
+        // A called buyer may enter even if the sale is sold out, to get any seats that are released.
         (Some(ticket), _) if ticket.state == TicketState::Called => queued_state(context, ticket),
         (ticket, QueueState::Open | QueueState::Paused) if context.is_sold_out() => {
             (sold_out(status, ticket.as_ref(), alternative_showtimes(app, context).await), Some(IDLE_REFRESH_SECS))
@@ -78,14 +78,15 @@ pub(super) async fn view(
     Ok((view, renew_after))
 }
 
-/// Whether a closed sale was ended by hand, not long ago: perhaps by mistake, so those who waited must see it go on.
+/// Whether the sale was recently closed manually. That may have been a mistake, so waiting buyers must notice if it
+/// reopens.
 fn may_reopen(context: &ShowtimeContext) -> bool {
     let status = &context.status.view;
     let is_by_hand = status.sale.closes_at.is_none_or(|at| at > context.now);
     is_by_hand && context.now - status.updated_at < REOPENS_WITHIN && replacement_sale_path(context).is_none()
 }
 
-/// If another sale has replaced this one, the path at which it is found.
+/// The path of the sale that replaced this one, if any.
 fn replacement_sale_path(context: &ShowtimeContext) -> Option<String> {
     let cached_event = context.cached_event.as_ref().filter(|_| context.status.view.state == QueueState::Closed)?;
     let own =
@@ -94,7 +95,7 @@ fn replacement_sale_path(context: &ShowtimeContext) -> Option<String> {
     Some(same.map_or_else(|| "/".to_owned(), |new| path_of(new.showtime)))
 }
 
-/// What the page of the line shows besides its view.
+/// Builds the additional template data of the queue page.
 pub(super) fn details(context: &ShowtimeContext) -> QueuePageDetails {
     let (status, ticket) = (&context.status.view, context.standing.ticket.as_ref());
     let has_place =
@@ -112,7 +113,7 @@ pub(super) fn details(context: &ShowtimeContext) -> QueuePageDetails {
     details
 }
 
-/// The page once all seats are sold. In a line the first ones get what comes back, so it can still be joined.
+/// The sold-out state. Buyers can still join a queue, because released seats go to those at its front.
 fn sold_out(status: &ShowtimeView, ticket: Option<&TicketView>, others: Vec<OtherShowtime>) -> QueueViewState {
     let has_queue = matches!(status.method(), Method::Draw | Method::Fifo);
     let is_inside = ticket.is_some_and(|ticket| ticket.state == TicketState::Shopping);
@@ -125,26 +126,26 @@ fn sold_out(status: &ShowtimeView, ticket: Option<&TicketView>, others: Vec<Othe
 
 const NOT_YET: QueueViewState = QueueViewState::NotYet { joins_at: None, joins_in: None, opens_at: None };
 
-/// Whether the entrants of the draw are fixed: that happens at the opening, or earlier if the line waits for its
+/// Whether the draw's entrants are fixed. That happens at the opening, or earlier if the queue is waiting for its
 /// randomness.
 fn are_entrants_fixed(status: &ShowtimeView) -> bool {
-    // If nobody takes part, the number of entrants does not tell.
+    // A draw may have no entrants, so the count alone is not enough.
     status.entrants > 0 || status.sale.opens_at.is_some_and(|at| at <= status.updated_at)
 }
 
-/// How many places are between the last called one and this one: 0 if this is next.
+/// The number of queue positions between the last called one and this one; 0 if this one is next.
 fn positions_between(called: u64, place: u64) -> u64 {
     place.saturating_sub(called + 1)
 }
 
-/// When the line will open. `None` if it was opened early by hand.
+/// When the queue will open. `None` if it was opened early by the organiser.
 fn opening(context: &ShowtimeContext) -> Option<Timestamp> {
     let status = &context.status.view;
     let is_ahead = matches!(status.state, QueueState::Scheduled | QueueState::Prequeue);
     status.sale.opens_at.filter(|at| is_ahead && *at > context.now)
 }
 
-/// The first minute of a line in the order of joining, while it lasts.
+/// The lottery window in the first minute of a FIFO queue, if it is still open.
 fn lottery_window(context: &ShowtimeContext) -> Option<Lots> {
     let status = &context.status.view;
     let is_undrawn = status.state == QueueState::Prequeue && status.entrants == 0;
@@ -152,7 +153,7 @@ fn lottery_window(context: &ShowtimeContext) -> Option<Lots> {
     Some(Lots { until: context.moment(until), left: secs_until(until, context.now) })
 }
 
-/// The page for somebody without a ticket, or whose last one was used.
+/// The page state for a visitor who has no queue ticket, or has already used it.
 fn not_queued_state(context: &ShowtimeContext) -> (QueueViewState, Option<u32>) {
     let (status, sale) = (&context.status.view, &context.status.view.sale);
     let opens_at = opening(context);
@@ -174,11 +175,11 @@ fn not_queued_state(context: &ShowtimeContext) -> (QueueViewState, Option<u32>) 
         waiting: Some(status.joined.saturating_sub(status.cursor)),
         paused: status.state == QueueState::Paused,
     };
-    // Whoever trusts the time of the opening must see it move.
+    // Keep refreshing, so that visitors notice if the opening time changes.
     (stand, opens_at.map(|_| IDLE_REFRESH_SECS))
 }
 
-/// The page for somebody in line.
+/// The page state for a visitor in the queue.
 fn queued_state(context: &ShowtimeContext, ticket: &TicketView) -> (QueueViewState, Option<u32>) {
     let (status, sale) = (&context.status.view, &context.status.view.sale);
     let secs = |span: Millis| span.0 / 1_000;
@@ -253,7 +254,8 @@ async fn alternative_showtimes(app: &AppState, context: &ShowtimeContext) -> Vec
     others
 }
 
-/// The page while the group does not answer: it says that the place is safe, and shows the last known one.
+/// Renders the page shown while the group is unavailable. It says that the queue position is safe, and shows the last
+/// known one.
 pub(super) async fn render_unavailable(visit: Visit, showtime: &Showtime, show: Show) -> Result<Response, Problem> {
     let retry_after = visit.retry_secs();
     let last = visit.caller.and_then(|caller| visit.app.cached_buyer_state(caller, showtime.id()));

@@ -1,7 +1,7 @@
-//! Where a visitor stands in their queues: the banner on every page for buyers.
+//! The queue status banner shown on every buyer page.
 //!
-//! A cookie names the queues, so visitors who wait for nothing cause no work. For the others, the same cache answers as
-//! for the page of the queue.
+//! A cookie lists the visitor's queues, so visitors who are in none cause no work. The banner uses the same cache as
+//! the queue page.
 
 use super::position::{is_in_queue, queue_position};
 use super::showtime_context::{self, load_event};
@@ -14,16 +14,17 @@ use std::time::Duration;
 use vestibule_engine::{GroupId, QueueState, ShowtimeId, TicketId, TicketState};
 use vestibule_web::views::Turn;
 
-/// How long a page waits for a queue that it is not about.
+/// Timeout for reading a queue's status for the banner.
 const TIMEOUT: Duration = Duration::from_millis(500);
 
-/// Whether somebody still waits, or may still choose or pay.
+/// Whether the visitor is still waiting, choosing seats or checking out.
 pub(super) fn is_in_progress(standing: &BuyerState) -> bool {
     let has_turn = standing.ticket.as_ref().is_some_and(|it| is_in_queue(it) || it.state == TicketState::Shopping);
     has_turn || standing.holds.iter().any(|hold| hold.order.is_none())
 }
 
-/// The turn in each of these showtimes; `None` where there is nothing to tell. `seen` is the visitor's last change.
+/// Loads the visitor's status in each showtime; `None` where there is nothing to show. `seen` is the visitor's last
+/// write.
 pub(super) async fn load_queue_statuses(
     app: &AppState,
     session: &Session,
@@ -52,7 +53,7 @@ async fn load_queue_status(app: &AppState, session: &Session, id: ShowtimeId, in
     let show = show(&showtime, load_event(app, &showtime).await.as_deref());
     let left = |until: Option<_>| until.map_or(0, |until| secs_until(until, app.clock.now()));
     if let Some(hold) = standing.holds.last() {
-        // An order has its own page, with its own time.
+        // An order has its own page and deadline.
         return Ok(hold.order.is_none().then(|| Turn::Inside { show, holds: true, left: left(Some(hold.expires_at)) }));
     }
     let Some(ticket) = standing.ticket.as_ref().filter(|_| status.view.state != QueueState::Closed) else {

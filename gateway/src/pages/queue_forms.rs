@@ -1,4 +1,4 @@
-//! The forms on the page of a line.
+//! Form handlers of the queue page.
 
 use super::form::Form;
 use super::showtime_context::path_of;
@@ -14,10 +14,11 @@ use axum::response::Response;
 use vestibule_api::Code;
 use vestibule_engine::{ShowtimeId, TicketId, TicketState, Timestamp};
 
-/// The cookie with an admission token. It opens nothing: by it, a gateway that has too much to do serves this browser first.
+/// The cookie that holds an admission token. It grants no access; it only gives this browser priority during load
+/// shedding.
 pub(crate) const ADMISSION_COOKIE: &str = "admitted";
 
-/// `POST /showtimes/{id}/join`. With `enter`, whoever is called at once goes straight to the seats.
+/// `POST /showtimes/{id}/join`. With `enter`, a buyer who is called immediately goes straight to seat selection.
 pub(super) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let caller = visit.caller_or_new_guest(&form).await?;
     let app = visit.app.clone();
@@ -25,7 +26,7 @@ pub(super) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -
         Ok(WriteResult { value: QueueJoinResult { ticket, .. }, mut index, .. }) => {
             if form.has("enter") && ticket.state == TicketState::Called {
                 let ticket = TicketId { showtime: id, number: ticket.number };
-                // If this fails, the next page has the button for it.
+                // If the claim fails, the next page has a button to retry it.
                 if let Ok(done) = app.claim_admission(caller, ticket, &form.key.step("claim")).await {
                     index = done.index;
                     set_admission_cookie(&mut visit, caller, ticket, done.value).await;
@@ -33,7 +34,7 @@ pub(super) async fn join(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -
             }
             visit.redirect(&path_of(id), Some((id.group(), index)), None)
         }
-        // Without a line, the visitor goes straight to the seats.
+        // Without a queue, the visitor goes straight to seat selection.
         Err(problem) if problem.code() == Code::NoLine => visit.redirect(&path_of(id), None, None),
         Err(problem) => render_form_error(id, visit, &Query::default(), RejectedForm { problem, form: &form }).await,
     }
@@ -60,7 +61,7 @@ pub(super) async fn leave(Id(id): Id<ShowtimeId>, visit: Visit, form: Form) -> R
     }
 }
 
-/// `POST /showtimes/{id}/stay`: more time to choose seats.
+/// `POST /showtimes/{id}/stay`: extends the time for choosing seats.
 pub(super) async fn extend_session(Id(id): Id<ShowtimeId>, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, caller, ticket) = (visit.app.clone(), visit.require_caller()?, parse_ticket_id(id, &form)?);
     match with_retry(|| app.extend_session(caller, ticket, &form.key)).await {
@@ -72,7 +73,7 @@ pub(super) async fn extend_session(Id(id): Id<ShowtimeId>, mut visit: Visit, for
     }
 }
 
-/// Sets the cookie [`ADMITTED`]. If that fails, the visitor is admitted all the same.
+/// Sets the [`ADMISSION_COOKIE`]. The visitor stays admitted even if that fails.
 async fn set_admission_cookie(visit: &mut Visit, caller: Caller, ticket: TicketId, until: Timestamp) {
     let app = visit.app.clone();
     let lives_secs = until.0.saturating_sub(app.clock.now().0).div_ceil(1_000);

@@ -1,4 +1,4 @@
-//! The page of the sandbox, which stands in for that of a payment provider.
+//! The sandbox payment page, which simulates a provider's hosted page.
 
 use super::form::Form;
 use super::view_models::{money, order_number};
@@ -18,7 +18,7 @@ pub(super) async fn show(Path(reference): Path<String>, visit: Visit) -> Result<
     render_page(&reference, visit, None).await
 }
 
-/// `POST /sandbox/{reference}`: `bank` only asks again, as a bank does.
+/// `POST /sandbox/{reference}`: the action `bank` only shows a simulated bank confirmation step.
 pub(super) async fn choose(Path(reference): Path<String>, visit: Visit, form: Form) -> Result<Response, Problem> {
     if form.text("action") == "bank" {
         return render_page(&reference, visit, Some(&form)).await;

@@ -38,7 +38,7 @@ pub(super) async fn view(
 
     let mut sections = Vec::with_capacity(layout.map.sections.len());
     let mut first = 0;
-    // Without a request the list shows the visitor's seats, or else those that the code opens.
+    // By default, list the section with the visitor's seats, or else the one with the seats that their code unlocks.
     let of_interest = held.and_then(|hold| hold.places.seats.first()).or(context.channel_seats.first());
     let of_interest =
         of_interest.and_then(|&seat| layout.display_map.sections.get(layout.index.row_of(seat)?.section as usize));
@@ -49,7 +49,7 @@ pub(super) async fn view(
         let states = seats.states.get(first..first + count).unwrap_or_default();
         let free = states.iter().filter(|&&state| state == State::Available as u8).count();
         sections.push(SectionLink { name: section.name.clone(), free: u32::try_from(free).unwrap_or(u32::MAX) });
-        // That section, or else the first one with free seats.
+        // Prefer the wanted section, or else the first one with free seats.
         let is_better = match wanted {
             Some(name) => section.name == name,
             None => free > 0,
@@ -135,12 +135,12 @@ pub(super) fn hold_view(context: &ShowtimeContext, hold: &HoldView) -> Hold {
         items: items(&hold.places, Some(hold.hold), &context.showtime),
         total: money(hold.total),
         left: secs_until(hold.expires_at, context.now),
-        // Whether it can be extended is only known when the buyer asks for it.
+        // Whether the hold can be extended is only known when the buyer tries.
         extend_seconds: Some(context.status.view.sale.hold_ttl.0 / 1_000),
     }
 }
 
-/// The prices for this visitor: a hold keeps those with which it began, also for seats that are added.
+/// The prices for this visitor. A hold keeps its original prices, even for seats added later.
 fn prices_for(context: &ShowtimeContext, held: Option<&HoldView>) -> Vec<views::PriceGroup> {
     let mut groups = price_groups(&context.status.view.availability);
     if let Some(hold) = held {

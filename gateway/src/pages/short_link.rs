@@ -1,7 +1,7 @@
-//! The short link that opens the tickets of an order in any browser.
+//! The short link that opens an order's tickets in any browser.
 //!
-//! It needs no cookie, so it also works in the browser of a chat program. A cookie remembers the links that were opened, so
-//! that "My tickets" lists them.
+//! The link needs no cookie, so it also works in a chat app's built-in browser. A cookie records the links opened, so
+//! that "My tickets" can list them.
 
 use super::form::Form;
 use super::orders::{OrderAccess, order_page, order_path};
@@ -19,7 +19,7 @@ use http::{HeaderMap, StatusCode};
 use vestibule_api::Code;
 use vestibule_engine::OrderId;
 
-/// As long as browsers keep a cookie: 400 days.
+/// The longest cookie lifetime that browsers allow: 400 days.
 const COOKIE_SECS: u64 = 400 * 24 * 60 * 60;
 
 /// `GET /t/{code}`
@@ -39,7 +39,7 @@ pub(super) async fn open(
         }
         Err(problem) => return Err(problem),
     };
-    // The browser keeps its copy under one address.
+    // Redirect to the canonical URL, so that the browser keeps only one offline copy.
     if typed != code {
         return visit.redirect(&short_link(&code), None, None);
     }

@@ -1,7 +1,7 @@
-//! The page of a showtime. Its content depends on how far the visitor has come:
+//! The showtime page. Its content depends on the visitor's progress:
 //!
 //! ```text
-//!   outside ─join─▶ in line ─▶ called ─claim─▶ seats ─hold─▶ seats held ─▶ checkout ─order─▶ /orders/{id}
+//!   outside ─join─▶ queued ─▶ called ─claim─▶ seats ─hold─▶ seats held ─▶ checkout ─order─▶ /orders/{id}
 //! ```
 
 use super::entry_requirements::entry_path_of;
@@ -24,7 +24,7 @@ use vestibule_engine::{HoldId, OrderState, OrderView, QueueState, ShowtimeId, Ti
 use vestibule_web::View;
 use vestibule_web::views::{Bought, Loss, Notice};
 
-/// How soon a page reloads that shows an old status, if nothing else is due earlier.
+/// Refresh interval of a page that shows a stale status and has no interval of its own.
 const STALE_REFRESH_SECS: u32 = 10;
 
 /// A form that was refused, and why.
@@ -33,7 +33,7 @@ pub(super) struct RejectedForm<'a> {
     pub(super) form: &'a Form,
 }
 
-/// `GET /showtimes/{id}`. With `?code=` the browser stores the code, and is redirected to the address without it.
+/// `GET /showtimes/{id}`. With `?code=`, stores the access code in a cookie and redirects to the URL without it.
 pub(super) async fn show(Id(id): Id<ShowtimeId>, mut visit: Visit, query: Query) -> Result<Response, Problem> {
     let Some(code) = query.text("code") else { return render_page(id, visit, &query, None, None).await };
     let app = Arc::clone(&visit.app);
@@ -50,8 +50,8 @@ pub(super) async fn show(Id(id): Id<ShowtimeId>, mut visit: Visit, query: Query)
     }
 }
 
-/// Shows the page of a refused form again, with the entered values and the reason. Whoever has yet to pass the gate of the sale
-/// is led there.
+/// Shows the page again after a rejected form, with the entered values and the reason. Redirects a visitor who has not
+/// passed the entry gate to that gate.
 pub(super) async fn render_form_error(
     id: ShowtimeId,
     mut visit: Visit,
@@ -93,7 +93,7 @@ async fn render_page(
             None => Arc::default(),
         };
         if status.stale_age().is_some() && standing.ticket.is_some() {
-            // Whoever is in line gets the page that says that the place is safe.
+            // A queued visitor gets the page that says that their position is safe.
             return Err(Problem::new(Code::Unavailable, "the line gives no answer"));
         }
         let channel = app.channel_from_cookie(id, visit.code_for(id)).await?;
@@ -115,13 +115,14 @@ async fn render_page(
     };
     let context = ShowtimeContext { showtime, status, cached_event, show, standing, channel, channel_seats: opened, bypasses_queue, now: app.clock.now() };
 
-    // The form of a checkout, and the hold that it showed.
+    // The submitted checkout form, if any, and the hold that it showed.
     let of_checkout = refused.as_ref().and_then(|refused| Some((refused.form, refused.form.parsed::<HoldId>("hold")?)));
     let is_due = |order: &&OrderView| match of_checkout {
         Some((_, hold)) => order.hold == hold,
         None => refused.is_none() && order.state == OrderState::PendingPayment,
     };
-    // A transfer takes days, in which the buyer may want more seats.
+    // Do not redirect to an order that awaits a bank transfer: that takes days, and the buyer may want more seats
+    // meanwhile.
     if let Some(order) = context.standing.orders.iter().rev().find(is_due)
         && (of_checkout.is_some() || !app.is_awaiting_transfer(order.order).await)
     {
@@ -161,7 +162,8 @@ async fn render_page(
         _ => {
             let (view, renew_after) = queue::view(&app, &context, visit.caller).await?;
             visit.details.line = queue::details(&context);
-            // Nobody has anything here, so there is nothing to explain. Announcements may still have this address.
+            // The replaced sale was never used, so redirect without an explanation. Its URL may still appear in
+            // announcements.
             let moved_to =
                 visit.details.line.new_sale.clone().filter(|path| path != "/" && is_unused(&context.status.view));
             if let Some(path) = moved_to {
@@ -194,8 +196,8 @@ async fn render_page(
     visit.render(status, &view, FrameSettings { heading: None, refresh_secs: renew_after, notice }).await
 }
 
-/// The notice for a visitor who holds no seats. Whoever came to pay is told why; whoever has paid, that they have.
-/// `checkout` is the form that they sent from there.
+/// The message for a visitor without a hold: why the hold ended if they came to pay, or that they already have tickets.
+/// `checkout` is the checkout form that they submitted.
 fn no_hold_notice(
     visit: &mut Visit,
     context: &ShowtimeContext,
@@ -209,7 +211,7 @@ fn no_hold_notice(
     details.loss = match checkout {
         _ if visit.caller.is_none() => Some(Loss::Cookies),
         Some(form) => expired_hold::end_reason(form, context.now),
-        // A page whose timer has run out says so.
+        // A page whose countdown has expired sends `pay=late`.
         None => (pay == "late").then_some(Loss::Time),
     };
     let is_back_from_paying = details.bought.is_some() && details.loss.is_none();

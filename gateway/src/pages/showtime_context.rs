@@ -1,4 +1,4 @@
-//! What all pages of a showtime are made from.
+//! The data shared by all buyer pages of a showtime.
 
 use super::view_models;
 use crate::services::{Channel, AppState, BuyerState};
@@ -7,7 +7,7 @@ use std::sync::Arc;
 use vestibule_engine::{HoldView, Method, QueueState, SeatId, ShowtimeId, ShowtimeView, TicketState, Timestamp};
 use vestibule_web::views::{Moment, Notice, Show};
 
-/// The data for all pages of a showtime.
+/// A showtime and the visitor's state in it, loaded for one request.
 pub(super) struct ShowtimeContext {
     pub(super) showtime: Arc<Showtime>,
     pub(super) status: Status,
@@ -18,7 +18,7 @@ pub(super) struct ShowtimeContext {
     pub(super) channel: Option<Channel>,
     /// Free seats of that channel.
     pub(super) channel_seats: Vec<SeatId>,
-    /// Whether they are held without a place in line.
+    /// Whether the channel's seats can be held without queueing.
     pub(super) bypasses_queue: bool,
     pub(super) now: Timestamp,
 }
@@ -40,7 +40,7 @@ impl ShowtimeContext {
         match view.method() {
             Method::Reject => false,
             Method::Passthrough => view.state == QueueState::Open,
-            // Buyers who were admitted stay so, even if an organiser lets the line wait for its opening again.
+            // Admitted buyers stay admitted even if an organiser undoes an early opening.
             Method::Draw | Method::Fifo => {
                 matches!(view.state, QueueState::Open | QueueState::Paused | QueueState::Prequeue)
             }
@@ -67,18 +67,18 @@ pub(super) fn path_of(id: ShowtimeId) -> String {
     format!("/showtimes/{id}")
 }
 
-/// The address of the checkout of the current hold.
+/// The checkout URL for the current hold.
 pub(super) fn pay_path_of(id: ShowtimeId) -> String {
     format!("/showtimes/{id}?pay=1")
 }
 
-/// Says how old a status is that is shown because its group gives no newer one.
+/// The "as of" message for a stale status, which is shown while its group is unavailable.
 pub(super) fn stale_notice(status: &Status, now: Timestamp, zone: Option<&str>) -> Option<Notice> {
     let age = u64::try_from(status.stale_age()?.as_millis()).unwrap_or(u64::MAX);
     Some(Notice::AsOf { at: view_models::moment(Timestamp(now.0.saturating_sub(age)), zone) })
 }
 
-/// The event of a showtime. `None` if the directory does not answer: then pages lack a title, and nothing else.
+/// The event of a showtime. `None` if the directory is unavailable; pages then still render, without a title.
 pub(super) async fn load_event(app: &AppState, showtime: &Showtime) -> Option<Arc<CachedEvent>> {
     app.cached_event(showtime.info.event).await.ok()
 }

@@ -1,4 +1,4 @@
-//! All tickets of a visitor, and the lines in which they wait.
+//! The "My tickets" page: a visitor's orders and the queues that they are in.
 
 use super::orders::offline_ttl_secs;
 use super::showtime_context::load_event;
@@ -20,7 +20,7 @@ use vestibule_web::views::{MyTickets, Notice, OrderCard};
 pub(super) const COOKIE: &str = "links";
 /// How many links a browser remembers, the newest first.
 pub(super) const LINKS_MAX: usize = 12;
-/// No code is longer, even with spaces.
+/// Maximum length of an entered code, including spaces.
 pub(super) const CODE_INPUT_LEN_MAX: usize = 60;
 
 /// `GET /tickets`
@@ -28,7 +28,7 @@ pub(super) async fn show_all(visit: Visit, headers: HeaderMap) -> Result<Respons
     list(visit, &headers, StatusCode::OK).await
 }
 
-/// What the visitor has bought in this browser or with the address of their account, and what links have opened in it.
+/// Lists orders placed in this browser, placed with the account's email address, or opened here through short links.
 pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCode) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let (mut holdings, mut is_complete) = match visit.caller {
@@ -36,7 +36,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         None => (BuyerHoldings::default(), true),
     };
     if let Some(caller) = visit.caller.filter(|caller| caller.session().is_ok()) {
-        // The rest of the list does not depend on the group that keeps the account.
+        // The rest of the list is shown even if the account's group is unavailable.
         let (found, has_all) = Box::pin(app.list_orders_by_email(caller)).await.unwrap_or_default();
         is_complete &= has_all;
         for (order, code) in found.into_iter().map(|found| (found.order, found.code)) {
@@ -64,7 +64,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
     {
         let Ok(showtime) = app.cache.showtime(order.showtime).await else { continue };
         let cached_event = load_event(&app, &showtime).await;
-        // The status tells whether the show was called off.
+        // Reading the status refreshes the cancellation state.
         is_complete &= showtime.status().await.is_ok();
         visit.add_schedule_change(&showtime, cached_event.as_deref());
         let to_pay = order.state == OrderState::PendingPayment;
@@ -95,7 +95,7 @@ pub(super) async fn list(mut visit: Visit, headers: &HeaderMap, status: StatusCo
         cached_events.extend(cached_event);
     }
     visit.add_common_seller(&cached_events);
-    // A list with gaps must not take the place of the copy on the device.
+    // An incomplete list must not replace the device's offline copy.
     if !is_complete || status != StatusCode::OK {
         visit.details.ticket.keep_seconds = 0;
     }

@@ -1,10 +1,9 @@
-//! Forms with a file: `multipart/form-data` (RFC 7578). The body was read before, with a limit.
+//! File uploads: parses `multipart/form-data` (RFC 7578). The caller has already read the body, with a size limit.
 
 use bytes::Bytes;
 use futures::stream;
 use std::convert::Infallible;
 
-/// The most fields.
 const PARTS_MAX: usize = 100;
 /// The longest boundary (RFC 2046).
 const BOUNDARY_LEN_MAX: usize = 70;
@@ -28,7 +27,7 @@ pub(super) async fn parse_multipart(content_type: &str, body: Bytes) -> Option<V
         if parts.len() == PARTS_MAX {
             return None;
         }
-        // multer gives no name for a file if it cannot read it, such as one in Latin-1. It is a file all the same.
+        // multer returns no file name if it cannot decode one, as with Latin-1. The part is still a file.
         let disposition = field.headers().get(http::header::CONTENT_DISPOSITION)?;
         let is_file = String::from_utf8_lossy(disposition.as_bytes()).contains("; filename=");
         let name = field.name()?.to_owned();

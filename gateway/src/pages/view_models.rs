@@ -1,4 +1,4 @@
-//! Converts values of the cluster into those of the pages.
+//! Converts engine types into view models for the pages.
 
 use crate::services::OrderWithShowtime;
 pub(super) use crate::common::validation::order_number;
@@ -23,7 +23,7 @@ pub(super) fn secs_until(at: Timestamp, now: Timestamp) -> u64 {
     at.0.saturating_sub(now.0).div_ceil(1_000)
 }
 
-/// Event, time and venue of a showtime. Without `bill`, the event's title and the time zone are missing.
+/// The event, time and venue of a showtime. Without the cached event, the title and time zone are missing.
 pub(super) fn show(showtime: &Showtime, cached_event: Option<&CachedEvent>) -> Show {
     let (info, billing) = (&showtime.info, showtime.schedule());
     Show {
@@ -59,12 +59,12 @@ fn kind_of(layout: &Layout, seat: SeatId) -> Option<SeatKind> {
     seats::kind_of(&layout.map, &layout.index, seat)
 }
 
-/// Where a seat stands in a list.
+/// A seat's sort key in lists.
 pub(super) fn seat_sort_key(layout: &Layout, seat: SeatId) -> impl Ord + use<> {
     seats::listed_at(&layout.map, &layout.index, seat)
 }
 
-/// What these cost together. `None` if there are none.
+/// The total price of the items. `None` if there are none.
 pub(super) fn total(items: &[HoldItem]) -> Option<Money> {
     let prices = items.iter().map(|(HoldItem::Seat { price, .. } | HoldItem::Places { price, .. })| price.clone());
     prices.reduce(|sum, price| Money { amount: sum.amount.saturating_add(price.amount), ..sum })

@@ -1,4 +1,4 @@
-//! One request for a page: who sends it, in which language, and which cookies the response sets.
+//! The context of a page request: the visitor, their language, and the cookies to set on the response.
 
 use super::html::html;
 use super::problem::error_view;
@@ -26,62 +26,64 @@ use vestibule_engine::{Actor, GroupId, HoldId, OrderId, PaymentId, ShowtimeId};
 use vestibule_web::views::{CurrentMember, Details, Notice, Turn};
 use vestibule_web::{Frame, Language, View};
 
-/// How long a message waits for the next page to show it.
+/// Lifetime of the flash message cookie.
 const CONFIRMATION_SECS: u64 = 60;
-/// How long the browser remembers a payment with an unknown outcome: no order waits longer for its payment. 7 days.
+/// Lifetime of the cookie that records a payment with an unknown outcome: 7 days. No order waits longer for its
+/// payment.
 const UNKNOWN_PAYMENT_TTL_SECS: u64 = 7 * 24 * 60 * 60;
-/// How long a request waits while a group elects a leader.
+/// How long a request retries while a group elects a leader.
 const RETRY_TIMEOUT: Duration = Duration::from_secs(8);
-/// A page that could not be shown is retried after so many seconds, and more if many people cannot see theirs.
+/// Base delay before an unavailable page reloads. The delay grows when many visitors are affected.
 const RETRY_SECS: u32 = 5;
-/// The pause before the second try. It doubles up to the maximum: all who wait for a new leader wait at the same time.
+/// The initial retry backoff. It doubles up to the maximum, because all requests wait for a new leader at the same
+/// time.
 const BACKOFF_MIN: Duration = Duration::from_millis(100);
 const BACKOFF_MAX: Duration = Duration::from_millis(800);
 
-/// One request for a page, or one form.
+/// The extractor for a page request or form submission. It also builds the response.
 pub(super) struct Visit {
     pub(super) app: Arc<AppState>,
-    /// The visitor. `None` for a first visitor, who becomes a guest with the first form.
+    /// The visitor. `None` for a new visitor, who becomes a guest on submitting their first form.
     pub(super) caller: Option<Caller>,
-    /// Who has passed the check of a route of a house, or of operators.
+    /// The caller who passed the authorisation check of a staff or operator route.
     pub(super) staff_caller: Option<Caller>,
     /// The showtime whose gate this browser has passed last, and the version of that gate.
     pub(super) passed_gate: Option<String>,
-    /// The key of the page's forms, if it had to be known before the page is made.
+    /// The key for the page's forms, if it was needed before rendering.
     pub(super) key: Option<String>,
     pub(super) language: Language,
-    /// The address at which this page can be opened by GET.
+    /// The URL at which a GET shows this page.
     pub(super) path: String,
-    /// What the page shows besides its view.
+    /// Additional template data besides the view.
     pub(super) details: Box<Details>,
-    /// The showtime in which this page shows where the visitor stands. The banner leaves it out.
+    /// The showtime whose queue status this page already shows. The banner omits it.
     pub(super) current_showtime: Option<ShowtimeId>,
-    /// What was typed at a checkout that was left.
+    /// The buyer details from an unfinished checkout.
     pub(super) saved_buyer: Option<SavedBuyer>,
-    /// When the request came.
+    /// When the request arrived.
     pub(super) started_at: Instant,
     session: Session,
-    /// The showtimes for which this browser waits, the newest first, and whether its cookie has to change.
+    /// The showtimes for which this browser is queueing, newest first, and whether their cookie needs updating.
     queues: Vec<ShowtimeId>,
     have_queues_changed: bool,
-    /// The showtime from whose page this was sent. Only used to link back.
+    /// The showtime in the `Referer` header. Used only to link back.
     referring_showtime: Option<ShowtimeId>,
     is_refresh_disabled: bool,
     takes_gzip: bool,
-    /// The visitor's last change: its group and log index.
+    /// The group and log index of the visitor's last write, for read-your-writes consistency.
     last_write: Option<(GroupId, u64)>,
-    /// The message of the last form that succeeded.
+    /// The flash message from the last successful form.
     confirmation: Option<Confirmation>,
     /// A payment whose outcome was not known.
     unknown_payment: Option<(OrderId, PaymentId)>,
-    /// Codes that open a channel.
+    /// Channel access codes by showtime.
     codes: BTreeMap<ShowtimeId, String>,
     cookies: Vec<HeaderValue>,
-    /// Whether the browser is told to remove what it has stored, such as its copies of tickets.
+    /// Whether to send `Clear-Site-Data`, which removes stored data such as offline tickets.
     pub(super) clears_storage: bool,
 }
 
-/// The message that the next page shows after a form has succeeded.
+/// A flash message, shown once on the page after a successful form.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Confirmation {
     Left,
@@ -111,10 +113,10 @@ impl From<Confirmation> for Notice {
     }
 }
 
-/// Settings of a page's frame that do not follow from the visit.
+/// Page layout settings that cannot be derived from the request.
 #[derive(Debug, Default)]
 pub(super) struct FrameSettings {
-    /// The name in the header. Without one it is the seller of what the page shows.
+    /// The name in the page header. Defaults to the seller.
     pub(super) heading: Option<String>,
     pub(super) refresh_secs: Option<u32>,
     pub(super) notice: Option<Notice>,
@@ -130,7 +132,8 @@ impl FromRequestParts<Arc<AppState>> for Visit {
         let caller = if parts.headers.contains_key(header::AUTHORIZATION) {
             Some(Caller::from_request_parts(parts, app).await?)
         } else {
-            // Also without a cookie: another site must not be able to sign this browser in as somebody else.
+            // CSRF check. It applies even without a cookie, so that another site cannot sign this browser in as someone
+            // else (login CSRF).
             if !parts.method.is_safe() {
                 require_same_origin(&site, &parts.headers)?;
             }
@@ -193,18 +196,19 @@ impl Visit {
         self.last_write.filter(|(of, _)| *of == group).map_or(0, |(_, index)| index)
     }
 
-    /// The visitor, for pages that need one.
+    /// Returns the visitor, or a 404 problem if they have no session.
     pub(super) fn require_caller(&self) -> Result<Caller, Problem> {
         self.caller.ok_or_else(|| Problem::new(Code::NotFound, "there is nothing here for this visitor"))
     }
 
-    /// Finds out who the visitor is in a showtime that the path does not tell, as that of a hold which has ended.
+    /// Resolves the visitor's identity for a showtime that cannot be derived from the path, such as that of an ended
+    /// hold.
     pub(super) async fn resolve_caller_for(&mut self, showtime: ShowtimeId) -> Result<(), Problem> {
         self.caller = self.session.caller_in(&self.app, showtime).await?.or(self.caller);
         Ok(())
     }
 
-    /// Notes whether other pages have to say where the visitor stands in this showtime.
+    /// Adds this showtime to the queue banner on other pages, or removes it.
     pub(super) fn track_queue(&mut self, showtime: ShowtimeId, is_in: bool) {
         if self.queues.contains(&showtime) != is_in {
             self.queues.retain(|other| *other != showtime);
@@ -218,25 +222,24 @@ impl Visit {
         self.unknown_payment.filter(|(of, _)| *of == order).map(|(_, payment)| payment)
     }
 
-    /// Remembers in a cookie that the outcome of a payment is unknown. So every gateway knows it, until the order has
-    /// ended.
+    /// Records in a cookie that a payment's outcome is unknown, so that every gateway sees this until the order ends.
     pub(super) fn record_unknown_payment(&mut self, order: OrderId, payment: PaymentId) -> Result<(), Problem> {
         let value = format!("{order}.{payment}");
         self.cookies.push(session::set_cookie("unsure", &value, UNKNOWN_PAYMENT_TTL_SECS, &self.app.site())?);
         Ok(())
     }
 
-    /// After how many seconds to retry a page that cannot be shown now.
+    /// Seconds until an unavailable page should reload.
     pub(super) fn retry_secs(&self) -> u32 {
         RETRY_SECS + self.app.retry_after.next_secs()
     }
 
-    /// The code for a channel of this showtime that this browser has.
+    /// This browser's channel access code for the showtime.
     pub(super) fn code_for(&self, showtime: ShowtimeId) -> Option<&String> {
         self.codes.get(&showtime)
     }
 
-    /// The showtime to whose page a form about a hold returns.
+    /// The showtime to return to after a form about this hold.
     pub(super) async fn showtime_of(&self, hold: HoldId) -> Result<ShowtimeId, Problem> {
         let gone = || Problem::new(Code::HoldGone, "the hold has ended");
         let showtime = with_retry(|| self.app.showtime_of_hold(hold)).await?;
@@ -258,7 +261,7 @@ impl Visit {
         let key = self.key.take().unwrap_or_else(|| hex(&self.app.ids.draw().to_be_bytes()));
         let site = self.app.site();
         if self.confirmation.is_some() {
-            // It is shown only once.
+            // A flash message is shown only once.
             self.cookies.push(session::set_cookie("said", "", 0, &site)?);
         }
         if is_for_buyers(view) || matches!(view, View::People(_)) && self.staff_caller.is_none() {
@@ -273,7 +276,7 @@ impl Visit {
         frame.notice = settings.notice.or(self.confirmation.map(Notice::from));
         frame.still = self.is_refresh_disabled;
         let page = match view {
-            // It may have ten thousand rows, and would hold up other requests.
+            // Render on the blocking pool: ten thousand rows would delay other requests.
             View::GuestList(_) => {
                 let view = view.clone();
                 let render = move || vestibule_web::render_with(&view, &frame, &self.details).map(PageBody::Private);
@@ -281,8 +284,8 @@ impl Visit {
             }
             view => self.app.pages.render(view, frame, &self.details),
         };
-        // Of a visitor's own pages only that of the seats is long. The others are short, and some contain secrets, which
-        // the compressed length could reveal.
+        // Among private pages, only seat selection is large enough to compress. Some of the others contain secrets,
+        // which the compressed length could reveal (BREACH).
         let (body, takes_gzip) = match page.map_err(Problem::internal)? {
             PageBody::Public(body) => (body, self.takes_gzip),
             PageBody::Private(page) => (SharedBody::new(page), self.takes_gzip && matches!(view, View::Seats(_))),
@@ -294,7 +297,7 @@ impl Visit {
             response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static("gzip"));
         }
         if status == StatusCode::UNPROCESSABLE_ENTITY {
-            // So that the browser's back button shows the refused form again, instead of asking to send it once more.
+            // Lets the back button show the rejected form again without a resubmission prompt.
             response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("private, no-cache"));
         }
         if status == StatusCode::SERVICE_UNAVAILABLE {
@@ -304,7 +307,7 @@ impl Visit {
         Ok(with_cookies(response, self.cookies, self.clears_storage))
     }
 
-    /// Renders only the banner that says where the visitor stands.
+    /// Renders only the queue status banner.
     pub(super) async fn render_banner(mut self) -> Result<Response, Problem> {
         self.load_queue_banner().await?;
         let frame = Frame::new(self.language, self.path, hex(&self.app.ids.draw().to_be_bytes()));
@@ -312,7 +315,7 @@ impl Visit {
         Ok(with_cookies(html(StatusCode::OK, banner, self.app.site().is_https()), self.cookies, self.clears_storage))
     }
 
-    /// Fills the banner, and forgets the queues in which nothing more will happen.
+    /// Loads the queue banner, and removes finished queues from the cookie.
     async fn load_queue_banner(&mut self) -> Result<(), Problem> {
         let others: Vec<_> = self.queues.iter().copied().filter(|id| Some(*id) != self.current_showtime).collect();
         let turns = load_queue_statuses(&self.app, &self.session, &others, self.last_write).await;
@@ -345,7 +348,7 @@ impl Visit {
     }
 }
 
-/// A member as the pages of their house show them. A page does without the name if the directory does not tell it.
+/// The signed-in staff member as shown on back office pages. The name is omitted if the directory is unavailable.
 async fn staff_member_view(app: &AppState, caller: Caller) -> CurrentMember {
     let mut colleague = CurrentMember::default();
     colleague.scopes = caller.scopes.names();
@@ -378,8 +381,8 @@ fn with_cookies(mut response: Response, cookies: Vec<HeaderValue>, clears_storag
     response
 }
 
-/// Retries until the cluster answers, for at most [`PATIENCE`]. Commands have an idempotency key, so they take effect
-/// only once.
+/// Retries transient cluster errors with exponential backoff, for at most [`RETRY_TIMEOUT`]. Commands have an
+/// idempotency key, so they take effect only once.
 pub(super) async fn with_retry<T, E: Into<Problem>, F: Future<Output = Result<T, E>>>(
     operation: impl Fn() -> F,
 ) -> Result<T, Problem> {
@@ -387,7 +390,7 @@ pub(super) async fn with_retry<T, E: Into<Problem>, F: Future<Output = Result<T,
     let mut backoff = BACKOFF_MIN;
     loop {
         let problem = match operation().await.map_err(Into::into) {
-            // A group that has been silent for long is not waited for.
+            // Fail fast if the group has been unreachable for a long time.
             Err(problem) if is_transient(&problem) && problem.member(SILENT_SECONDS).is_none() => problem,
             answer => return answer,
         };

@@ -1,4 +1,4 @@
-//! What buyers are told of an event, its venues and its seller.
+//! API handlers for public information about an event, its venues and its seller.
 
 use crate::services::{AppState, WriteResult, PICTURE_FIELD, VenueChange};
 use crate::common::idempotency::IdempotencyKey;

@@ -1,4 +1,4 @@
-//! The account of the caller.
+//! API handlers for the caller's account.
 
 use super::orders::order_body;
 use crate::services::AppState;

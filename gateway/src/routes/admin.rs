@@ -1,5 +1,5 @@
-//! Operators manage the cluster. Changes that take time are recorded and answered at once: `GET /admin/cluster` shows
-//! their progress.
+//! API handlers for cluster administration. Long-running changes return as soon as they are recorded; `GET
+//! /admin/cluster` shows their progress.
 
 use crate::services::AppState;
 use crate::http::responses::json;
@@ -21,7 +21,7 @@ fn parse_node_id(text: &str) -> Result<u64, Problem> {
     text.parse().map_err(|_| Problem::new(Code::NoSuchNode, "nodes have numbers"))
 }
 
-/// `?force=true` allows it even if fewer active nodes are left than each group has replicas.
+/// `?force=true` allows the change even if fewer active nodes remain than the replication factor.
 fn force(query: &Query) -> Result<bool, Problem> {
     Ok(query.parsed("force")?.unwrap_or(false))
 }

@@ -1,4 +1,4 @@
-//! Correcting a showtime that is on sale, and calling it off.
+//! API handlers for rescheduling, repricing and cancelling a showtime that is on sale.
 
 use super::showtimes::showtime_response;
 use crate::services::{AppState, RescheduleRequest};

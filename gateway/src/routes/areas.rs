@@ -1,4 +1,4 @@
-//! Areas for standing, while they sell.
+//! API handlers for standing areas during a sale.
 
 use crate::services::{StandingAreaStatus, AppState};
 use crate::common::idempotency::IdempotencyKey;

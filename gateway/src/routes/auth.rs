@@ -1,4 +1,4 @@
-//! Guests, and the public keys.
+//! API handlers for guest tokens and public keys (JWKS).
 
 use crate::services::AppState;
 use crate::common::error::{ServiceError, TokenError};
@@ -22,7 +22,7 @@ pub(super) async fn guest(State(app): State<Arc<AppState>>, key: IdempotencyKey,
     if !app.config.guests {
         return Err(ServiceError::from(TokenError::Guest).into());
     }
-    // Whoever knows the key is the guest, so only one that nobody guesses counts.
+    // Anyone with the idempotency key can obtain this guest's token, so only an unguessable key is used.
     let is_secret = key.required().is_ok_and(|key| key.bytes().filter(u8::is_ascii_hexdigit).count() >= 32);
     let user = if is_secret { key.step("guest").request_id(&*app.ids, UserId(0)).0 } else { app.ids.draw() };
     let (access_token, expires_in) = app.tokens.issue_access(UserId(user), Role::Guest, None).await?;
@@ -31,7 +31,7 @@ pub(super) async fn guest(State(app): State<Arc<AppState>>, key: IdempotencyKey,
 
 /// `POST /auth/guest/renew`
 pub(super) async fn renew(State(app): State<Arc<AppState>>, caller: Caller, _: NoBody) -> Result<Response, Problem> {
-    // Cookies are renewed by the pages, and no script is to read one.
+    // Pages renew cookies. Scripts must not be able to exchange a cookie for a token.
     if !matches!(caller.grant, Grant::Access { role: Role::Guest, .. }) || caller.by_cookie {
         return Err(Problem::new(Code::WrongRole, "this needs the access token of a guest"));
     }

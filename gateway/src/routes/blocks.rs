@@ -1,4 +1,4 @@
-//! Seats that are kept back.
+//! API handlers for blocked seats.
 
 use crate::services::{AppState, seat_ids};
 use crate::common::idempotency::IdempotencyKey;

@@ -1,4 +1,4 @@
-//! Orders as organisers see them.
+//! API handlers for order management at the box office.
 
 use super::orders::order_body;
 use crate::services::{AppState, OrderSearch};
@@ -18,10 +18,10 @@ use vestibule_api::time::Time;
 use vestibule_api::words::order_state;
 use vestibule_engine::OrderId;
 
-/// The length of a page of orders, unless the request sets another.
+/// The default page size.
 const DEFAULT_PAGE_SIZE: u32 = 100;
 
-/// `GET /orders`: the orders of the caller's house, the newest first.
+/// `GET /orders`: the orders of the caller's organisation, newest first.
 pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
     let state = query.text("state").map(|text| {
         let error = || Problem::malformed(format!("state: no order is {text:?}")).with("field", "state");
@@ -39,7 +39,7 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query
     json(StatusCode::OK, &OrderList { items, next_cursor: found.next })
 }
 
-/// `PATCH /orders/{id}`: changes the address or the name for its tickets.
+/// `PATCH /orders/{id}`: changes the buyer's email address or name.
 pub(super) async fn update_buyer(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,
@@ -51,7 +51,7 @@ pub(super) async fn update_buyer(
     Ok(replayed(json(StatusCode::OK, &order_body(&written.value))?, written.replayed))
 }
 
-/// `POST /orders/{id}/link`: opens its tickets on any device.
+/// `POST /orders/{id}/link`: creates a link that opens the order's tickets on any device.
 pub(super) async fn link(
     State(app): State<Arc<AppState>>,
     Id(id): Id<OrderId>,

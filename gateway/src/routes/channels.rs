@@ -1,4 +1,4 @@
-//! Channels: codes that open them.
+//! API handler for channel access codes.
 
 use crate::services::AppState;
 use crate::http::responses::json;

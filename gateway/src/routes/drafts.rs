@@ -33,7 +33,7 @@ pub(super) fn is_draft(body: &[u8]) -> bool {
     serde_json::from_slice::<DraftFlag>(body).is_ok_and(|asked| asked.draft)
 }
 
-/// What the input changes, and the event to which the draft adds a showtime, if it names one.
+/// Parses the input into a draft change and, if given, the existing event to add the showtime to.
 fn parse_input(input: DraftInput) -> Result<(DraftChange, Option<EventId>), Problem> {
     let no_such_venue = |_| Problem::new(Code::NoSuchVenue, "no such venue");
     let event = input.event_id.map(|id| id.parse().map_err(|_| no_such_event())).transpose()?;
@@ -114,7 +114,7 @@ pub(super) async fn update_sale(
     Ok(replayed(body, written.replayed))
 }
 
-/// The showtimes that a body names as those that the venue has at the same time.
+/// Parses the ids of the overlapping showtimes listed in `alongside` and `replaces`.
 pub(super) fn parse_overlaps(alongside: Option<&[String]>, replaces: &[String]) -> Result<Option<OverlapResolution>, Problem> {
     if alongside.is_none() && replaces.is_empty() {
         return Ok(None);
@@ -151,7 +151,7 @@ pub(super) async fn copy(
     Ok(replayed(json(StatusCode::CREATED, &MadeShowtime::new(written.value, Some(true)))?, written.replayed))
 }
 
-/// `GET /drafts`: the drafts of the caller's house, the one changed last first.
+/// `GET /drafts`: the drafts of the caller's organisation, most recently changed first.
 pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
     let drafts = app.list_drafts(caller.organiser()?.organisation()?).await?;
     let read = |text: &str| {
@@ -167,7 +167,7 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query
     json(StatusCode::OK, &DraftList { items, next_cursor })
 }
 
-/// A draft as its house sees it.
+/// Responds with a draft and its `ETag`.
 pub(super) async fn draft_response(app: &AppState, draft: &Draft) -> Result<Response, Problem> {
     Ok(with_version(json(StatusCode::OK, &draft_body(app, draft).await?)?, draft.version))
 }

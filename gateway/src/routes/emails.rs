@@ -1,4 +1,4 @@
-//! The files of an order, and mail to buyers.
+//! API handlers for order documents, queue contact details, email templates and messages to buyers.
 
 use super::queue::require_ticket_in;
 use crate::services::AppState;

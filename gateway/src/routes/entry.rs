@@ -1,4 +1,4 @@
-//! Who may take part in a sale.
+//! API handlers for a sale's entry rules, invitation codes and proof of work.
 
 use crate::services::AppState;
 use crate::services::identity::GateProofs;

@@ -1,4 +1,4 @@
-//! The catalogue.
+//! API handlers for the event catalogue.
 
 use crate::services::{AppState, EventChange};
 use crate::common::idempotency::IdempotencyKey;

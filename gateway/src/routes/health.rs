@@ -10,19 +10,19 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::bodies::health::{HealthBody, HealthStatus};
 
-/// `GET /health/live`: the process answers.
+/// `GET /health/live`: the liveness probe.
 pub(super) async fn live() -> Result<Response, Problem> {
     json(StatusCode::OK, &HealthBody { status: HealthStatus::Live, unreached_nodes: Vec::new() })
 }
 
-/// `GET /health/ready`: the token keys are loaded, and the directory has a leader with a majority.
+/// `GET /health/ready`: the readiness probe. The token keys are loaded, and the directory has a leader with a quorum.
 pub(super) async fn ready(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
     let unreached_nodes =
         app.readiness().await.map_err(|why| Problem::new(Code::NotReady, format!("not ready: {why}")))?;
     json(StatusCode::OK, &HealthBody { status: HealthStatus::Ready, unreached_nodes })
 }
 
-/// `GET /health/serving`: this gateway has no fault of its own.
+/// `GET /health/serving`: checks only for failures local to this gateway.
 pub(super) async fn serving(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
     let unreached_nodes =
         app.gateway_health().await.map_err(|why| Problem::new(Code::NotReady, format!("not serving: {why}")))?;

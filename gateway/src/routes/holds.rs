@@ -1,4 +1,4 @@
-//! Holds: seats kept for a buyer for a while.
+//! API handlers for holds, which reserve seats for a buyer temporarily.
 
 use crate::services::{AppState, WriteResult, HoldWithShowtime, SeatRequest};
 use crate::common::idempotency::IdempotencyKey;
@@ -24,7 +24,7 @@ pub(super) async fn create(
     Body(mut input): Body<HoldInput>,
 ) -> Result<Response, Problem> {
     let channel = match (input.channel.take(), input.code.take()) {
-        // The script of a page sends neither: the browser has the code in a cookie.
+        // Page scripts send neither field, because the browser has the code in a cookie.
         (None, None) if caller.by_cookie => app.channel_from_cookie(id, codes.get(&id)).await?,
         (channel, code) => app.authorise_channel(caller, id, channel, code.as_deref()).await?,
     };
@@ -97,7 +97,7 @@ fn hold_body(HoldWithShowtime { hold, showtime }: &HoldWithShowtime) -> HoldBody
     HoldBody::new(hold, showtime.seating(showtime.terms().prices_of(hold.hold)))
 }
 
-/// Sets a cookie so that the next page of the browser shows what its script has just changed.
+/// Sets the read-your-writes cookie, so that the browser's next page reflects this change.
 fn with_seen_cookie(
     app: &AppState,
     caller: Caller,
@@ -110,7 +110,6 @@ fn with_seen_cookie(
     Ok(response)
 }
 
-/// What the input asks for.
 fn parse_seat_request(input: HoldInput) -> Result<SeatRequest, Problem> {
     let accessible = input.accessible;
     match (input.seats, input.best, input.area, input.quantity) {

@@ -1,4 +1,4 @@
-//! The ledger, and the files of banks and providers.
+//! API handlers for the ledger, bank statement imports and payout reconciliation.
 
 use super::reports::{export_response, parse_format, slug};
 use crate::services::{AppState, Ledger, PayoutReconciliation, LedgerSelection, ledger_line_kind, ledger_line_reference, ledger_line_method};

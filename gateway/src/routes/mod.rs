@@ -1,4 +1,4 @@
-//! The JSON calls of the public API, one file for each kind of resource.
+//! The public JSON API: the route table, and one file of handlers per resource.
 
 mod about;
 mod accounts;
@@ -47,7 +47,7 @@ use utoipa::openapi::OpenApi;
 use vestibule_api::media::Media;
 
 table! {
-    /// The JSON calls.
+    /// The JSON API routes.
     CALLS, calls below "/api/v1":
     POST "/auth/guest" Anybody => auth::guest;
     POST "/auth/guest/renew" Owner => auth::renew;
@@ -229,7 +229,7 @@ table! {
 }
 
 table! {
-    /// Fixed paths for programs.
+    /// Unversioned routes for discovery, health checks and metrics.
     FIXED, fixed below "":
     GET "/.well-known/jwks.json" Anybody => auth::jwks;
     GET "/.well-known/pass-keys.json" Anybody => auth::pass_keys;
@@ -245,7 +245,7 @@ pub(crate) static DOCUMENT: LazyLock<OpenApi> = LazyLock::new(|| {
     vestibule_api::openapi::document(&CALLS.iter().chain(FIXED).map(|(right, _)| *right).collect::<Vec<_>>())
 });
 
-/// The document as JSON, as `GET /api/v1/openapi.json` answers it.
+/// The OpenAPI document, as served by `GET /api/v1/openapi.json`.
 pub fn openapi() -> serde_json::Result<String> {
     DOCUMENT.to_json()
 }

@@ -1,4 +1,4 @@
-//! OAuth 2 and OpenID Connect for programs.
+//! OAuth 2 and OpenID Connect endpoints for API clients.
 
 use crate::services::AppState;
 use crate::http::responses::json;
@@ -14,7 +14,7 @@ use serde_json::json;
 use std::sync::Arc;
 use vestibule_api::rights::Scope;
 
-/// The longest form, in bytes.
+/// The maximum size of a form body, in bytes.
 const LEN_MAX: usize = 8 << 10;
 
 /// The parameters of a request, from its query or its form.
@@ -29,7 +29,7 @@ impl Parameters {
         Ok(Self(form_urlencoded::parse(&bytes).into_owned().collect()))
     }
 
-    /// One that is given twice counts as missing.
+    /// A repeated parameter counts as missing.
     fn text(&self, name: &str) -> Option<&str> {
         let mut values = self.0.iter().filter(|(other, _)| other == name).map(|(_, value)| value.as_str());
         values.next().filter(|value| !value.is_empty() && values.next().is_none())
@@ -38,7 +38,7 @@ impl Parameters {
 
 /// `GET /.well-known/openid-configuration`
 pub(super) async fn configuration(State(app): State<Arc<AppState>>) -> Result<Response, Problem> {
-    // The keys know whether tokens name the public address yet.
+    // The issuer depends on the key set, so load the keys first.
     app.tokens.ring().await?;
     let (site, scopes) = (app.site(), Scope::ALL.into_iter().filter(|scope| *scope != Scope::Team).map(Scope::as_str));
     json(
@@ -83,7 +83,7 @@ pub(super) async fn token(State(app): State<Arc<AppState>>, request: Request) ->
     let basic = request.headers().get(header::AUTHORIZATION).and_then(|value| {
         let (_, encoded) =
             value.to_str().ok()?.split_once(' ').filter(|(scheme, _)| scheme.eq_ignore_ascii_case("basic"))?;
-        // Both parts are encoded as in a form, and ours have no `=` or `&`.
+        // Both parts are form-encoded, and our client ids and secrets contain no `=` or `&`.
         let pair = String::from_utf8(BASE64_STANDARD.decode(encoded).ok()?).ok()?.replacen(':', "=", 1);
         form_urlencoded::parse(pair.as_bytes()).into_owned().next()
     });

@@ -1,4 +1,4 @@
-//! Orders, their passes and their refunds.
+//! API handlers for orders, passes and refunds.
 
 use crate::services::{AppState, OrderWithShowtime, RefundSelection, NextRefundStatus};
 use crate::common::error::no_such_hold;
@@ -77,7 +77,7 @@ pub(super) async fn refund(
     let (part, keeps_places, reason) = parse_refund(input)?;
     let written = app.refund_order(caller, id, part, keeps_places, reason, &key).await?;
     let order = order_body(&written.value);
-    // The refund is made whether or not this can be read.
+    // The refund has succeeded, so a failed read must not fail the request.
     let by_hand = match app.get_order_payment_status(&written.value, false).await.ok().and_then(|money| money.repayment) {
         Some(repayment) => matches!(repayment, NextRefundStatus::Manual(_)),
         None => !app.provider_capabilities(written.value.showtime.info.organisation).refunds,
@@ -114,7 +114,7 @@ fn pass_body(pass: Pass, OrderWithShowtime { order, name, showtime }: &OrderWith
     }
 }
 
-/// What the refund is for, whether the buyer keeps those places, and the reason.
+/// Returns the part to refund, whether the buyer keeps the seats, and the reason.
 fn parse_refund(input: RefundInput) -> Result<(RefundSelection, bool, String), Problem> {
     let part = match (input.seats, input.places, input.amount) {
         (None, None, None) => RefundSelection::Whole,

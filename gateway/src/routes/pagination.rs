@@ -1,11 +1,11 @@
-//! Pages of lists that are read as a whole, since a house has few of these things.
+//! In-memory cursor pagination, for an organisation's short lists.
 
 use crate::http::extract::Query;
 use crate::http::problem::Problem;
 
-/// The page that a query asks for, of a list that is sorted by `key`, and the key after which the next one begins.
-/// Without a limit it is the whole rest of the list. A limit that is not a positive number counts as none, because these
-/// lists were released before they had pages and ignored the parameter then.
+/// Returns the requested page of a list sorted by `key`, and the cursor for the next page. Without a limit, returns all
+/// remaining items. An invalid limit is ignored, because these lists were released without pagination and ignored the
+/// parameter then.
 pub(super) fn paginate<T, K: Ord>(
     mut items: Vec<T>,
     query: &Query,

@@ -1,4 +1,4 @@
-//! Payments, transfers, and what providers send.
+//! API handlers for payments, bank transfers and provider webhooks.
 
 use super::orders::{order_response, order_body};
 use crate::services::{AppState, WriteResult, BankTransferDetails, ManualTransaction, OrderWithShowtime, CardPaymentResult, HostedPayment, PaymentStage, return_path};
@@ -22,7 +22,7 @@ use vestibule_engine::{BY_TRANSFER, OrderId, PaymentId, ShowtimeId, TransferTerm
 use vestibule_payments::Status;
 use vestibule_payments::sandbox::Choice;
 
-/// The longest notice, in bytes. Providers send some kilobytes.
+/// The maximum size of a provider webhook, in bytes. Real ones take a few kilobytes.
 const WEBHOOK_LEN_MAX: usize = 256 << 10;
 
 /// `POST /orders/{id}/payments`
@@ -174,7 +174,7 @@ fn no_content(written: &WriteResult<()>) -> Response {
     replayed(StatusCode::NO_CONTENT.into_response(), written.replayed)
 }
 
-/// `POST /webhooks/payments/{provider}`: the signature is of the bytes as they came.
+/// `POST /webhooks/payments/{provider}`: the signature covers the raw body.
 pub(super) async fn receive_webhook(
     State(app): State<Arc<AppState>>,
     Path(name): Path<String>,

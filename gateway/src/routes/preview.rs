@@ -1,4 +1,4 @@
-//! Shows what would be made from a file: a seating plan, or a seat list from a box office.
+//! API handler that previews the import of a seating plan or seat list.
 
 use crate::services::{AppState, VenueFile, parse_venue_file};
 use crate::http::responses::json_bytes;

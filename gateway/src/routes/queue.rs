@@ -1,4 +1,4 @@
-//! The line, for buyers.
+//! API handlers for buyers in the queue.
 
 use crate::services::{AppState, WriteResult, DrawInclusionProof, QueueJoinResult};
 use crate::common::error::{ServiceError, no_such_ticket};
@@ -30,7 +30,7 @@ pub(super) async fn status(
     Ok(with_age(status.body.respond(&headers, &app.blocking_pool, Media::Json, CACHE_ONE_SECOND).await?, &status))
 }
 
-/// The same, if nothing has to be waited for.
+/// Like [`status`], but returns `None` unless the response can be served from the cache immediately.
 pub(crate) fn cached_status_response(app: &AppState, id: ShowtimeId, headers: &HeaderMap) -> Option<Response> {
     app.cache.cached_showtime(id)?.cached_status()?.try_respond(headers, Media::Json.name(), CACHE_ONE_SECOND)
 }
@@ -76,7 +76,7 @@ pub(super) async fn claim(
     admission_response(&app, caller, ticket, written).await
 }
 
-/// Answers with the token for a session that ends at this time.
+/// Responds with an admission token that expires with the shopping session.
 async fn admission_response(app: &AppState, caller: Caller, ticket: TicketId, written: WriteResult<Timestamp>) -> Result<Response, Problem> {
     let admission_token = app.tokens.issue_admission(caller, ticket.showtime, ticket.number, written.value).await?;
     let body = AdmissionGrant { admission_token, expires_at: Time(written.value) };
@@ -109,7 +109,8 @@ pub(super) async fn leave(
     Ok(replayed(StatusCode::NO_CONTENT.into_response(), written.replayed))
 }
 
-/// `POST /showtimes/{id}/queue/entries/{ticketId}/link`: opens this place on another device.
+/// `POST /showtimes/{id}/queue/entries/{ticketId}/link`: creates a link that opens this queue position on another
+/// device.
 pub(super) async fn link(
     State(app): State<Arc<AppState>>,
     Id(showtime): Id<ShowtimeId>,
@@ -123,7 +124,8 @@ pub(super) async fn link(
     json(StatusCode::OK, &LinkBody { url, expires_at: Time(expires_at) })
 }
 
-/// `GET /showtimes/{id}/queue/draw`: the commitment; the entrants once they are fixed; the rest once it is drawn.
+/// `GET /showtimes/{id}/queue/draw`: the commitment, plus the entrants once they are fixed, plus the result after the
+/// draw.
 pub(super) async fn draw(State(app): State<Arc<AppState>>, Id(id): Id<ShowtimeId>) -> Result<Response, Problem> {
     let showtime = app.cache.showtime(id).await?;
     let body = serde_json::to_vec(&DrawBody::from(app.get_draw(&showtime).await?)).map_err(Problem::internal)?;

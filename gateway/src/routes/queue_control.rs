@@ -1,4 +1,4 @@
-//! Organisers steer a line. Each call answers with its status after that.
+//! API handlers for queue control by organisers. Each returns the updated queue status.
 
 use crate::services::{AppState, QueueControl};
 use crate::common::idempotency::IdempotencyKey;
@@ -17,7 +17,7 @@ use vestibule_engine::ShowtimeId;
 
 type HandlerFuture = BoxFuture<'static, Result<Response, Problem>>;
 
-/// `POST /showtimes/{id}/queue/pause`, and the other calls that say all in their path.
+/// Builds the handler for `POST /showtimes/{id}/queue/pause` and the other actions without a body.
 pub(super) fn handler(
     action: QueueControl,
 ) -> impl FnOnce(State<Arc<AppState>>, Id<ShowtimeId>, Caller, IdempotencyKey, NoBody) -> HandlerFuture + Clone {
@@ -47,7 +47,7 @@ pub(super) async fn set_message(
     apply(&app, id, caller, key, QueueControl::Message(input.text)).await
 }
 
-/// `POST /showtimes/{id}/queue/beacon`: records the public randomness for which the line has waited since `opensAt`.
+/// `POST /showtimes/{id}/queue/beacon`: records the public randomness that the queue has awaited since `opensAt`.
 pub(super) async fn record_beacon(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,

@@ -1,4 +1,4 @@
-//! Figures, sales and guests, as JSON and as files for a spreadsheet.
+//! API handlers for statistics, sales reports and guest lists, as JSON or spreadsheets.
 
 use crate::services::{COMPARED_MAX, AppState, ShowtimeGuestList, DemandReport};
 use crate::common::spreadsheet::{ExportFormat, Table, export_text};
@@ -22,7 +22,7 @@ use vestibule_api::time::Time;
 use vestibule_engine::{Demand, QueueReport, ShowtimeId, plain};
 use vestibule_web::Language;
 
-/// The most characters of a title in the name of a file.
+/// The maximum length of an event title in a file name, in characters.
 const TITLE_LEN_MAX: usize = 60;
 
 /// `GET /showtimes/{id}/report`
@@ -78,7 +78,7 @@ pub(super) async fn demand(
     export_response(&app, move || DemandReport::table(&[found], language), kind, &name).await
 }
 
-/// `GET /figures`: those of several showtimes.
+/// `GET /figures`: compares the statistics of several showtimes.
 pub(super) async fn compare(
     State(app): State<Arc<AppState>>,
     caller: Caller,
@@ -204,7 +204,7 @@ fn guest_list_response(guests: &ShowtimeGuestList) -> Result<Response, Problem> 
     json(StatusCode::OK, &GuestList { items: items.collect(), complete: guests.is_complete })
 }
 
-/// The format of the file that is wanted, such as `?format=csv`. `None` for JSON.
+/// Parses the requested export format, such as `?format=csv`. `None` means JSON.
 pub(super) fn parse_format(query: &Query) -> Result<Option<ExportFormat>, Problem> {
     match query.text("format") {
         None | Some("json") => Ok(None),
@@ -225,14 +225,14 @@ async fn export_file_name(app: &AppState, export: &str, language: Language, show
     slug(&format!("{what} {}", named.unwrap_or_else(|| showtime.id().to_string())))
 }
 
-/// Small Latin letters and digits, with a dash for everything else: any header and any file system takes them.
+/// Reduces text to lower-case ASCII letters, digits and dashes, which are safe in headers and file names.
 pub(super) fn slug(text: &str) -> String {
     let text = plain(text);
     let words = text.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
     words.collect::<Vec<_>>().join("-")
 }
 
-/// Writes a file. It may take a second, so it does not run where tokens are signed: buyers wait for those.
+/// Renders an export. This can take a second, so it uses a different pool from token signing, which buyers wait for.
 pub(super) async fn export_response(
     app: &AppState,
     table: impl FnOnce() -> Table + Send + 'static,

@@ -1,4 +1,4 @@
-//! The seats, for buyers.
+//! API handler for seat availability.
 
 use crate::services::AppState;
 use crate::http::optional_caller::OptionalCaller;

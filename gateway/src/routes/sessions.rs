@@ -1,4 +1,4 @@
-//! Registering and signing in.
+//! API handlers for registration, sign-in and token refresh.
 
 use super::accounts::user_body;
 use crate::services::AppState;
@@ -23,7 +23,7 @@ type HandlerResult = Result<Response, Problem>;
 /// How long the access token of an account lives, in seconds.
 pub(super) const ACCESS_TOKEN_TTL_SECS: u64 = 15 * 60;
 
-/// The caller as a member of the house with this id, if one is named.
+/// If an organisation id is given, switches the caller to their membership in it.
 async fn select_organisation(app: &AppState, caller: Caller, organisation: Option<&str>) -> Result<Caller, ServiceError> {
     let Some(organisation) = organisation else { return Ok(caller) };
     Ok(app.begin_staff_session(caller, organisation.parse().map_err(|_| ServiceError::WrongOrganisation)?).await?.0)
@@ -60,7 +60,7 @@ pub(super) async fn login(
     match select_organisation(&app, entered.caller(), input.organisation_id.as_deref()).await {
         Ok(caller) => signed_in_response(&app, StatusCode::OK, entered, caller).await,
         Err(error) => {
-            // Nobody has got the tokens of this session.
+            // The client never received this session's tokens.
             let _ = app.end_session(entered.caller(), None).await;
             Err(error.into())
         }
@@ -86,7 +86,7 @@ pub(super) async fn refresh(
     key: IdempotencyKey,
     Body(input): Body<RefreshInput>,
 ) -> HandlerResult {
-    // First, so that a refusal leaves the token as it is.
+    // Check the membership first, so that a rejection does not consume the refresh token.
     let caller =
         select_organisation(&app, app.peek_refresh_token(&input.refresh_token).await?, input.organisation_id.as_deref()).await?;
     signed_in_response(&app, StatusCode::OK, app.rotate_refresh_token(&input.refresh_token, &key).await?, caller).await

@@ -1,4 +1,4 @@
-//! The short link to the tickets of an order.
+//! API handlers for the short link to an order's tickets.
 
 use crate::services::AppState;
 use crate::common::idempotency::IdempotencyKey;

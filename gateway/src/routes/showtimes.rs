@@ -1,4 +1,4 @@
-//! Showtimes: puts them on sale, and changes how they are sold.
+//! API handlers for publishing showtimes and changing their sale settings.
 
 use super::drafts;
 use crate::services::{PublishOptions, ExpectedDemand, AppState, Draft, NewShowtime, DedicatedGroupStatus, SaleChange, FullSaleSettings};
@@ -23,7 +23,7 @@ use vestibule_api::money::{amounts, price_list};
 use vestibule_api::time::Time;
 use vestibule_engine::ShowtimeId;
 
-/// `POST /showtimes`. With `draft`, it is not put on sale yet, and any member may be missing.
+/// `POST /showtimes`. With `draft`, the showtime is not put on sale yet, and all fields are optional.
 pub(super) async fn create(
     State(app): State<Arc<AppState>>,
     caller: Caller,
@@ -51,7 +51,7 @@ pub(super) async fn create(
     Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
 }
 
-/// `GET /showtimes/{id}`. A draft is visible to its own house only.
+/// `GET /showtimes/{id}`. A draft is visible only to its organisation.
 pub(super) async fn show(
     State(app): State<Arc<AppState>>,
     Id(id): Id<ShowtimeId>,
@@ -65,7 +65,7 @@ pub(super) async fn show(
     }
 }
 
-/// Answers with a showtime that is on sale, or was.
+/// Responds with a published showtime.
 pub(super) async fn showtime_response(app: &AppState, id: ShowtimeId) -> Result<Response, Problem> {
     let showtime = app.cache.showtime(id).await?;
     let status = showtime.status().await?;
@@ -125,10 +125,10 @@ pub(super) async fn publish(
     OptionalBody(input): OptionalBody<PublishInput>,
 ) -> Result<Response, Problem> {
     let named = drafts::parse_overlaps(input.alongside.as_deref(), &input.replaces)?;
-    // Once it is published there is no version to compare.
+    // A published showtime has no draft version to compare.
     let draft = app.get_own_draft(caller, id).await.ok();
     let seen = draft.as_ref().map(|draft| expected_version(&headers, draft.version)).transpose()?;
-    // Who saves an opening that has passed already wants to sell at once.
+    // If the opening time was already past when the draft was saved, the organiser intends to open immediately.
     let is_meant = |draft: &Draft| draft.outline.sale.opens_at.is_some_and(|at| at <= draft.changed_at);
     let answers = PublishOptions { opens_now: input.open_now || draft.as_ref().is_some_and(is_meant), overlaps: named };
     let written = app.publish_draft(caller, &key, id, seen.flatten(), &answers).await?;

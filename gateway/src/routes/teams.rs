@@ -1,4 +1,4 @@
-//! The team of a house with its keys, log and privacy; and the organisations of a cluster.
+//! API handlers for team members, API keys, the audit log and data retention, and for operators managing organisations.
 
 use super::sessions::ACCESS_TOKEN_TTL_SECS;
 use crate::services::AppState;

@@ -1,4 +1,4 @@
-//! The description has every route, and what it says of them follows from the code.
+//! Tests that the OpenAPI document covers every route and matches the code.
 
 use super::{CALLS, DOCUMENT, FIXED};
 use crate::services::SaleChange;
@@ -22,7 +22,7 @@ fn openapi_lists_exactly_the_served_routes() {
     assert!(unknown.is_empty(), "no route is called {unknown:?}");
 }
 
-/// Whether a sale can be changed like this.
+/// Whether this sale patch passes validation.
 fn is_accepted(change: Value) -> bool {
     let input: SaleInput = serde_json::from_value(change).expect("it can be read");
     let change = SaleChange::from(input);

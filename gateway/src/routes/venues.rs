@@ -1,4 +1,4 @@
-//! Venues and their layouts.
+//! API handlers for venues and their layouts.
 
 use super::pagination::paginate;
 use crate::services::{AppState, NewVenue, decode_body_text};
@@ -68,7 +68,7 @@ pub(super) async fn create(
     Ok(replayed(json(StatusCode::CREATED, &body)?, written.replayed))
 }
 
-/// `GET /venues`: the venues of the caller's house.
+/// `GET /venues`: the venues of the caller's organisation.
 pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
     let read = |text: &str| text.parse::<VenueId>().ok();
     let (venues, next) = paginate(app.list_own_venues(caller).await?, &query, read, |venue| venue.venue)?;
@@ -82,7 +82,7 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query
     json(StatusCode::OK, &VenueList { items: items.collect(), next_cursor: next.map(|next| next.to_string()) })
 }
 
-/// `GET /venues/{id}/seatmap`: for everybody; it never changes.
+/// `GET /venues/{id}/seatmap`: public and immutable.
 pub(super) async fn seat_map(
     State(app): State<Arc<AppState>>,
     Id(id): Id<VenueId>,

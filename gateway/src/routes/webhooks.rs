@@ -1,4 +1,4 @@
-//! The endpoints of a house for webhooks, and dead letters for operators.
+//! API handlers for an organisation's webhook endpoints, and for the operators' dead-letter queue.
 
 use crate::services::AppState;
 use crate::services::{EndpointChange, DeadLetterLaneId, WebhookLogEntry};

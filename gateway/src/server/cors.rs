@@ -1,5 +1,5 @@
-//! Lets the scripts of a fixed list of other sites use the JSON calls. Credentials are never allowed, so browsers show such a
-//! script no answer to a request with cookies.
+//! CORS for the JSON API, with a fixed allowlist of origins. Credentials are never allowed, so a cross-origin script
+//! cannot read the response to a request with cookies.
 
 use crate::common::site::Site;
 use axum::response::{IntoResponse, Response};
@@ -10,13 +10,13 @@ const METHODS: &str = "GET, POST, PUT, PATCH, DELETE";
 const ALLOWED: &str = "Accept, Accept-Language, Authorization, Content-Type, Idempotency-Key, If-Match, If-None-Match, Last-Event-ID, X-Request-Id";
 const EXPOSED: &str = "Age, Content-Disposition, Date, ETag, Idempotency-Replayed, Location, RateLimit, RateLimit-Policy, \
      Retry-After, WWW-Authenticate, X-Request-Id";
-/// For how many seconds a browser may keep the answer to a preflight. Chromium takes no more.
+/// How long a browser may cache a preflight response. This is Chromium's maximum.
 const PREFLIGHT_SECS: &str = "7200";
 
-/// The origins, as browsers write them.
+/// The allowed origins, in the format of the `Origin` header.
 pub(super) struct Cors(Vec<HeaderValue>);
 
-/// What the answer to one request says to browsers.
+/// The CORS decision for one request.
 pub(super) struct CorsDecision<'a> {
     /// The origin of the request, if it is on the list.
     origin: Option<&'a HeaderValue>,
@@ -35,7 +35,7 @@ impl Cors {
         origins.iter().map(|url| read(url.as_ref())).collect::<Result<_, _>>().map(Self)
     }
 
-    /// `None` for a path that is not shared.
+    /// Returns `None` if CORS does not apply to the path.
     pub(super) fn evaluate<B>(&self, request: &Request<B>) -> Option<CorsDecision<'_>> {
         let (path, headers) = (request.uri().path(), request.headers());
         PATHS.iter().any(|shared| path.starts_with(shared)).then(|| CorsDecision {
@@ -47,7 +47,8 @@ impl Cors {
 }
 
 impl CorsDecision<'_> {
-    /// The answer to a preflight from an origin on the list. It needs no slot: the script must be able to read a refusal.
+    /// Responds to a preflight from an allowed origin. Preflights bypass load shedding, so that scripts can read the
+    /// error for the actual request.
     pub(super) fn preflight(&self) -> Option<Response> {
         let headers = [
             (header::ACCESS_CONTROL_ALLOW_METHODS, METHODS),
@@ -58,7 +59,8 @@ impl CorsDecision<'_> {
     }
 
     pub(super) fn add_headers(&self, headers: &mut HeaderMap) {
-        // Also without an origin: a cache must not give this answer to a script. In one line, since some read only the first.
+        // Set `Vary` even without an origin, or a cache could serve this response to a cross-origin script. Use one
+        // header line, since some caches read only the first.
         let vary = headers.get_all(header::VARY).iter().map(HeaderValue::as_bytes).chain([&b"Origin"[..]]);
         if let Ok(vary) = HeaderValue::try_from(vary.collect::<Vec<_>>().join(&b", "[..])) {
             headers.insert(header::VARY, vary);

@@ -1,10 +1,10 @@
-//! The token that a request shows, as far as the edge cares. What it opens is decided behind the edge.
+//! Extracts a request's credential for rate limiting and load shedding. Authorisation happens later.
 
 use crate::services::AppState;
 use crate::http::session::cookie;
 use http::{HeaderMap, header};
 
-/// How API keys begin. The edge does not check them: that would be a question to the cluster.
+/// The prefix of API keys. The middleware does not verify keys, because that needs a cluster query.
 const API_KEY_PREFIX: &str = "vst_";
 
 pub(super) enum Credential {
@@ -12,7 +12,7 @@ pub(super) enum Credential {
     ApiKey(String),
 }
 
-/// The bearer token, or without one the cookie of this name.
+/// Returns the bearer token or, without an `OAuthAuthorizationRequest` header, the cookie called `name`.
 pub(super) fn extract_credential(app: &AppState, headers: &HeaderMap, name: &str) -> Option<Credential> {
     let Some(value) = headers.get(header::AUTHORIZATION) else {
         return cookie(headers, name, &app.site()).map(Credential::Token);

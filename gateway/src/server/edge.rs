@@ -1,4 +1,4 @@
-//! The outermost layer: every request and every response passes it.
+//! The outermost middleware, which handles every request and response.
 
 use super::cors::{Cors, CorsDecision};
 use super::header_limits::{head_too_large, is_head_too_large};
@@ -23,26 +23,26 @@ use tracing::Instrument;
 use vestibule_api::Code;
 use vestibule_cluster::on_behalf_of;
 
-/// The route of the status of a line.
+/// The queue status route.
 pub(super) const STATUS_ROUTE: &str = "/api/v1/showtimes/{showtime}/queue";
 
 /// The route label of requests that match no route.
 static NO_ROUTE: LazyLock<Arc<str>> = LazyLock::new(|| Arc::from("none"));
 
-/// What every request passes.
+/// The state of the outermost middleware.
 pub(super) struct Edge {
     pub(super) app: Arc<AppState>,
-    /// Limits the requests of each address, if proxies were named.
+    /// Rate limits per IP address, if trusted proxies are configured.
     pub(super) limits: OnceLock<AddressLimits>,
-    /// Limits those of each buyer, house and API key.
+    /// Rate limits per buyer, organisation and API key.
     pub(super) subjects: SubjectLimits,
-    /// Limits the requests under way.
+    /// Limits the number of in-flight requests.
     slots: Arc<Slots>,
     reserve: ReservedSlots,
-    /// The other sites whose scripts may ask, if any were named.
+    /// The CORS allowlist, if configured.
     pub(super) cors: OnceLock<Cors>,
     pub(super) ids: RequestIds,
-    /// Counts the statuses that are answered at once.
+    /// Metrics for the queue status fast path.
     pub(super) fast_path_metrics: OnceLock<RouteMetrics>,
 }
 
@@ -61,7 +61,7 @@ impl Edge {
     }
 }
 
-/// Gives the request an id, a slot and a time limit; writes problems, logs and metrics.
+/// Assigns a request id, a slot and a timeout. Renders problems, and records logs and metrics.
 pub(super) async fn edge_middleware(State(edge): State<Arc<Edge>>, request: Request, next: Next) -> Response {
     if let Some(response) = edge.try_fast_path(&request, peer_of(&request)) {
         return response;
@@ -133,7 +133,7 @@ async fn handle(Edge { app, limits, subjects, slots, reserve, .. }: &Edge, reque
     let _counted = app.metrics.in_flight();
     let mut slot = slots.take(request.uri().path());
     if let Err(full) = slot {
-        // In a box, so that other requests do not carry its size.
+        // Boxed, so that this future does not enlarge the future of every request.
         let reserved = reserve.take(app, request.method(), request.uri().path(), request.headers()).boxed();
         slot = reserved.await.ok_or(full);
     }

@@ -1,5 +1,5 @@
-//! The status of a line, which all who wait ask for again and again. While it is at hand it is answered before the router:
-//! there is nothing to wait for, so the request needs no slot, no deadline and no span.
+//! Fast path for the queue status, which every waiting buyer polls. A cached status is served ahead of the router.
+//! Nothing is awaited, so the request needs no slot, deadline or tracing span.
 
 use super::edge::{Edge, STATUS_ROUTE as ROUTE};
 use super::header_limits::is_head_too_large;
@@ -13,7 +13,7 @@ use std::net::SocketAddr;
 use tokio::time::Instant;
 
 impl Edge {
-    /// The answer that the router would give. `None` if the request has to go there, also to be refused.
+    /// Returns the response that the router would give, or `None` if the router must handle or reject the request.
     pub(super) fn try_fast_path(&self, request: &Request<impl Body>, peer: Option<SocketAddr>) -> Option<Response> {
         let showtime = request.uri().path().strip_suffix("/queue")?.strip_prefix("/api/v1/showtimes/")?;
         if request.method() != Method::GET || !request.body().is_end_stream() || is_head_too_large(request) {

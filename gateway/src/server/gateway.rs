@@ -1,4 +1,4 @@
-//! The gateway as the outside sees it.
+//! [`Gateway`], the crate's public handle.
 
 use super::edge::Edge;
 use super::rate_limit::AddressLimits;
@@ -22,25 +22,25 @@ use vestibule_engine::{OrganisationId, Role, UserId};
 use vestibule_payments::Accounts;
 use vestibule_payments::direct::{Direct, PaymentProvider, Sandbox};
 
-/// The name of the account of a [`PaymentProvider`].
+/// The payment account name used for a [`PaymentProvider`].
 const DIRECT_ACCOUNT: &str = "card";
 
-/// One gateway. Cloning gives another handle on the same one. It lives in a tokio runtime.
+/// A handle to a gateway. Clones share their state. Requires a tokio runtime.
 #[derive(Clone)]
 pub struct Gateway {
     pub(super) app: Arc<AppState>,
     pub(super) edge: Arc<Edge>,
-    /// Where rounds of drand are fetched. Taken by the task that fetches them.
+    /// The drand URLs, until the fetch task takes them.
     drand: Arc<Mutex<Option<DrandSources>>>,
 }
 
-/// Why a call of the process that runs the gateway failed.
+/// An error from a [`Gateway`] method.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{code}: {detail}")]
 pub struct GatewayError {
-    /// The stable name of the reason, as in a problem.
+    /// The stable error code, as in a problem response.
     pub code: String,
-    /// The reason in words.
+    /// A human-readable description.
     pub detail: String,
 }
 
@@ -55,7 +55,7 @@ impl From<ServiceError> for GatewayError {
 pub struct OrganizerToken {
     /// For `Authorization: Bearer`.
     pub token: String,
-    /// How long it lives.
+    /// The token's lifetime.
     pub expires_in: Duration,
     /// The organisation it acts for.
     pub organisation: OrganisationId,
@@ -66,7 +66,7 @@ fn invalid_public_url(error: InvalidOrigin) -> GatewayError {
 }
 
 impl Gateway {
-    /// A gateway to `cluster`. It asks nothing of the cluster before the first request.
+    /// Creates a gateway to `cluster`. The cluster is not contacted before the first request.
     pub fn new(
         config: GatewayConfig,
         cluster: Arc<dyn Cluster>,
@@ -76,8 +76,8 @@ impl Gateway {
         Self::with_payments(config, cluster, clock, ids, Arc::new(Sandbox))
     }
 
-    /// A gateway whose payments go through `payments`, which charges cards at once. For providers with a page of their own
-    /// see [`with_accounts`](Self::with_accounts).
+    /// Creates a gateway that charges cards directly through `payments`. For providers with a hosted checkout page, see
+    /// [`with_accounts`](Self::with_accounts).
     pub fn with_payments(
         config: GatewayConfig,
         cluster: Arc<dyn Cluster>,
@@ -93,8 +93,8 @@ impl Gateway {
         Self { app, edge, drand: Arc::default() }
     }
 
-    /// Takes money through these accounts, in place of the provider that it had. All gateways of a cluster need the same.
-    /// Refused if [`GatewayConfig::request_timeout`] leaves them no time to answer.
+    /// Replaces the payment provider with these payment accounts, which must be the same on all gateways of a cluster.
+    /// Fails if [`GatewayConfig::request_timeout`] is too short for provider calls.
     pub fn with_accounts(self, accounts: Accounts) -> Result<Self, GatewayError> {
         self.app
             .config
@@ -104,14 +104,15 @@ impl Gateway {
         Ok(self)
     }
 
-    /// The same, and the sandbox with its page beside them. It moves no money, and sells for every house that has no account.
+    /// Like [`with_accounts`](Self::with_accounts), but adds the sandbox provider and its checkout page. The sandbox
+    /// moves no money, and serves every organisation without a payment account.
     pub fn with_sandbox(self, mut accounts: Accounts) -> Result<Self, GatewayError> {
         self.app.add_sandbox(&mut accounts);
         self.with_accounts(accounts)
     }
 
-    /// Sets the public address, such as `https://tickets.example`. Links begin with it, and a request that changes
-    /// something by a cookie must come from it. It has no path: pages stand at the root.
+    /// Sets the public URL, such as `https://tickets.example`. It is the base of generated links, and the required
+    /// origin of mutating requests that use cookies. It must have no path, because pages are served at the root.
     pub fn with_public_url(self, url: &str) -> Result<Self, GatewayError> {
         let site = Site::new(url).map_err(invalid_public_url)?;
         if site.is_insecure() {
@@ -121,15 +122,14 @@ impl Gateway {
         Ok(self)
     }
 
-    /// Sets the address where no public one is configured: the socket on which the gateway listens. Browsers may reach
-    /// that under any name.
+    /// Uses the listening socket's URL when no public URL is configured. Browsers may then use any host name.
     pub fn listening_at(self, url: &str) -> Result<Self, GatewayError> {
         self.app.set_site(Site::listening(url).map_err(invalid_public_url)?);
         Ok(self)
     }
 
-    /// Sets the addresses from which to fetch the rounds of drand that draws wait for; the first that has a round is
-    /// used. With an empty list it fetches nothing, and logs a warning for each line that waits for its round.
+    /// Sets the URLs from which drand rounds are fetched for draws, tried in order. With an empty list, the gateway
+    /// fetches nothing and logs a warning for each queue that is waiting for a round.
     pub fn with_drand(self, urls: &[String]) -> Result<Self, GatewayError> {
         let sources = DrandSources::new(urls);
         let sources = sources
@@ -138,9 +138,9 @@ impl Gateway {
         Ok(self)
     }
 
-    /// Limits the requests of each address, so many a minute; an IPv6 network of 64 bits is one address, and a request
-    /// that changes something counts as ten. Behind `proxies`, addresses or networks, the address is the one that they
-    /// report. The first call counts; without any there is no limit.
+    /// Sets the rate limit per IP address. An IPv6 /64 counts as one address, and a mutating request counts as ten.
+    /// Behind the trusted `proxies` (addresses or networks), the forwarded client address is used. Only the first call
+    /// takes effect; by default there is no limit.
     pub fn with_address_limit<S: AsRef<str>>(self, per_minute: u32, proxies: &[S]) -> Result<Self, GatewayError> {
         let proxies = TrustedProxies::new(proxies)
             .map_err(|error| GatewayError { code: "invalid_proxy".to_owned(), detail: error.to_string() })?;
@@ -149,40 +149,41 @@ impl Gateway {
         Ok(self)
     }
 
-    /// Sets how many live streams may be open at once. By default there are four for five
-    /// [connections](GatewayConfig::connections_max).
+    /// Sets the maximum number of open live streams. The default is 80% of the [connection
+    /// limit](GatewayConfig::connections_max).
     pub fn with_streams(self, count: u32) -> Self {
         self.app.streams.set_limit(count);
         self
     }
 
-    /// Lets people with the role `admin` manage the cluster: `reads` shows it, `changes` changes it. Nodes with
-    /// certificates take changes from operators only. Without `changes`, problems name the command to run instead.
+    /// Enables cluster management for the `admin` role, with one client for `reads` and one for `changes`. With mTLS,
+    /// nodes accept changes only from operators. Without `changes`, error responses name the CLI command to run
+    /// instead.
     pub fn with_admin(self, reads: Admin, changes: Option<Admin>) -> Self {
         self.app.set_admin_client(reads, changes);
         self
     }
 
-    /// Lets organisers name these hosts for webhooks, though they are not on the public internet. Relays need the same.
+    /// Allows these non-public hosts as webhook targets. Relays need the same setting.
     pub fn with_webhook_hosts(self, hosts: vestibule_notifications::PrivateHostAllowlist) -> Self {
         self.app.notification_state.own_hosts.get_or_init(|| hosts);
         self
     }
 
-    /// Shows the mail in this box at `/mailbox`, to anybody who asks for a loopback address. That is everybody's tickets, so
-    /// it is only for a gateway that no other machine can reach.
+    /// Serves this mailbox at `/mailbox` to any request addressed to a loopback host. This exposes every buyer's
+    /// tickets, so use it only on a gateway that no other machine can reach.
     pub fn with_mailbox(self, mailbox: Arc<vestibule_notifications::Mailbox>) -> Self {
         self.app.notification_state.mailbox.get_or_init(|| mailbox);
         self
     }
 
-    /// Exports when the certificates that `connector` presents expire, as a metric under `name`.
+    /// Exports the expiry times of `connector`'s certificates as a metric under `name`.
     pub fn with_certificates(self, name: &'static str, connector: Arc<dyn Connector>) -> Self {
         self.app.metrics.certificates().add(name, connector);
         self
     }
 
-    /// Starts to fetch the rounds that lines wait for, if [addresses](Self::with_drand) are set.
+    /// Spawns the task that fetches drand rounds for waiting queues, if [URLs](Self::with_drand) are set.
     pub(crate) fn spawn_drand_fetcher(&self) {
         if let Some(sources) = self.drand.lock().take() {
             tokio::spawn(run_beacon_delivery(Arc::downgrade(&self.app), sources));
@@ -194,21 +195,21 @@ impl Gateway {
         router(Arc::clone(&self.edge))
     }
 
-    /// Reconciles payments in the background, and never ends: it polls the outcome of payments that were never
-    /// confirmed, ends those of orders that expire, and pays the refunds that orders owe. [`serve`](crate::serve) runs it; a caller that serves the
-    /// [`router`](Self::router) in another way has to run it too.
+    /// Runs payment reconciliation forever: polls unconfirmed payments, cancels the payments of expiring orders, and
+    /// pays due refunds. [`serve`](crate::serve) runs this task; callers that serve the [`router`](Self::router)
+    /// themselves must run it too.
     pub async fn reconcile_payments(&self) {
         self.app.run_reconciler().await;
     }
 
-    /// Another name of [`reconcile_payments`](Self::reconcile_payments).
+    /// An alias of [`reconcile_payments`](Self::reconcile_payments).
     pub async fn look_after_money(&self) {
         self.reconcile_payments().await;
     }
 
-    /// Tells the cluster again and again of whom this gateway hears, and never ends: whoever is inside and silent keeps
-    /// no room from those who wait. [`serve`](crate::serve) runs it; a caller that serves the
-    /// [`router`](Self::router) in another way may run it too. While no gateway does, nobody counts as gone.
+    /// Periodically reports active buyers to the cluster, so that idle admitted buyers stop counting against capacity.
+    /// Never returns. [`serve`](crate::serve) runs this task; it is optional for callers that serve the
+    /// [`router`](Self::router) themselves. If no gateway reports, no buyer counts as idle.
     pub async fn report_presence(&self) {
         self.app.run_presence_reporter().await;
     }
@@ -229,11 +230,10 @@ impl Gateway {
         });
     }
 
-    /// The access token of an organiser of the organisation called `name`, which is made if it does not exist. The user
-    /// id follows from the name, so every such token is for the same organiser.
+    /// Issues an organiser access token for the organisation called `name`, creating the organisation if needed. The
+    /// user id is derived from the name, so all such tokens identify the same organiser.
     ///
-    /// For operators (`demo`, `ctl token`): it asks for no credentials. It takes no longer than the configured
-    /// patience.
+    /// Intended for operators (`demo`, `ctl token`): no credentials are checked. The configured timeouts apply.
     pub async fn organizer_token(&self, name: &str) -> Result<OrganizerToken, GatewayError> {
         let user = organiser_user_id(name);
         let organisation = self.app.find_or_create_organisation(name, user).await?;
@@ -241,10 +241,10 @@ impl Gateway {
         Ok(OrganizerToken { token, expires_in: Duration::from_secs(secs), organisation })
     }
 
-    /// A link by which an organiser of the organisation called `name` signs in to the pages. It works once, and within
-    /// `lives`, a week at most. It begins with the public address.
+    /// Creates a single-use sign-in link, under the public URL, for an organiser of the organisation called `name`. The
+    /// link expires after `lives`, at most a week.
     ///
-    /// For operators, as [`organizer_token`](Self::organizer_token).
+    /// Intended for operators, like [`organizer_token`](Self::organizer_token).
     pub async fn sign_in_link(&self, name: &str, lives: Duration) -> Result<String, GatewayError> {
         let user = organiser_user_id(name);
         let organisation = self.app.find_or_create_organisation(name, user).await?;
@@ -252,28 +252,26 @@ impl Gateway {
         Ok(self.app.site().url(&path))
     }
 
-    /// The access token of an operator, for `Authorization: Bearer`.
+    /// Issues an operator access token, for `Authorization: Bearer`.
     ///
-    /// It needs the certificate of an operator, if the nodes ask for certificates.
+    /// Requires an operator certificate if the nodes use mTLS.
     pub async fn admin_token(&self) -> Result<String, GatewayError> {
         self.require_operator()?;
         Ok(self.app.tokens.issue_for_operator(admin_user_id(), self.app.config.access_ttl.as_secs()).await?)
     }
 
-    /// A link by which an operator signs in to the page of the cluster, as [`sign_in_link`](Self::sign_in_link) does
-    /// for organisers.
+    /// Like [`sign_in_link`](Self::sign_in_link), but signs an operator in to the cluster page.
     pub async fn admin_sign_in_link(&self, lives: Duration) -> Result<String, GatewayError> {
         let path = self.app.create_sign_in_link(admin_user_id(), Role::Admin, None, lives).await?;
         Ok(self.app.site().url(&path))
     }
 }
 
-/// The organiser in whose name operators act: one for each name of an organisation.
+/// The user id under which operators act for the named organisation.
 fn organiser_user_id(name: &str) -> UserId {
     derive_user_id(&format!("organizer\0{name}"))
 }
 
-/// The operator.
 fn admin_user_id() -> UserId {
     derive_user_id("admin")
 }

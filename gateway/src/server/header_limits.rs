@@ -1,23 +1,22 @@
-//! How much may stand in front of the body of a request.
+//! Size limits for request headers.
 
 use crate::http::problem::Problem;
 use http::{Request, Version};
 use vestibule_api::Code;
 
-/// The most header lines of a request.
 pub(super) const HEADERS_MAX: usize = 64;
 
-/// The longest head of a request, in bytes.
+/// The maximum size of a request head, in bytes.
 pub(super) const HEAD_LEN_MAX: usize = 64 << 10;
 
-/// The longest head that is read on an HTTP/2 connection. One longer than [`HEAD_LEN_MAX`] gets a problem from us; one
-/// longer than this is refused by hyper, without a body.
+/// The maximum head size that is read over HTTP/2. Heads above [`HEAD_LEN_MAX`] get a problem response; hyper rejects
+/// heads above this limit without a body.
 pub(super) const HTTP2_HEAD_LEN_MAX: u32 = 256 << 10;
 
-/// What each header adds to the length of its name and value, as HTTP/2 counts (RFC 9113, 6.5.2).
+/// The per-header overhead in HTTP/2's size calculation (RFC 9113, 6.5.2).
 const HEADER_OVERHEAD: usize = 32;
 
-/// 431: there is too much in front of the body.
+/// 431 Request Header Fields Too Large.
 pub(crate) fn head_too_large() -> Problem {
     let detail = format!(
         "the head of the request is too large: it may have {HEADERS_MAX} headers and {HEAD_LEN_MAX} bytes; a browser may have \
@@ -26,7 +25,7 @@ pub(crate) fn head_too_large() -> Problem {
     Problem::new(Code::HeadTooLarge, detail)
 }
 
-/// Whether the head of a request on an HTTP/2 connection is longer than one may be.
+/// Whether an HTTP/2 request's head exceeds [`HEAD_LEN_MAX`].
 pub(crate) fn is_head_too_large<B>(request: &Request<B>) -> bool {
     let headers = request.headers().iter().map(|(name, value)| name.as_str().len() + value.len() + HEADER_OVERHEAD);
     request.version() == Version::HTTP_2 && headers.sum::<usize>() > HEAD_LEN_MAX

@@ -1,4 +1,4 @@
-//! What the process that runs a gateway can set and ask about people and keys.
+//! [`Gateway`] methods for sign-in settings, key rotation and data erasure.
 
 use super::gateway::{Gateway, GatewayError};
 use crate::services::identity::{format_tombstone, parse_tombstones};
@@ -8,32 +8,34 @@ use vestibule_engine::{Millis, ACCOUNT_SESSION_TTL};
 use vestibule_auth::password::Pool;
 use vestibule_auth::provider::Provider;
 
-/// What becomes of the keys that new ones replace.
+/// How a key rotation treats the previous keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum OldKeys {
-    /// They are trusted for 30 more days, as long as any session lasts. Afterwards they open only what guests have, and codes.
+    /// The old keys stay valid for 30 days, the maximum session lifetime. After that they verify only guest tokens and
+    /// codes.
     Overlap,
-    /// They open only that, from now on: for a gateway that was in other hands.
+    /// From now on the old keys verify only guest tokens and codes. Use this after a gateway was compromised.
     Retire,
-    /// They open nothing any more. Guests lose their places, and codes end.
+    /// The old keys verify nothing. Guests lose their queue positions, and codes become invalid.
     Drop,
 }
 
 impl Gateway {
-    /// Lets people sign in at these services. All gateways of a cluster need the same. The first call counts.
+    /// Sets the external identity providers, which must be the same on all gateways of a cluster. Only the first call
+    /// takes effect.
     pub fn with_sign_in_providers(self, providers: Vec<Provider>) -> Self {
         self.app.identity_state.providers.get_or_init(|| providers);
         self
     }
 
-    /// Sets how many threads hash passwords; by default one. The first call counts.
+    /// Sets the number of password hashing threads (default: one). Only the first call takes effect.
     pub fn with_password_threads(self, threads: usize) -> Self {
         self.app.identity_state.passwords.get_or_init(|| Pool::new(threads.max(1)));
         self
     }
 
-    /// Replaces the keys of tokens. It needs the certificate of an operator, if the nodes ask for certificates.
+    /// Rotates the token signing keys. Requires an operator certificate if the nodes use mTLS.
     pub async fn rotate_keys(&self, old: OldKeys) -> Result<(), GatewayError> {
         self.require_operator()?;
         let overlap = match old {
@@ -44,20 +46,21 @@ impl Gateway {
         Ok(self.app.tokens.rotate_keys(overlap, Millis(0)).await.map(drop)?)
     }
 
-    /// Gives operators a key of their own if they have none, and replaces the keys with an overlap if they are older than this.
-    /// Returns whether it has replaced them.
+    /// Creates the operator key if it is missing, and rotates the keys with an overlap if they are older than
+    /// `age_max`. Returns whether they were rotated.
     pub async fn mind_keys(&self, age_max: Option<Duration>) -> Result<bool, GatewayError> {
         self.app.tokens.operator_key().await?;
         let Some(age_max) = age_max else { return Ok(false) };
         Ok(self.app.tokens.rotate_keys(Some(ACCOUNT_SESSION_TTL), Millis::from_secs(age_max.as_secs().max(1))).await?)
     }
 
-    /// The erasures of the last 400 days, one word each. They name nobody.
+    /// Returns a tombstone for each erasure of the last 400 days. Tombstones name no person.
     pub async fn erasures(&self) -> Result<Vec<String>, GatewayError> {
         Ok(self.app.list_erasures(false).await?.into_iter().map(|(at, erasure)| format_tombstone(at, erasure)).collect())
     }
 
-    /// Repeats all erasures whose words stand in a text, and gives their number: for a cluster that was restored.
+    /// Replays the erasures whose tombstones occur in `text`, for a cluster restored from a backup. Returns their
+    /// number.
     pub async fn repeat_erasures(&self, text: &str) -> Result<usize, GatewayError> {
         let all = parse_tombstones(text);
         for &(at, erasure) in &all {
@@ -66,8 +69,9 @@ impl Gateway {
         Ok(all.len())
     }
 
-    /// Takes names and addresses out of the past orders of houses that have said when, and finishes erasures.
-    /// [`serve`](crate::serve) does it every hour; a caller that serves the [`router`](Self::router) in another way has to call it.
+    /// Applies each organisation's data retention period by removing names and addresses from past orders, and
+    /// completes pending erasures. [`serve`](crate::serve) does this hourly; callers that serve the
+    /// [`router`](Self::router) themselves must call it too.
     pub async fn forget_due(&self) -> Result<(), GatewayError> {
         Ok(self.app.erase_expired_data().await?)
     }

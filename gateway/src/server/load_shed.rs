@@ -1,8 +1,8 @@
-//! Room for requests under way. Whoever needs much of it leaves room for others.
+//! Load shedding: limits in-flight requests, with a fair share per showtime and group.
 //!
-//! A show may take three slots for each one that is free, and so may a group of shows. Alone, it gets three quarters
-//! of the gateway; the more others need, the less. So neither a show for which everybody comes, nor one whose group
-//! does not answer, keeps people away from the others.
+//! A showtime or a group may hold three slots for each free slot. That is three quarters of an otherwise idle gateway,
+//! and less as other traffic grows. Neither a popular showtime nor an unresponsive group can therefore starve the
+//! others.
 
 use crate::common::metrics::ShedReason;
 use parking_lot::Mutex;
@@ -13,7 +13,7 @@ use vestibule_engine::{GroupId, HoldId, OrderId, ShowtimeId};
 /// How many slots a show or a group may have for each free one.
 const TAKEN_FOR_EACH_FREE: usize = 3;
 
-/// The slots of a gateway.
+/// The gateway's slots for in-flight requests.
 pub(crate) struct Slots {
     max: usize,
     taken: Mutex<SlotUsage>,
@@ -26,10 +26,10 @@ struct SlotUsage {
     by_show: BTreeMap<ShowtimeId, usize>,
 }
 
-/// What a request is about, as far as its path says it.
+/// The group and showtime that a request's path refers to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct RequestTarget {
-    /// The directory, if it is about no show.
+    /// The directory, if the path refers to no showtime, hold or order.
     group: GroupId,
     show: Option<ShowtimeId>,
 }
@@ -77,7 +77,7 @@ impl Slots {
     }
 }
 
-/// A slot that is taken.
+/// An acquired slot, released on drop.
 pub(crate) struct Slot {
     slots: Arc<Slots>,
     target: RequestTarget,
@@ -111,7 +111,7 @@ mod tests {
         ShowtimeId::new(GroupId(group), number)
     }
 
-    /// Takes as many slots as it gets.
+    /// Takes slots until one is refused.
     fn fill(slots: &Arc<Slots>, path: &str) -> Vec<Slot> {
         std::iter::from_fn(|| slots.take(path).ok()).collect()
     }

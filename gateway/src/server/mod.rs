@@ -1,10 +1,9 @@
-//! The front door: connections, what every request passes, and the [`Gateway`] that puts all floors together.
+//! The HTTP server: connection handling, middleware, the router, and the [`Gateway`] handle that wires all layers
+//! together.
 //!
-//! `head`, `request_id`, `slots` with `reserve`, `limits`, `shown`: what is checked of every request. `cors`, `protect`: the
-//! headers of every answer. `edge`: does all that, and writes problems and metrics.
-//! `at_once`: answers the status of a line. `router`: the faces behind the edge. `gateway`: the handle of the process,
-//! with `crowds`. `connection`: accepts connections,
-//! bounds what each may cost, and closes them without losing a response.
+//! `connection` accepts connections, bounds their cost and closes them without losing a response. `edge` runs the
+//! middleware on every request (header limits, request ids, load shedding, rate limits, CORS, security headers),
+//! renders problems and records metrics. `fast_path` serves the queue status ahead of `router`.
 
 mod fast_path;
 mod connection;

@@ -1,4 +1,4 @@
-//! The id by which a request is known in answers and logs.
+//! Request ids (`X-Request-Id`) for responses and logs.
 
 use http::{HeaderMap, HeaderName, HeaderValue};
 use sha2::{Digest, Sha256};
@@ -10,7 +10,7 @@ pub(super) const REQUEST_ID: HeaderName = HeaderName::from_static("x-request-id"
 /// The longest request id that is accepted from a client.
 const REQUEST_ID_LEN_MAX: usize = 64;
 
-/// Makes ids without asking the operating system for each: the hash of a secret and a count, which hides the count.
+/// Generates ids without a system call, by hashing a secret and a counter. The hash hides the counter.
 pub(super) struct RequestIds {
     secret: u128,
     count: AtomicU64,

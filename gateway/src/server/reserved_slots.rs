@@ -1,6 +1,6 @@
-//! Slots on top of the others, for those who are admitted: when there is too much, whoever is buying goes on buying.
+//! Extra request slots for admitted buyers, so that purchases continue during load shedding.
 //!
-//! The cluster is not asked who is admitted. An admission token says so, and a browser has one in a cookie.
+//! Admission is proved by an admission token (a cookie, in browsers), without querying the cluster.
 
 use super::credential::{Credential, extract_credential};
 use super::load_shed::{Slot, Slots};
@@ -11,18 +11,18 @@ use http::{HeaderMap, Method};
 use std::sync::Arc;
 use std::time::Duration;
 
-/// Nearly all tokens are checked at once. A request without a slot does not wait long for the others.
+/// Nearly all tokens verify immediately. This bounds the wait for the others, since the request holds no slot yet.
 const VERIFY_TIMEOUT: Duration = Duration::from_millis(100);
 
 pub(super) struct ReservedSlots(Arc<Slots>);
 
 impl ReservedSlots {
-    /// A quarter of the other slots.
+    /// Reserves an additional quarter of `requests_max`.
     pub(super) fn new(requests_max: usize) -> Self {
         Self(Slots::new(requests_max / 4))
     }
 
-    /// A slot for a request that found no other, if it may have one.
+    /// Takes a reserved slot for a request that would otherwise be shed, if it is eligible.
     pub(super) async fn take(&self, app: &AppState, method: &Method, path: &str, headers: &HeaderMap) -> Option<Slot> {
         let grant = async |cookie| match extract_credential(app, headers, cookie)? {
             Credential::Token(token) => Some(app.tokens.verify(&token).await.ok()?.caller.grant),

@@ -1,4 +1,4 @@
-//! All routes of all faces, behind the edge.
+//! Builds the router from all API and page routes, wrapped in the edge middleware.
 
 use super::edge::{Edge, edge_middleware};
 use crate::http::problem::Problem;
@@ -11,12 +11,12 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_api::rights::{RoutePermission, Right};
 
-/// Everything that is served, and who may ask for it: pages, JSON calls and fixed paths.
+/// Lists every route (pages, API and fixed paths) with its access rule.
 pub fn rights() -> Vec<Right> {
     [pages::PAGES, routes::CALLS, routes::FIXED].concat().into_iter().map(|(right, _)| right).collect()
 }
 
-/// The routes of houses, each with the scope that it needs and its name in the audit log.
+/// Lists the organisation routes, each with its required scope and audit log action.
 pub fn route_permissions() -> Vec<RoutePermission> {
     let permission = |&(Right { method, path, .. }, need): &(Right, ScopeRequirement)| {
         need.map(|(scope, action)| RoutePermission { method, path, scope, action })
@@ -24,7 +24,6 @@ pub fn route_permissions() -> Vec<RoutePermission> {
     pages::PAGES.iter().chain(routes::CALLS).filter_map(permission).collect()
 }
 
-/// All routes.
 pub(super) fn router(edge: Arc<Edge>) -> Router {
     let app = Arc::clone(&edge.app);
     Router::new()

@@ -1,23 +1,25 @@
-//! The headers that keep a browser from misusing an answer. Pages bring their own.
+//! Security headers (CSP, HSTS, `nosniff`, referrer policy). Pages set their own.
 
 use crate::services::AppState;
 use crate::pages::HSTS;
 use http::{HeaderMap, HeaderValue, header};
 
 const NOSNIFF: HeaderValue = HeaderValue::from_static("nosniff");
-/// The policy of JSON calls.
+/// The content security policy for API responses.
 const API_CSP: HeaderValue = HeaderValue::from_static("default-src 'none'; base-uri 'none'; frame-ancestors 'none'");
-/// That of files and redirects. It has no `default-src`: the policy of a worker's script says what the worker may fetch.
+/// The policy for files and redirects. It omits `default-src`, because the policy on a worker script restricts what the
+/// worker may fetch.
 const FILE_CSP: HeaderValue = HeaderValue::from_static("object-src 'none'; base-uri 'none'; frame-ancestors 'none'");
 const SAME_ORIGIN: HeaderValue = HeaderValue::from_static("same-origin");
 const HSTS_VALUE: HeaderValue = HeaderValue::from_static(HSTS);
 
-/// The status of a line is asked for most, and gets only this. With it, no browser takes JSON for a document.
+/// The queue status is the hottest route and gets only `nosniff`, which stops browsers from treating JSON as a
+/// document.
 pub(super) fn add_nosniff(headers: &mut HeaderMap) {
     headers.insert(header::X_CONTENT_TYPE_OPTIONS, NOSNIFF);
 }
 
-/// Adds them to an answer that is no page. A policy that it has stays.
+/// Adds the security headers to a response other than a page. An existing policy is kept.
 pub(super) fn add_security_headers(app: &AppState, is_api: bool, headers: &mut HeaderMap) {
     if headers.contains_key(header::REFERRER_POLICY) {
         return;

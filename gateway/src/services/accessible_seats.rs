@@ -1,6 +1,6 @@
-//! Wheelchair spaces and companion seats: until some hours before the show they are reserved for people who need them.
+//! Accessible seating: wheelchair spaces and companion seats are reserved until a set number of hours before the show.
 //!
-//! Nobody has to prove a need. The buyer has to confirm it when picking such a seat by name, so that nobody takes one
+//! No proof of need is required. A buyer who picks an accessible seat must confirm the need, which prevents booking one
 //! by accident.
 
 use super::state::AppState;
@@ -11,13 +11,13 @@ use crate::tokens::Caller;
 use vestibule_cluster::{CallError, ClusterCalls};
 use vestibule_engine::{KeepAccessible, RequestId, SeatId, ShardCommand, ShowtimeId};
 
-/// The default for a new sale. People who need such a seat plan ahead, and on the last day an empty one helps nobody.
+/// Buyers who need accessible seats plan ahead, so by default unsold ones go on general sale on the last day.
 const DEFAULT_OPENS_HOURS: u32 = 24;
-/// The most hours that a sale may set: a year.
+/// One year.
 const OPENS_HOURS_MAX: u32 = 8_760;
 const HOUR: u64 = 60 * 60 * 1_000;
 
-/// Refuses hours out of bounds, before anything is changed.
+/// Validates the hours. Call this before making any change.
 pub(super) fn check_opens_hours(given: Option<Option<u32>>) -> Result<(), ServiceError> {
     match given.flatten() {
         Some(hours) if hours > OPENS_HOURS_MAX => {
@@ -28,12 +28,12 @@ pub(super) fn check_opens_hours(given: Option<Option<u32>>) -> Result<(), Servic
     }
 }
 
-/// The hours of a new sale: as given, or the default. `None` if anybody may pick these seats, or the venue has none.
+/// The given or default hours for a new sale. `None` if accessible seats are unrestricted or the venue has none.
 pub(super) fn initial_opens_hours(layout: &Layout, given: Option<Option<u32>>) -> Option<u32> {
     given.unwrap_or(Some(DEFAULT_OPENS_HOURS)).filter(|_| !layout.accessible.is_empty())
 }
 
-/// Sets in the group how long these seats are reserved.
+/// Stores in the shard how long accessible seats stay reserved.
 async fn store_accessible_hours(
     cluster: &ClusterCalls,
     request: RequestId,
@@ -46,7 +46,7 @@ async fn store_accessible_hours(
 }
 
 impl AppState {
-    /// Sets the hours of a new sale.
+    /// Sets how long a new sale reserves its accessible seats.
     pub(super) async fn init_accessible_hours(
         &self,
         request: RequestId,
@@ -57,13 +57,13 @@ impl AppState {
         // `None` is what a group starts with, so there is nothing to set.
         let Some(hours) = initial_opens_hours(layout, given) else { return Ok(()) };
         match store_accessible_hours(&self.cluster, request, showtime, Some(hours)).await {
-            // It is only a default: the sale works without it.
+            // The organiser did not request the default, and the sale works without it.
             Err(ServiceError::Cluster(CallError::Upgrading)) if given.is_none() => Ok(()),
             done => done,
         }
     }
 
-    /// Changes the setting of a sale, if one is given. Returns the setting after that.
+    /// Updates the setting if a value is given, and returns the current value.
     pub(super) async fn update_accessible_hours(
         &self,
         caller: Caller,
@@ -79,8 +79,8 @@ impl AppState {
         self.accessible_hours(&showtime).await
     }
 
-    /// Until how many hours before the show these seats are reserved; `None` if anybody may pick them, or the venue has
-    /// none.
+    /// How many hours before the show accessible seats go on general sale. `None` if they are unrestricted or the venue
+    /// has none.
     pub(crate) async fn accessible_hours(&self, showtime: &Showtime) -> Result<Option<u32>, ServiceError> {
         if showtime.layout.accessible.is_empty() {
             return Ok(None);
@@ -88,21 +88,21 @@ impl AppState {
         Ok(self.cluster.accessible_hours(showtime.id()).await?)
     }
 
-    /// Whether a buyer who picks such a seat has to confirm the need now.
+    /// Whether a buyer must currently confirm the need for an accessible seat.
     pub(crate) async fn requires_accessibility_confirmation(&self, showtime: &Showtime) -> Result<bool, ServiceError> {
         let hours = self.accessible_hours(showtime).await?;
         let opens_at = hours.map(|hours| showtime.starts_at().0.saturating_sub(u64::from(hours) * HOUR));
         Ok(opens_at.is_some_and(|opens_at| self.clock.now().0 < opens_at))
     }
 
-    /// Whether such seats are all that is left, so that most people would wait for nothing.
+    /// Whether only accessible seats remain, in which case most buyers would queue in vain.
     pub(crate) async fn is_only_accessible_left(&self, showtime: &Showtime, status: &Status) -> bool {
         let left: usize = status.view.availability.iter().map(|counts| counts.available as usize).sum();
         let may_be = (1..=showtime.layout.accessible.len()).contains(&left) && status.stale_age().is_none();
         may_be && self.cache.seats(showtime.id()).await.is_ok_and(|showtime| showtime.has_only_accessible())
     }
 
-    /// Refuses seats that are reserved for others. The staff of the house may take them for anybody.
+    /// Rejects accessible seats that are still reserved. The organisation's staff are exempt.
     pub(super) async fn check_accessible_seats(&self, caller: Caller, showtime: &Showtime, seats: &[SeatId]) -> Result<(), ServiceError> {
         let layout = &showtime.layout;
         let kept = seats.iter().filter(|seat| layout.accessible.binary_search(seat).is_ok());

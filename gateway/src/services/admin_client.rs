@@ -1,4 +1,4 @@
-//! How operators reach the nodes, and the last overview of the cluster.
+//! The admin client for the cluster's nodes, with a cached cluster overview.
 
 use crate::common::error::ServiceError;
 use crate::common::single_flight::SingleFlight;
@@ -10,31 +10,29 @@ use vestibule_cluster::admin::{Admin, Overview};
 use vestibule_cluster::seams::Clock;
 use vestibule_engine::Timestamp;
 
-/// An overview of the cluster is reused for this time.
 const OVERVIEW_TTL: Duration = Duration::from_millis(500);
 
-/// A node that does not answer delays an overview by a second or two. Callers wait at most this long, and then get the
-/// last one if it is not older than [`OLD_MAX`].
+/// An unreachable node delays a refresh by a second or two. After this wait, callers get the cached overview if it is
+/// no older than [`STALE_AGE_MAX`].
 const REFRESH_WAIT_MAX: Duration = Duration::from_millis(300);
 
 const STALE_AGE_MAX: Duration = Duration::from_secs(3);
 
-/// An overview of the cluster at some time.
+/// A timestamped overview of the cluster.
 #[derive(Debug)]
 pub(crate) struct ClusterOverview {
     pub(crate) overview: Overview,
     pub(crate) at: Timestamp,
-    /// When collecting it began.
+    /// When the fetch started.
     since: Instant,
 }
 
-/// How operators reach the nodes.
 pub(crate) struct ClusterAdminClient {
     reads: Admin,
-    /// `None` if the nodes accept no changes from here.
+    /// `None` if this gateway has read-only access.
     pub(super) changes: Option<Admin>,
     cache: Mutex<OverviewCache>,
-    /// The overview that is being collected.
+    /// The refresh in progress, shared by concurrent callers.
     in_flight: SingleFlight<(), Arc<ClusterOverview>>,
 }
 
@@ -77,7 +75,7 @@ impl ClusterAdminClient {
         seen
     }
 
-    /// The cluster has changed: what is being collected may not show it.
+    /// Invalidates the cached overview and any refresh in progress, which may predate a cluster change.
     pub(super) fn invalidate(&self) {
         self.in_flight.invalidate(&());
         self.cache.lock().changed = Some(Instant::now());

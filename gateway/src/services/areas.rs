@@ -1,4 +1,4 @@
-//! Areas for standing: how many places each has in one showtime, and how many of them are kept back.
+//! Standing areas: their capacity and blocked places in a showtime.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::state::AppState;
@@ -8,7 +8,7 @@ use crate::tokens::Caller;
 use vestibule_cluster::Consistency;
 use vestibule_engine::{AreaCounts, AreaSize, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, SizeArea};
 
-/// An area as its house sees it.
+/// The organiser's view of a standing area.
 pub(crate) struct StandingAreaStatus {
     pub(crate) name: String,
     pub(crate) size: AreaSize,
@@ -32,7 +32,7 @@ impl AppState {
         Ok(areas.collect())
     }
 
-    /// Changes the capacity of an area, what is kept back of it, or both.
+    /// Updates an area's capacity, its number of blocked places, or both.
     pub(crate) async fn size_area(
         &self,
         caller: Caller,

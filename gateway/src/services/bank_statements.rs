@@ -1,5 +1,4 @@
-//! Loads a bank statement. Each line has an id that the engine keeps, so a statement may be loaded again, also after a
-//! crash half-way.
+//! Bank statement import. The engine stores each line's id, so importing a statement again is safe, even after a crash.
 
 use super::payments::payment_id;
 use super::state::AppState;
@@ -18,32 +17,33 @@ use vestibule_engine::{
 };
 use vestibule_payments::bank::statement::{self, Credit};
 
-/// How many lines are booked at once.
+/// How many lines are recorded concurrently.
 const CONCURRENCY: usize = 16;
-/// By how much the day of one transfer may differ between two exports: one has the booking, one the value date.
+/// How far a transfer's date may differ between two exports, since one may use the booking date and the other the value
+/// date.
 const DATE_TOLERANCE: Millis = Millis(5 * 24 * 60 * 60 * 1_000);
 const LINE_PREFIX: &str = "line_";
 
-/// What has become of a line.
+/// The result of importing a statement line.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum StatementLineStatus {
-    /// It names no order of the house, or several.
+    /// The line references no order of the organisation, or several orders.
     Unmatched,
-    /// Its order has a transfer that may be the same money, so it is left to staff.
+    /// The order already has a transfer that may be the same one, so staff must decide.
     PossibleDuplicate,
-    /// The order still waits for the rest.
+    /// The order still awaits the balance.
     PartiallyPaid,
-    /// It has bought nothing: the order was paid or has ended. The money has to go back.
+    /// The order was already paid or has ended, so the transfer must be refunded.
     RefundDue,
-    /// The order is paid, and a part of the money has to go back.
+    /// The order is paid, and the excess must be refunded.
     Overpaid,
     Paid,
-    /// It was booked before.
+    /// The line was recorded earlier.
     AlreadyRecorded,
 }
 
 impl StatementLineStatus {
-    /// What a transfer has done to an order, from its state before.
+    /// Classifies a transfer from the order's state before and after it.
     pub(crate) fn of(amount: Money, before: OrderState, order: &OrderView) -> Self {
         match order.state {
             OrderState::Completed if before == OrderState::Completed => Self::RefundDue,
@@ -74,18 +74,19 @@ pub(crate) struct StatementLine {
     pub(crate) order: Option<OrderId>,
 }
 
-/// The money that has arrived, in the order of the file, and how many lines are something else.
+/// A statement's credits in file order, and the number of other lines.
 pub(crate) struct ImportedStatement {
     pub(crate) lines: Vec<StatementLine>,
     pub(crate) others: usize,
 }
 
-/// Whether a line may be money that was booked before in another shape. `file` has the ids of all lines that came with it.
+/// Whether a line may duplicate a transfer recorded manually or from another export. `file` has the ids of all lines in
+/// this statement.
 fn is_possible_duplicate(payment_history: &PaymentHistory, amount: Money, at: Timestamp, file: &BTreeSet<String>) -> bool {
     let transfers =
         payment_history.transactions.iter().filter(|it| it.kind == TransactionKind::Payment && it.way == BY_TRANSFER);
     let (by_hand, by_line): (Vec<_>, Vec<_>) = transfers.partition(|it| it.reference.is_empty());
-    // The engine takes a line for a transfer that was confirmed with its very amount.
+    // The engine itself matches a line to a manually confirmed transfer of exactly the same amount.
     if !by_hand.is_empty() {
         return by_hand.iter().all(|it| it.amount != amount);
     }
@@ -94,7 +95,8 @@ fn is_possible_duplicate(payment_history: &PaymentHistory, amount: Money, at: Ti
 }
 
 impl AppState {
-    /// Books every line that names an order of the caller's house. `usual` is the currency of a table that names none.
+    /// Records every line that references an order of the caller's organisation. `default_currency` applies if the file
+    /// specifies none.
     pub(crate) async fn import_bank_statement(&self, caller: Caller, file: Bytes, default_currency: Currency) -> Result<ImportedStatement, ServiceError> {
         let organisation = caller.organiser()?.organisation()?;
         let read = self.file_pool.run(move || statement::read(&file, default_currency)).await?.map_err(ServiceError::BadFile)?;
@@ -109,7 +111,7 @@ impl AppState {
             StatementLine { id, credit, status, order }
         });
         let mut lines: Vec<StatementLine> = lines.collect();
-        // A line is no longer doubtful once another has turned out to be the transfer that was confirmed.
+        // Two passes: a possible duplicate is cleared once another line matches the manually confirmed transfer.
         for required_status in [StatementLineStatus::Unmatched, StatementLineStatus::PossibleDuplicate] {
             let booked = stream::iter(lines).map(|line| self.record_statement_line(organisation, (&zone, &file), required_status, line));
             lines = booked.buffered(CONCURRENCY).try_collect().await?;
@@ -118,7 +120,7 @@ impl AppState {
         Ok(ImportedStatement { lines, others: read.others })
     }
 
-    /// Books a line if it stands as `turn` says.
+    /// Records a line if its status is `required_status`.
     async fn record_statement_line(
         &self,
         organisation: OrganisationId,
@@ -152,13 +154,13 @@ impl AppState {
             Ok(Outcome::PaymentKnown { .. }) => StatementLineStatus::AlreadyRecorded,
             Ok(Outcome::Ordered { order }) => StatementLineStatus::of(credit.amount, before.order.state, &order),
             Ok(other) => return Err(unexpected(&other)),
-            // Such as an amount that no order can have. One line does not stop the others.
+            // The line was refused, for example for an impossible amount. Continue with the other lines.
             Err(_) => return Ok(line),
         };
         Ok(StatementLine { status, order: Some(order), ..line })
     }
 
-    /// For each of these lines, the order for which it was booked.
+    /// For each line id, the order for which it was recorded, if any.
     async fn find_recorded_statement_lines(&self, ids: &[String]) -> Result<Vec<Option<OrderId>>, ServiceError> {
         let (groups, mut booked) = (self.cache.group_count().await?, vec![None; ids.len()]);
         for (ids, booked) in ids.chunks(REFERENCES_MAX).zip(booked.chunks_mut(REFERENCES_MAX)) {
@@ -173,7 +175,7 @@ impl AppState {
         Ok(booked)
     }
 
-    /// Refuses what is no id of a line, and a line that was booked for another order.
+    /// Rejects a malformed line id, or a line already recorded for another order.
     pub(super) async fn check_statement_line_unused(&self, line: &str, order: OrderId) -> Result<(), ServiceError> {
         let digits = line.strip_prefix(LINE_PREFIX).filter(|digits| digits.len() == 32);
         if !digits.is_some_and(|digits| digits.bytes().all(|byte| byte.is_ascii_hexdigit())) {

@@ -1,4 +1,4 @@
-//! Money that moves without a provider: buyers who pay by bank transfer, and refunds that the house pays itself.
+//! Payments without a provider: bank transfers and manual refunds.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::orders::{OrderWithShowtime, extract_order};
@@ -21,33 +21,33 @@ use vestibule_engine::{
 use vestibule_payments::bank::payee::Payee;
 use vestibule_payments::bank::reference;
 
-/// A transfer is offered while it has at least this long to arrive.
+/// Bank transfer is offered only while the money has at least this long to arrive.
 const LEAD_TIME_MIN: Millis = Millis(24 * 60 * 60 * 1_000);
 
-/// What a buyer has to transfer.
+/// The payment instructions shown to the buyer.
 pub(crate) struct BankTransferDetails {
-    /// `None` if the house has taken its account away since.
+    /// `None` if the organisation has since removed its bank account.
     pub(crate) payee: Option<Payee>,
     pub(crate) reference: String,
-    /// What has not arrived yet.
+    /// The outstanding amount.
     pub(crate) amount: Money,
 }
 
-/// An order's money, for its buyer or its house.
+/// An order's payments and refunds, as shown to its buyer or organisation.
 pub(crate) struct OrderPaymentStatus {
     pub(crate) view: MoneyView,
     /// Set while the order waits for a transfer.
     pub(crate) transfer: Option<BankTransferDetails>,
     pub(crate) repayment: Option<NextRefundStatus>,
-    /// `false` if the provider was asked about the payment under way, and has not answered.
+    /// `false` if polling the payment in progress got no response from the provider.
     pub(crate) is_current: bool,
 }
 
-/// Money that staff have seen move.
+/// A transfer or refund entered by staff.
 #[derive(Debug, Clone)]
 pub(crate) struct ManualTransaction {
     pub(crate) amount: Money,
-    /// Without one: today.
+    /// Defaults to today.
     pub(crate) day: Option<Date>,
     pub(crate) note: String,
 }
@@ -57,7 +57,7 @@ fn payee_from_profile(text: impl Fn(&str) -> Option<String>) -> Option<Payee> {
 }
 
 impl AppState {
-    /// The profile of a house, which has its bank account.
+    /// An organisation's profile, including its bank account.
     pub(crate) async fn get_organisation_profile(&self, organisation: OrganisationId, consistency: Consistency) -> Result<Profile, ServiceError> {
         let of = ProfileOf::Organisation(organisation);
         Ok(self.cluster.profiles(vec![of], consistency).await?.remove(&of).unwrap_or_default())
@@ -69,7 +69,7 @@ impl AppState {
         Ok(payee_from_profile(|name| cached_event.text(of, name).map(str::to_owned)))
     }
 
-    /// Until when an order would wait for a transfer, if one is offered now.
+    /// The payment deadline of a bank transfer chosen now, or `None` if bank transfer is not offered.
     pub(crate) async fn bank_transfer_deadline(&self, showtime: &Showtime) -> Result<Option<Timestamp>, ServiceError> {
         showtime.refresh_terms_if_stale().await?;
         let (now, terms) = (self.clock.now(), showtime.terms().transfer);
@@ -78,7 +78,7 @@ impl AppState {
         Ok(self.showtime_payee(showtime).await?.map(|_| deadline))
     }
 
-    /// The terms on which a sale of the caller's house takes transfers, and whether the house has a bank account.
+    /// A sale's bank transfer terms, and whether the caller's organisation has a bank account.
     pub(crate) async fn get_transfer_terms(
         &self,
         caller: Caller,
@@ -90,7 +90,7 @@ impl AppState {
         Ok((showtime.terms().transfer, payee_from_profile(|name| profile.get(name).cloned()).is_some()))
     }
 
-    /// Lets the buyers of a showtime pay by transfer, or no longer.
+    /// Enables or disables payment by bank transfer for a showtime.
     pub(crate) async fn offer_transfer(
         &self,
         caller: Caller,
@@ -120,7 +120,7 @@ impl AppState {
         Ok(written)
     }
 
-    /// Keeps an order open for a transfer. A payment that is open on a provider's page is ended first.
+    /// Keeps an order open for a bank transfer. Any open hosted-page payment is cancelled first.
     pub(crate) async fn await_transfer(&self, caller: Caller, id: OrderId) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let BoughtView { order, name, .. } = *self.get_own_order(caller, id).await?;
         let loaded = self.with_showtime(Box::new(order), name).await?;
@@ -128,7 +128,7 @@ impl AppState {
             return Err(out_of_bounds("method", "this sale takes no transfers now"));
         }
         let ask = AwaitTransfer { order: id, user: loaded.order.user, latest: loaded.showtime.starts_at() };
-        // Repeating it changes nothing, so it needs no key.
+        // The command is idempotent, so it needs no idempotency key.
         let send = async || {
             let command = ShardCommand::AwaitTransfer(ask.clone());
             self.cluster.shard(id.group(), RequestId(self.ids.draw()), command).await?.into_write_result(None, extract_order)
@@ -140,12 +140,13 @@ impl AppState {
         Ok(written?.map(|order| OrderWithShowtime { order, ..loaded }))
     }
 
-    /// Whether the buyer of an order has chosen a transfer, as far as that can be read now.
+    /// Whether the order's buyer chose bank transfer. `false` if the order cannot be read.
     pub(crate) async fn is_awaiting_transfer(&self, id: OrderId) -> bool {
         self.get_order_transactions(id).await.is_ok_and(|view| view.dealings.awaits_transfer)
     }
 
-    /// The money of an order that the caller has found. With `looks`, the provider is asked about the payment under way.
+    /// The payment status of an order whose access has already been checked. With `should_poll`, the provider is polled
+    /// for the payment in progress.
     pub(crate) async fn get_order_payment_status(&self, loaded: &OrderWithShowtime, should_poll: bool) -> Result<OrderPaymentStatus, ServiceError> {
         let view = match self.get_order_transactions(loaded.order.order).await {
             Err(ServiceError::Cluster(CallError::Upgrading)) => {
@@ -168,7 +169,8 @@ impl AppState {
         Ok(OrderPaymentStatus { view, transfer, repayment, is_current })
     }
 
-    /// Noon of a day of a house. Without a day, and for today, the engine takes its own time.
+    /// Noon on `day` in the organisation's time zone. For `None`, or if noon is still ahead, the engine uses its own
+    /// time.
     pub(super) async fn manual_transaction_time(&self, organisation: OrganisationId, day: Option<Date>) -> Result<Timestamp, ServiceError> {
         let Some(day) = day else { return Ok(Timestamp(u64::MAX)) };
         let zone = time_zones::named(self.organisation_time_zone(organisation).await?.as_deref());
@@ -176,7 +178,7 @@ impl AppState {
         noon.ok_or_else(|| out_of_bounds("day", "it is still to come, or before 1970"))
     }
 
-    /// Books a transfer that staff have seen. `line` is its id, if it is a line of a statement that names no order.
+    /// Records a transfer confirmed by staff. `line` is the id of the unmatched statement line it came from, if any.
     pub(crate) async fn confirm_transfer(
         &self,
         caller: Caller,
@@ -199,7 +201,7 @@ impl AppState {
         self.record_manual_transaction(caller, loaded, key, ShardCommand::RecordTransfer(record)).await
     }
 
-    /// Books money that the house has paid back itself, so that it is not tried again.
+    /// Records a refund that the organisation paid manually, so that it is not retried.
     pub(crate) async fn record_manual_refund(
         &self,
         caller: Caller,

@@ -1,7 +1,7 @@
-//! Gives rounds to the lines that wait for them.
+//! Delivers drand beacon rounds to the queues whose draws need them.
 //!
-//! Several gateways may do so at once: a round has only one signature, and recording it again changes nothing. A
-//! gateway without addresses logs a warning for lines that have waited too long.
+//! Several gateways may deliver concurrently: a round has only one signature, and recording it is idempotent. A gateway
+//! with no drand URL logs a warning for overdue queues.
 
 use super::state::AppState;
 use crate::drand::{Chain, DrandSources};
@@ -13,26 +13,26 @@ use tokio::time::Instant;
 use vestibule_cluster::Applied;
 use vestibule_engine::{GroupId, Millis, PlannedBeacon, RecordBeacon, RequestId, ShardCommand, ShowtimeId, Timestamp};
 
-/// How often groups are asked for which rounds their lines wait.
+/// How often the groups are queried for the rounds their queues need.
 const REFRESH_INTERVAL: Duration = Duration::from_secs(10);
 /// How often to check whether a round is due.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
-/// The pause after a round could not be delivered; it doubles each time.
+/// The initial backoff after a failed delivery. It doubles with each failure.
 const BACKOFF_MIN: Duration = Duration::from_secs(1);
 const BACKOFF_MAX: Duration = Duration::from_secs(60);
-/// How long other gateways have to deliver a round, before a gateway without addresses warns that it is missing.
+/// How long a gateway with no drand URL waits for other gateways to deliver a round before it warns.
 const WARNING_DELAY: Millis = Millis(10_000);
 
-/// A round of a chain.
+/// A chain name and a round number.
 type Round = (&'static str, u64);
 
 #[derive(Default)]
 struct BeaconWatcher {
     planned: BTreeMap<GroupId, Vec<PlannedBeacon>>,
     refreshed_at: Option<Instant>,
-    /// Rounds that could not be delivered: when to retry, and the length of that pause.
+    /// The next retry time and current backoff of each round whose delivery failed.
     backoffs: BTreeMap<Round, (Instant, Duration)>,
-    /// Lines whose missing round is in the log already.
+    /// Queues whose missing round has already been logged.
     warned: BTreeSet<ShowtimeId>,
 }
 
@@ -70,7 +70,7 @@ impl BeaconWatcher {
         }
     }
 
-    /// Asks all groups. If one does not answer, its last answer stays.
+    /// Reloads the planned rounds from all groups, keeping the previous result for a group that fails.
     async fn refresh(&mut self, app: &AppState) {
         let count = app.cache.group_count().await.unwrap_or_default();
         for group in (1..=count).map(GroupId) {
@@ -96,7 +96,7 @@ impl BeaconWatcher {
         }
     }
 
-    /// Lines that still wait although their round was published a while ago. Each is returned once.
+    /// Queues still waiting for a round published at least `WARNING_DELAY` ago. Each is returned only once.
     fn newly_overdue(&mut self, now: Timestamp) -> Vec<(ShowtimeId, Round)> {
         let mut waiting = BTreeMap::new();
         for beacon in self.planned.values().flatten().filter(|beacon| beacon.opens_at <= Some(now)) {
@@ -109,7 +109,7 @@ impl BeaconWatcher {
         waiting.into_iter().filter(|(showtime, _)| self.warned.insert(*showtime)).collect()
     }
 
-    /// Published rounds, and the lines that wait for them.
+    /// Published rounds and the queues waiting for them.
     fn due(&self, app: &AppState) -> BTreeMap<Round, (&'static Chain, Vec<ShowtimeId>)> {
         let now = app.clock.now();
         let mut due = BTreeMap::new();
@@ -125,7 +125,7 @@ impl BeaconWatcher {
     }
 }
 
-/// Fetches a round and gives it to these lines. `false` if one of them did not get it.
+/// Fetches a round and records it for each showtime. Returns `false` on any failure.
 async fn deliver_round(app: &AppState, sources: &DrandSources, chain: &'static Chain, round: u64, showtimes: &[ShowtimeId]) -> bool {
     let Some(randomness) = sources.fetch(chain, round, &app.blocking_pool).await else { return false };
     let mut have_all = true;

@@ -11,12 +11,12 @@ use std::sync::Arc;
 use vestibule_cluster::CallError;
 use vestibule_engine::{BlockSeats, BlockView, Outcome, SeatId, ShardCommand, ShowtimeId, UnblockSeats};
 
-/// What has become of seats that an organiser kept back, or put on sale again.
+/// The result of blocking or unblocking seats.
 #[derive(Debug, Default, PartialEq)]
 pub(crate) struct BlocksChanged {
-    /// How seats were blocked that are on sale now.
+    /// The previous blocks of the seats that are back on sale.
     pub(crate) unblocked: Vec<BlockView>,
-    /// Seats that were not kept back, because somebody has them.
+    /// Seats that could not be blocked because they are held or sold.
     pub(crate) taken: Vec<SeatId>,
 }
 
@@ -36,7 +36,7 @@ impl AppState {
         self.send_block_command(caller, id, command, key).await
     }
 
-    /// The same as far as the seats are free. Others are named. If all are taken, this is refused.
+    /// Blocks those of the seats that are free and reports the rest. Fails if all are taken.
     pub(crate) async fn block_free_seats(
         &self,
         caller: Caller,
@@ -49,7 +49,7 @@ impl AppState {
         check_line("channel", channel.as_deref().unwrap_or_default())?;
         let ask = BlockSeats { showtime: id, seats, reason, channel };
         match self.send_block_command(caller, id, ShardCommand::BlockFreeSeats(ask.clone()), key).await {
-            // Until the upgrade is complete: all or none.
+            // During a cluster upgrade, fall back to the all-or-nothing command.
             Err(ServiceError::Cluster(CallError::Upgrading)) => {
                 self.send_block_command(caller, id, ShardCommand::BlockSeats(ask), key).await
             }
@@ -57,7 +57,7 @@ impl AppState {
         }
     }
 
-    /// Puts seats on sale again. Gives how they were blocked, so that it can be undone.
+    /// Puts blocked seats back on sale. Returns their previous blocks to allow undo.
     pub(crate) async fn unblock_seats(
         &self,
         caller: Caller,
@@ -88,7 +88,7 @@ impl AppState {
         })
     }
 
-    /// Those of these seats that are kept back already, for another reason or channel. A new block would take them from there.
+    /// The existing blocks on these seats that have a different reason or channel. A new block would overwrite them.
     pub(crate) async fn find_conflicting_blocks(
         &self,
         caller: Caller,
@@ -100,7 +100,7 @@ impl AppState {
             Err(ServiceError::Cluster(CallError::Upgrading)) => return Ok(Vec::new()),
             found => found?,
         };
-        // A channel would sell them again.
+        // Assigning seats sold in a replaced sale to a channel would sell them twice.
         if channel.is_some() {
             self.check_not_sold_before(&showtime, seats).await?;
         }

@@ -1,4 +1,4 @@
-//! The box office: organisers find orders of their house, and help the buyers.
+//! The box office: order search and customer support for organisers.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::orders::{OrderWithShowtime, extract_order};
@@ -18,35 +18,35 @@ use vestibule_engine::{
     ReaddressOrder, RenameOrder, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketId,
 };
 
-/// The longest page of a list.
+/// The maximum page size.
 const LIMIT_MAX: u32 = 1_000;
-/// The longest text to search for, in characters: an address may have 254.
+/// The maximum search length in characters, equal to that of an email address.
 const TEXT_LEN_MAX: usize = 254;
-/// The most queries to one group for a page: each looks through a bounded number of orders.
+/// The maximum number of queries per group and page. Each query scans a bounded number of orders.
 const QUERIES_MAX: usize = 20;
-/// How many groups and showtimes are asked at once.
+/// How many groups or showtimes are queried concurrently.
 const CONCURRENCY: usize = 8;
-/// How many events with future showtimes are searched for a seat, and how many of their showtimes.
+/// A seat search covers at most this many upcoming events, and `SHOWTIMES_MAX` of their showtimes.
 const EVENTS_MAX: u32 = 100;
 const SHOWTIMES_MAX: usize = 200;
-/// A text that names more seats than this, such as a whole row, is searched for only in names and addresses.
+/// A search that matches more seats than this, such as a whole row, applies only to names and email addresses.
 const MATCHING_SEATS_MAX: usize = 20;
-/// Longer texts are not read as the name of a seat, in bytes. The text is parsed once for each showtime.
+/// The maximum length in bytes of a search that is parsed as a seat name. It is parsed once per showtime.
 const SEAT_LEN_MAX: usize = 200;
 
-/// What an organiser searches for.
+/// The criteria of an order search.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct OrderSearch {
     pub(crate) showtime: Option<ShowtimeId>,
-    /// Part of a name or address, a seat, or the id of an order.
+    /// Part of a name or email address, a seat, or an order id.
     pub(crate) text: String,
     pub(crate) state: Option<OrderState>,
     pub(crate) limit: u32,
-    /// The `next` of the last page.
+    /// The pagination cursor: `next` from the previous page.
     pub(crate) cursor: Option<String>,
 }
 
-/// Orders of a house, the newest first.
+/// One page of an organisation's orders, newest first.
 #[derive(Default)]
 pub(crate) struct OrderSearchResults {
     pub(crate) orders: Vec<OrderWithShowtime>,
@@ -55,7 +55,7 @@ pub(crate) struct OrderSearchResults {
 }
 
 impl AppState {
-    /// Orders of the caller's house.
+    /// Searches the orders of the caller's organisation, with cursor pagination.
     pub(crate) async fn search_orders(&self, caller: Caller, search: &OrderSearch) -> Result<OrderSearchResults, ServiceError> {
         if !(1..=LIMIT_MAX).contains(&search.limit) {
             return Err(ServiceError::Malformed(format!("limit is not between 1 and {LIMIT_MAX}")).for_field("limit"));
@@ -113,7 +113,7 @@ impl AppState {
         Ok(OrderSearchResults { orders: found.into_iter().filter(is_meant).collect(), next: None })
     }
 
-    /// Orders of one group before a mark, and the mark after them: its counter is 0 if there are no more.
+    /// Returns one group's orders before a cursor, and the next cursor, whose counter is 0 if no orders remain.
     async fn search_orders_in_group(&self, filter: &OrderFilter, group_cursor: OrderId) -> Result<(Vec<BoughtView>, OrderId), ServiceError> {
         let (mut found, mut group_cursor, limit) = (Vec::new(), group_cursor, filter.limit as usize);
         for _ in 0..QUERIES_MAX {
@@ -129,7 +129,7 @@ impl AppState {
         Ok((found, group_cursor))
     }
 
-    /// The seats that a text may name, in one showtime or in all future ones.
+    /// The seats that match a search text, in one showtime or in all upcoming ones.
     async fn find_matching_seats(
         &self,
         organisation: OrganisationId,
@@ -156,7 +156,7 @@ impl AppState {
         Ok(meant)
     }
 
-    /// The future showtimes of a house, the next one first.
+    /// An organisation's upcoming showtimes, earliest first.
     pub(crate) async fn list_upcoming_showtimes(
         &self,
         organisation: OrganisationId,
@@ -174,19 +174,19 @@ impl AppState {
         Ok(coming.into_iter().take(SHOWTIMES_MAX).map(|(_, id, cached_event)| (id, cached_event)).collect())
     }
 
-    /// An order of the caller's house, and the places that were refunded.
+    /// An order of the caller's organisation, with its refunded seats and standing places.
     pub(crate) async fn get_organisation_order(&self, caller: Caller, id: OrderId) -> Result<(OrderWithShowtime, Places), ServiceError> {
         caller.organiser()?;
         let (loaded, refunded) = self.find_order_with_showtime(id).await?;
         Ok((loaded.require_organiser(caller)?, refunded))
     }
 
-    /// What organisers did to an order that the caller has found, the oldest first.
+    /// The change history of an order, oldest first. Access to the order must already have been checked.
     pub(crate) async fn list_order_notes(&self, order: &OrderView) -> Result<Vec<OrderNote>, ServiceError> {
         Ok(self.cluster.order_notes(order.order).await?)
     }
 
-    /// The place in line of the buyer, if there was a line.
+    /// The buyer's queue position, if the sale had a queue.
     pub(crate) async fn buyer_queue_position(&self, order: &OrderView) -> Option<u64> {
         let query = ShardQuery::Ticket { showtime: order.showtime, number: order.ticket? };
         match self.cluster.ask_shard(order.order.group(), &query, Consistency::AppliedMin(0)).await {
@@ -195,7 +195,7 @@ impl AppState {
         }
     }
 
-    /// Changes the address or the name of an order, or both.
+    /// Updates an order's email address, buyer name, or both.
     pub(crate) async fn update_order_buyer(
         &self,
         caller: Caller,
@@ -222,8 +222,8 @@ impl AppState {
         Ok(changed.map(|order| OrderWithShowtime { order, name: name.or(before.name), showtime: before.showtime }))
     }
 
-    /// What a link opens that shows the tickets of an order on any device. It acts for the buyer: like the link to a place
-    /// in line it opens all that they have in this showtime, and nothing else of theirs.
+    /// Returns the grant for a link that shows an order's tickets on any device. Like a queue position link, it acts as
+    /// the buyer for everything in this showtime, and for nothing outside it.
     pub(crate) async fn share_order(&self, caller: Caller, id: OrderId) -> Result<PlaceGrant, ServiceError> {
         let organiser = caller.organiser()?;
         let OrderWithShowtime { order, showtime, .. } = self.get_organisation_order(caller, id).await?.0;
@@ -234,7 +234,7 @@ impl AppState {
     }
 }
 
-/// The order with this id, with or without the prefix, or with this number as its tickets have it: `1-0042`.
+/// Parses an order id, with or without its prefix, or an order number as printed on tickets: `1-0042`.
 pub(crate) fn parse_order_id(text: &str) -> Option<OrderId> {
     if let Some((group, counter)) = text.split_once('-') {
         return Some(OrderId::new(GroupId(group.parse().ok()?), counter.parse::<u32>().ok()?.into()));
@@ -243,7 +243,8 @@ pub(crate) fn parse_order_id(text: &str) -> Option<OrderId> {
     text.parse().or_else(|_| format!("order_{text}").parse()).ok()
 }
 
-/// The order before which each group continues: from the cursor, or from its newest order.
+/// Splits a pagination cursor into an exclusive upper bound per group. With no cursor, each group starts at its newest
+/// order.
 fn parse_cursor(cursor: Option<&str>, groups: &[GroupId]) -> Result<Vec<OrderId>, ServiceError> {
     let Some(cursor) = cursor else { return Ok(groups.iter().map(|&group| OrderId::new(group, u64::MAX)).collect()) };
     let counters: Option<Vec<u64>> = cursor.split('-').map(|group_cursor| u64::from_str_radix(group_cursor, 16).ok()).collect();
@@ -252,7 +253,7 @@ fn parse_cursor(cursor: Option<&str>, groups: &[GroupId]) -> Result<Vec<OrderId>
     Ok(groups.iter().zip(counters).map(|(&group, counter)| OrderId::new(group, counter)).collect())
 }
 
-/// The newest orders of all groups, and the mark of each group after them.
+/// Returns the newest `limit` orders across all groups, and each group's next cursor.
 fn merge_pages(pages: Vec<(Vec<BoughtView>, OrderId)>, before: &[OrderId], limit: usize) -> (Vec<BoughtView>, Vec<OrderId>) {
     let lens: Vec<usize> = pages.iter().map(|(orders, _)| orders.len()).collect();
     let mut group_cursors: Vec<OrderId> = pages.iter().map(|(_, group_cursor)| *group_cursor).collect();

@@ -1,7 +1,7 @@
-//! What somebody has in a showtime: their ticket, holds and orders.
+//! A buyer's state in a showtime: queue ticket, holds and orders.
 //!
-//! Everybody in line reloads the waiting page again and again. So it is served from a cache while nothing can have
-//! changed: a place is final once it is drawn, and the public status says how far the line has come.
+//! Queued buyers reload the waiting page constantly, so the state is served from a cache while it cannot have changed:
+//! a queue position is final once drawn, and the public status shows the queue's progress.
 
 use super::buyer_state_cache::{CachedBuyerState, BuyerState};
 use super::state::AppState;
@@ -16,14 +16,13 @@ use vestibule_engine::{
     BuyerHoldings, BuyerView, GroupId, HoldAnswer, HoldId, OrderId, ShardAnswer, ShardQuery, ShowtimeId, Timestamp, UserId,
 };
 
-/// How many groups are asked at the same time for what somebody has.
 const GROUP_CONCURRENCY: usize = 16;
 
-/// How many orders are shown, the newest ones.
+/// Only this many of the newest orders are shown.
 const ORDERS_MAX: usize = 20;
 
 impl AppState {
-    /// What the caller has, as of `index_min` in the log or later.
+    /// The caller's state as of log index `index_min` or later.
     pub(crate) async fn get_buyer_state(
         &self,
         caller: Caller,
@@ -59,7 +58,7 @@ impl AppState {
         Ok(state)
     }
 
-    /// The last known standing of the caller, and when it was read.
+    /// The caller's last cached state, and when it was read.
     pub(crate) fn cached_buyer_state(&self, caller: Caller, showtime: ShowtimeId) -> Option<(Arc<BuyerState>, Timestamp)> {
         let cached = self.buyer_states.0.lock().get(&(showtime, caller.user)).cloned()?;
         caller.covers_showtime(showtime).then_some((cached.state, cached.at))
@@ -72,7 +71,8 @@ impl AppState {
         Ok(order.map(|order| order.order))
     }
 
-    /// What the caller has in all showtimes, and whether that is all: groups that have been silent for long are left out.
+    /// The caller's orders and queue positions across all showtimes, and whether the result is complete. Groups that
+    /// have been unreachable for a long time are skipped.
     pub(crate) async fn get_buyer_holdings(&self, caller: Caller) -> Result<(BuyerHoldings, bool), ServiceError> {
         let user = caller.buyer()?;
         let (mut all, mut is_complete) = (BuyerHoldings::default(), true);
@@ -92,7 +92,7 @@ impl AppState {
         Ok((all, is_complete))
     }
 
-    /// Reads it from any replica that has applied `index_min`.
+    /// Reads a buyer's state from any replica that has applied `index_min`.
     async fn fetch_buyer_state(
         &self,
         (showtime, user): (ShowtimeId, UserId),

@@ -1,4 +1,4 @@
-//! The cache of what buyers have in showtimes.
+//! An LRU cache of each buyer's state per showtime.
 
 use crate::cache::Status;
 use lru::LruCache;
@@ -9,35 +9,34 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{HoldView, OrderView, QueueState, ShowtimeId, TicketState, TicketView, Timestamp, UserId};
 
-/// How many buyers are cached: each takes some hundred bytes.
+/// The maximum number of cached buyers. Each takes a few hundred bytes.
 const CAPACITY: usize = 100_000;
 
-/// A place may have been given up on another device. It may take this long until that shows here.
+/// Limits how long it takes to notice that a buyer left the queue on another device.
 const QUEUED_TTL: Duration = Duration::from_secs(60);
 
-/// The same for somebody without a place.
+/// The TTL for a buyer without a queue ticket.
 const NOT_QUEUED_TTL: Duration = Duration::from_secs(3);
 
-/// What somebody has in a showtime.
+/// A buyer's queue ticket, holds and orders in one showtime.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct BuyerState {
     /// The newest ticket.
     pub(crate) ticket: Option<TicketView>,
-    /// Live holds, in order.
+    /// Active holds, oldest first.
     pub(crate) holds: Vec<HoldView>,
-    /// Orders, in order.
+    /// Oldest first.
     pub(crate) orders: Vec<OrderView>,
     /// The number of seats and places held and bought.
     pub(crate) taken: u32,
 }
 
-/// The cached standings.
 pub(super) struct BuyerStateCache(pub(super) Mutex<LruCache<(ShowtimeId, UserId), CachedBuyerState>>);
 
 #[derive(Clone)]
 pub(super) struct CachedBuyerState {
     pub(super) state: Arc<BuyerState>,
-    /// The log index that it reflects.
+    /// The log index at which the state was read.
     pub(super) index: u64,
     pub(super) read_at: Instant,
     pub(super) at: Timestamp,
@@ -50,7 +49,7 @@ impl Default for BuyerStateCache {
 }
 
 impl CachedBuyerState {
-    /// Whether nothing can have changed since, except by the owner through another gateway.
+    /// Whether the state cannot have changed, except by the buyer's own action through another gateway.
     pub(super) fn is_fresh(&self, status: &Status) -> bool {
         let age = self.read_at.elapsed();
         if !self.state.holds.is_empty() {

@@ -1,4 +1,4 @@
-//! Events and their showtimes, as everybody sees them.
+//! The public catalogue of events and showtimes.
 
 use super::state::AppState;
 use crate::common::error::ServiceError;
@@ -10,21 +10,21 @@ use vestibule_engine::{
     DirectoryAnswer, DirectoryQuery, EventEntry, EventFilter, EventId, ShowtimeTerms, SEARCH_LEN_MAX, ShowtimeRecord,
 };
 
-/// The longest page of a list.
+/// The maximum page size.
 const LIMIT_MAX: u32 = 1_000;
 
 impl AppState {
-    /// Events by filter, from this gateway's copy of the catalogue. Without one the directory answers.
+    /// Lists matching events from the catalogue cache, falling back to the directory.
     pub(crate) async fn list_events(&self, filter: EventFilter) -> Result<EventsFound, ServiceError> {
         self.list_events_by_calendar(filter, DateOptions::default()).await
     }
 
-    /// The same by the calendars of the venues.
+    /// Lists matching events, with dates interpreted in each venue's local calendar.
     pub(crate) async fn list_events_by_calendar(&self, filter: EventFilter, calendar: DateOptions) -> Result<EventsFound, ServiceError> {
         if !(1..=LIMIT_MAX).contains(&filter.limit) {
             return Err(ServiceError::Malformed(format!("limit is not between 1 and {LIMIT_MAX}")).for_field("limit"));
         }
-        // No event matches such a text, so it is neither searched for nor cached.
+        // An overlong text cannot match any event, so skip the search and the cache.
         if [&filter.text, &filter.city, &filter.category].into_iter().flatten().any(|text| text.len() > SEARCH_LEN_MAX)
         {
             return Ok(EventsFound::default());
@@ -40,12 +40,12 @@ impl AppState {
         }
     }
 
-    /// The cities and the categories of the events that were searched last.
+    /// The cities and categories of the events covered by the last search.
     pub(crate) fn event_facets(&self) -> [Vec<String>; 2] {
         self.catalogue.facets()
     }
 
-    /// The prices of a showtime, and whether it is sold out or called off: for lists of events.
+    /// A showtime's prices and its sold-out or cancelled status, for event listings.
     pub(crate) async fn showtime_summary(&self, record: &ShowtimeRecord) -> Arc<ShowtimeTerms> {
         self.summaries.get(&self.cluster, record).await
     }
@@ -62,8 +62,8 @@ impl AppState {
         }
     }
 
-    /// An event with its showtimes, by start, without those that are still being set up. An event that has only drafts
-    /// is visible to its own house only.
+    /// An event and its showtimes in start order, excluding those still being provisioned. An event that has only
+    /// drafts is visible only to its organisation.
     pub(crate) async fn get_event(
         &self,
         id: EventId,
@@ -74,7 +74,7 @@ impl AppState {
             .await
     }
 
-    /// An event with its showtimes as pages show them: see [`Playbill::event`](crate::mirror::Playbill::event).
+    /// A cached event with its showtimes, for pages. See [`EventCache::event`](crate::cache::EventCache::event).
     pub(crate) async fn cached_event(&self, id: EventId) -> Result<Arc<CachedEvent>, ServiceError> {
         self.event_cache.event(&self.cluster, id).await
     }

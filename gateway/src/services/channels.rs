@@ -1,4 +1,4 @@
-//! Channels: seats reserved for people who have a code, or who work for the house.
+//! Sales channels: seats reserved for buyers with an access code and for the organisation's staff.
 
 use super::state::AppState;
 use crate::common::error::{ServiceError, out_of_bounds};
@@ -7,7 +7,7 @@ use crate::cache::Showtime;
 use crate::tokens::Caller;
 use vestibule_engine::{SeatId, ShowtimeId, Timestamp};
 
-/// A channel that the caller may use: a value exists only after the check.
+/// A channel that the caller may use. Only constructed after authorisation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Channel(String);
 
@@ -21,16 +21,16 @@ impl Channel {
     }
 }
 
-/// A code for an organiser to pass on.
+/// An access code for an organiser to distribute.
 pub(crate) struct IssuedChannelCode {
     pub(crate) code: String,
     pub(crate) until: Timestamp,
-    /// A link to the showtime's page, which opens the channel.
+    /// A link to the showtime's page that unlocks the channel.
     pub(crate) url: String,
 }
 
 impl AppState {
-    /// The channel that the caller names, or has a code for.
+    /// Resolves and authorises the requested channel. Staff may give its name; other callers need an access code.
     pub(crate) async fn authorise_channel(
         &self,
         caller: Caller,
@@ -59,7 +59,6 @@ impl AppState {
         Ok(self.tokens.verify_channel_code(id, code).await?.map(|(channel, _)| Channel(channel)))
     }
 
-    /// Until when a code opens its channel.
     pub(crate) async fn channel_code_expiry(&self, id: ShowtimeId, code: &str) -> Result<Timestamp, ServiceError> {
         Ok(self.tokens.verify_channel_code(id, code).await?.ok_or(ServiceError::NoSuchCode)?.1)
     }
@@ -69,7 +68,7 @@ impl AppState {
         Ok(self.cluster.kept_seats(id, &channel.0).await?)
     }
 
-    /// Makes a code for a channel. By default it expires when the show begins.
+    /// Creates an access code for a channel. By default it expires when the show starts.
     pub(crate) async fn create_channel_code(
         &self,
         showtime: &Showtime,

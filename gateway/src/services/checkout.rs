@@ -1,4 +1,4 @@
-//! Makes an order from a hold.
+//! Checkout: turns a hold into an order.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::orders::OrderWithShowtime;
@@ -17,7 +17,7 @@ use vestibule_engine::{
 use vestibule_web::Language;
 
 impl AppState {
-    /// Makes an order from a hold. If it costs nothing, it is paid at once, without a card.
+    /// Creates an order from a hold. A free order is marked as paid immediately.
     pub(crate) async fn place_order(
         &self,
         caller: Caller,
@@ -34,7 +34,7 @@ impl AppState {
         let (applied, name) =
             self.place_named_order(PlaceOrder { hold, user, email }, name, key.request_id(&*self.ids, user)).await?;
         let WriteResult { value: order, replayed, index } = applied.into_write_result(None, extract_order)?;
-        // A remembered reply may be about a hold that has ended since, whose showtime was not checked above.
+        // A replayed response may refer to a hold that has since ended, so its showtime was not checked above.
         if !caller.covers_showtime(order.showtime) {
             return Err(no_such_hold());
         }
@@ -52,8 +52,8 @@ impl AppState {
         Ok(WriteResult { value, replayed, index: written.index })
     }
 
-    /// Makes an order with the buyer's name, in one step. Returns the stored name: while the cluster is being upgraded,
-    /// the order is made without one.
+    /// Creates an order with the buyer's name in one command, and returns the stored name. During a cluster upgrade,
+    /// the order is created without a name.
     async fn place_named_order(
         &self,
         order: PlaceOrder,
@@ -65,8 +65,8 @@ impl AppState {
             let named = PlaceNamedOrder { order: order.clone(), name: name.clone() };
             match self.cluster.shard(group, request, ShardCommand::PlaceNamedOrder(named)).await {
                 Err(CallError::Upgrading) => {}
-                // The order may have been made under this key when the cluster could not store names yet: then that
-                // command returns it.
+                // An earlier attempt may have used this key before the cluster could store names. `PlaceOrder` below
+                // then replays its result.
                 Ok(applied) if applied.result == Err(Refusal::RequestIdReused) => {}
                 applied => return Ok((applied?, Some(name))),
             }

@@ -1,4 +1,4 @@
-//! What operators see of the cluster and change in it, with the same functions as `vestibule ctl`.
+//! Cluster status and administration for operators, using the same calls as `vestibule ctl`.
 
 use super::admin_client::{ClusterOverview, ClusterAdminClient};
 use super::state::AppState;
@@ -13,17 +13,17 @@ impl AppState {
         self.admin_client.read().clone().ok_or(ServiceError::AdminNotConfigured)
     }
 
-    /// The state of the cluster, at most a few seconds old. Immediate, unless nobody has asked for a while.
+    /// The cluster's state, at most a few seconds old. Served from the cache if it was requested recently.
     pub(crate) async fn get_cluster_overview(&self) -> Result<Arc<ClusterOverview>, ServiceError> {
         self.cluster_admin()?.overview(&self.clock).await
     }
 
-    /// Whether the nodes take changes from this gateway.
+    /// Whether the nodes accept admin changes from this gateway.
     pub(crate) fn may_change_cluster(&self) -> bool {
         self.admin_client.read().as_ref().is_some_and(|operators| operators.changes.is_some())
     }
 
-    /// Changes the cluster. If the nodes accept no changes from here, the fault names the command that does the same.
+    /// Runs an admin change. If this gateway has read-only access, the error gives the equivalent CLI command.
     async fn change_cluster<T, F: Future<Output = Result<T, AdminError>>>(
         &self,
         command: String,
@@ -51,7 +51,7 @@ impl AppState {
         self.change_cluster(format!("drain {node} --undo"), |admin| async move { admin.activate(node).await }).await
     }
 
-    /// Replaces a node in all its groups, and removes it for good.
+    /// Replaces a node in all its groups and removes it permanently.
     pub(crate) async fn remove_node(&self, node: u64, force: bool) -> Result<NodeRecord, ServiceError> {
         let command = format!("remove-node {node}{}", force_flag(force));
         self.change_cluster(command, |admin| async move { admin.remove_node(node, force).await }).await

@@ -1,4 +1,4 @@
-//! What operators see of relays: how far each sink has come, and what could not be delivered. They retry it or drop it.
+//! The dead-letter queue: operators inspect each outbox sink's progress, and retry or drop undelivered messages.
 
 use super::state::AppState;
 use crate::common::error::ServiceError;
@@ -12,21 +12,20 @@ use vestibule_engine::{
     ShardCommand, ShowtimeId, SinkView,
 };
 
-/// The most lanes of one sink that are listed.
+/// The maximum number of lanes listed per sink.
 const LISTED_MAX: usize = 50;
 
-/// All sinks and their parked lanes.
+/// All sinks and their dead-lettered lanes.
 #[derive(Debug, Default)]
 pub(crate) struct DeadLetters {
-    /// By name, each summed over all groups.
+    /// Sorted by name, with totals across all groups.
     pub(crate) sinks: Vec<SinkView>,
-    /// Some of each sink, with its name.
+    /// Up to `LISTED_MAX` lanes per sink, each with its sink's name.
     pub(crate) lanes: Vec<(String, DeadLetterLaneId, LaneView)>,
-    /// Groups that gave no answer.
     pub(crate) unreachable_groups: Vec<GroupId>,
 }
 
-/// A parked lane, and the parcel that was first in it when somebody looked.
+/// Identifies a dead-lettered lane and the message that was at its head when it was listed.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct DeadLetterLaneId {
     pub(crate) group: GroupId,
@@ -54,7 +53,7 @@ impl FromStr for DeadLetterLaneId {
     }
 }
 
-/// Adds a sink of one group to the same of others.
+/// Adds one group's view of a sink to the total across groups.
 fn accumulate_sink(sum: &mut SinkView, view: &SinkView) {
     sum.waits_since = sum.waits_since.into_iter().chain(view.waits_since).min();
     sum.next_at = sum.next_at.into_iter().chain(view.next_at).min();
@@ -92,7 +91,7 @@ impl AppState {
         Ok(DeadLetters { sinks: sums.into_values().map(|(sum, _)| sum).collect(), ..found })
     }
 
-    /// Retries or drops one lane of a sink, or all of them. Gives how many lanes were retried, or parcels dropped.
+    /// Retries or drops one or all lanes of a sink. Returns the number of lanes retried or messages dropped.
     pub(crate) async fn retry_or_drop_dead_letters(&self, sink: &str, lane: Option<DeadLetterLaneId>, action: DeadLetterAction) -> Result<u64, ServiceError> {
         match lane {
             Some(DeadLetterLaneId { group, lane, .. }) => {
@@ -104,7 +103,7 @@ impl AppState {
         }
     }
 
-    /// Removes a sink that no relay is to serve any more, so that no events are kept for it.
+    /// Removes a sink that is no longer used, so that events are no longer retained for it.
     pub(crate) async fn remove_sink(&self, sink: &str) -> Result<(), ServiceError> {
         let groups = self.groups_with_sink(sink).await?;
         if groups.is_empty() || groups.iter().any(|(_, view)| view.parked > 0) {
@@ -119,7 +118,7 @@ impl AppState {
         Ok(())
     }
 
-    /// The groups that have a sink, as of now.
+    /// The groups that have this sink, from linearizable reads.
     async fn groups_with_sink(&self, sink: &str) -> Result<Vec<(GroupId, SinkView)>, ServiceError> {
         let of_group = async |group| match self.cluster.sinks(group, Some(sink), Consistency::Linearizable).await {
             Err(CallError::Upgrading) => Ok(None),
@@ -134,7 +133,7 @@ impl AppState {
     }
 
     async fn retry_or_drop_in_group(&self, group: GroupId, sink: &str, lanes: Lanes, action: DeadLetterAction) -> Result<u64, ServiceError> {
-        /// Enough for all that a group can have. Lanes that fail again as fast as they are retried must not keep this going.
+        /// Enough to cover every lane of a group. The limit ends the loop if lanes fail as fast as they are retried.
         const STEPS_MAX: usize = 200;
         let mut sum = 0;
         for _ in 0..STEPS_MAX {

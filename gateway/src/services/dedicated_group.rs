@@ -1,7 +1,8 @@
-//! A hot on-sale has a group of the cluster for itself, so that its crowd slows no other show, and no other show slows it.
+//! Dedicated groups: a high-demand sale gets its own Raft group, so that it and other sales do not slow each other
+//! down.
 //!
-//! An id names its group, so a showtime moves by being replaced: its sale is closed unless somebody has joined, and the
-//! same sale is made anew in another group. A live showtime does not move.
+//! A showtime's id encodes its group, so relocation works by replacement: the unused sale is closed and recreated in
+//! another group. A showtime that already has buyers cannot be relocated.
 
 use super::write_result::IntoWriteResult;
 use super::overlap::OverlapResolution;
@@ -19,36 +20,36 @@ use vestibule_engine::{
     ShowtimeId, ShowtimeView, Timestamp,
 };
 
-/// The group of a showtime.
+/// Whether a showtime has a dedicated group, or could get one.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct DedicatedGroupStatus {
     pub(crate) showtime: ShowtimeId,
-    /// Until when it is kept for this showtime, if it is.
+    /// When the group's reservation for this showtime ends, if there is one.
     pub(crate) until: Option<Timestamp>,
-    /// Other showtimes there that have not begun, and drafts.
+    /// The number of other upcoming showtimes and drafts in the group.
     pub(crate) others: u64,
-    /// How the showtime would get one for itself.
+    /// How the showtime would get a dedicated group, or why it cannot.
     pub(crate) placement: Result<DedicatedPlacement, RelocationBlocker>,
 }
 
-/// How a showtime gets a group for itself.
+/// How a showtime gets a dedicated group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum DedicatedPlacement {
-    /// No other is emptier.
+    /// No other group has fewer showtimes.
     Stays,
     Moves,
 }
 
-/// Why it cannot.
+/// Why a showtime cannot get a dedicated group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum RelocationBlocker {
-    /// Somebody has joined, holds or has ordered.
+    /// A buyer has joined the queue, holds seats or has ordered.
     Live,
-    /// Its sale is paused or closed, or the show has begun.
+    /// The sale is paused or closed, or the show has started.
     NotSelling,
-    /// The plan of its venue has changed since it was made.
+    /// The venue's seating plan has changed since the showtime was created.
     PlanChanged,
-    /// Half of all groups are kept already.
+    /// Half of all groups are already reserved.
     NoGroupAvailable,
 }
 
@@ -63,18 +64,19 @@ impl From<RelocationBlocker> for ServiceError {
     }
 }
 
-/// Whether nobody has joined a sale, or has a seat of it.
+/// Whether no buyer has joined the queue and no seat is held or sold.
 pub(crate) fn is_unused(view: &ShowtimeView) -> bool {
     view.joined == 0 && view.availability.iter().all(|counts| counts.held + counts.sold == 0)
 }
 
-/// The request id under which a sale is closed for a move. It also tells whoever goes on whether the sale was open.
+/// The request id that closes a sale for relocation. It encodes whether the sale was open, so that a retry can recover
+/// that state.
 fn close_request_id(request: RequestId, was_open: bool) -> RequestId {
     step(request, if was_open { "close the open sale" } else { "close" })
 }
 
 impl AppState {
-    /// The group of a showtime of the caller's house.
+    /// The dedicated-group status for a showtime of the caller's organisation.
     pub(crate) async fn get_dedicated_group(&self, caller: Caller, id: ShowtimeId) -> Result<DedicatedGroupStatus, ServiceError> {
         let (_, showtime) = self.get_own_showtime(caller, id).await?;
         let company = self.cluster.company(id).await?.ok_or(CallError::Upgrading)?;
@@ -106,7 +108,8 @@ impl AppState {
         })
     }
 
-    /// Gives a showtime a group for itself, or gives that back. If repeated under its key, it takes the steps that are left.
+    /// Reserves or releases a dedicated group for a showtime. A retry with the same idempotency key completes any
+    /// remaining steps.
     pub(crate) async fn set_dedicated_group(
         &self,
         caller: Caller,
@@ -129,7 +132,7 @@ impl AppState {
         let until = own.then(|| KeepGroup::usual_end(self.clock.now(), view.sale.opens_at, showtime.starts_at()));
         match self.reserve_group(id, until).await? {
             Ok(_) => self.get_dedicated_group(caller, id).await,
-            // Another showtime was faster.
+            // Another showtime reserved the group first.
             Err(Refusal::InUse | Refusal::AtCapacity { .. }) => Err(RelocationBlocker::NoGroupAvailable.into()),
             Err(refusal) => Err(ServiceError::refused(refusal, None, false)),
         }
@@ -155,7 +158,7 @@ impl AppState {
         old.record_change(closed.position.index);
         let view = old.status_now().await?.view;
         match closed.result {
-            // If this is a repetition, the sale may have been opened again since.
+            // On a retry, the sale may have been reopened since the first attempt.
             Ok(_) if is_unused(&view) && view.state == QueueState::Closed => {}
             Ok(_) => {
                 return Err(ServiceError::CannotMove("the attempt with this key has failed: make another with a new one"));
@@ -167,7 +170,7 @@ impl AppState {
         if self.cluster.succession(id).await?.1.is_none()
             && let Err(error) = self.schedule_successor(caller, old, &view, request, was_open).await
         {
-            // After any other accident the new one may yet come, and a repetition goes on from here.
+            // After any other transient error the successor may still be created, and a retry resumes from here.
             if !error.is_server_error() || error.code() == Code::ShortOfMemory {
                 self.reopen_after_failed_relocation(caller, id, key, was_open).await?;
             }
@@ -189,7 +192,7 @@ impl AppState {
         self.get_dedicated_group(caller, new).await
     }
 
-    /// Lets a sale go on as before, because it cannot move after all.
+    /// Restores a sale that was closed for a relocation that then failed.
     async fn reopen_after_failed_relocation(
         &self,
         caller: Caller,
@@ -198,7 +201,7 @@ impl AppState {
         was_open: bool,
     ) -> Result<(), ServiceError> {
         let opened = self.control_queue(caller, id, &key.step("reopen"), QueueControl::Open).await?.value.view;
-        // One that is opened by hand has to wait for that again.
+        // A sale that was waiting to be opened manually must return to waiting.
         if !was_open && opened.state == QueueState::Open && opened.sale.opens_at.is_none() {
             self.control_queue(caller, id, &key.step("wait"), QueueControl::Wait).await?;
         }
@@ -216,7 +219,8 @@ impl AppState {
         let (venue, starts_at, now) = (old.info.venue, old.starts_at(), self.clock.now());
         let mut sale = view.sale.clone();
         if was_open && sale.opens_at.is_none_or(|at| at > now) {
-            // It was opened by hand. The time does not follow from the clock, so that a repetition asks for the same.
+            // The sale was opened manually. Use a stored time instead of the clock, so that a retry sends the same
+            // command.
             (sale.prequeue_at, sale.opens_at) = (None, Some(view.updated_at));
         }
         let others = self.cluster.overlapping(venue, vec![starts_at]).await?.into_iter().map(|record| record.showtime);

@@ -1,4 +1,4 @@
-//! How far the buyers of a showtime got, where they gave up, and how fast it sold; alone or beside other showtimes.
+//! Demand reports: the conversion funnel, drop-off and sales speed of one or several showtimes.
 
 use super::state::AppState;
 use crate::common::error::{ServiceError, no_such_showtime, out_of_bounds};
@@ -11,34 +11,34 @@ use std::sync::Arc;
 use vestibule_engine::{Demand, Money, ShowtimeId, FunnelStage, Timestamp};
 use vestibule_web::Language;
 
-/// The most showtimes side by side.
+/// The maximum number of showtimes in a comparison.
 pub(crate) const COMPARED_MAX: usize = 20;
-/// How many showtimes are asked at once.
+/// How many showtimes are queried concurrently.
 const CONCURRENCY: usize = 4;
 
-/// The figures of one showtime.
+/// The demand statistics of one showtime.
 pub(crate) struct DemandReport {
     pub(crate) showtime: Arc<Showtime>,
     pub(crate) cached_event: Arc<CachedEvent>,
     pub(crate) demand: Box<Demand>,
 }
 
-/// A step on the way to a ticket. `reached` is the sum of `stage` and the `reached` of the next step.
+/// A step of the conversion funnel. `reached` is the sum of `stage` and the next step's `reached`.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct DemandFunnelStep {
-    /// One of [`Step::NAMES`].
+    /// One of [`Self::NAMES`].
     pub(crate) name: &'static str,
     pub(crate) reached: u64,
     pub(crate) stage: FunnelStage,
 }
 
 impl DemandFunnelStep {
-    /// In the order in which buyers take them.
+    /// In funnel order.
     pub(crate) const NAMES: [&'static str; 6] = ["queued", "called", "entered", "chose", "ordered", "paid"];
 }
 
 impl AppState {
-    /// The figures of a showtime of the caller's house.
+    /// The demand report for a showtime of the caller's organisation.
     pub(crate) async fn get_demand_report(&self, caller: Caller, id: ShowtimeId) -> Result<DemandReport, ServiceError> {
         let (_, showtime) = self.get_own_showtime(caller, id).await?;
         let cached_event = self.cached_event(showtime.info.event).await?;
@@ -46,7 +46,7 @@ impl AppState {
         Ok(DemandReport { showtime, cached_event, demand })
     }
 
-    /// The same of several, in the order given.
+    /// The demand reports for several showtimes, in the order given.
     pub(crate) async fn compare_demand(&self, caller: Caller, ids: Vec<ShowtimeId>) -> Result<Vec<DemandReport>, ServiceError> {
         caller.organiser()?;
         if ids.len() > COMPARED_MAX {
@@ -57,7 +57,7 @@ impl AppState {
 }
 
 impl DemandReport {
-    /// The steps that are counted. Without a line they begin with the order.
+    /// The tracked funnel steps. For a sale without a queue, they start at `ordered`.
     pub(crate) fn steps(&self) -> Vec<DemandFunnelStep> {
         let (stages, paid) = match self.demand.line {
             Some(it) => ([Some(it.queued), Some(it.called), Some(it.entered), it.chose, Some(it.ordered)], it.paid),
@@ -77,7 +77,7 @@ impl DemandReport {
         steps
     }
 
-    /// Buyers who paid without a ticket in a sale that has a line.
+    /// The number of buyers who paid without a queue ticket in a sale that has a queue.
     pub(crate) fn paid_without_queue(&self) -> u64 {
         self.demand.line.map_or(0, |_| self.demand.direct_paid)
     }
@@ -88,14 +88,14 @@ impl DemandReport {
         self.demand.reached_at.map(after)
     }
 
-    /// Gross, returned and net.
+    /// The gross, refunded and net amounts.
     pub(crate) fn money(&self) -> [Money; 3] {
         let currency = self.showtime.info.currency;
         let (gross, returned) = (self.demand.gross, self.demand.returned);
         [gross, returned, gross.saturating_sub(returned)].map(|amount| Money { amount, currency })
     }
 
-    /// As a table for a file, one line for each showtime. What is not counted, or not reached, is an empty cell.
+    /// Builds an export table with one row per showtime. Untracked or unreached values are empty cells.
     pub(crate) fn table(shows: &[Self], language: Language) -> Table {
         let columns = "show day time queued called entered chose ordered paid lost-queued lost-called lost-entered \
                        lost-chose lost-ordered in-progress paid-without-queue seats-on-sale seats-sold \

@@ -1,4 +1,4 @@
-//! What a draft says so far, and what it still lacks.
+//! The contents of a draft, and the checks it must pass before publishing.
 
 use super::expected_demand::ExpectedDemand;
 use super::sale_settings::SaleChange;
@@ -10,29 +10,29 @@ use std::collections::BTreeMap;
 use vestibule_api::time::time_text;
 use vestibule_engine::{Currency, EventDetails, Method, Money, Sale, ShowtimeId, Timestamp, VenueDetails, VenueId};
 
-/// What is planned so far, stored as JSON: every new member needs a default, and none is ever renamed.
+/// The contents of a draft, stored as JSON. Every new field needs a default, and no field may be renamed.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Outline {
     /// The details of the event, if the draft creates it.
     pub(crate) event: EventDetails,
     pub(crate) venue: Option<VenueId>,
-    /// The IANA name of the time zone in which times were entered, until the venue has one.
+    /// The IANA time zone in which times were entered. Used until the venue has a time zone.
     pub(crate) zone: Option<String>,
-    /// When the show begins. Each date becomes a showtime of its own.
+    /// The start times. Each becomes a separate showtime.
     pub(crate) dates: Vec<Timestamp>,
     pub(crate) currency: Option<Currency>,
     /// By category. Categories without a price yet are missing.
     pub(crate) prices: BTreeMap<String, Money>,
-    /// Its times are those of the first showtime. Sales of the others end as long before they begin.
+    /// The times apply to the first showtime. The other sales close at the same offset from their own start.
     pub(crate) sale: Sale,
     pub(crate) accessible: Option<AccessibleHours>,
-    /// Warnings about the file from which the venue was made: where, and what.
+    /// Warnings from importing the venue's file, each as location and message.
     pub(crate) notes: Vec<[String; 2]>,
-    /// Whether an organiser has set the pace of the line. Until then it is derived from the venue's size.
+    /// Whether an organiser has set the admission rate. Until then it is derived from the venue's size.
     pub(crate) has_pace: bool,
-    /// The showtime of which this is a copy. What that keeps back when the draft is published is kept back here too,
-    /// if both have the same layout.
+    /// The showtime that this draft was copied from. Its blocked seats are copied on publishing if both have the same
+    /// layout.
     pub(crate) original: Option<ShowtimeId>,
     pub(crate) crowd: ExpectedDemand,
 }
@@ -43,7 +43,7 @@ pub(crate) struct AccessibleHours {
     pub(crate) hours: Option<u32>,
 }
 
-/// What is missing before a draft can be published.
+/// A reason why a draft cannot be published yet.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum PublishBlocker {
     /// The event has no title.
@@ -56,14 +56,14 @@ pub(crate) enum PublishBlocker {
     MissingVenue,
     /// A category of the venue has no price.
     MissingPrice(String),
-    /// The line would open after the sale of one of the dates has ended.
+    /// The queue would open after the sale for one of the dates has closed.
     OpensLate,
     /// The sale has ended already.
     SaleEnded,
 }
 
 impl PublishBlocker {
-    /// The field that it is about, as the API names it.
+    /// The API name of the affected field.
     pub(crate) fn field(&self) -> String {
         match self {
             Self::MissingTitle => "event.title".to_owned(),
@@ -96,7 +96,7 @@ impl PublishBlocker {
 }
 
 impl Outline {
-    /// The time zone in which a draft is planned: that of its venue, once one is chosen.
+    /// The chosen venue's time zone, falling back to the draft's.
     pub(crate) fn effective_time_zone<'a>(&'a self, venues: &'a [VenueDetails]) -> Option<&'a str> {
         let venue = venues.iter().find(|venue| Some(venue.venue) == self.venue);
         venue.and_then(|venue| venue.time_zone.as_deref()).or(self.zone.as_deref())
@@ -106,8 +106,8 @@ impl Outline {
     pub(super) fn sale_for_date(&self, date: Timestamp) -> Sale {
         let first = self.dates.first().copied().unwrap_or(date);
         let zone = time_zones::named(self.zone.as_deref());
-        // As long before or after the start as on the first date, by the clock of the venue: noon stays noon when the clocks
-        // change in between.
+        // Keep the first date's offset from the start in the venue's local time, so that noon stays noon across a
+        // daylight saving change.
         let moved = |closes_at| {
             let [closes, first, date] = [closes_at, first, date].map(|at| time_zones::local(at, &zone));
             time_zones::instant(closes?.checked_add(date?.duration_since(first?)).ok()?, &zone)
@@ -117,7 +117,7 @@ impl Outline {
         Sale { closes_at: Some(closes_at), ..self.sale.clone() }
     }
 
-    /// Changes any part of the settings of its sale.
+    /// Applies a partial update to the sale settings.
     pub(crate) fn change_sale(&mut self, change: SaleChange) -> Result<(), ServiceError> {
         if change.limit_by_address == Some(true) {
             return Err(out_of_bounds(
@@ -134,7 +134,7 @@ impl Outline {
         Ok(())
     }
 
-    /// What is missing, in the order of the planner's steps.
+    /// Everything that prevents publishing, in the order of the planner's steps.
     pub(crate) fn publish_blockers(&self, is_new_event: bool, layout: Option<&Layout>, now: Timestamp) -> Vec<PublishBlocker> {
         let mut blockers = Vec::new();
         blockers.extend((is_new_event && self.event.title.trim().is_empty()).then_some(PublishBlocker::MissingTitle));
@@ -150,7 +150,7 @@ impl Outline {
         let sales: Vec<Sale> = self.dates.iter().map(|&date| self.sale_for_date(date)).collect();
         let opens_late = |sale: &Sale| sale.opens_at.max(sale.prequeue_at).is_some_and(|at| Some(at) >= sale.closes_at);
         blockers.extend(sales.iter().any(opens_late).then_some(PublishBlocker::OpensLate));
-        // If the date itself has passed, the end of the sale is not mentioned as well.
+        // Do not also report a closed sale when the date itself is in the past.
         let is_over = |(sale, date): (&Sale, &Timestamp)| *date > now && sale.closes_at <= Some(now);
         blockers.extend(sales.iter().zip(&self.dates).any(is_over).then_some(PublishBlocker::SaleEnded));
         blockers
@@ -161,7 +161,7 @@ impl Outline {
         self.venue = Some(venue);
         self.prices.retain(|name, _| layout.map.categories.iter().any(|category| category.name == *name));
         if !self.has_pace {
-            // At this pace the venue sells out in half an hour, if everybody in line takes one seat.
+            // At this rate the venue sells out in half an hour if each buyer takes one seat.
             let places = layout.map.areas.iter().map(|area| area.capacity).sum::<u32>();
             let seats = u32::try_from(layout.map.seat_count()).unwrap_or(u32::MAX).saturating_add(places);
             let admission = &mut self.sale.admission;
@@ -171,7 +171,7 @@ impl Outline {
     }
 }
 
-/// The default settings of a sale that is planned on the pages. They suit most venues.
+/// The default sale settings in the web planner. They suit most venues.
 pub(crate) fn recommended_sale() -> Sale {
     let sale = Sale::default();
     Sale {

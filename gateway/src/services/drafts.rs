@@ -1,7 +1,8 @@
-//! Drafts: showtimes in preparation. A house saves them step by step, nobody else sees them, and publishing puts them
-//! on sale.
+//! Drafts: unpublished showtimes, saved step by step and visible only to their organisation. Publishing puts them on
+//! sale.
 //!
-//! A draft has the id that its showtime will have, unless that gets another group for itself. The directory stores the [`Outline`] as text, and does not read it.
+//! A showtime keeps its draft's id unless it is assigned a different, dedicated group. The directory stores the
+//! [`Outline`] as opaque text.
 
 use super::expected_demand::ExpectedDemand;
 use super::write_result::{IntoWriteResult, WriteResult};
@@ -24,22 +25,22 @@ use vestibule_engine::{
     ShowtimeState, Timestamp, VenueId,
 };
 
-/// The most showtimes of one draft.
+/// The maximum number of showtimes per draft.
 const DATES_MAX: usize = 100;
 
-/// A draft as its house sees it.
+/// A stored draft with its parsed outline.
 #[derive(Debug, Clone)]
 pub(crate) struct Draft {
     pub(crate) id: ShowtimeId,
     pub(crate) organisation: OrganisationId,
-    /// The existing event to which it adds a showtime.
+    /// The existing event to which the draft adds a showtime.
     pub(crate) event: Option<EventId>,
     pub(crate) changed_at: Timestamp,
     pub(crate) version: u64,
     pub(crate) outline: Outline,
 }
 
-/// Any part of a draft. What is `None` stays as it is.
+/// A partial update of a draft. `None` fields are unchanged.
 pub(crate) struct DraftChange {
     /// The details of a new event.
     pub(crate) event: Option<EventDetails>,
@@ -51,18 +52,18 @@ pub(crate) struct DraftChange {
     pub(crate) crowd: ExpectedDemand,
 }
 
-/// What an organiser has answered to the questions that publishing can raise.
+/// The organiser's confirmations that publishing may require.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct PublishOptions {
     /// If the planned opening has passed, the sale opens at once.
     pub(crate) opens_now: bool,
-    /// Other showtimes that the venue has at that time. With `None` they are not asked for.
+    /// How to treat overlapping showtimes at the venue. `None` skips the overlap check.
     pub(crate) overlaps: Option<OverlapResolution>,
 }
 
 fn parse_draft(record: DraftRecord) -> Result<Draft, ServiceError> {
     let mut outline: Outline = serde_json::from_str(&record.plan).map_err(ServiceError::internal)?;
-    // A date that was given twice is one evening.
+    // Duplicate dates yield a single showtime.
     let mut known = BTreeSet::new();
     outline.dates.retain(|date| known.insert(*date));
     let DraftRecord { showtime, organisation, event, changed_at, version, .. } = record;
@@ -70,7 +71,7 @@ fn parse_draft(record: DraftRecord) -> Result<Draft, ServiceError> {
 }
 
 impl AppState {
-    /// A draft of the caller's house. For other houses it does not exist.
+    /// A draft of the caller's organisation. Other organisations' drafts are reported as not found.
     pub(crate) async fn get_own_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, ServiceError> {
         let organiser = caller.organiser()?;
         let record = self.cluster.draft(id).await?;
@@ -78,7 +79,7 @@ impl AppState {
         parse_draft(*record.ok_or_else(no_such_showtime)?)
     }
 
-    /// The same, but a showtime that was published is told apart from one that does not exist.
+    /// Like `get_own_draft`, but fails with `AlreadyOnSale` if the draft has been published.
     pub(crate) async fn get_unpublished_draft(&self, caller: Caller, id: ShowtimeId) -> Result<Draft, ServiceError> {
         match self.get_own_draft(caller, id).await {
             Err(error) if error.is_not_found() => {
@@ -89,7 +90,7 @@ impl AppState {
         }
     }
 
-    /// Applies a change to what a draft says. Nothing is stored.
+    /// Applies a change to an outline without storing it.
     pub(crate) async fn apply_draft_change(&self, caller: Caller, outline: &mut Outline, change: DraftChange) -> Result<(), ServiceError> {
         let organiser = caller.organiser()?;
         change.sale.check()?;
@@ -114,7 +115,7 @@ impl AppState {
         outline.change_sale(change.sale)
     }
 
-    /// The drafts of a house, the one changed last first.
+    /// An organisation's drafts, most recently changed first.
     pub(crate) async fn list_drafts(&self, organisation: OrganisationId) -> Result<Vec<Draft>, ServiceError> {
         let drafts: Result<Vec<_>, _> = self.cluster.drafts(organisation).await?.into_iter().map(parse_draft).collect();
         let mut drafts = drafts?;
@@ -134,7 +135,7 @@ impl AppState {
         self.put_draft(organiser, key, organiser.organisation()?, None, event, outline).await
     }
 
-    /// Saves changes to a draft, unless it was changed by somebody else in the meantime.
+    /// Saves a draft. Fails if it was modified concurrently.
     pub(crate) async fn save_draft(
         &self,
         caller: Caller,
@@ -170,7 +171,6 @@ impl AppState {
         })
     }
 
-    /// Deletes a draft.
     pub(crate) async fn delete_draft(
         &self,
         caller: Caller,
@@ -187,9 +187,8 @@ impl AppState {
         })
     }
 
-    /// Publishes a draft: puts it on sale on all of its dates. Refused if it was changed after the version `seen`, or
-    /// if there is a question that `answers` leaves open. Returns the id of its first showtime. If repeated, it finishes
-    /// the steps that are left.
+    /// Puts a draft on sale for all its dates and returns the first showtime's id. Fails if the draft changed after
+    /// version `seen`, or if a required confirmation is missing. A retry completes any remaining steps.
     pub(crate) async fn publish_draft(
         &self,
         caller: Caller,
@@ -241,7 +240,7 @@ impl AppState {
         let applied = self.schedule_showtimes(request, Planned::Draft(publish), &layout, how).await?;
         self.evict_stale_layout(venue, &applied.result);
         if applied.result == Err(Refusal::NoSuchShowtime) {
-            // Somebody else has published it in the meantime.
+            // A concurrent request has published the draft.
             return self.finish_provisioning(organiser, id).await;
         }
         if applied.result == Err(Refusal::VenueTaken) {
@@ -252,14 +251,14 @@ impl AppState {
             other => Err(other),
         })?;
         for record in &written.value {
-            // The request ids follow from the showtime, so the steps are the same whoever takes them.
+            // Request ids are derived from the showtime id, so the steps are idempotent across callers.
             let request = step(RequestId(record.showtime.0.into()), "published");
             self.provision_showtime(request, record, &layout, accessible).await?;
         }
         Ok(written.map(|showtimes| showtimes.first().map_or(id, |first| first.showtime)))
     }
 
-    /// A draft that no longer exists was published. Finishes the remaining steps for its event.
+    /// Completes provisioning for all showtimes of an event, given the id of an already published draft.
     pub(super) async fn finish_provisioning(
         &self,
         organiser: Organiser,
@@ -275,7 +274,7 @@ impl AppState {
         };
         let record = match find(id).await? {
             Some(record) => record,
-            // A hot one may have got another id.
+            // A showtime with a dedicated group may have a different id from its draft.
             None => find(self.cluster.succession(id).await?.1.ok_or_else(no_such_showtime)?)
                 .await?
                 .ok_or_else(no_such_showtime)?,
@@ -298,7 +297,7 @@ impl AppState {
         Ok(WriteResult { value: id, replayed: true, index: 0 })
     }
 
-    /// Makes a draft for other dates from a draft or a showtime.
+    /// Copies a draft or a showtime into a new draft with other dates.
     pub(crate) async fn copy_sale(
         &self,
         caller: Caller,
@@ -328,7 +327,7 @@ impl AppState {
         self.create_draft(caller, key, event, &outline).await
     }
 
-    /// The outline from which a showtime could have been made, and when it begins.
+    /// Reconstructs a showtime's outline. Also returns its event and start time.
     async fn outline_from_showtime(
         &self,
         caller: Caller,
@@ -352,7 +351,7 @@ impl AppState {
         Ok((Some(info.event), outline, Some(showtime.starts_at())))
     }
 
-    /// The outline with the time zone of its venue, if that has one.
+    /// Sets the outline's time zone to the venue's, if the venue has one.
     async fn with_venue_time_zone(&self, mut outline: Outline) -> Result<Outline, ServiceError> {
         if let Some(query) = outline.venue.map(DirectoryQuery::VenueDetails)
             && let DirectoryAnswer::VenueDetails(Some(venue)) =

@@ -1,4 +1,4 @@
-//! The draw: who takes part, and how anybody can check it.
+//! The verifiable queue draw: its entrants and inclusion proofs.
 
 use super::state::AppState;
 use crate::drand::Chain;
@@ -9,15 +9,14 @@ use std::sync::Arc;
 use vestibule_api::bodies::draw::PublicDraw;
 use vestibule_engine::{DrawView, Entrants, Inclusion, ShardAnswer, ShardQuery, ShowtimeId, TicketId};
 
-/// The proof that a ticket takes part in a draw.
+/// The proof that a queue ticket is included in a draw.
 pub(crate) struct DrawInclusionProof {
     pub(crate) inclusion: Box<Inclusion>,
-    /// Its place in line, once it is drawn.
+    /// The ticket's queue position, once drawn.
     pub(crate) place: Option<u64>,
 }
 
 impl AppState {
-    /// The draw of a showtime.
     pub(crate) async fn get_draw(&self, showtime: &Arc<Showtime>) -> Result<PublicDraw, ServiceError> {
         let (id, group) = (showtime.id(), showtime.group());
         let pick = |answer| if let ShardAnswer::Draw(draw) = answer { draw } else { None };
@@ -27,7 +26,7 @@ impl AppState {
             Some(bundle) => Some(Entrants { count: bundle.entrants, merkle_root: bundle.merkle_root }),
             None => self.cluster.entrants(id).await?,
         };
-        // Neither of the two can change after somebody has joined, so the cached status is good enough.
+        // These settings cannot change after the first buyer joins, so the cached status is sufficient.
         let sale = &showtime.status().await?.view.sale;
         let (plan, opens_at, lots_until) = (sale.beacon.clone(), sale.opens_at, sale.lots_until());
         let times = self.cluster.draw_times(id).await?;
@@ -35,7 +34,7 @@ impl AppState {
         Ok(PublicDraw { commitment, plan, opens_at, lots_until, times, entrants, bundle })
     }
 
-    /// Returns the randomness for a draw, or a fault if it claims to be a round of drand and its signature is wrong.
+    /// Returns the randomness for a draw, after verifying its signature if it is the planned drand round.
     pub(super) async fn verify_beacon(
         &self,
         showtime: ShowtimeId,
@@ -50,7 +49,7 @@ impl AppState {
         Ok(randomness)
     }
 
-    /// The proof that a ticket of the caller takes part in the draw.
+    /// The inclusion proof for the caller's queue ticket.
     pub(crate) async fn get_draw_proof(&self, caller: Caller, ticket: TicketId) -> Result<DrawInclusionProof, ServiceError> {
         self.get_queue_ticket(caller, ticket).await?;
         let TicketId { showtime, number } = ticket;

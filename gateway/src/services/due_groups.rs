@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use tokio::sync::Notify;
 use vestibule_engine::GroupId;
 
-/// Groups to visit before the next round is due.
+/// Groups that the reconciler should process before its next regular round.
 #[derive(Default)]
 pub(super) struct DueGroups {
     groups: Mutex<BTreeSet<GroupId>>,

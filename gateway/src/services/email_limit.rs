@@ -1,4 +1,4 @@
-//! One limit for each e-mail address: guests are cheap to make, mailboxes are not.
+//! The purchase limit per email address. Guest identities are cheap to create, whereas mailboxes are not.
 
 use super::state::AppState;
 use crate::common::error::ServiceError;
@@ -7,7 +7,7 @@ use crate::tokens::Caller;
 use vestibule_engine::{CountAddresses, ShardCommand, ShowtimeId};
 
 impl AppState {
-    /// Changes whether a sale counts its limit for a buyer by address too, if that is given. Returns whether it does.
+    /// Enables or disables the per-email limit if a value is given, and returns the current setting.
     pub(crate) async fn update_email_limit(
         &self,
         caller: Caller,
@@ -23,7 +23,7 @@ impl AppState {
         Ok(counts)
     }
 
-    /// Whether all orders with one address together may have no more than one buyer.
+    /// Whether the per-buyer limit also applies to the total of all orders with the same email address.
     pub(crate) async fn has_email_limit(&self, id: ShowtimeId) -> Result<bool, ServiceError> {
         Ok(self.cluster.counts_addresses(id).await?)
     }

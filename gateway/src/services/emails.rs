@@ -1,4 +1,5 @@
-//! What organisers do about mail: their own words and colour, trials, messages to ticket holders, tickets once more.
+//! Email features for organisers: templates, brand colour, test emails, announcements to ticket holders and resending
+//! tickets.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::state::AppState;
@@ -14,14 +15,15 @@ use vestibule_engine::{
 use vestibule_notifications::{BookingDetails, OrganisationSettings, EmailKind, Email, EmailTemplate, parse_colour, unknown_placeholder};
 use vestibule_web::Language;
 
-/// The most characters of the opening of a mail. All of a house together have to fit into its settings.
+/// The maximum length of an email's introduction, in characters. All of an organisation's templates must fit in its
+/// settings.
 const INTRO_LEN_MAX: usize = 2_000;
 
 pub(super) fn to_language_code(language: Language) -> LanguageCode {
     LanguageCode::new(language.code()).unwrap_or(LanguageCode::USUAL)
 }
 
-/// The words for a kind of mail, or with `None` for a message, as they are stored.
+/// Validates and normalises the template for a kind of email, or for an announcement if `kind` is `None`.
 pub(crate) fn validate_email_template(kind: Option<EmailKind>, subject: &str, text: &str) -> Result<EmailTemplate, ServiceError> {
     let (subject, text) = (subject.trim().to_owned(), text.trim().replace("\r\n", "\n"));
     check_name("subject", &subject)?;
@@ -41,7 +43,7 @@ pub(crate) fn validate_email_template(kind: Option<EmailKind>, subject: &str, te
 }
 
 impl AppState {
-    /// Notes in which language an order was made, for its mails. While the cluster is being upgraded they stay English.
+    /// Records the language for an order's emails. Orders placed during a cluster upgrade get English emails.
     pub(super) async fn record_order_language(&self, order: OrderId, language: Language) -> Result<(), ServiceError> {
         let language = to_language_code(language);
         if language == LanguageCode::USUAL {
@@ -53,7 +55,7 @@ impl AppState {
         }
     }
 
-    /// Stores the words of the caller's house for a mail. With `None` it has the usual ones again.
+    /// Stores an email template for the caller's organisation. `None` restores the default.
     pub(crate) async fn update_email_template(
         &self,
         caller: Caller,
@@ -66,7 +68,6 @@ impl AppState {
             .await
     }
 
-    /// Stores the colour of the caller's house.
     pub(crate) async fn update_brand_colour(
         &self,
         caller: Caller,
@@ -86,7 +87,7 @@ impl AppState {
         self.cluster.directory(key.request_id(&*self.ids, caller.user), command).await?.into_write_result(None, |_| Ok(()))
     }
 
-    /// A mail of the caller's house with sample facts. `wording` stands in for what is stored.
+    /// Renders an email of the caller's organisation with sample data. `template` overrides the stored template.
     pub(crate) async fn preview_email(
         &self,
         caller: Caller,
@@ -98,7 +99,7 @@ impl AppState {
         Ok(Email::sample(kind, facts, template, String::new())?)
     }
 
-    /// A message as the ticket holders of a showtime would get it.
+    /// Renders an announcement as the showtime's ticket holders would receive it.
     pub(crate) async fn preview_announcement(
         &self,
         caller: Caller,
@@ -110,7 +111,7 @@ impl AppState {
         Ok(self.email_composer().sample_message(id, language, template).await?)
     }
 
-    /// Has a mail with sample facts sent to an address.
+    /// Enqueues an email with sample data for the given address.
     pub(crate) async fn send_test_email(
         &self,
         caller: Caller,
@@ -125,8 +126,8 @@ impl AppState {
         Ok(self.enqueue_relay_job(caller, group, key, job).await?.map(drop))
     }
 
-    /// Sends a message to all who have tickets for a showtime, also from the sales that it has replaced. Repeating the call with
-    /// its key finishes all.
+    /// Sends an announcement to all ticket holders of a showtime and of the sales it replaced. A retry with the same
+    /// idempotency key completes any remaining steps.
     pub(crate) async fn write_to_holders(
         &self,
         caller: Caller,
@@ -151,13 +152,13 @@ impl AppState {
         Ok(written)
     }
 
-    /// The messages to the ticket holders of a showtime, the oldest first.
+    /// The announcements sent to a showtime's ticket holders, oldest first.
     pub(crate) async fn list_announcements(&self, caller: Caller, id: ShowtimeId) -> Result<Vec<HolderMessage>, ServiceError> {
         self.get_own_showtime(caller, id).await?;
         Ok(self.cluster.messages(id).await?)
     }
 
-    /// Has the tickets of an order of the caller's house sent again.
+    /// Enqueues another ticket email for an order of the caller's organisation.
     pub(crate) async fn resend_tickets(
         &self,
         caller: Caller,
@@ -170,7 +171,7 @@ impl AppState {
         self.cluster.shard(order.group(), key.request_id(&*self.ids, caller.user), command).await?.into_write_result(None, |_| Ok(()))
     }
 
-    /// The mails of such an order that have not arrived, the oldest first: when, to which address, and why.
+    /// The time, address and reason of each bounced email for an order of the caller's organisation, oldest first.
     pub(crate) async fn list_bounces(
         &self,
         caller: Caller,

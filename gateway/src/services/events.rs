@@ -1,4 +1,4 @@
-//! Organisers make, change and delete the events of their house.
+//! Event management: organisers create, update and delete their events.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::state::AppState;
@@ -12,17 +12,17 @@ use vestibule_engine::{
     UpdateEvent, UserId,
 };
 
-/// An event that the caller may change: a value exists only after the check.
+/// An event that the caller may modify. Only constructed after authorisation.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct OwnEvent {
     pub(super) id: EventId,
     pub(super) organisation: OrganisationId,
     pub(super) by: UserId,
-    /// Its version now.
+    /// The event's current version.
     pub(crate) version: u64,
 }
 
-/// Any part of an event. What is `None` stays as it is.
+/// A partial update of an event. `None` fields are unchanged.
 pub(crate) struct EventChange {
     pub(crate) title: Option<String>,
     pub(crate) description: Option<String>,
@@ -32,7 +32,7 @@ pub(crate) struct EventChange {
 }
 
 impl AppState {
-    /// Makes an event. Returns its id and its version.
+    /// Creates an event and returns its id and version.
     pub(crate) async fn create_event(
         &self,
         caller: Caller,
@@ -49,19 +49,19 @@ impl AppState {
         })
     }
 
-    /// An event of the caller's house.
+    /// An event of the caller's organisation.
     pub(crate) async fn get_own_event(&self, caller: Caller, id: EventId) -> Result<OwnEvent, ServiceError> {
         let organiser = caller.organiser()?;
         let event = self.find_event(id, Consistency::Linearizable).await?.ok_or_else(no_such_event)?;
         if let Err(error) = organiser.require_owner(event.organisation) {
-            // An event of another house that has only drafts must look as if it did not exist.
+            // Another organisation's event must be reported as not found if it has only drafts.
             self.get_event(id, None).await?;
             return Err(error);
         }
         Ok(OwnEvent { id, organisation: event.organisation, by: organiser.user, version: event.version })
     }
 
-    /// Changes an event, unless it has another version than is expected. Returns it as it is then.
+    /// Updates an event and returns the result. Fails if `expected_version` does not match.
     pub(crate) async fn update_event(
         &self,
         OwnEvent { id, by, .. }: OwnEvent,
@@ -81,7 +81,7 @@ impl AppState {
         Ok(written.map(|()| event))
     }
 
-    /// Deletes an event that has no showtimes, unless it has another version than is expected.
+    /// Deletes an event that has no showtimes. Fails if `expected_version` does not match.
     pub(crate) async fn delete_event(
         &self,
         event @ OwnEvent { id, by, .. }: OwnEvent,
@@ -104,7 +104,7 @@ pub(super) fn check_event_details(details: &EventDetails) -> Result<(), ServiceE
     check_texts([title, description, category, city].map(Some), performers)
 }
 
-/// The same for title, description, category and city, as far as they are given.
+/// Validates the performers and, where given, the title, description, category and city.
 fn check_texts(texts: [Option<&String>; 4], performers: &[String]) -> Result<(), ServiceError> {
     let [title, description, category, city] = texts.map(|text| text.map_or("", String::as_str));
     check_name("title", title)?;

@@ -1,4 +1,4 @@
-//! How many people an organiser expects, whether that makes a sale hot, and for how long its group is kept for it.
+//! Expected demand: decides whether a sale is hot (high-demand) and reserves a dedicated group for it.
 
 use super::state::AppState;
 use crate::common::error::ServiceError;
@@ -6,17 +6,17 @@ use serde::{Deserialize, Serialize};
 use std::time::Duration;
 use vestibule_engine::{DirectoryCommand, KeepGroup, Outcome, Refusal, RequestId, ShowtimeId, Timestamp};
 
-/// How long a change of a sale waits for the directory.
+/// How long a sale update waits for the directory.
 const DIRECTORY_TIMEOUT: Duration = Duration::from_secs(1);
-/// From so many expected buyers on, a sale is hot.
+/// A sale with at least this many expected buyers is hot.
 const HOT_SALE_BUYERS_MIN: u64 = 10_000;
 
-/// What an organiser has said about the crowd at the opening.
+/// The organiser's estimate of demand when the sale opens.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct ExpectedDemand {
     pub(crate) expected_buyers: Option<u64>,
-    /// It counts more than the number.
+    /// Whether to use a dedicated group. Overrides `expected_buyers`.
     pub(crate) own_group: Option<bool>,
 }
 
@@ -25,7 +25,7 @@ impl ExpectedDemand {
         self.own_group.unwrap_or(self.expected_buyers.is_some_and(|buyers| buyers >= HOT_SALE_BUYERS_MIN))
     }
 
-    /// This, and what `before` says where this says nothing.
+    /// Fills unset fields from `before`.
     pub(super) fn with_fallback(self, before: Self) -> Self {
         let expected_buyers = self.expected_buyers.or(before.expected_buyers);
         Self { expected_buyers, own_group: self.own_group.or(before.own_group) }
@@ -33,7 +33,7 @@ impl ExpectedDemand {
 }
 
 impl AppState {
-    /// Keeps the group of a showtime for it until then, or gives it back.
+    /// Reserves a showtime's group until the given time, or releases it if `until` is `None`.
     pub(super) async fn reserve_group(
         &self,
         showtime: ShowtimeId,
@@ -43,8 +43,8 @@ impl AppState {
         Ok(self.cluster.directory(RequestId(self.ids.draw()), command).await?.result)
     }
 
-    /// The same after a change of its sale, if its group is kept for it. Sales can be changed while the directory gives no
-    /// answer, so this may come to nothing: then the group is kept as long as before.
+    /// Updates an existing group reservation after a sale changes. This is best effort, because sales must stay
+    /// editable while the directory is unavailable. On failure, the old reservation stands.
     pub(super) async fn update_group_reservation(&self, showtime: ShowtimeId, until: Option<Timestamp>) {
         let renew = async {
             let kept = self.cluster.company(showtime).await.ok()??.kept?;

@@ -1,4 +1,4 @@
-//! Which nodes this gateway reaches, and whether its clock agrees with theirs.
+//! Health and readiness checks, node reachability and clock skew detection.
 
 use super::state::AppState;
 use crate::common::error::ServiceError;
@@ -9,16 +9,16 @@ use vestibule_cluster::ids::NodeId;
 use vestibule_cluster::{Consistency, NodeReach};
 use vestibule_engine::{DirectoryQuery, Timestamp};
 
-/// The longest time for the readiness check, so that its response comes within a second.
+/// Keeps the readiness response under one second.
 const READY_TIMEOUT: Duration = Duration::from_millis(800);
 /// How often the clock is compared with those of the nodes.
 const CLOCK_CHECK_INTERVAL: Duration = Duration::from_secs(1);
-/// How far the clock may differ from the median of the nodes', in milliseconds.
+/// The tolerated skew from the median of the nodes' clocks.
 const CLOCK_SKEW_MAX_MS: u64 = 1_000;
 
 impl AppState {
-    /// Whether the token keys are loaded, and the directory has a leader with a majority. Gives the nodes that cannot be
-    /// reached, or why the gateway is not ready.
+    /// Checks that the token keys are loaded and the directory has a leader and a quorum. Returns the unreachable
+    /// nodes, or the reason why the gateway is not ready.
     pub(crate) async fn readiness(&self) -> Result<Vec<NodeId>, String> {
         let look = async {
             self.tokens.ring().await?;
@@ -36,8 +36,9 @@ impl AppState {
         }
     }
 
-    /// Whether the token keys are loaded, and some node answers. No group is asked: what one of them lacks, it lacks for
-    /// every gateway, and a proxy that left out all of them would end the sales of the other groups too.
+    /// Checks that the token keys are loaded and at least one node is reachable. No group is queried: a group outage
+    /// would fail the check on every gateway, and a load balancer that removed them all would stop the other groups'
+    /// sales too.
     pub(crate) async fn gateway_health(&self) -> Result<Vec<NodeId>, String> {
         let keys = tokio::time::timeout(READY_TIMEOUT, self.tokens.ring()).await;
         match (self.cluster.isolation(), keys) {
@@ -51,7 +52,7 @@ impl AppState {
         self.node_unreachability().into_iter().filter_map(|(node, is_unreached)| is_unreached.then_some(node)).collect()
     }
 
-    /// Brings the metrics up to date that are not counted as things happen.
+    /// Updates the metrics that are sampled rather than counted.
     pub(crate) fn update_gauges(&self) {
         self.cache.update_metrics();
         self.metrics.groups_silent(self.cluster.groups_silent());
@@ -59,12 +60,12 @@ impl AppState {
         self.metrics.clock_ahead(self.clock_skew_ms().unwrap_or_default());
     }
 
-    /// All nodes that this gateway has heard of, and whether each cannot be reached.
+    /// Maps each known node to whether it is unreachable.
     fn node_unreachability(&self) -> BTreeMap<NodeId, bool> {
         unreachability_by_node(&self.cluster.nodes())
     }
 
-    /// How many milliseconds the clock is ahead of the median of the nodes'; `None` if no node has told the time.
+    /// How far the local clock is ahead of the nodes' median. `None` if no node has reported its time.
     fn clock_skew_ms(&self) -> Option<i64> {
         median_skew_ms(self.common_clock.uncorrected(), &self.cluster.nodes())
     }
@@ -83,20 +84,19 @@ fn median_skew_ms(now: Timestamp, nodes: &[NodeReach]) -> Option<i64> {
     let theirs = nodes.iter().filter_map(|node| node.clock);
     let mut ahead: Vec<i64> = theirs.map(|theirs| now.0.cast_signed().saturating_sub(theirs.0.cast_signed())).collect();
     ahead.sort_unstable();
-    // Of two in the middle the nearer counts: one wild clock of two must not carry this one along.
+    // Of two middle values, use the smaller skew, so that one faulty clock out of two cannot shift the local clock.
     let middle = [ahead.len().saturating_sub(1) / 2, ahead.len() / 2];
     middle.into_iter().filter_map(|at| ahead.get(at).copied()).min_by_key(|ahead| ahead.unsigned_abs())
 }
 
-/// Whether two nodes have told the time, or all that there are. A single one of several may have a wild clock, and other
-/// gateways would refuse the tokens that are made by it.
+/// Whether at least two nodes, or all nodes, have reported their time. A single node's clock may be wrong, and other
+/// gateways would reject tokens issued with that time.
 fn has_enough_clock_samples(nodes: &[NodeReach]) -> bool {
     let sampled: BTreeSet<NodeId> = nodes.iter().filter(|node| node.clock.is_some()).map(|node| node.node).collect();
     sampled.len() > 1 || nodes.iter().all(|node| sampled.contains(&node.node))
 }
 
-/// Compares the clock with those of the nodes for as long as the gateway exists. Logs when it is off, and when it is
-/// right again.
+/// Measures and compensates for clock skew until the gateway is dropped. Logs when skew appears and when it clears.
 pub(crate) async fn monitor_clock_skew(app: Weak<AppState>) {
     let mut was_off = false;
     loop {

@@ -1,7 +1,7 @@
-//! Holds: seats kept for a buyer for a while.
+//! Holds: temporary seat reservations.
 //!
-//! `basket`: the one hold that pages fill. `offers`: what is proposed if wishes are not simply met. `search`: chooses
-//! seats for both.
+//! `basket` manages the single hold used by the web pages, `offers` proposes alternatives when a request cannot be met
+//! exactly, and `search` selects seats for both.
 
 mod basket;
 mod offers;
@@ -25,17 +25,17 @@ use vestibule_engine::{
     SeatChoice, SeatId, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, TicketNumber, UserId,
 };
 
-/// The most seats that a request may name. No sale allows a hold of more than a tenth of this.
+/// The maximum number of seats in a request. No sale allows a hold of more than a tenth of this.
 const REQUESTED_SEATS_MAX: usize = 1_000;
 
-/// What a buyer wants to hold, with seats and areas by name.
+/// The seats or standing places to hold, identified by name.
 #[derive(Debug, Clone)]
 pub(crate) enum SeatRequest {
-    /// These seats, by name; and whether the buyer confirms the need for a wheelchair space or companion seat.
+    /// Specific seats. `accessible` confirms that the buyer needs a wheelchair space or companion seat.
     Seats { labels: Vec<String>, accessible: bool },
-    /// The best seats that are free.
+    /// The best available seats.
     Best(BestSeats),
-    /// This many places of an area.
+    /// Standing places in an area.
     Area { area: String, quantity: u32 },
 }
 
@@ -65,20 +65,20 @@ impl SeatRequest {
     }
 }
 
-/// A hold, with the showtime that names its seats and prices.
+/// A hold with its showtime, which provides seat labels and prices.
 pub(crate) struct HoldWithShowtime {
     pub(crate) hold: Box<HoldView>,
     pub(crate) showtime: Arc<Showtime>,
 }
 
-/// A hold that was made or changed, with a showtime that knows its prices.
+/// Pairs a new or changed hold with its showtime, and loads the hold's prices if needed.
 async fn attach_showtime(written: WriteResult<Box<HoldView>>, showtime: Arc<Showtime>) -> WriteResult<HoldWithShowtime> {
     showtime.ensure_prices(written.value.hold, &written.value.places, written.value.total).await;
     written.map(|hold| HoldWithShowtime { hold, showtime })
 }
 
 impl AppState {
-    /// Keeps seats for the caller.
+    /// Creates a hold for the caller.
     pub(crate) async fn hold_seats(
         &self,
         caller: Caller,
@@ -98,7 +98,7 @@ impl AppState {
             }
             // Pages send no admission token. The engine checks whether this ticket was admitted.
             Grant::Access { .. } | Grant::Place { .. } if caller.by_cookie => self.latest_ticket_number(caller.user, id).await?,
-            // Without a ticket the engine allows a hold only if there is no line.
+            // Without a queue ticket, the engine allows a hold only if the sale has no queue.
             Grant::Access { .. } | Grant::Place { .. } => None,
             Grant::Ticket { .. } => {
                 return Err(ServiceError::NotAdmitted("holding needs the admission token: claim it first"));
@@ -130,7 +130,7 @@ impl AppState {
         Ok(attach_showtime(written, showtime).await)
     }
 
-    /// The seats that a buyer wants, unless they are reserved for others.
+    /// Resolves a seat request. Rejects reserved accessible seats unless the buyer confirmed the need.
     async fn resolve_seat_request(
         &self,
         caller: Caller,
@@ -143,7 +143,7 @@ impl AppState {
         if let SeatChoice::Named(seats) = &choice
             && !needs_accessible
             && let Err(error) = self.check_accessible_seats(caller, showtime, seats).await
-            // They may have been reserved only since. A request that comes again gets its first answer.
+            // The seats may have become reserved after the first attempt, and a retry must get the original response.
             && !self.cluster.remembers(showtime.group(), key.request_id(&*self.ids, caller.user)).await?
         {
             return Err(error);
@@ -172,7 +172,8 @@ impl AppState {
         }
     }
 
-    /// The user who asks about a hold. Refuses if the hold is known to be somebody else's; if not, the engine decides.
+    /// Returns the caller's user id, unless the hold is known to belong to another user. If the owner is unknown, the
+    /// engine decides.
     pub(super) async fn require_hold_owner(&self, caller: Caller, id: HoldId) -> Result<UserId, ServiceError> {
         let user = caller.buyer()?;
         self.cache.check_group(id.group(), no_such_hold).await?;
@@ -180,11 +181,11 @@ impl AppState {
             Some(holder) => Some(holder),
             None => self.cluster.holder(id).await?,
         };
-        // The engine would reveal that a hold of somebody else has ended.
+        // Checked here because the engine's refusal would reveal that another user's hold has ended.
         match holder {
             Some(holder) if holder.user == user && caller.covers_showtime(holder.showtime) => Ok(user),
             Some(_) => Err(no_such_hold()),
-            // The holder is not known: the hold ended long ago, or on a level below 2, or never existed.
+            // The owner is unknown: the hold ended long ago, ended before cluster level 2, or never existed.
             None => Ok(user),
         }
     }
@@ -205,10 +206,10 @@ impl AppState {
         }
     }
 
-    /// Adds and removes seats of a hold, all or nothing.
+    /// Atomically adds seats to and removes seats from a hold.
     ///
-    /// The hold is looked up first, because its showtime is needed to read the names of seats. So a request that is
-    /// repeated after the hold has ended gets `hold_gone`, and not the remembered reply.
+    /// The hold is read first, because resolving seat labels needs its showtime. A retry after the hold has ended
+    /// therefore gets `hold_gone` instead of the original response.
     pub(crate) async fn change_hold(
         &self,
         caller: Caller,
@@ -228,7 +229,7 @@ impl AppState {
         let user = hold.user;
         let command = ShardCommand::ChangeHold(ChangeHold { hold: id, user, add, remove });
         let applied = self.cluster.shard(id.group(), key.request_id(&*self.ids, user), command).await?;
-        // The names were found in the layout above, so it is the hold that does not have them.
+        // The labels exist in the layout, so these refusals mean that the hold does not contain them.
         let replayed = applied.replayed;
         match applied.result {
             Err(Refusal::NoSuchSeat(seat)) => {
@@ -239,7 +240,7 @@ impl AppState {
             _ => {}
         }
         let written = applied.into_write_result(Some(&showtime.layout), extract_hold)?;
-        // The best free seats may be the ones just given back. Then nothing changed, and the feed delivers no event.
+        // The best available seats may be the ones just released. Then nothing changed, and the feed emits no event.
         if !written.replayed && written.value.places != hold.places {
             showtime.record_write(SeatWrite::Changed(id));
         }
@@ -265,7 +266,6 @@ impl AppState {
         Ok(attach_showtime(written, showtime).await)
     }
 
-    /// Releases a hold.
     pub(crate) async fn release_hold(
         &self,
         caller: Caller,
@@ -287,7 +287,7 @@ fn extract_hold(outcome: Outcome) -> Result<Box<HoldView>, Outcome> {
     if let Outcome::Held { hold } = outcome { Ok(hold) } else { Err(outcome) }
 }
 
-/// The ids of seats that are given by name.
+/// Resolves seat labels to ids.
 pub(crate) fn seat_ids(labels: &[String], layout: &Layout) -> Result<Vec<SeatId>, ServiceError> {
     let (mut seats, mut unknown) = (Vec::with_capacity(labels.len()), Vec::new());
     for label in labels {

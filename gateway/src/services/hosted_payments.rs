@@ -1,4 +1,4 @@
-//! Payments on a provider's page: the buyer is sent there, and may come back.
+//! Hosted payment pages: the buyer is redirected to the provider and may or may not return.
 
 use super::orders::OrderWithShowtime;
 use super::payments::payment_id;
@@ -17,17 +17,17 @@ use vestibule_engine::{
 };
 use vestibule_payments::{Account, BeginRequest, BeginOutcome, ProviderError};
 
-/// Where providers send their notices. The name of the account follows.
+/// The path prefix for provider webhooks, followed by the payment account's name.
 pub(crate) const PROVIDER_WEBHOOK_PATH: &str = "/api/v1/webhooks/payments/";
-/// The most characters of a title on a provider's page.
+/// The maximum length of the title on a hosted page, in characters.
 const TITLE_LEN_MAX: usize = 100;
 
-/// How a payment stands for its buyer.
+/// A payment's status from the buyer's point of view.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum PaymentStage {
-    /// It can be paid at this address.
+    /// The buyer can pay at this URL.
     Redirect(String),
-    /// Nothing is to be done but to wait.
+    /// The payment is processing and needs no action from the buyer.
     Pending,
     Finished(PaymentOutcome),
 }
@@ -50,14 +50,14 @@ pub(crate) struct HostedPayment {
     pub(crate) loaded: OrderWithShowtime,
 }
 
-/// Where a buyer comes back to. Whoever has the address learns how this payment stands, and nothing else.
+/// The path that the provider redirects the buyer back to. It reveals only this payment's status.
 pub(crate) fn return_path(order: OrderId, payment: PaymentId) -> String {
     format!("/paid/{order}/{payment}")
 }
 
 impl AppState {
-    /// Opens a payment on the page of the house's provider. Under the same key it tells how that one stands. If another one
-    /// can still be paid, that is the answer, so two tabs lead to one payment.
+    /// Starts a payment on the provider's hosted page. A retry with the same idempotency key returns its current
+    /// status. If another payment is still payable, that one is returned instead, so two tabs share one payment.
     pub(crate) async fn start_hosted_payment(
         self: &Arc<Self>,
         caller: Caller,
@@ -104,7 +104,8 @@ impl AppState {
         Ok(HostedPayment { payment, stage, loaded: OrderWithShowtime { order: Box::new(view.order), ..loaded } })
     }
 
-    /// Begins a payment at its provider, and notes the reference. Only then may the buyer learn the address.
+    /// Creates the payment at the provider and stores its reference. The buyer must not get the URL before the
+    /// reference is stored.
     async fn create_hosted_page(&self, loaded: &OrderWithShowtime, open: &Transaction) -> Result<PaymentStage, ServiceError> {
         let (order, id) = (loaded.order.order, open.id);
         let account = self.payment_account_by_name(&open.way).ok_or(ServiceError::ProviderUnavailable)?;
@@ -116,7 +117,7 @@ impl AppState {
                 let look_at = Some(poll_schedule::next_payment_poll(&loaded.order, Some(open), open.begun_at, now));
                 let note = NoteTransaction { order, id, reference, url, look_at, ..NoteTransaction::default() };
                 let noted = self.update_transaction(note).await?;
-                // Another request has given it up meanwhile.
+                // A concurrent request has abandoned the payment.
                 return if noted.reference.is_empty() {
                     Err(ServiceError::ProviderUnavailable)
                 } else {
@@ -126,7 +127,8 @@ impl AppState {
             Err(ProviderError::Refused(_) | ProviderError::BadAmount(_)) => ServiceError::PaymentRefused,
             Ok(BeginOutcome::Over(_)) | Err(_) => ServiceError::ProviderUnavailable,
         };
-        // Whatever the provider has made, nobody has its address. The next try has another key, which no stored error spoils.
+        // Abandoning is safe because no buyer has the payment's URL. The next attempt uses a new idempotency key, so
+        // the provider does not replay the error.
         self.give_up_payment(order, id).await?;
         Err(error)
     }
@@ -146,8 +148,8 @@ impl AppState {
         }
     }
 
-    /// Asks about the payment under way, for a buyer who may be faster than its notice. Gives the order as it is then, and
-    /// whether the provider has answered.
+    /// Polls the payment in progress, since the buyer may return before the webhook arrives. Returns the updated order
+    /// and whether the provider responded.
     pub(super) async fn poll_payment_for_buyer(&self, view: MoneyView) -> Result<(MoneyView, bool), ServiceError> {
         let order = view.order.order;
         let Some((payment, _)) = view.payment else { return Ok((view, true)) };
@@ -160,7 +162,8 @@ impl AppState {
         }
     }
 
-    /// How a payment stands, for whoever comes back from its page. A bank's app may open another browser than the buyer's.
+    /// Returns a payment's status after the redirect back from the provider. Needs no session, because a banking app
+    /// may open a different browser.
     pub(crate) async fn handle_payment_return(&self, order: OrderId, payment: PaymentId) -> Result<PaymentStage, ServiceError> {
         let view = self.get_order_transactions(order).await?;
         view.dealings.get(payment).filter(|it| it.kind == TransactionKind::Payment).ok_or_else(no_such_order)?;

@@ -1,4 +1,5 @@
-//! What a gateway keeps for accounts, teams and gates.
+//! The gateway's in-memory identity state: session, team and gate caches, identity providers and the password-hashing
+//! pool.
 
 use crate::common::config::HeavyWork;
 use crate::common::ttl_cache::TtlCache;
@@ -7,18 +8,18 @@ use vestibule_engine::{Credentials, GateView, OrganisationId, ShowtimeId, AuthLe
 use vestibule_auth::password::Pool;
 use vestibule_auth::provider::Provider;
 
-/// A session that has not ended, and what sales may ask about its account.
+/// An active session, with the account credentials that entry gates check.
 #[derive(Debug, Clone)]
 pub(super) struct CachedSession {
     pub(super) auth_level: AuthLevel,
     pub(super) began_at: Timestamp,
     pub(super) authenticated_at: Timestamp,
-    /// Whether its account ends by itself.
+    /// Whether the account expires unless it is confirmed.
     pub(super) is_provisional: bool,
     pub(super) credentials: Credentials,
 }
 
-/// A house, and one of its members or keys.
+/// An organisation, and optionally one of its members or API keys.
 pub(super) type TeamSubsetKey = (OrganisationId, Option<UserId>, Option<u64>);
 
 pub(crate) struct IdentityState {
@@ -28,7 +29,7 @@ pub(crate) struct IdentityState {
     pub(super) sessions: TtlCache<(UserId, u64), Option<CachedSession>>,
     pub(super) teams: TtlCache<TeamSubsetKey, Arc<Team>>,
     pub(super) gates: TtlCache<ShowtimeId, GateView>,
-    /// When the sessions of operators end, by their secrets.
+    /// The expiry time of each operator session, keyed by its secret.
     pub(super) operator_sessions: TtlCache<u128, Option<Timestamp>>,
     heavy_work: HeavyWork,
 }
@@ -51,7 +52,7 @@ impl IdentityState {
         self.passwords.get_or_init(|| Pool::new(usize::from(self.heavy_work != HeavyWork::Inline)))
     }
 
-    /// The services at which people can sign in.
+    /// The configured external identity providers.
     pub(crate) fn providers(&self) -> &[Provider] {
         self.providers.get().map_or(&[], Vec::as_slice)
     }

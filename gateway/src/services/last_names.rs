@@ -1,11 +1,11 @@
-//! The word of a name under which a guest is listed.
+//! Last-name extraction for sorting guest lists.
 
 use std::ops::Range;
 
-/// What follows a name and is no part of it.
+/// Name suffixes that are not part of the last name.
 const SUFFIXES: [&str; 9] = ["jr", "sr", "jun", "sen", "ii", "iii", "iv", "phd", "md"];
 
-/// Where the last name stands: it is the last word before a comma or a bracket, or else the last word.
+/// The byte range of the last name: the last word before a comma or bracket, or otherwise the last word.
 pub(crate) fn last_name(name: &str) -> Range<usize> {
     let mut rest = name.split([',', '(']).next().unwrap_or(name).trim_end();
     while let Some((before, word)) = rest.rsplit_once(char::is_whitespace) {

@@ -1,4 +1,4 @@
-//! The books of a house: all money that moved in a span of days, what is still owed, and a provider's payouts beside them.
+//! An organisation's ledger: transactions in a date range, outstanding refunds, and reconciliation of provider payouts.
 
 use super::refund_processing::{OFFSET_METHOD, NextRefundStatus};
 use super::state::AppState;
@@ -20,35 +20,35 @@ use vestibule_engine::{
 use vestibule_payments::bank::payout::{self, Comparison, Row, Verdict};
 use vestibule_web::Language;
 
-/// The most lines of one ledger, and the most orders that owe money.
+/// The maximum number of ledger lines, and of outstanding refunds.
 const LINES_MAX: usize = 200_000;
-/// How many groups and showtimes are asked at once.
+/// How many groups or showtimes are queried concurrently.
 const CONCURRENCY: usize = 8;
-/// The most showtimes that a ledger names by their titles. Others have their ids.
+/// The maximum number of showtime titles looked up per ledger. Other showtimes appear by id.
 const TITLES_MAX: usize = 500;
-/// How far before and after the days of a payout list the ledger is searched.
+/// How far the ledger search extends before and after a payout report's date range.
 const PAYOUT_MARGIN: Millis = Millis(45 * 24 * 60 * 60 * 1_000);
 
-/// Which part of the books is wanted.
+/// The date range and filters of a ledger request.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct LedgerSelection {
-    /// The first day. Without one: that of the last day's month.
+    /// The first day. Defaults to the first of the month of `to`.
     pub(crate) from: Option<Date>,
-    /// The last day. Without one: today.
+    /// The last day. Defaults to today.
     pub(crate) to: Option<Date>,
-    /// Without one: that of the house's first venue.
+    /// Defaults to the time zone of the organisation's first venue.
     pub(crate) zone: Option<String>,
-    /// Only this way.
+    /// Restricts the ledger to one payment method or account.
     pub(crate) method: Option<String>,
 }
 
-/// Money of one way and currency, in minor units.
+/// Totals for one payment method and currency, in minor units.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct PaymentMethodTotals {
     pub(crate) paid: i64,
-    /// Less those that bounced.
+    /// Net of bounced refunds.
     pub(crate) refunded: i64,
-    /// By disputes and by refunds made elsewhere. The reports of shows do not have these.
+    /// Disputes and external refunds. Showtime reports do not include these.
     pub(crate) withdrawn: i64,
 }
 
@@ -61,29 +61,29 @@ pub(crate) struct Ledger {
     pub(crate) titles: BTreeMap<ShowtimeId, String>,
 }
 
-/// An order that owes money.
+/// An order with a refund due.
 pub(crate) struct OutstandingRefund {
     pub(crate) order: OrderId,
     pub(crate) email: String,
     pub(crate) amount: Money,
     pub(crate) repayment: NextRefundStatus,
-    /// Whether it is a part payment of an order that waits for the rest.
+    /// Whether the amount is a partial payment on an order that awaits the balance.
     pub(crate) is_partial_payment: bool,
 }
 
-/// A payout list beside the ledger.
+/// A provider's payout report compared with the ledger.
 pub(crate) struct PayoutReconciliation {
     rows: Vec<Row>,
     ledger: Vec<LedgerLine>,
     comparison: Comparison,
 }
 
-/// The way of a line. Payments from before groups kept transactions have none, and were made by card.
+/// A line's payment method. Payments that predate stored transactions have none and were made by card.
 pub(crate) fn ledger_line_method(line: &LedgerLine) -> &str {
     if line.way.is_empty() { "card" } else { &line.way }
 }
 
-/// What a line is, as the API and the texts call it.
+/// A line's kind, as named in the API and in translation keys.
 pub(crate) fn ledger_line_kind(line: &LedgerLine) -> &'static str {
     match (line.kind, line.amount.amount > 0) {
         (TransactionKind::Payment, _) => "payment",
@@ -96,7 +96,7 @@ pub(crate) fn ledger_line_kind(line: &LedgerLine) -> &'static str {
     }
 }
 
-/// What the house or the provider calls a line.
+/// The organisation's or provider's reference for a line.
 pub(crate) fn ledger_line_reference(line: &LedgerLine) -> &str {
     match &*line.way {
         vestibule_engine::BY_TRANSFER | "cash" => &line.memo,
@@ -117,7 +117,7 @@ impl PaymentMethodTotals {
         }
     }
 
-    /// Paid, refunded, withdrawn, and what is left.
+    /// The paid, refunded, withdrawn and net amounts.
     pub(crate) fn money(self, currency: Currency) -> [Money; 4] {
         let net = self.paid.saturating_sub(self.refunded).saturating_sub(self.withdrawn);
         [self.paid, self.refunded, self.withdrawn, net].map(|amount| Money { amount, currency })
@@ -125,7 +125,7 @@ impl PaymentMethodTotals {
 }
 
 impl Ledger {
-    /// The sums of each way, and with `None` of all of them.
+    /// Totals by currency and payment method. The method `None` is the total across all methods.
     pub(crate) fn sums(&self) -> BTreeMap<(Currency, Option<&str>), PaymentMethodTotals> {
         let mut sums = BTreeMap::<_, PaymentMethodTotals>::new();
         for line in &self.lines {
@@ -136,7 +136,7 @@ impl Ledger {
         sums
     }
 
-    /// As a table for a file, in the words of the page.
+    /// Builds an export table with the same labels as the page.
     pub(crate) fn table(&self, language: Language) -> Table {
         let (zone, mut words) = (time_zones::named(Some(&self.zone)), BTreeMap::new());
         let rows = self.lines.iter().map(|line| {
@@ -167,12 +167,12 @@ impl Ledger {
 }
 
 impl AppState {
-    /// The time zone of a house's first venue.
+    /// The time zone of an organisation's first venue.
     pub(crate) async fn organisation_time_zone(&self, organisation: OrganisationId) -> Result<Option<String>, ServiceError> {
         Ok(self.cluster.venues(organisation).await?.into_iter().find_map(|venue| venue.time_zone))
     }
 
-    /// The currency of a house's first show.
+    /// The currency of an organisation's first showtime.
     pub(crate) async fn organisation_currency(&self, organisation: OrganisationId) -> Result<Option<Currency>, ServiceError> {
         let Some(&event) = self.list_organisation_events(organisation, None, 1).await?.0.first() else { return Ok(None) };
         Ok(self.cached_event(event).await?.showtimes.iter().find_map(|it| it.prices.first()).map(|price| price.currency))
@@ -208,7 +208,8 @@ impl AppState {
         Some((id, format!("{}, {}", cached_event.event.details.title, starts.strftime("%Y-%m-%d %H:%M"))))
     }
 
-    /// The lines of all groups, the oldest first. Books with a gap would mislead, so a group that is silent fails them.
+    /// The ledger lines of all groups, oldest first. Fails if any group is unreachable, because an incomplete ledger
+    /// would mislead.
     async fn ledger_lines(
         &self,
         organisation: OrganisationId,
@@ -237,7 +238,7 @@ impl AppState {
                 ));
             }
         }
-        // Such a refund moves no money: what was taken back before counts as refunded from now on.
+        // An offset refund moves no money: it reclassifies an earlier withdrawal as a refund.
         let counterpart = |line: &LedgerLine| {
             let amount = Money { amount: -line.amount.amount, ..line.amount };
             LedgerLine { kind: TransactionKind::OutsideRefund, amount, ..line.clone() }
@@ -247,7 +248,7 @@ impl AppState {
         Ok(lines)
     }
 
-    /// The orders of the caller's house that owe money now.
+    /// The orders of the caller's organisation that have a refund due.
     pub(crate) async fn list_outstanding_refunds(&self, caller: Caller) -> Result<Vec<OutstandingRefund>, ServiceError> {
         let (organisation, mut all) = (caller.organiser()?.organisation()?, Vec::new());
         let groups = stream::iter(1..=self.cache.group_count().await?);
@@ -267,7 +268,7 @@ impl AppState {
         loop {
             let page = self.cluster.money_due(group, filter, Consistency::Linearizable).await?;
             for view in page.orders {
-                // A node of an older version gives the orders of all houses.
+                // Older nodes ignore the filter and return the orders of all organisations.
                 let (Some(due), true) = (view.refund, self.order_organisation(&view).await? == organisation) else { continue };
                 let Some(repayment) = self.next_refund_status(organisation, &view) else { continue };
                 let is_own = due.amount.currency == view.order.total.currency;
@@ -299,7 +300,7 @@ impl AppState {
 }
 
 impl PayoutReconciliation {
-    /// Each row with what was found of it, as the API and the texts call that, and with its line of the ledger.
+    /// Each payout row with its match status (as named in the API and in translation keys) and its ledger line.
     pub(crate) fn compared(&self) -> impl Iterator<Item = (&Row, &'static str, Option<&LedgerLine>)> {
         self.rows.iter().zip(&self.comparison.verdicts).map(|(row, verdict)| match *verdict {
             Verdict::Same(at) => (row, "same", self.ledger.get(at)),
@@ -309,7 +310,7 @@ impl PayoutReconciliation {
         })
     }
 
-    /// The lines of the ledger that the list lacks.
+    /// The ledger lines that are missing from the payout report.
     pub(crate) fn missing(&self) -> impl Iterator<Item = &LedgerLine> {
         self.comparison.missing.iter().filter_map(|&at| self.ledger.get(at))
     }

@@ -1,19 +1,8 @@
-//! The use cases, shared by JSON calls and pages.
+//! Services: the use cases shared by API and page handlers.
 //!
-//! A face reads a request, calls a method of [`Desk`] with typed input and the [`Caller`](crate::tokens::Caller), and writes the
-//! value or the [`Fault`](crate::ground::fault::Fault) that it gets. The gateway's own rules stand here once: who may do it,
-//! which group is asked, what is cached. Nothing here knows HTTP: tokens and cookies are made by the face that needs them.
-//!
-//! `state`: the desk itself, with its `standings`, `due_groups`, `provider_state`, `post_state`, `people_state` and `operators`. `done`: the result of a change.
-//!
-//! | For | Modules |
-//! |---|---|
-//! | buyers, in the order in which they meet them | `catalogue`, `line`, `contacts`, `draw`, `standing`, `channels`, `accessible`, `holds`, `checkout`, `addresses`, `payments`, `redirects`, `sandbox`, `transfers`, `orders`, `pass_keys`, `short_links`, `papers` |
-//! | organisers who prepare a sale | `sign_in`, `venues`, `events`, `outline`, `drafts`, `overlap`, `crowd`, `selling`, `own_group` |
-//! | organisers while it sells | `steering`, `settings`, `amend`, `about`, `kept_back`, `areas`, `seat_words`, `box_office`, `refunds`, `sales`, `last_names`, `movements`, `demand`, `statements`, `ledger`, `mails` and `webhooks` with their `post` |
-//! | everybody who is somebody | `people` |
-//! | operators | `cluster`, `reach`, `dead_letters` |
-//! | nobody who waits | `notices`, calls to `providers`, `reconciler` with its `schedule`, `polling` and `paying_back`; `presence`, `beacons` |
+//! A handler parses a request, calls a service method with typed input and the [`Caller`](crate::tokens::Caller), and
+//! renders the result or the `ServiceError`. Authorisation, routing to groups and caching are implemented here, once.
+//! Services are independent of HTTP: handlers create the tokens and cookies they need.
 
 mod profiles;
 mod accessible_seats;

@@ -1,4 +1,4 @@
-//! What a gateway keeps for mail and webhooks.
+//! The gateway's in-memory state for email and webhooks.
 
 use crate::common::blocking::BlockingPool;
 use parking_lot::Mutex;
@@ -13,11 +13,11 @@ use vestibule_web::views::EnabledChannels;
 
 pub(crate) struct NotificationState {
     pub(super) reader: Arc<CachedReader>,
-    /// Makes PDFs and pictures, one at a time: a crowd that wants them must not slow the line.
+    /// Renders PDFs and images one at a time, so that a burst of downloads cannot slow the queue.
     pub(crate) render_pool: BlockingPool,
     pub(crate) own_hosts: OnceLock<PrivateHostAllowlist>,
     pub(crate) mailbox: OnceLock<Arc<Mailbox>>,
-    /// By group, with the time at which it was last asked.
+    /// Cached per group, with the time of the last query.
     pub(super) relay_capabilities: Mutex<BTreeMap<GroupId, (EnabledChannels, Instant)>>,
 }
 

@@ -1,4 +1,4 @@
-//! The tickets of an order as a PDF, and its show for a calendar.
+//! Order documents: PDF tickets and calendar files.
 
 use super::state::AppState;
 use crate::common::error::{ServiceError, no_such_order};
@@ -7,17 +7,16 @@ use vestibule_engine::{BoughtView, OrderId, OrderState, Refusal};
 use vestibule_notifications::File;
 use vestibule_web::Language;
 
-/// Which file of an order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum OrderDocumentKind {
     Tickets,
-    /// The same without name and prices.
+    /// Tickets without the buyer's name or prices.
     Gift,
     Calendar,
 }
 
 impl AppState {
-    /// A file of an order of the caller, or of the caller's house.
+    /// Renders a document for an order of the caller or the caller's organisation.
     pub(crate) async fn get_order_document(
         &self,
         caller: Caller,
@@ -29,13 +28,13 @@ impl AppState {
         self.render_order_document(&*self.cluster.bought(id).await?.ok_or_else(no_such_order)?, kind, language).await
     }
 
-    /// The same for an order that a link has opened.
+    /// Renders a document for an order whose access has already been checked, for example through a ticket link.
     pub(crate) async fn render_order_document(&self, bought: &BoughtView, kind: OrderDocumentKind, language: Language) -> Result<File, ServiceError> {
         let state = bought.order.state;
         if state != OrderState::Completed {
             return Err(Refusal::WrongOrderState { state }.into());
         }
-        // No file has the link, so its generation does not matter.
+        // No document contains the ticket link, so the link's generation is irrelevant.
         let facts = self.email_composer().facts(bought, 0, language).await?;
         match kind {
             OrderDocumentKind::Calendar => Ok(facts.calendar()),

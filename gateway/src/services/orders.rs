@@ -1,4 +1,4 @@
-//! Orders: finding them, and canceling them.
+//! Order lookup and cancellation.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::state::AppState;
@@ -10,7 +10,7 @@ use std::sync::Arc;
 use vestibule_engine::{BoughtView, CancelOrder, OrderId, OrderView, Outcome, Places, ShardCommand, ShowtimeId};
 use vestibule_notifications::passes::Pass;
 
-/// An order, with the showtime that names its seats and prices.
+/// An order with its showtime, which provides seat labels and prices.
 pub(crate) struct OrderWithShowtime {
     pub(crate) order: Box<OrderView>,
     /// The name of the buyer, if given.
@@ -19,7 +19,7 @@ pub(crate) struct OrderWithShowtime {
 }
 
 impl OrderWithShowtime {
-    /// The order, if the caller runs its house. For other houses it does not exist.
+    /// Returns the order if it belongs to the caller's organisation, and a not-found error otherwise.
     pub(super) fn require_organiser(self, caller: Caller) -> Result<Self, ServiceError> {
         let is_theirs = caller.organiser()?.require_owner(self.showtime.info.organisation).is_ok();
         if is_theirs { Ok(self) } else { Err(no_such_order()) }
@@ -27,7 +27,7 @@ impl OrderWithShowtime {
 }
 
 impl AppState {
-    /// An order of the caller, or of the house that the caller runs.
+    /// An order of the caller or the caller's organisation.
     pub(crate) async fn get_order(&self, caller: Caller, id: OrderId) -> Result<OrderWithShowtime, ServiceError> {
         if caller.organiser().is_ok() {
             let loaded = self.find_order_with_showtime(id).await?.0;
@@ -37,7 +37,7 @@ impl AppState {
         self.with_showtime(Box::new(order), name).await
     }
 
-    /// An order of the caller or of the caller's house, with a pass for each seat and place.
+    /// An order of the caller or the caller's organisation, with a pass for each seat and standing place.
     pub(crate) async fn get_order_passes(&self, caller: Caller, id: OrderId) -> Result<(OrderWithShowtime, Vec<Pass>), ServiceError> {
         let bought = match self.get_own_order(caller, id).await {
             Err(error) if error.is_not_found() && caller.organiser().is_ok() => {
@@ -71,7 +71,7 @@ impl AppState {
         Ok(WriteResult { value, replayed, index })
     }
 
-    /// Cancels an unpaid order of the caller's house, such as one whose transfer will never come.
+    /// Cancels an unpaid order of the caller's organisation, such as one whose bank transfer will never arrive.
     pub(crate) async fn cancel_order_as_organiser(
         self: &Arc<Self>,
         caller: Caller,
@@ -107,7 +107,7 @@ impl AppState {
         self.cluster.bought(id).await?.ok_or_else(no_such_order)
     }
 
-    /// An order, and the places that were refunded.
+    /// An order with its refunded seats and standing places.
     pub(super) async fn find_order_with_showtime(&self, id: OrderId) -> Result<(OrderWithShowtime, Places), ServiceError> {
         let BoughtView { order, refunded, name } = *self.find_order(id).await?;
         Ok((self.with_showtime(Box::new(order), name).await?, refunded))

@@ -1,4 +1,4 @@
-//! What the use cases about mail and webhooks share. A gateway sends neither: it asks the cluster, and relays do it.
+//! Outbox helpers for email and webhooks. The gateway only enqueues messages in the cluster; relays deliver them.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::state::AppState;
@@ -13,7 +13,6 @@ use vestibule_engine::{AskErrand, RelayJob, GroupId, OrganisationId, Outcome, Re
 use vestibule_notifications::{OrganisationSettings, Composer, sinks};
 use vestibule_web::views::EnabledChannels;
 
-/// For how long it is believed what relays send.
 const RELAY_CAPABILITIES_TTL: Duration = Duration::from_secs(5);
 
 impl AppState {
@@ -21,7 +20,8 @@ impl AppState {
         Composer::new(Arc::clone(&self.notification_state.reader), &self.site().origin)
     }
 
-    /// What relays send for a group, for pages that promise it. One request at a time asks; the others get the last answer.
+    /// The kinds of notification that relays deliver for a group, for pages that offer them. One request refreshes an
+    /// expired entry while the others use the stale value.
     pub(crate) async fn cached_relay_capabilities(&self, group: GroupId) -> EnabledChannels {
         let last = {
             let mut all = self.notification_state.relay_capabilities.lock();
@@ -37,7 +37,7 @@ impl AppState {
         self.fetch_relay_capabilities(group).await.unwrap_or(last)
     }
 
-    /// The same as any replica has it now.
+    /// Reads the kinds of notification that relays deliver from any replica, and updates the cache.
     pub(crate) async fn fetch_relay_capabilities(&self, group: GroupId) -> Result<EnabledChannels, ServiceError> {
         let view = match self.cluster.sinks(group, None, Consistency::AppliedMin(0)).await {
             Err(CallError::Upgrading) => Default::default(),
@@ -51,17 +51,17 @@ impl AppState {
         Ok(relayed)
     }
 
-    /// Refuses to ask for a mail that nobody would send.
+    /// Fails if no relay delivers email for this group.
     pub(super) async fn require_email_relay(&self, group: GroupId) -> Result<(), ServiceError> {
         if self.fetch_relay_capabilities(group).await?.mail { Ok(()) } else { Err(ServiceError::NotRelayed("mail")) }
     }
 
-    /// The caller's house, as of now.
+    /// The current email and webhook settings of the caller's organisation.
     pub(crate) async fn get_notification_settings(&self, caller: Caller) -> Result<Arc<OrganisationSettings>, ServiceError> {
         Ok(self.notification_state.reader.organisation_uncached(caller.organiser()?.organisation()?).await?)
     }
 
-    /// The group that takes what belongs to a house and to none of its showtimes.
+    /// The group that stores an organisation's data that belongs to no showtime.
     pub(crate) async fn organisation_home_group(&self, organisation: OrganisationId) -> Result<GroupId, ServiceError> {
         let groups = u64::from(self.cache.group_count().await?);
         Ok(GroupId(organisation.0.checked_rem(groups).ok_or(Refusal::NoGroups)? as u32 + 1))
@@ -72,7 +72,7 @@ impl AppState {
         Ok((1..=self.cache.group_count().await?).map(GroupId))
     }
 
-    /// Has a relay do something for the caller's house. Gives the sequence of the event that asks for it.
+    /// Enqueues a relay job for the caller's organisation. Returns the sequence number of its event.
     pub(super) async fn enqueue_relay_job(
         &self,
         caller: Caller,

@@ -1,6 +1,6 @@
-//! Showtimes that overlap with others of their venue: the organiser says which of them take place.
+//! Overlapping showtimes at one venue: the organiser chooses whether a new showtime runs alongside or replaces them.
 //!
-//! If a new one replaces another, that sale ends, and its buyers keep their seats: the new sale begins without them.
+//! A replaced sale closes and its buyers keep their seats, which are excluded from the new sale.
 
 use super::state::AppState;
 use crate::common::error::{ServiceError, out_of_bounds};
@@ -10,20 +10,20 @@ use vestibule_cluster::Consistency;
 use vestibule_cluster::succession::SOLD_BEFORE;
 use vestibule_engine::{SeatId, ShardAnswer, ShardQuery, ShowtimeId, ShowtimeRecord, Timestamp, VenueId};
 
-/// The most showtimes that one call names.
+/// The maximum number of showtimes in each list of a request.
 const OVERLAPS_MAX: usize = 100;
 
-/// Other showtimes of the venue that an organiser has named for a new one.
+/// The organiser's decision about existing showtimes that overlap a new one.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct OverlapResolution {
-    /// They take place as well.
+    /// Showtimes that also take place.
     pub(crate) alongside: Vec<ShowtimeId>,
-    /// The new one takes their place.
+    /// Showtimes that the new one replaces.
     pub(crate) replaces: Vec<ShowtimeId>,
 }
 
 impl AppState {
-    /// The showtimes that a venue of the caller's house has at about these times.
+    /// The showtimes that overlap these start times at a venue of the caller's organisation.
     pub(crate) async fn list_overlapping_showtimes(
         &self,
         caller: Caller,
@@ -36,8 +36,8 @@ impl AppState {
         Ok(found)
     }
 
-    /// Refuses names of showtimes that do not exist, or belong to another house. One that is only half made is finished
-    /// first: the directory replaces only what its group has.
+    /// Rejects showtimes that do not exist or belong to another organisation. Incomplete provisioning is finished
+    /// first, because the directory only replaces showtimes that exist in their shard.
     pub(super) async fn check_overlap_resolution(&self, caller: Caller, overlaps: Option<&OverlapResolution>) -> Result<(), ServiceError> {
         let Some(overlaps) = overlaps else { return Ok(()) };
         for (field, ids) in [("alongside", &overlaps.alongside), ("replaces", &overlaps.replaces)] {
@@ -52,14 +52,14 @@ impl AppState {
         Ok(())
     }
 
-    /// The fault if the directory refuses a showtime because its venue has another one then.
+    /// Builds the error for a showtime that the directory refused because of an overlap at its venue.
     pub(super) async fn venue_conflict_error(&self, venue: VenueId, starts: &[Timestamp]) -> ServiceError {
-        // If this fails, the fault is told without their names.
+        // If the lookup fails, the error omits the conflicting showtimes.
         let others = self.cluster.overlapping(venue, starts.to_vec()).await.unwrap_or_default();
         ServiceError::VenueTaken(others.iter().map(|record| (record.showtime, record.starts_at)).collect())
     }
 
-    /// Refuses to put seats on sale that belong to buyers of the sale that this one has replaced.
+    /// Rejects seats that are held or sold in a sale that this showtime replaced.
     pub(super) async fn check_not_sold_before(&self, showtime: &Showtime, seats: &[SeatId]) -> Result<(), ServiceError> {
         let (replaced, _) = self.cluster.succession(showtime.id()).await?;
         for old in replaced {
@@ -82,12 +82,12 @@ impl AppState {
         Ok(())
     }
 
-    /// Which showtimes one has replaced, and which has replaced it.
+    /// The showtimes that `id` replaced, and the showtime that replaced `id`.
     pub(crate) async fn get_showtime_replacements(&self, id: ShowtimeId) -> Result<(Vec<ShowtimeId>, Option<ShowtimeId>), ServiceError> {
         Ok(self.cluster.succession(id).await?)
     }
 
-    /// Refuses to open a sale again that another one has replaced.
+    /// Fails if the sale has been replaced, and therefore must not reopen.
     pub(super) async fn check_not_replaced(&self, id: ShowtimeId) -> Result<(), ServiceError> {
         match self.cluster.succession(id).await? {
             (_, Some(successor)) => Err(ServiceError::Replaced { successor }),

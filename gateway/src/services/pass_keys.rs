@@ -6,7 +6,7 @@ use vestibule_engine::PassKey;
 use vestibule_notifications::passes::{PassKeys, stored_pass_keys};
 
 impl AppState {
-    /// The pass keys. If the cluster has none yet, this makes them.
+    /// Returns the pass signing keys, creating them if the cluster has none.
     pub(crate) async fn pass_keys(&self) -> Result<PassKeys, ServiceError> {
         Ok(PassKeys::new(&self.stored_pass_keys().await?)?)
     }

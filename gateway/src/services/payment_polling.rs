@@ -1,5 +1,5 @@
-//! Asks a provider how a payment stands, and records what it says. Buyers who come back, notices and the reconciler all end
-//! here, so their order and number do not matter.
+//! Polls a provider for a payment's status and records it. Returning buyers, provider webhooks and the reconciler all
+//! use this path, so ordering and duplicates do not matter.
 
 use super::orders::OrderWithShowtime;
 use super::provider_state::PollTrigger;
@@ -17,25 +17,26 @@ use vestibule_engine::{
 };
 use vestibule_payments::{Cancel, ProviderError, Status};
 
-/// If the provider does not know a charge this long after it began, it counts as never made: the request that wanted to
-/// make it is over.
+/// A charge that is still unknown to the provider after this long counts as never made, because the request that
+/// started it has ended.
 const UNKNOWN_CHARGE_TIMEOUT: Duration = Duration::from_secs(60);
-/// A payment that is found this late may have been disputed or refunded already. Notices of that had nothing to refer to.
+/// A payment discovered this late may already be disputed or refunded. Webhooks about that would have matched no
+/// recorded payment.
 const FOUND_LATE_AFTER: Millis = Millis(10 * 60 * 1_000);
-/// If the provider does not answer for this long about a charge of an order that has ended, it is given up.
+/// A charge for an ended order is abandoned if the provider is unreachable this long after the charge began.
 const PROVIDER_OUTAGE_MAX: Duration = Duration::from_secs(24 * 60 * 60);
 
-/// What a look at a payment is for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum PollAction {
-    /// To learn how it stands.
+    /// Only query the status.
     Check,
-    /// To end it, if it can still be paid.
+    /// Cancel the payment if it can still be paid.
     Cancel,
 }
 
 impl AppState {
-    /// Asks the provider about a payment, and records the answer. Returns how the payment ended; `None` while that is open.
+    /// Queries a payment's status and records it. Returns the final outcome, or `None` while the payment is in
+    /// progress.
     pub(super) async fn poll_payment(
         &self,
         view: &MoneyView,
@@ -67,7 +68,7 @@ impl AppState {
         };
         let state = match status {
             Ok(Status::Paid { amount, charge }) => {
-                // First, because nobody asks again once the payment is recorded.
+                // Store the charge id first, because a recorded payment is never polled again.
                 if known.is_some() && charge != payment.charge {
                     self.update_transaction(NoteTransaction { charge, ..note }).await?;
                 }
@@ -76,7 +77,7 @@ impl AppState {
                 if let Some(account) = account.filter(|_| is_late)
                     && let Ok(view) = self.get_order_transactions(order).await
                 {
-                    // If this fails, the next notice about the payment finds the same.
+                    // If this fails, the next webhook for the payment repeats the query.
                     let _ = self.poll_refunds_and_disputes(&view, (&account, id), timeout).await;
                 }
                 return Ok(recorded);
@@ -90,7 +91,8 @@ impl AppState {
                 let begun_at = view.payment.map_or(self.clock.now(), |(_, begun_at)| begun_at);
                 let age = Duration::from_millis((self.clock.now() - begun_at).0);
                 let is_over = match unanswered {
-                    // Nobody is sent to a page before its reference is noted, so only the request has to be over.
+                    // Buyers are redirected only after the reference is stored, so it is enough that the request has
+                    // timed out.
                     Ok(_) if account.is_some_and(|it| !it.provider.abilities().takes_tokens) => {
                         age >= self.config.provider_timeout()
                     }
@@ -104,14 +106,15 @@ impl AppState {
             }
         };
         if known.is_some_and(|it| it.is_under_way() && it.state != state) {
-            // A bank may answer at any moment, so the first look comes soon.
+            // A bank may respond at any moment, so schedule the first poll immediately.
             let look_at = (state == TransactionState::Pending).then(|| self.clock.now());
             self.update_transaction(NoteTransaction { state: Some(state), look_at, ..note }).await?;
         }
         Ok((state == TransactionState::Ended).then_some(ReconcileOutcome::GivenUp))
     }
 
-    /// If a command was refused for another payment, tries to end that. Returns whether it is over.
+    /// If a command was refused because another payment is in progress, tries to cancel that payment. Returns whether
+    /// it has ended.
     pub(super) async fn clear_blocking_payment(&self, order: &OrderView, error: &ServiceError) -> Result<bool, ServiceError> {
         let &ServiceError::Refused { refusal: Refusal::PaymentInProgress { payment, begun_at }, .. } = error else {
             return Ok(false);
@@ -134,7 +137,7 @@ impl AppState {
         }
     }
 
-    /// Ends the payment of an order that was cancelled, if its buyer is at a provider's page.
+    /// Cancels the open hosted-page payment of a cancelled order, if there is one.
     pub(super) fn cancel_payment_in_background(self: &Arc<Self>, loaded: &OrderWithShowtime) {
         if !self.provider_capabilities(loaded.showtime.info.organisation).has_page {
             return;
@@ -142,7 +145,7 @@ impl AppState {
         let (app, order) = (Arc::clone(self), loaded.order.order);
         self.spawn_payment_task(async move {
             if let Ok(view @ MoneyView { payment: Some((payment, _)), .. }) = app.get_order_transactions(order).await {
-                // If this fails, the reconciler ends it.
+                // If this fails, the reconciler cancels the payment.
                 let _ = app.poll_payment(&view, payment, PollAction::Cancel, PROVIDER_CALL_MAX).await;
             }
         });

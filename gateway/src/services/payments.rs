@@ -1,4 +1,5 @@
-//! Payments: each is opened in the engine, made by the provider, and recorded. Here are the cards that are charged at once.
+//! Direct card charges, and the steps common to all payments: open in the engine, execute at the provider, record the
+//! outcome.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::orders::OrderWithShowtime;
@@ -18,7 +19,7 @@ use vestibule_engine::{
 };
 use vestibule_payments::{Account, BeginRequest, BeginOutcome, ProviderError, Status};
 
-/// The pause between two tries of a payment whose outcome is unknown: at first, and the longest.
+/// The initial and maximum backoff for retrying a payment whose outcome is unknown.
 const RETRY_BACKOFF_MIN: Duration = Duration::from_secs(1);
 
 const RETRY_BACKOFF_MAX: Duration = Duration::from_secs(30);
@@ -31,10 +32,10 @@ pub(crate) struct CardPaymentResult {
 }
 
 impl AppState {
-    /// Charges a card for an order, and records the outcome.
+    /// Charges a card for an order and records the outcome.
     ///
-    /// The payment id follows from order and key: a retry charges under the same one, so the provider charges once, and
-    /// the engine records it once. Of two requests with different keys, only one is charged at a time: see
+    /// The payment id is derived from the order and the idempotency key, so a retried payment is charged and recorded
+    /// only once. Requests with different keys are never charged concurrently: see
     /// [`begin_payment`](Self::begin_payment).
     pub(crate) async fn pay_by_card(
         self: &Arc<Self>,
@@ -64,8 +65,8 @@ impl AppState {
         Ok(WriteResult { value: CardPaymentResult { payment, outcome, loaded }, replayed, index })
     }
 
-    /// Asks the provider to charge a card, if no other payment of the order is under way. If it takes longer than a request
-    /// may, the call goes on without the request, and its outcome is recorded all the same.
+    /// Charges a card unless another payment for the order is in progress. On timeout, the provider call continues in
+    /// the background and its outcome is still recorded.
     async fn charge_card(
         self: &Arc<Self>,
         order: &OrderView,
@@ -97,7 +98,7 @@ impl AppState {
             let app = Arc::clone(self);
             self.spawn_payment_task(async move {
                 if let Ok(outcome) = charging.await {
-                    // If this fails, the reconciler asks the provider.
+                    // If this fails, the reconciler polls the provider.
                     let _ = app.record_payment(id, payment, (outcome, amount), RequestId(app.ids.draw())).await;
                 }
             });
@@ -109,7 +110,7 @@ impl AppState {
         charged
     }
 
-    /// Records in the engine the outcome of a payment.
+    /// Records a payment's outcome in the engine.
     pub(super) async fn record_payment(
         &self,
         order: OrderId,
@@ -123,15 +124,15 @@ impl AppState {
         Ok(written)
     }
 
-    /// Records a charge in the engine before it is made, so that no other payment of the order can begin meanwhile. If
-    /// one is under way, its gateway may have died or its buyer changed their mind, so the provider is asked about it.
+    /// Registers a charge in the engine beforehand, which blocks concurrent payments for the order. If another payment
+    /// is in progress, its provider is polled, because its gateway may have crashed or the buyer may have abandoned it.
     async fn begin_payment(&self, order: &OrderView, payment: PaymentId, account: &Account) -> Result<(), ServiceError> {
         let begin = async || match self.open_payment(order, payment, account).await {
             Err(ServiceError::Cluster(CallError::Upgrading)) => {
                 let begin = BeginPayment { order: order.order, user: order.user, payment };
                 let request = RequestId(self.ids.draw());
                 match self.cluster.shard(order.order.group(), request, ShardCommand::BeginPayment(begin)).await {
-                    // While the cluster is being upgraded, it cannot keep payments apart yet. Orders are paid all the same.
+                    // An upgrading cluster cannot prevent concurrent payments yet. Accept the payment anyway.
                     Err(CallError::Upgrading) => Ok(()),
                     applied => applied?.into_write_result(None, |_| Ok(())).map(drop),
                 }
@@ -152,8 +153,8 @@ impl AppState {
         account: &Account,
     ) -> Result<Option<Transaction>, ServiceError> {
         let open = OpenPayment { order: order.order, user: order.user, payment, way: account.name.clone() };
-        // Not under the caller's key: after the payment was given up, a repeated request would get the remembered reply
-        // that it has begun.
+        // Do not use the caller's idempotency key: after the payment is abandoned, a retry would replay the stale
+        // response that it is open.
         let request = RequestId(self.ids.draw());
         match self.cluster.shard(order.order.group(), request, ShardCommand::OpenPayment(open)).await?.outcome()? {
             Outcome::Transacted { transaction } => Ok(Some(*transaction)),
@@ -171,13 +172,13 @@ impl AppState {
         }
     }
 
-    /// The id that [`pay`](Self::pay) gives to a payment of this order under this key.
+    /// The payment id that [`pay_by_card`](Self::pay_by_card) uses for this order and idempotency key.
     pub(crate) fn payment_id_for_key(&self, id: OrderId, key: &IdempotencyKey) -> Result<PaymentId, ServiceError> {
         Ok(payment_id(id, key.required()?))
     }
 
-    /// Retries a payment whose outcome is unknown, under its key, until it is known or the order has ended. If too many
-    /// are under way, it does nothing, and the buyer has to retry.
+    /// Retries a payment in the background with the same idempotency key, until its outcome is known or the order ends.
+    /// Does nothing if too many retries are running; the buyer must then retry.
     pub(crate) fn retry_payment(self: &Arc<Self>, caller: Caller, id: OrderId, card: String, key: IdempotencyKey) {
         let app = Arc::clone(self);
         self.spawn_payment_task(async move {
@@ -192,7 +193,7 @@ impl AppState {
         });
     }
 
-    /// Pays a due refund of an order soon, instead of in the next round.
+    /// Wakes the reconciler if the order has a refund due, instead of waiting for the next round.
     pub(super) fn expedite_refund(&self, order: &OrderView) {
         let owes_foreign = order.foreign.iter().any(|foreign| foreign.captured.amount > foreign.refunded.amount);
         if order.refund_due.amount > 0 || owes_foreign {
@@ -200,7 +201,7 @@ impl AppState {
         }
     }
 
-    /// Refuses an order of this hold if there is no way to pay it: otherwise its seats would be kept for nothing.
+    /// Fails if no payment method is available for this hold, because an unpayable order would tie up its seats.
     pub(super) async fn require_payable(&self, id: HoldId) -> Result<(), ServiceError> {
         if self.has_default_payment_account() {
             return Ok(());
@@ -216,7 +217,7 @@ impl AppState {
     }
 }
 
-/// The order after money was recorded, for the first time or again.
+/// Extracts the order from the outcome of recording a new or duplicate payment.
 pub(super) fn extract_recorded_order(outcome: Outcome) -> Result<Box<OrderView>, Outcome> {
     match outcome {
         Outcome::Ordered { order } | Outcome::PaymentKnown { order, .. } => Ok(order),
@@ -224,7 +225,7 @@ pub(super) fn extract_recorded_order(outcome: Outcome) -> Result<Box<OrderView>,
     }
 }
 
-/// The id of the payment of this order under this key.
+/// Derives a payment id from an order and an idempotency key.
 pub(super) fn payment_id(order: OrderId, key: &str) -> PaymentId {
     let digest = digest(&[order.to_string().as_bytes(), key.as_bytes()]);
     let mut bytes = [0; 8];

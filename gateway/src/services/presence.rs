@@ -1,4 +1,4 @@
-//! Tells the cluster of whom this gateway hears.
+//! Presence heartbeats: reports the buyers who are active on this gateway to the cluster.
 
 use super::state::AppState;
 use crate::common::error::ServiceError;
@@ -14,17 +14,16 @@ use vestibule_engine::{
     ShowtimeView, TicketNumber,
 };
 
-/// The time between two reports. The engine waits four times as long before somebody counts as gone.
+/// The engine treats a buyer as absent after four of these intervals.
 const REPORT_INTERVAL: Duration = Duration::from_secs(15);
-/// The most tickets of a showtime that are read for one report. The others follow with the next reports.
+/// The maximum number of queue tickets read per showtime and report. The rest are read for later reports.
 const READ_MAX: usize = 1_000;
-/// How many of them are read at once.
 const READ_CONCURRENCY: usize = 8;
 
 impl AppState {
-    /// Reports again and again; never ends.
+    /// Reports presence periodically. Never returns.
     pub(crate) async fn run_presence_reporter(&self) {
-        // Gateways that were started together must not report together.
+        // Jitter keeps gateways that started together from reporting at the same time.
         let phase = self.ids.draw() % REPORT_INTERVAL.as_millis();
         sleep(Duration::from_millis(phase as u64)).await;
         let mut rounds = interval(REPORT_INTERVAL);
@@ -39,13 +38,14 @@ impl AppState {
         }
     }
 
-    /// Reports on the showtimes of one group. If it does not answer, the others need not wait for it.
+    /// Reports presence for one group's showtimes. If the group is unavailable, its remaining reports are deferred so
+    /// that other groups are not delayed.
     async fn report_group_presence(&self, showtimes: Vec<(ShowtimeId, Vec<ActiveBuyer>)>) {
         let mut is_down = false;
         for (showtime, heard) in showtimes {
             let result = if is_down { None } else { Some(self.report_showtime_presence(showtime, &heard).await) };
             if let Some(Err(error)) = &result {
-                // Also while the cluster is being upgraded.
+                // This also happens during a cluster upgrade.
                 tracing::debug!(%showtime, code = %error.code(), "nobody was told who is here");
                 is_down = error.is_server_error();
             }
@@ -59,12 +59,12 @@ impl AppState {
         let status = self.cache.showtime(showtime).await?.status().await?.view;
         let has_queue = matches!(status.method(), Method::Draw | Method::Fifo);
         let is_inside = |buyer: &ActiveBuyer| matches!(buyer.ticket, KnownTicketState::Inside(_));
-        // Nothing is sent where nobody is inside, so that groups in which nothing happens come to rest.
+        // Send nothing when no buyer is admitted, so that idle groups can become quiescent.
         if !has_queue || status.state == QueueState::Closed || status.active == 0 && !heard.iter().any(is_inside) {
             return Ok(());
         }
         let tickets = Vec::from_iter(self.admitted_tickets(&status, heard).await);
-        // An empty list says that this gateway listens.
+        // An empty list signals that this gateway is still tracking presence.
         let lists = if tickets.is_empty() { vec![&tickets[..]] } else { tickets.chunks(HEARD_MAX).collect() };
         for heard in lists {
             let command = ShardCommand::ReportPresence(ReportPresence { showtime, heard: heard.to_vec() });
@@ -73,7 +73,7 @@ impl AppState {
         Ok(())
     }
 
-    /// The tickets of those who are inside. Reads the tickets of which that is not known.
+    /// The queue tickets of the admitted buyers. Tickets whose state is uncertain are read from the shard.
     async fn admitted_tickets(&self, status: &ShowtimeView, heard: &[ActiveBuyer]) -> BTreeSet<TicketNumber> {
         let (unsure, sure): (Vec<ActiveBuyer>, Vec<ActiveBuyer>) = heard.iter().partition(|buyer| match buyer.ticket {
             KnownTicketState::Unknown => true,

@@ -1,5 +1,5 @@
-//! What buyers are told besides names, dates and prices: facts and the picture of an event, the way to its venue, and who
-//! sells.
+//! Profiles shown to buyers: an event's details and picture, a venue's address and access, and the seller's contact
+//! details.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::events::OwnEvent;
@@ -18,19 +18,19 @@ use vestibule_engine::{
 };
 use vestibule_payments::bank::payee;
 
-/// The name under which the profile of an event has its [`PictureName`].
+/// The event profile field that stores the [`PictureName`].
 pub(crate) const PICTURE_FIELD: &str = "picture";
 
-/// What a text of a profile has to be.
+/// The validation rule for a profile field.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum ProfileFieldKind {
-    /// A whole number up to this.
+    /// An integer from 0 to this maximum.
     Number(u32),
     Line,
     Lines,
     Email,
     Phone,
-    /// An address on the web.
+    /// An HTTP or HTTPS URL.
     Link,
     /// The name of a bank account's holder.
     Holder,
@@ -38,7 +38,7 @@ pub(crate) enum ProfileFieldKind {
     Bic,
 }
 
-/// The texts of each kind of profile, by the names that they have in the API and in forms.
+/// The fields of each kind of profile, named as in the API and in forms.
 pub(crate) const EVENT_PROFILE_FIELDS: &[(&str, ProfileFieldKind)] = &[
     ("lengthMinutes", ProfileFieldKind::Number(10_080)),
     ("intervalMinutes", ProfileFieldKind::Number(600)),
@@ -62,7 +62,7 @@ pub(crate) const BANK_ACCOUNT_FIELDS: &[(&str, ProfileFieldKind)] =
     &[("accountHolder", ProfileFieldKind::Holder), ("iban", ProfileFieldKind::Iban), ("bic", ProfileFieldKind::Bic)];
 
 impl ProfileFieldKind {
-    /// The text as it is stored. An empty one removes what was there.
+    /// Validates and normalises a value for storage. An empty value clears the field.
     pub(crate) fn validate(self, name: &str, text: &str) -> Result<String, ServiceError> {
         let (text, refuse) = (text.trim(), |reason: &str| Err(out_of_bounds(name, reason)));
         if text.chars().count() > PROFILE_TEXT_LEN_MAX {
@@ -101,13 +101,13 @@ fn is_link(text: &str) -> bool {
     has_host && !text.contains(|letter: char| letter.is_whitespace() || letter.is_control())
 }
 
-/// Those of the texts that a kind of profile has, checked.
+/// Validates the fields listed in `kinds` and drops all others.
 fn validate(kinds: &[(&str, ProfileFieldKind)], texts: &Profile) -> Result<Profile, ServiceError> {
     let given = kinds.iter().filter_map(|&(name, kind)| Some((name, kind, texts.get(name)?)));
     given.map(|(name, kind, text)| Ok((name.to_owned(), kind.validate(name, text)?))).collect()
 }
 
-/// Any part of a venue but its seats. What is `None` or not named stays as it is.
+/// A partial update of a venue, excluding its seats. Fields that are `None` or absent are unchanged.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct VenueChange {
     pub(crate) name: Option<String>,
@@ -117,7 +117,6 @@ pub(crate) struct VenueChange {
 }
 
 impl AppState {
-    /// Changes facts of an event.
     pub(crate) async fn update_event_profile(
         &self,
         event: OwnEvent,
@@ -127,7 +126,7 @@ impl AppState {
         self.update_profile(event.by, key, ProfileOf::Event(event.id), validate(EVENT_PROFILE_FIELDS, texts)?).await
     }
 
-    /// Changes what buyers read of a house: how to reach it, its terms, and its bank account.
+    /// Updates an organisation's contact details, terms and bank account.
     pub(crate) async fn update_seller_profile(
         &self,
         caller: Caller,
@@ -138,7 +137,7 @@ impl AppState {
         let organiser = caller.organiser()?;
         organiser.require_owner(organisation)?;
         let texts = validate(&[SELLER_PROFILE_FIELDS, BANK_ACCOUNT_FIELDS].concat(), texts)?;
-        // This says where buyers send their money.
+        // Bank details decide where buyers send money, so changing them needs extra authorisation.
         if BANK_ACCOUNT_FIELDS.iter().any(|(name, _)| texts.contains_key(*name)) {
             caller.require_scope(vestibule_api::rights::Scope::Money)?;
             if caller.session().is_ok() {
@@ -148,7 +147,7 @@ impl AppState {
         self.update_profile(organiser.user, key, ProfileOf::Organisation(organisation), texts).await
     }
 
-    /// Changes a venue. It takes up to three commands, and repeating the call finishes them all.
+    /// Updates a venue with up to three commands. A retry completes any that remain.
     pub(crate) async fn update_venue(
         &self,
         caller: Caller,
@@ -176,8 +175,8 @@ impl AppState {
         Ok(written)
     }
 
-    /// Gives an event the picture in this file, or with `None` takes its picture away. The picture goes to a shard, and its
-    /// name to the directory. Repeating the call finishes both.
+    /// Sets an event's picture, or removes it if `file` is `None`. The image is stored in a shard and its name in the
+    /// directory. A retry completes both steps.
     pub(crate) async fn put_picture(
         &self,
         event: OwnEvent,
@@ -193,8 +192,8 @@ impl AppState {
             None => None,
         };
         let before = self.picture_name(event.id).await?;
-        // All pictures of a house lie in one group, which keeps its quota. When the cluster gets more groups, that may be another:
-        // one that is replaced stays where it was.
+        // One group stores an organisation's pictures and enforces its quota. Adding groups may change which group that
+        // is, so a replacement goes to the group of the previous picture.
         let of_organisation = self.organisation_home_group(event.organisation).await?;
         let group = before.map_or(of_organisation, |name| name.group);
         let name = picture.as_ref().map(|picture| PictureName::of(group, picture).to_string());
@@ -203,7 +202,7 @@ impl AppState {
         self.update_profile(event.by, &key.step("name"), ProfileOf::Event(event.id), texts).await
     }
 
-    /// The name of an event's picture, as of now.
+    /// The name of an event's picture, from a linearizable read.
     pub(super) async fn picture_name(&self, event: EventId) -> Result<Option<PictureName>, ServiceError> {
         let profiles = self.cluster.profiles(vec![ProfileOf::Event(event)], Consistency::Linearizable).await?;
         Ok(profiles.values().find_map(|profile| PictureName::parse(profile.get(PICTURE_FIELD)?)))
@@ -238,7 +237,7 @@ impl AppState {
         self.send_catalogue_update(by, key, DirectoryCommand::ChangeProfile(ChangeProfile { by, of, texts })).await
     }
 
-    /// Sends a command that changes what pages say of some events.
+    /// Sends a directory command that affects event pages, and clears the event cache.
     async fn send_catalogue_update(
         &self,
         by: UserId,

@@ -1,4 +1,4 @@
-//! What a gateway keeps about payment providers: its accounts, and how often it has asked.
+//! The gateway's payment provider accounts, and the rate limit on polling them.
 
 use lru::LruCache;
 use parking_lot::{Mutex, RwLock};
@@ -10,14 +10,14 @@ use vestibule_engine::{OrderId, PaymentId};
 use vestibule_payments::Accounts;
 use vestibule_payments::sandbox::Sandbox;
 
-/// The least time between two looks at one order for the same reason. Anybody can reload a page or repeat a notice, and the
-/// calls of an account are limited.
+/// The minimum interval between polls for one order and trigger. Anyone can reload a page or replay a webhook, and
+/// providers rate-limit each account.
 const POLL_INTERVAL_MIN: Duration = Duration::from_secs(1);
 const TRACKED_POLLS_MAX: NonZeroUsize = NonZeroUsize::new(16_384).expect("it is not 0");
-/// The least time between two warnings about providers.
+/// The minimum interval between logged provider warnings.
 const WARNING_INTERVAL_MIN: Duration = Duration::from_secs(10);
 
-/// Why somebody from outside wants a look at an order's money.
+/// The external event that triggered a status poll.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum PollTrigger {
     Buyer,
@@ -27,7 +27,7 @@ pub(super) enum PollTrigger {
 pub(super) struct PaymentProviderState {
     pub(super) accounts: RwLock<Accounts>,
     pub(super) sandbox: RwLock<Option<Arc<Sandbox>>>,
-    /// When the last look at an order began, or is going to.
+    /// When the latest poll for each order and trigger started, or is scheduled to start.
     polls: Mutex<LruCache<(OrderId, PollTrigger), Instant>>,
     warned_at: Mutex<Option<Instant>>,
 }
@@ -40,7 +40,8 @@ impl Default for PaymentProviderState {
 }
 
 impl PaymentProviderState {
-    /// Waits for the turn of a look. `false` if another one is waiting: that will see all that this one would.
+    /// Waits until the rate limit allows a poll. Returns `false` if another poll is already waiting, which makes this
+    /// one redundant.
     pub(super) async fn await_poll_slot(&self, order: OrderId, trigger: PollTrigger) -> bool {
         let now = Instant::now();
         let slot = {

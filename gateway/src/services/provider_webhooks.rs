@@ -1,5 +1,5 @@
-//! What providers send by themselves. A notice only says which payment to ask about, so a forged, old or repeated one can
-//! change nothing.
+//! Incoming webhooks from payment providers. They are untrusted and only trigger a status query, so forged, stale or
+//! duplicate webhooks are harmless.
 
 use super::payment_polling::PollAction;
 use super::provider_state::PollTrigger;
@@ -9,11 +9,11 @@ use futures::stream::{self, StreamExt};
 use vestibule_engine::{GroupId, OrderId, PaymentId, TransactionKind, TransactionState};
 use vestibule_payments::{Account, WebhookEvent};
 
-/// How many groups are asked at once.
+/// How many groups are queried concurrently.
 const CONCURRENCY: usize = 8;
 
 impl AppState {
-    /// Takes a notice for the account with this name. After an accident the provider sends it again.
+    /// Handles a webhook for the named payment account. The provider retries after a transient error.
     pub(crate) async fn handle_provider_webhook(&self, name: &str, headers: &[(&str, &str)], body: &[u8]) -> Result<(), ServiceError> {
         let account = self.payment_account_by_name(name).ok_or(ServiceError::NoSuchAccount)?;
         let event = account.provider.notice(headers, body, self.clock.now());
@@ -26,7 +26,7 @@ impl AppState {
 
     pub(super) async fn poll_after_webhook(&self, account: &Account, event: WebhookEvent) -> Result<(), ServiceError> {
         let WebhookEvent { reference, of_returns } = event;
-        // The account may take money for something else too.
+        // The account may also receive payments unrelated to Vestibule.
         let Some((order, id)) = self.find_transaction_by_reference(&reference).await? else { return Ok(()) };
         if !self.providers.await_poll_slot(order, PollTrigger::Webhook { payment: id, of_returns }).await {
             return Ok(());
@@ -40,7 +40,7 @@ impl AppState {
         }
     }
 
-    /// The transaction with this reference. A group that does not answer matters only if no other has it.
+    /// Searches all groups for a provider reference. A group's error is returned only if no other group has a match.
     async fn find_transaction_by_reference(&self, reference: &str) -> Result<Option<(OrderId, PaymentId)>, ServiceError> {
         let groups = stream::iter(1..=self.cache.group_count().await?);
         let answers = groups.map(|group| self.cluster.referenced(GroupId(group), vec![reference.to_owned()]));

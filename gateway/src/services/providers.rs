@@ -1,4 +1,4 @@
-//! The accounts at payment providers, and what all calls to them have in common.
+//! Payment provider accounts, and helpers shared by all provider calls.
 
 use super::state::AppState;
 use crate::common::error::{ServiceError, no_such_order};
@@ -9,7 +9,7 @@ use vestibule_engine::{
 };
 use vestibule_payments::{Capabilities, Account, Accounts, ProviderFuture, Payment, ProviderError};
 
-/// A payment as its provider knows it.
+/// Describes a payment for a provider call.
 pub(super) fn provider_payment(view: &MoneyView, id: PaymentId) -> Payment {
     let known = view.dealings.get(id);
     let (reference, charge) = known.map(|it| (it.reference.clone(), it.charge.clone())).unwrap_or_default();
@@ -22,12 +22,11 @@ impl AppState {
         *self.providers.accounts.write() = accounts;
     }
 
-    /// The account that takes the money of a house.
+    /// The provider account that receives an organisation's payments.
     pub(super) fn payment_account(&self, organisation: OrganisationId) -> Option<Account> {
         self.providers.accounts.read().of_organisation(organisation).cloned()
     }
 
-    /// The name of that account.
     pub(crate) fn payment_account_name(&self, organisation: OrganisationId) -> Option<String> {
         self.payment_account(organisation).map(|account| account.name)
     }
@@ -40,12 +39,13 @@ impl AppState {
         self.providers.accounts.read().serves_all()
     }
 
-    /// What the provider of a house can do. Without one: nothing.
+    /// The capabilities of an organisation's provider. All are off if it has no provider.
     pub(crate) fn provider_capabilities(&self, organisation: OrganisationId) -> Capabilities {
         self.payment_account(organisation).map(|account| account.provider.abilities()).unwrap_or_default()
     }
 
-    /// The account of a payment. One without a transaction was charged by its token, before groups kept any.
+    /// The provider account of a payment. A payment without a transaction is a card token charge that predates stored
+    /// transactions.
     pub(super) fn payment_account_for_transaction(&self, organisation: OrganisationId, known: Option<&Transaction>) -> Option<Account> {
         match known {
             Some(known) => self.payment_account_by_name(&known.way),
@@ -53,7 +53,7 @@ impl AppState {
         }
     }
 
-    /// Waits for the answer of a provider, and counts what goes wrong.
+    /// Awaits a provider call with a timeout, and records errors in the metrics and the log.
     pub(super) async fn await_provider<T>(
         &self,
         account: &Account,
@@ -79,7 +79,7 @@ impl AppState {
         Err(error)
     }
 
-    /// An order with its transactions, as of now.
+    /// An order with its transactions, from a linearizable read.
     pub(super) async fn get_order_transactions(&self, id: OrderId) -> Result<MoneyView, ServiceError> {
         self.cache.check_group(id.group(), no_such_order).await?;
         Ok(*self.cluster.money(id).await?.ok_or_else(no_such_order)?)
@@ -89,7 +89,8 @@ impl AppState {
         Ok(self.cache.showtime(view.order.showtime).await?.info.organisation)
     }
 
-    /// Sends a command that answers with a transaction. It gets a fresh request id: a remembered answer may be out of date.
+    /// Sends a command that returns a transaction. It uses a new request id, because a replayed response could be
+    /// stale.
     pub(super) async fn send_transaction_command(&self, order: OrderId, command: ShardCommand) -> Result<Transaction, ServiceError> {
         match self.cluster.shard(order.group(), RequestId(self.ids.draw()), command).await?.outcome()? {
             Outcome::Transacted { transaction } => Ok(*transaction),
@@ -101,7 +102,7 @@ impl AppState {
         self.send_transaction_command(note.order, ShardCommand::NoteTransaction(note)).await
     }
 
-    /// Does work for which no request waits. If there is too much of it, it is left to the reconciler.
+    /// Spawns background payment work. At the concurrency limit, the work is dropped and left to the reconciler.
     pub(super) fn spawn_payment_task(&self, work: impl Future<Output = ()> + Send + 'static) {
         if let Ok(permit) = Arc::clone(&self.payment_task_permits).try_acquire_owned() {
             tokio::spawn(async move {

@@ -1,4 +1,4 @@
-//! Puts showtimes on sale.
+//! Showtime provisioning: the steps that put a showtime on sale.
 
 use super::accessible_seats::initial_opens_hours;
 use super::expected_demand::ExpectedDemand;
@@ -26,26 +26,27 @@ pub(crate) struct NewShowtime {
     pub(crate) starts_at: Timestamp,
     pub(crate) prices: BTreeMap<String, Money>,
     pub(crate) sale: SaleChange,
-    /// Others that the venue has at that time. With `None` they are not asked for.
+    /// How to treat overlapping showtimes at the venue. `None` skips the overlap check.
     pub(crate) overlaps: Option<OverlapResolution>,
     pub(crate) crowd: ExpectedDemand,
 }
 
-/// What the directory is told about new showtimes besides their sale.
+/// Options sent to the directory along with the sale settings of new showtimes.
 pub(super) struct SchedulingOptions<'a> {
-    /// See [`SaleChange::accessible_opens_hours`]. Groups store them apart from the settings, and with them here another
-    /// gateway can finish an interrupted showtime.
+    /// See [`SaleChange::accessible_opens_hours`]. Shards store the hours separately from the settings. Recording them
+    /// in the directory lets another gateway finish interrupted provisioning.
     pub(super) accessible: Option<Option<u32>>,
     pub(super) overlaps: Option<&'a OverlapResolution>,
-    /// The showtime of which they are copies.
+    /// The showtime that the new ones are copied from.
     pub(super) original: Option<ShowtimeId>,
-    /// Whether each is to have a group for itself.
+    /// Whether each showtime gets a dedicated group.
     pub(super) is_hot: bool,
 }
 
 impl AppState {
-    /// Puts a showtime on sale. The directory gives it an id and a group; [`set_up`](Self::set_up) does the rest. The
-    /// request id of each step follows from the first, so a retry through any gateway finishes the steps that are left.
+    /// Puts a showtime on sale. The directory assigns its id and group, and
+    /// [`provision_showtime`](Self::provision_showtime) does the rest. Each step's request id is derived from the
+    /// first, so a retry through any gateway completes the remaining steps.
     pub(crate) async fn put_on_sale(
         &self,
         caller: Caller,
@@ -105,7 +106,8 @@ impl AppState {
             let (hours, planned) = (initial_opens_hours(layout, accessible), planned.clone());
             let overlapping = ScheduleOverlapping { beside, replaced, names_all, original, hours, is_hot, planned };
             match self.cluster.directory(request, DirectoryCommand::ScheduleOverlapping(overlapping)).await {
-                // Until all nodes know the command, showtimes may overlap anyway, none can take anything over, and all share their groups.
+                // Until all nodes support the command, overlaps are unchecked, nothing is inherited from other
+                // showtimes, and there are no dedicated groups.
                 Err(CallError::Upgrading) if !replaces => {
                     if let Some(id) = original
                         && self.cluster.blocks(id).await?.is_some_and(|blocks| !blocks.is_empty())
@@ -120,7 +122,7 @@ impl AppState {
             let planned = planned.clone();
             let command = DirectoryCommand::ScheduleAccessible(ScheduleAccessible { hours, planned });
             match self.cluster.directory(request, command).await {
-                // It is only a default: the sale works without it.
+                // The organiser did not request the default, and the sale works without it.
                 Err(CallError::Upgrading) if accessible.is_none() => {}
                 applied => return Ok(applied?),
             }
@@ -132,7 +134,7 @@ impl AppState {
         Ok(self.cluster.directory(request, command).await?)
     }
 
-    /// The secret of a draw, which no buyer may know before the line opens.
+    /// Generates a draw's secret, which must stay hidden from buyers until the queue opens.
     pub(super) fn generate_draw_secret(&self) -> [u8; 32] {
         let mut secret = [0; 32];
         secret[..16].copy_from_slice(&self.ids.draw().to_be_bytes());
@@ -140,16 +142,15 @@ impl AppState {
         secret
     }
 
-    /// If the layout of a venue was not the expected version, drops the cached one, so that a retry reads the current
-    /// one.
+    /// Evicts a venue's cached layout after a version mismatch, so that a retry reads the current one.
     pub(super) fn evict_stale_layout(&self, venue: VenueId, result: &Result<Outcome, Refusal>) {
         if matches!(result, Err(Refusal::VersionMismatch { .. })) {
             self.cache.evict_layout(venue);
         }
     }
 
-    /// Takes a scheduled showtime to its sale: the group creates it and stores what is not in its settings, then the
-    /// directory activates it. Repeating this changes nothing.
+    /// Creates a scheduled showtime in its shard, stores its blocked seats and accessible-seat hours, and activates it
+    /// in the directory. Idempotent.
     pub(super) async fn provision_showtime(
         &self,
         request: RequestId,
@@ -178,7 +179,7 @@ impl AppState {
             self.cluster.shard(showtime.group(), RequestId(self.ids.draw()), command).await?.outcome()?;
         }
         self.init_accessible_hours(step(request, "accessible"), showtime, layout, accessible).await?;
-        // Activation only goes forward, so it does no harm if somebody else has done it.
+        // Activation is one-way, so a concurrent activation is harmless.
         let activate = DirectoryCommand::ActivateShowtime(ActivateShowtime { showtime, expected_version: None });
         match self.cluster.directory(step(request, "activate"), activate).await?.outcome()? {
             Outcome::ShowtimeStored { .. } => {}

@@ -1,4 +1,4 @@
-//! The line: joining it, being admitted, leaving it.
+//! The queue: joining, admission and leaving.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::state::AppState;
@@ -11,15 +11,15 @@ use vestibule_engine::{
     ShowtimeId, TicketId, TicketState, TicketView, Timestamp,
 };
 
-/// A place in line, new or existing.
+/// A new or existing queue ticket.
 pub(crate) struct QueueJoinResult {
     pub(crate) ticket: Box<TicketView>,
-    /// Whether it is new.
+    /// Whether the ticket is new.
     pub(crate) joined: bool,
 }
 
 impl AppState {
-    /// Gives the caller a place in line, or returns the one they have.
+    /// Adds the caller to the queue, or returns their existing queue ticket.
     pub(crate) async fn join_queue(
         &self,
         caller: Caller,
@@ -47,26 +47,27 @@ impl AppState {
         Ok(written.map(|(ticket, joined)| QueueJoinResult { ticket, joined }))
     }
 
-    /// When a show begins; 0 if that is not known now.
+    /// A showtime's start time, or 0 if the showtime cannot be loaded.
     pub(crate) async fn showtime_start(&self, showtime: ShowtimeId) -> Timestamp {
         self.cache.showtime(showtime).await.map_or(Timestamp::default(), |showtime| showtime.starts_at())
     }
 
-    /// What a link opens that carries the caller's place, holds and orders in a showtime to another device.
+    /// Returns the grant for a link that opens the caller's queue position, holds and orders in one showtime on another
+    /// device.
     pub(crate) async fn share_queue_ticket(&self, caller: Caller, ticket: TicketId) -> Result<PlaceGrant, ServiceError> {
         let ticket = self.get_queue_ticket(caller, ticket).await?;
         let showtime = self.cache.showtime(ticket.showtime).await?;
         self.queue_position_grant(caller, &ticket, &showtime)
     }
 
-    /// The same for a ticket of the caller that was just read.
+    /// Like `share_queue_ticket`, for an already loaded ticket of the caller.
     pub(crate) fn queue_position_grant(
         &self,
         caller: Caller,
         ticket: &TicketView,
         showtime: &Showtime,
     ) -> Result<PlaceGrant, ServiceError> {
-        // Only for callers who may buy already: a token must not be exchanged for a stronger one.
+        // The caller must already be allowed to buy: a token must not be exchanged for a more privileged one.
         if !matches!(caller.grant, Grant::Access { .. } | Grant::Place { .. }) {
             return Err(ServiceError::WrongToken("this needs an access token"));
         }
@@ -75,7 +76,7 @@ impl AppState {
         Ok(PlaceGrant { owner: caller, ticket: id, position, starts_at })
     }
 
-    /// The caller's ticket, from any replica that has applied the last change of it that is known here.
+    /// Reads the caller's queue ticket from any replica that has applied the latest change seen by this gateway.
     pub(crate) async fn get_queue_ticket(&self, caller: Caller, ticket: TicketId) -> Result<TicketView, ServiceError> {
         let user = caller.holder_of(ticket)?;
         self.cache.check_group(ticket.showtime.group(), no_such_ticket).await?;
@@ -92,7 +93,7 @@ impl AppState {
         Ok(ticket)
     }
 
-    /// Admits the caller, whose ticket was called. Gives when the time to choose seats ends.
+    /// Admits a caller whose queue ticket was called. Returns the deadline for choosing seats.
     pub(crate) async fn claim_admission(
         &self,
         caller: Caller,
@@ -105,7 +106,7 @@ impl AppState {
             .await
     }
 
-    /// Gives the caller, who is inside, more time to choose seats.
+    /// Gives an admitted caller more time to choose seats.
     pub(crate) async fn extend_session(
         &self,
         caller: Caller,
@@ -118,7 +119,7 @@ impl AppState {
             .await
     }
 
-    /// Sends a command that answers with a session.
+    /// Sends a command that starts or extends an admission, and returns the expiry time.
     async fn send_admission_command(
         &self,
         caller: Caller,
@@ -138,7 +139,7 @@ impl AppState {
         Ok(written.map(|(_, expires_at)| expires_at))
     }
 
-    /// Gives up a place in line.
+    /// Gives up the caller's queue position.
     pub(crate) async fn leave_queue(
         &self,
         caller: Caller,
@@ -154,12 +155,12 @@ impl AppState {
         applied.into_write_result(None, |_| Ok(()))
     }
 
-    /// Whether a ticket of the caller that was just read has missed its call, and keeps its place.
+    /// Whether a queue ticket missed its call but keeps its position. Ownership must already have been checked.
     pub(crate) async fn keeps_queue_position(&self, ticket: TicketId) -> Result<bool, ServiceError> {
         Ok(self.cluster.keeps_place(ticket).await?)
     }
 
-    /// For how long nothing can happen to a ticket that waits for the opening.
+    /// For a pre-queue ticket, the time until the sale opens. The ticket's state does not change before then.
     pub(crate) async fn time_until_opening(&self, ticket: &TicketView) -> Option<Millis> {
         if ticket.state != TicketState::Prequeue {
             return None;

@@ -1,4 +1,4 @@
-//! How somebody in line wants to hear of their turn.
+//! Contact details for notifying a queued buyer that it is their turn.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::emails::to_language_code;
@@ -13,7 +13,7 @@ use vestibule_web::Language;
 
 const DAY: Millis = Millis(24 * 60 * 60_000);
 
-/// The ways as they were typed.
+/// Contact details as entered, before validation.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct ContactMethods<'a> {
     pub(crate) email: Option<&'a str>,
@@ -21,7 +21,7 @@ pub(crate) struct ContactMethods<'a> {
     pub(crate) push: Option<&'a str>,
 }
 
-/// A telephone number as E.164 writes it. Without its country it could be anybody's.
+/// Normalises a telephone number to E.164. The country code is required, because the number is ambiguous without it.
 fn phone(typed: &str) -> Result<String, ServiceError> {
     let plain: String =
         typed.replace("(0)", "").chars().filter(|it| !it.is_whitespace() && !"-/().".contains(*it)).collect();
@@ -33,13 +33,13 @@ fn phone(typed: &str) -> Result<String, ServiceError> {
 }
 
 impl AppState {
-    /// The contact that the caller has left.
+    /// The contact details stored for the caller's queue ticket.
     pub(crate) async fn get_queue_contact(&self, caller: Caller, ticket: TicketId) -> Result<Option<Contact>, ServiceError> {
         self.get_queue_ticket(caller, ticket).await?;
         Ok(self.cluster.contact(ticket, Consistency::Linearizable).await?.map(|found| found.1))
     }
 
-    /// Stores the caller's contact in place of the last. Without any way it is removed.
+    /// Replaces the caller's contact details, or removes them if no contact method is given.
     pub(crate) async fn set_queue_contact(
         &self,
         caller: Caller,
@@ -50,7 +50,7 @@ impl AppState {
     ) -> Result<WriteResult<Option<Contact>>, ServiceError> {
         let (email, phone) = (methods.email.map(validation::parse_email).transpose()?, methods.phone.map(phone).transpose()?);
         methods.push.map(|push| check_line("push", push)).transpose()?;
-        // The message has a link to the place, so this needs what that link needs.
+        // The notification links to the queue position, so the caller needs permission to create that link.
         let (grant, group) = (self.share_queue_ticket(caller, ticket).await?, ticket.showtime.group());
         let relayed = self.fetch_relay_capabilities(group).await?;
         let asked =
@@ -60,7 +60,7 @@ impl AppState {
         }
         let mut contact = None;
         if asked.iter().any(|(_, given, _)| given.is_some()) {
-            // The command has to be the same when the request is repeated, on any gateway and at any moment.
+            // A retry must produce an identical command, on any gateway and at any time.
             let until = grant.starts_at + DAY;
             let code = self.tokens.ring().await?.place_code(&crate::tokens::PlaceGrant { position: 0, ..grant }, until);
             let place_code = code.filter(|_| until > self.clock.now()).unwrap_or_default();

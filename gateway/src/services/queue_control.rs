@@ -1,4 +1,4 @@
-//! What organisers see and change of their own showtimes.
+//! Queue control, sale updates and lookups for an organiser's own showtimes.
 
 use super::write_result::WriteResult;
 use super::state::AppState;
@@ -16,18 +16,18 @@ use vestibule_engine::{
     SetQueueMessage, ShardAnswer, ShardCommand, ShardQuery, ShowtimeId, Timestamp, UpdateSale,
 };
 
-/// What an organiser tells a line to do.
+/// An organiser's action on a queue.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum QueueControl {
     Open,
     Pause,
     Resume,
     Close,
-    /// A line that was opened early waits for its planned opening again.
+    /// Returns a queue that was opened early to waiting for its scheduled opening.
     Wait,
-    /// Tells everybody in line something, or nothing any more.
+    /// Sets or clears the message shown to all queued buyers.
     Message(Option<String>),
-    /// Brings the public randomness that its draw waits for.
+    /// Submits the public randomness for the draw.
     Beacon {
         round: u64,
         randomness: Vec<u8>,
@@ -35,7 +35,7 @@ pub(crate) enum QueueControl {
 }
 
 impl AppState {
-    /// A showtime of the caller's house.
+    /// A showtime of the caller's organisation.
     pub(crate) async fn get_own_showtime(
         &self,
         caller: Caller,
@@ -47,8 +47,8 @@ impl AppState {
         Ok((organiser, showtime))
     }
 
-    /// Steers a line, and returns the status after it. If a sale that had ended is opened again, it ends
-    /// when the show begins.
+    /// Applies an action to a queue and returns the new status. A sale that is reopened after its closing time closes
+    /// when the show starts.
     pub(crate) async fn control_queue(
         &self,
         caller: Caller,
@@ -95,7 +95,7 @@ impl AppState {
         })
     }
 
-    /// Moves the announced opening of a draw to now. Its status and its proof then say from when it was moved.
+    /// Moves a draw's announced opening to now. The status and the proof then disclose the original time.
     pub(crate) async fn bring_draw_forward(
         &self,
         caller: Caller,
@@ -152,7 +152,6 @@ impl AppState {
         }
     }
 
-    /// The report of a showtime.
     pub(crate) async fn get_showtime_report(&self, caller: Caller, id: ShowtimeId) -> Result<Box<Report>, ServiceError> {
         self.get_own_showtime(caller, id).await?;
         let (answer, _) =
@@ -163,7 +162,7 @@ impl AppState {
         }
     }
 
-    /// The name of a house, if the directory answers.
+    /// An organisation's name, or `None` if it cannot be read from the directory.
     pub(crate) async fn organisation_name(&self, organisation: OrganisationId) -> Option<String> {
         let query = DirectoryQuery::Organisation(organisation);
         match self.cluster.ask_directory(&query, Consistency::AppliedMin(0)).await {
@@ -172,7 +171,7 @@ impl AppState {
         }
     }
 
-    /// The events of one house, and the id after which the next page begins.
+    /// One page of an organisation's events, and the cursor of the next page.
     pub(crate) async fn list_organisation_events(
         &self,
         organisation: OrganisationId,

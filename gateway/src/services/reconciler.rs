@@ -1,7 +1,9 @@
-//! Reconciles money for which no request waits: payments whose outcome was not recorded, since their gateway died, their
-//! buyer left or their notice got lost, and refunds that orders owe. Every gateway does so all the time. The engine has fixed
-//! the id of each payment and refund, and providers do nothing twice under one id. It also gives each look to one gateway, so
-//! more gateways make no more calls.
+//! Background payment reconciliation and refund retries.
+//!
+//! Every gateway continuously issues due refunds and resolves payments whose outcome was not recorded because a gateway
+//! crashed, the buyer left or a webhook was lost. Retries are safe: the engine fixes the id of each payment and refund,
+//! and providers deduplicate by that id. The engine also leases each poll to one gateway, so adding gateways adds no
+//! provider calls.
 //!
 //! ```text
 //!   group ──MoneyDue──▶ TakeLook ──▶ payment? ──cancel, status──▶ RecordPayment, or it has ended
@@ -25,36 +27,36 @@ use vestibule_engine::{
     ShardCommand, TakeLook, Timestamp, TransactionState,
 };
 
-/// The time between two rounds over all groups, and by how much it is shortened at random: gateways that were started
-/// together should not ask together.
+/// The interval between rounds over all groups. Random jitter is subtracted so that gateways that started together do
+/// not poll together.
 const ROUND_INTERVAL: Duration = Duration::from_secs(5);
 const ROUND_JITTER_MS: u128 = 1_000;
-/// The least pause between two looks at a group, even if there is more to do.
+/// The minimum delay between two sweeps of a group, even if work remains.
 const PAUSE_MIN: Duration = Duration::from_millis(100);
-/// How many groups are reconciled at once, and how many orders of each.
+/// How many groups are reconciled concurrently, and how many orders within each.
 const GROUP_CONCURRENCY: usize = 4;
 const ORDER_CONCURRENCY: usize = 8;
-/// How long the gateway that began a payment has to record it, or its reference.
+/// The grace period in which the gateway that began a payment can record its outcome or reference.
 const POLL_AFTER: Millis = Millis(10_000);
 
-/// What a look at one page of a group has found.
+/// The result of reconciling one page of a group's orders.
 struct SweepResult {
-    /// After which order there is more.
+    /// The cursor of the next page, if any.
     next: Option<OrderId>,
-    /// How many orders of the group owe money.
+    /// The number of orders in the group with a refund due.
     owing: u64,
 }
 
 impl AppState {
-    /// Reconciles payments for ever. A group that is slow holds up no other.
+    /// Reconciles payments and refunds forever. A slow group does not block the others.
     pub(crate) async fn run_reconciler(&self) {
-        // The groups that wait for a look, where it begins, and whether something is known to be due there.
+        // The groups awaiting a sweep, each with its cursor and whether work is known to be due.
         let mut waiting = BTreeMap::<GroupId, (Option<OrderId>, bool)>::new();
         let (mut sweeping, mut busy, mut owing) = (FuturesUnordered::new(), BTreeSet::new(), BTreeMap::new());
         let (mut next_round, mut last) = (Instant::now(), GroupId::DIRECTORY);
         loop {
             while busy.len() < GROUP_CONCURRENCY {
-                // In turn, so that groups with much to do starve no other.
+                // Round robin, so that busy groups cannot starve the others.
                 let mut in_turn = waiting.range(last..).chain(&waiting).filter(|(group, _)| !busy.contains(*group));
                 let Some((&group, &(after, has_due_work))) = in_turn.next() else { break };
                 last = GroupId(group.0 + 1);
@@ -103,7 +105,7 @@ impl AppState {
             tokio::time::sleep(PAUSE_MIN).await;
         }
         let filter = MoneyFilter { due_at: Some(self.clock.now()), owed_by: None, after };
-        // Usually there is nothing to do, and any replica can say so. Decisions need the current state.
+        // Usually nothing is due, which a stale read can confirm. Acting on an order needs a linearizable read.
         if !has_due_work {
             let page = self.cluster.money_due(group, filter, Consistency::AppliedMin(0)).await?;
             if page.orders.is_empty() {
@@ -134,7 +136,7 @@ impl AppState {
         if page.is_none() && now < begun_at + POLL_AFTER {
             return Ok(None);
         }
-        // While the settings are being changed, another gateway may have the account.
+        // During a configuration rollout, only other gateways may have the payment account.
         let is_ours = known.is_none_or(|known| self.payment_account_by_name(&known.way).is_some());
         let until = poll_schedule::next_payment_poll(&view.order, page, page.map_or(begun_at, |page| page.begun_at), now);
         if is_ours && !self.acquire_poll_lease(view, id, until).await? {
@@ -155,7 +157,7 @@ impl AppState {
         self.issue_refund(view, due).await
     }
 
-    /// Whether this gateway is the one that asks now.
+    /// Tries to lease the next provider poll. Returns whether this gateway should make the call.
     async fn acquire_poll_lease(&self, view: &MoneyView, id: PaymentId, until: Timestamp) -> Result<bool, ServiceError> {
         let order = view.order.order;
         let take = ShardCommand::TakeLook(TakeLook { order, id, until });

@@ -1,4 +1,4 @@
-//! Pays the refunds that orders owe, and follows what else leaves a payment: disputes, and refunds made elsewhere.
+//! Issues and retries due refunds, and tracks disputes and external refunds.
 
 use super::payments::payment_id;
 use super::providers::provider_payment;
@@ -17,43 +17,44 @@ use vestibule_engine::{
 };
 use vestibule_payments::{Account, Cause, ProviderError, ProviderRefundRequest, Return, ReturnState};
 
-/// The way of a refund that moves no money, since a dispute or a refund in the provider's own pages has moved it before.
+/// The payment method of a refund that moves no money, because a dispute or a refund in the provider's dashboard
+/// already returned it.
 pub(crate) const OFFSET_METHOD: &str = "offset";
 
-/// After how long staff are told that a provider does not take a refund.
+/// How long a refund may go unaccepted by the provider before it is flagged to staff.
 const UNANSWERED_AFTER: Millis = Millis(10 * 60 * 1_000);
 
-/// How the next refund of an order goes.
+/// How an order's next refund is paid.
 pub(super) enum RefundRoute {
-    /// Through a provider, from this payment unless it chooses one itself.
+    /// Through a provider, against the payment `of`. With `None`, the provider chooses the payment.
     Provider { account: Account, of: Option<PaymentId>, amount: Money },
-    /// The house has to pay this much itself.
+    /// The organisation must pay this amount manually.
     Manual(Money),
-    /// The buyer has this much already. It only has to be booked, under this id.
+    /// The buyer already has this amount, so the refund only needs recording under this id.
     Offset(PaymentId, Money),
-    /// The buyer's bank has taken the money, and it is open who keeps it.
+    /// The buyer's bank has withdrawn the money, and the dispute is unresolved.
     Disputed,
 }
 
-/// How the next refund of an order stands.
+/// The status of an order's next refund.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum NextRefundStatus {
-    /// A provider is being asked.
+    /// The refund is being requested from the provider.
     Requested,
-    /// It has been asked for a while, and does not answer or turns the gateway away.
+    /// The provider has not responded, or has rejected the gateway's calls, for `UNANSWERED_AFTER`.
     Unanswered,
-    /// The provider has accepted it, and the money is on its way.
+    /// The provider has accepted the refund but not completed it.
     Pending,
-    /// The last try has failed. There will be another.
+    /// The last attempt failed, and the refund will be retried.
     Failed,
-    /// It waits for the end of a dispute.
+    /// The refund is waiting for a dispute to be resolved.
     Disputed,
-    /// The house has to pay this much itself.
+    /// The organisation must pay this amount manually.
     Manual(Money),
 }
 
 impl NextRefundStatus {
-    /// As the texts call it.
+    /// The name used in translations.
     pub(crate) const fn as_str(self) -> &'static str {
         match self {
             Self::Requested => "asked",
@@ -66,14 +67,15 @@ impl NextRefundStatus {
     }
 }
 
-/// The payments of an order in the currency of a refund that succeeded, the last one first.
+/// An order's successful payments and refunds in the currency of `due`, newest first.
 fn successful_payments<'a>(view: &'a MoneyView, due: &'a DueRefund) -> impl Iterator<Item = &'a PaymentView> + Clone {
     let is_paid =
         |it: &&PaymentView| it.outcome == PaymentOutcome::Succeeded && it.amount.currency == due.amount.currency;
     view.order.payments.iter().rev().filter(is_paid)
 }
 
-/// The payments of which something is left, and how much, the last one first. A surplus is the last money that came.
+/// The payments with a refundable balance, and those balances. Newest first, because an overpayment is the money that
+/// arrived last.
 fn refundable_payments(view: &MoneyView, due: &DueRefund) -> Vec<(PaymentId, i64)> {
     let (all, known) = (successful_payments(view, due), |id| view.dealings.get(id));
     let gone = |id| {
@@ -83,7 +85,7 @@ fn refundable_payments(view: &MoneyView, due: &DueRefund) -> Vec<(PaymentId, i64
     };
     let mut left: Vec<(PaymentId, i64)> =
         all.clone().filter(|it| !it.refund).map(|it| (it.payment, it.amount.amount - gone(it.payment))).collect();
-    // What the house has paid itself names no payment. It counts against transfers first.
+    // Manual refunds reference no payment. They are deducted from bank transfers first.
     let unallocated = all.filter(|it| it.refund && known(it.payment).is_none_or(|it| it.of.is_none() && it.way != OFFSET_METHOD));
     let mut unallocated: i64 = unallocated.map(|it| it.amount.amount).sum();
     for only_transfers in [true, false] {
@@ -98,7 +100,8 @@ fn refundable_payments(view: &MoneyView, due: &DueRefund) -> Vec<(PaymentId, i64
     left
 }
 
-/// How a refund goes when nothing is left of the payments. Paying what was taken back already would pay it twice.
+/// Routes a refund when no payment has a refundable balance. Money that was already withdrawn must not be returned
+/// twice.
 fn route_without_balance(view: &MoneyView, due: &DueRefund) -> RefundRoute {
     let all = view.dealings.transactions.iter().filter(|it| it.amount.currency == due.amount.currency);
     let taken = all.clone().filter(|it| matches!(it.kind, TransactionKind::Dispute | TransactionKind::OutsideRefund));
@@ -124,13 +127,13 @@ impl AppState {
         }
         let mut paid = successful_payments(view, due).filter(|it| !it.refund).map(|it| view.dealings.get(it.payment));
         if paid.clone().flatten().all(|it| it.reference.is_empty() && it.way != BY_TRANSFER) {
-            // A provider that charges tokens chooses among its payments itself.
+            // A provider that charges card tokens chooses which payment to refund.
             return through(paid.next().flatten(), None, due.amount);
         }
         let sources = refundable_payments(view, due);
         let is_transfer = |(id, _): &&(PaymentId, i64)| view.dealings.get(*id).is_some_and(|it| it.way == BY_TRANSFER);
         let transferred: i64 = sources.iter().take_while(is_transfer).map(|(_, left)| left).sum();
-        // The house pays all at once, also what has become due since this refund was planned.
+        // A manual refund covers everything owed, including amounts that became due after this refund was planned.
         let owed =
             Some(view.order.refund_due).filter(|owed| owed.currency == due.amount.currency).unwrap_or(due.amount);
         match sources.first() {
@@ -142,7 +145,7 @@ impl AppState {
         }
     }
 
-    /// How the next refund of an order stands, if it owes money.
+    /// The status of an order's next refund, if one is due.
     pub(crate) fn next_refund_status(&self, organisation: OrganisationId, view: &MoneyView) -> Option<NextRefundStatus> {
         let due = view.refund.as_ref()?;
         let known = view.dealings.get(due.refund);
@@ -158,7 +161,7 @@ impl AppState {
         })
     }
 
-    /// Asks the provider for the next refund of an order, or how it stands, and records the answer.
+    /// Requests an order's next refund from the provider, or polls its status on a retry, and records the result.
     pub(super) async fn issue_refund(&self, view: &MoneyView, due: DueRefund) -> Result<Option<ReconcileOutcome>, ServiceError> {
         let (order, id) = (view.order.order, due.refund);
         let (account, of, amount) = match self.refund_route(self.order_organisation(view).await?, view, &due) {
@@ -166,7 +169,7 @@ impl AppState {
             RefundRoute::Offset(refund, amount) => {
                 let (way, at, memo) = (OFFSET_METHOD.to_owned(), self.clock.now(), String::new());
                 let record = ShardCommand::RecordOwnRefund(RecordOwnRefund { order, refund, amount, way, at, memo });
-                // It is refused if the order was paid back in another way meanwhile.
+                // The engine refuses this if the order has since been refunded by other means.
                 let applied = self.cluster.shard(order.group(), RequestId(self.ids.draw()), record).await?;
                 return Ok(applied.result.is_ok().then_some(ReconcileOutcome::Refunded));
             }
@@ -179,7 +182,7 @@ impl AppState {
                 Err(ServiceError::Cluster(CallError::Upgrading)) => {
                     (Transaction::new(id, TransactionKind::Refund, &account.name, amount, due.from), false)
                 }
-                // It was paid in another way meanwhile.
+                // The order has since been refunded by other means.
                 Err(error) if !error.is_server_error() => return Ok(None),
                 open => (open?, true),
             },
@@ -191,7 +194,7 @@ impl AppState {
         let of = provider_payment(view, open.of.or(payments.first().copied()).unwrap_or_default());
         let repay = ProviderRefundRequest { id, amount: open.amount, of, payments };
 
-        // Providers forget their keys, so a refund that may have been made is looked for first.
+        // Providers expire their idempotency keys, so check whether the refund exists before retrying it.
         if view.dealings.get(id).is_some() {
             let Ok(all) = self.await_provider(&account, PROVIDER_CALL_MAX, account.provider.returns(&repay.of)).await else {
                 return Ok(Some(ReconcileOutcome::Unanswered));
@@ -223,7 +226,7 @@ impl AppState {
         }
     }
 
-    /// Records what a provider says of one of our refunds, if that is news.
+    /// Records the provider's status of a refund that we issued, if the status changed.
     async fn record_refund_status(
         &self,
         view: &MoneyView,
@@ -246,7 +249,7 @@ impl AppState {
         Ok(Some(reconciled))
     }
 
-    /// Asks the provider for all that has left a payment, and records what is news.
+    /// Queries the provider for a payment's refunds and disputes, and records any changes.
     pub(super) async fn poll_refunds_and_disputes(
         &self,
         view: &MoneyView,
@@ -256,7 +259,7 @@ impl AppState {
         let (order, payment) = (view.order.order, provider_payment(view, of));
         let all = self.await_provider(account, timeout, account.provider.returns(&payment)).await;
         let all = all.map_err(|_| ServiceError::ProviderUnavailable)?;
-        // Read again: a refund may have been opened while the provider answered, and must not pass for somebody else's.
+        // Reload the order: a refund opened during the provider call must not be mistaken for an external one.
         let view = &self.get_order_transactions(order).await?;
         for reported in all {
             let ours = if let Cause::Refund(id) = reported.cause { view.dealings.get(id) } else { None };

@@ -1,4 +1,4 @@
-//! Refunds by the organiser, with or without taking places back.
+//! Refunds initiated by the organiser, with or without releasing the seats.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::holds::{SeatRequest, seat_ids};
@@ -12,16 +12,16 @@ use vestibule_engine::{
     Money, OrderId, OrderPart, OrderView, Places, RefundOrder, RefundPart, Refusal, SeatChoice, ShardCommand,
 };
 
-/// What a refund is for, with seats and areas by name.
+/// The part of an order to refund, with seats and areas identified by name.
 #[derive(Debug, Clone)]
 pub(crate) enum RefundSelection {
     /// For the whole order.
     Whole,
     /// These seats, by name.
     Seats(Vec<String>),
-    /// This many places of an area.
+    /// Standing places in an area.
     Area { area: String, quantity: u32 },
-    /// An amount that is not for particular places.
+    /// An amount that is not tied to any seat.
     Amount(Money),
 }
 
@@ -39,10 +39,10 @@ impl RefundSelection {
     }
 }
 
-/// What a refund would do.
+/// The result of a refund dry run.
 pub(crate) struct RefundPreview {
     pub(crate) loaded: OrderWithShowtime,
-    /// The places that it is for.
+    /// The seats and standing places to be refunded.
     pub(crate) places: Places,
     pub(crate) amount: Money,
 }
@@ -53,7 +53,7 @@ pub(crate) fn refundable_amount(order: &OrderView) -> Money {
 }
 
 impl AppState {
-    /// What [`refund_order`](Self::refund_order) would do for these parts, one after the other. Changes nothing.
+    /// A dry run of [`refund_order`](Self::refund_order) for each of these parts in turn.
     pub(crate) async fn preview_refund(
         &self,
         caller: Caller,
@@ -81,7 +81,7 @@ impl AppState {
         Ok(RefundPreview { places, amount: Money { amount: sum.min(left.amount), ..left }, loaded })
     }
 
-    /// Refunds a part of an order. The places that it is for go back on sale, unless the buyer keeps them.
+    /// Refunds all or part of an order. The refunded seats go back on sale unless `keeps_places` is set.
     pub(crate) async fn refund_order(
         &self,
         caller: Caller,
@@ -115,7 +115,7 @@ impl AppState {
 
 fn refund_error(refusal: Refusal, layout: &Layout, replayed: bool) -> ServiceError {
     match refusal {
-        // The names were found in the layout, so it is the order that does not have them.
+        // The labels exist in the layout, so these refusals mean that the order does not contain them.
         Refusal::NoSuchSeat(_) | Refusal::NoSuchArea(_) => ServiceError::NotInOrder { replayed },
         refusal => ServiceError::refused(refusal, Some(&layout.index), replayed),
     }

@@ -1,4 +1,4 @@
-//! The money of a showtime, one movement after the other: each payment and each refund, on its own day.
+//! A showtime's revenue report: every payment and refund, dated by the day it occurred.
 
 use super::sales_report::quantity;
 use super::state::AppState;
@@ -17,33 +17,32 @@ use vestibule_engine::{
 };
 use vestibule_web::Language;
 
-/// The most orders in one answer, and the most answers. A showtime with more has no books here.
+/// The page size and page limit for reading orders. The report fails for a showtime with more orders.
 const PAGE_LEN: u32 = 1_000;
 const PAGES_MAX: usize = 1_000;
 
-/// What money moved for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum RevenueEntryKind {
-    /// Places of the category with this index.
+    /// A sale in the category with this index.
     Sale(usize),
-    /// A payment that bought nothing: a second one, or one that came too late.
+    /// A duplicate or late payment that bought nothing.
     Payment,
     Refund,
-    /// A refund that is on its way. It stands under today until it has its day.
+    /// Listed under today's date until the refund completes.
     PendingRefund,
 }
 
-/// Seats and money, in minor units.
+/// A seat count, and amounts in minor units.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) struct RevenueTotals {
-    /// Less than 0 if they were returned.
+    /// Negative for returned seats.
     pub(crate) seats: i64,
     pub(crate) gross: i64,
     pub(crate) returned: i64,
 }
 
 pub(crate) struct RevenueEntry {
-    /// At the venue.
+    /// In the venue's time zone.
     pub(crate) day: Date,
     pub(crate) order: OrderId,
     pub(crate) channel: Option<String>,
@@ -51,11 +50,11 @@ pub(crate) struct RevenueEntry {
     pub(crate) sums: RevenueTotals,
 }
 
-/// All movements in the currency of a showtime, by day.
+/// All payments and refunds in a showtime's currency, sorted by day.
 pub(crate) struct RevenueReport {
     pub(crate) showtime: Arc<Showtime>,
     entries: Vec<RevenueEntry>,
-    /// The same by the index of the category. What belongs to none comes last.
+    /// Totals by category index. Uncategorised amounts come last.
     pub(crate) by_category: BTreeMap<usize, RevenueTotals>,
 }
 
@@ -70,7 +69,7 @@ impl AppState {
             (RevenueReport { showtime, entries: Vec::new(), by_category: BTreeMap::new() }, self.clock.now());
         for _ in 0..PAGES_MAX {
             let (orders, next) = self.cluster.orders(id.group(), filter.clone()).await?;
-            // After the orders, so that the prices of all of them are known.
+            // Read the prices after the orders, so that they cover every order.
             report.showtime.read_terms(Consistency::Linearizable).await?;
             let terms = report.showtime.terms();
             for bought in &orders {
@@ -91,7 +90,8 @@ fn face_value(prices: &[Money], category: usize, seats: i64) -> i64 {
 }
 
 impl RevenueReport {
-    /// Adds those of an order. They add up to what it has taken and returned, also if it no longer lists every payment.
+    /// Adds an order's entries. They sum to its captured and refunded totals, even if the order no longer lists every
+    /// payment.
     fn add_order(
         &mut self,
         BoughtView { order, refunded, .. }: &BoughtView,
@@ -125,7 +125,7 @@ impl RevenueReport {
         lines.push((paid_at, RevenueEntryKind::Payment, came(order.captured.amount - listed.gross)));
         lines.push((paid_at, RevenueEntryKind::Refund, went(order.refunded.amount - listed.returned)));
         lines.push((now, RevenueEntryKind::PendingRefund, went(order.refund_due.amount)));
-        // A refund does not say for which seats it is: they stand beside the largest one.
+        // Refunds do not record their seats, so returned seats are attributed to the largest refund.
         let refunds =
             lines.iter_mut().rev().filter(|(_, purpose, _)| matches!(purpose, RevenueEntryKind::Refund | RevenueEntryKind::PendingRefund));
         if let Some((.., sums)) = refunds.max_by_key(|(.., sums)| sums.returned) {
@@ -141,7 +141,7 @@ impl RevenueReport {
         }));
     }
 
-    /// How many places of each category these are.
+    /// Counts seats and standing places per category.
     fn count_by_category<'a>(&self, all: impl IntoIterator<Item = &'a Places>, categories: &[usize]) -> BTreeMap<usize, i64> {
         let mut counts = BTreeMap::new();
         for places in all {
@@ -155,7 +155,8 @@ impl RevenueReport {
         counts
     }
 
-    /// Shares out what an order has taken and returned. Goodwill has a category only if the order has just one.
+    /// Allocates an order's gross and refunded amounts to categories. A goodwill refund gets a category only if the
+    /// order has exactly one.
     fn add_to_categories(
         &mut self,
         prices: &[Money],
@@ -179,7 +180,7 @@ impl RevenueReport {
         }
     }
 
-    /// The sums of those that have something in common.
+    /// Totals grouped by `key`.
     pub(crate) fn totals_by<K: Ord>(&self, key: impl Fn(&RevenueEntry) -> K) -> BTreeMap<K, RevenueTotals> {
         let mut all: BTreeMap<K, RevenueTotals> = BTreeMap::new();
         for entry in &self.entries {
@@ -193,7 +194,7 @@ impl RevenueReport {
         self.entries.iter().fold(RevenueTotals::default(), |all, entry| all.plus(entry.sums))
     }
 
-    /// Gross, returned and net.
+    /// The gross, refunded and net amounts.
     pub(crate) fn money(&self, sums: RevenueTotals) -> [Money; 3] {
         let currency = self.showtime.info.currency;
         [sums.gross, sums.returned, sums.gross.saturating_sub(sums.returned)].map(|amount| Money { amount, currency })
@@ -204,7 +205,7 @@ impl RevenueReport {
         self.showtime.layout.map.categories.get(index).map(|category| category.name.clone()).unwrap_or_default()
     }
 
-    /// As a table for a file, in the words of the page.
+    /// Builds an export table with the same labels as the page.
     pub(crate) fn table(&self, language: Language) -> Table {
         let [everybody, payment, refund, due] = ["general-sale", "kind-payment", "kind-refund", "kind-refund-pending"]
             .map(|key| export_text("sales", key, language));

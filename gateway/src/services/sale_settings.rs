@@ -1,4 +1,4 @@
-//! The settings of a sale, and changes of them.
+//! Reading and updating sale settings.
 
 use super::accessible_seats::check_opens_hours;
 use super::write_result::WriteResult;
@@ -11,16 +11,16 @@ use crate::tokens::Caller;
 use vestibule_api::bodies::sale::{RoundInput, SaleInput};
 use vestibule_engine::{Sale, SalePatch, ShowtimeId};
 
-/// Any part of the settings of a sale. What is `None` stays as it is.
+/// A partial update of sale settings. `None` fields are unchanged.
 #[derive(Debug, Default)]
 pub(crate) struct SaleChange {
-    /// All but what follows.
+    /// All settings other than the fields below.
     pub(crate) settings: SalePatch,
-    /// The public randomness of the draw; `Some(None)` takes it away.
+    /// The draw's beacon round. `Some(None)` removes it.
     pub(crate) round: Option<Option<RoundInput>>,
-    /// See [`accessible`](super::accessible). `Some(None)`: anybody may take those seats.
+    /// See [`accessible_seats`](super::accessible_seats). `Some(None)` makes accessible seats unrestricted.
     pub(crate) accessible_opens_hours: Option<Option<u32>>,
-    /// See [`addresses`](super::addresses).
+    /// See [`email_limit`](super::email_limit).
     pub(crate) limit_by_address: Option<bool>,
 }
 
@@ -40,12 +40,12 @@ impl From<SaleInput> for SaleChange {
 }
 
 impl SaleChange {
-    /// Refuses what the engine would refuse only after other parts of the change were made.
+    /// Validates up front the values that the engine would refuse only after part of the update was applied.
     pub(crate) fn check(&self) -> Result<(), ServiceError> {
         check_opens_hours(self.accessible_opens_hours)
     }
 
-    /// The change of the settings that the engine stores together.
+    /// Builds the patch for the settings that the engine stores in [`Sale`].
     pub(crate) fn patch(self, before: &Sale) -> Result<SalePatch, ServiceError> {
         if self.settings.waitlist == Some(true) && !before.waitlist {
             return Err(out_of_bounds("waitlist", "nobody can join one yet"));
@@ -55,7 +55,7 @@ impl SaleChange {
 }
 
 impl AppState {
-    /// The settings of a sale with this status.
+    /// Combines the settings in `status` with those stored separately.
     pub(crate) async fn get_sale_settings(&self, showtime: &Showtime, status: &Status) -> Result<FullSaleSettings, ServiceError> {
         Ok(FullSaleSettings {
             sale: status.view.sale.clone(),
@@ -64,7 +64,7 @@ impl AppState {
         })
     }
 
-    /// Changes any part of the settings of a sale.
+    /// Applies a partial update to a sale's settings.
     pub(crate) async fn update_sale_settings(
         &self,
         caller: Caller,

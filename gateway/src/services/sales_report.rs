@@ -1,4 +1,4 @@
-//! What a showtime has sold, and who comes.
+//! Sales reports and guest lists.
 
 use super::last_names::last_name;
 use super::seat_notation::format_places;
@@ -18,16 +18,16 @@ use vestibule_engine::{
 };
 use vestibule_web::Language;
 
-/// The days that are listed, up to today. Earlier sales count for the first of them.
+/// The number of days reported, ending today. Earlier sales count towards the first day.
 const DAYS_MAX: i64 = 400;
-/// The most orders on a guest list.
+/// The maximum number of orders on a guest list.
 const GUESTS_MAX: usize = 50_000;
-/// The most queries for one guest list: each looks through a bounded number of orders.
+/// The maximum number of queries per guest list. Each query scans a bounded number of orders.
 const QUERIES_MAX: usize = 500;
-/// The most orders in one answer.
+/// The page size for reading orders.
 const PAGE_LEN: u32 = 1_000;
 
-/// What was sold of one category, on one day and through one channel, without refunded places.
+/// Sales for one day, channel and category, excluding refunded seats.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct DailySales {
     /// In the time zone of the venue.
@@ -49,7 +49,7 @@ pub(crate) struct DailyRefunds {
     pub(crate) amount: Money,
 }
 
-/// What a showtime has sold.
+/// A showtime's sales and refunds.
 pub(crate) struct DailySalesReport {
     pub(crate) showtime: Arc<Showtime>,
     /// By day, then by channel, then by category.
@@ -58,7 +58,7 @@ pub(crate) struct DailySalesReport {
     pub(crate) returned: Vec<DailyRefunds>,
 }
 
-/// Somebody who comes.
+/// One order on the guest list.
 #[derive(Debug, Clone)]
 pub(crate) struct Guest {
     pub(crate) order: OrderId,
@@ -67,12 +67,12 @@ pub(crate) struct Guest {
     pub(crate) places: Places,
 }
 
-/// The guests of a showtime, by last name; those without a name by address.
+/// A showtime's guests, sorted by last name, or by email address where the name is missing.
 pub(crate) struct ShowtimeGuestList {
     pub(crate) showtime: Arc<Showtime>,
     pub(crate) cached_event: Option<Arc<CachedEvent>>,
     pub(crate) list: Vec<Guest>,
-    /// Whether the list is complete: its length is limited.
+    /// `false` if the list was truncated.
     pub(crate) is_complete: bool,
 }
 
@@ -94,7 +94,7 @@ impl AppState {
         Ok(DailySalesReport { sold: sold.collect(), returned: returned.collect(), showtime })
     }
 
-    /// The sales, and what each line of what is sold is worth.
+    /// The sales, and the revenue of each row in `sold`.
     async fn sales_with_revenue(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<(SalesView, Vec<Money>), ServiceError> {
         if let Some(takings) = self.cluster.takings(showtime.id(), begins.clone()).await? {
             return Ok(takings);
@@ -110,12 +110,12 @@ impl AppState {
         Ok((sales, worth))
     }
 
-    /// What a showtime of the caller's house has sold, in spans that begin at these times.
+    /// A showtime's sales in periods that start at the given times. Ownership must already have been checked.
     pub(crate) async fn sales_by_period(&self, showtime: &Showtime, begins: Vec<Timestamp>) -> Result<SalesView, ServiceError> {
         Ok(self.cluster.sales(showtime.id(), begins).await?)
     }
 
-    /// How many tickets of a showtime were called, by time. `None` while the cluster is being upgraded.
+    /// The number of queue tickets called over time. `None` during a cluster upgrade.
     pub(crate) async fn get_queue_call_history(&self, id: ShowtimeId) -> Result<Option<Calls>, ServiceError> {
         Ok(self.cluster.calls(id).await?)
     }
@@ -129,7 +129,7 @@ impl AppState {
         }
     }
 
-    /// The guests, with their places.
+    /// A showtime's guests and their seats.
     pub(crate) async fn get_guest_list(&self, caller: Caller, id: ShowtimeId) -> Result<ShowtimeGuestList, ServiceError> {
         let (_, showtime) = self.get_own_showtime(caller, id).await?;
         let cached_event = self.cached_event(showtime.info.event).await.ok();
@@ -170,7 +170,7 @@ impl AppState {
     }
 }
 
-/// The last days up to now, and when each begins.
+/// The last `DAYS_MAX` days up to today, each with its start time.
 fn days_until(now: Timestamp, zone: &TimeZone) -> Result<Vec<(Date, Timestamp)>, ServiceError> {
     let now = Instant::from_millisecond(i64::try_from(now.0).unwrap_or(i64::MAX)).map_err(ServiceError::internal)?;
     let today = now.to_zoned_datetime(zone.clone()).date();
@@ -183,7 +183,7 @@ fn days_until(now: Timestamp, zone: &TimeZone) -> Result<Vec<(Date, Timestamp)>,
 }
 
 impl ShowtimeGuestList {
-    /// As a table for a file, one line for each order.
+    /// Builds an export table with one row per order.
     pub(crate) fn table(&self, language: Language) -> Table {
         let wheelchairs = wheelchair_spaces(&self.showtime.layout);
         let rows = self.list.iter().map(|guest| {
@@ -205,13 +205,13 @@ impl ShowtimeGuestList {
     }
 }
 
-/// Counts the wheelchair spaces among places of this layout.
+/// Returns a function that counts the wheelchair spaces in a selection from this layout.
 pub(crate) fn wheelchair_spaces(layout: &Layout) -> impl Fn(&Places) -> u32 + use<> {
     let spaces: Vec<bool> = layout.map.seats().map(|seat| seat.flags & SEAT_WHEELCHAIR != 0).collect();
     move |places| places.seats.iter().map(|seat| u32::from(spaces.get(seat.0 as usize) == Some(&true))).sum()
 }
 
-/// The number of seats and places.
+/// The total number of seats and standing places.
 pub(crate) fn quantity(places: &Places) -> u32 {
     let areas = places.areas.iter().map(|&(_, quantity)| quantity).fold(0, u32::saturating_add);
     areas.saturating_add(u32::try_from(places.seats.len()).unwrap_or(u32::MAX))

@@ -1,4 +1,4 @@
-//! The sandbox at this gateway. Its state is the memos of its transactions, so every gateway finds it.
+//! The sandbox payment provider. Its state is stored in transaction memos, so all gateways share it.
 
 use super::state::AppState;
 use crate::common::error::ServiceError;
@@ -9,7 +9,7 @@ use vestibule_engine::{PaymentHistory, Money, OrderId, PaymentId, ShardCommand, 
 use vestibule_payments::sandbox::{Choice, NAME, Sandbox, SandboxStore, parse_reference};
 use vestibule_payments::{Accounts, ProviderFuture, WebhookEvent, ProviderError, Status};
 
-/// The desk, as the sandbox sees it. The desk owns the sandbox.
+/// The sandbox's storage backend. It holds a weak reference to the sandbox's owner to avoid a cycle.
 struct ClusterSandboxStore {
     app: Weak<AppState>,
     clock: Arc<dyn Clock>,
@@ -63,14 +63,14 @@ impl SandboxStore for ClusterSandboxStore {
         Arc::clone(&app).spawn_payment_task(async move {
             tokio::time::sleep(after).await;
             app.metrics.record_provider_webhook(NAME, true);
-            // A notice that fails is one that never came.
+            // A failure is treated like a lost webhook.
             let _ = app.poll_after_webhook(&account, notice).await;
         });
     }
 }
 
 impl AppState {
-    /// Adds the sandbox to these accounts, for the houses that have none.
+    /// Adds the sandbox as the fallback for organisations without a payment account.
     pub(crate) fn add_sandbox(self: &Arc<Self>, accounts: &mut Accounts) {
         let store = ClusterSandboxStore { app: Arc::downgrade(self), clock: Arc::clone(&self.clock) };
         let sandbox = Arc::new(Sandbox::new(Arc::new(store)));
@@ -78,7 +78,7 @@ impl AppState {
         *self.providers.sandbox.write() = Some(sandbox);
     }
 
-    /// A payment of the sandbox, after a choice on its page if one is given. Whoever has its reference may make it.
+    /// Returns a sandbox payment, after applying `choice` if given. The reference is the only authorisation required.
     pub(crate) async fn visit_sandbox_payment(&self, reference: &str, choice: Option<Choice>) -> Result<SandboxPagePayment, ServiceError> {
         let sandbox = self.providers.sandbox.read().clone();
         let (sandbox, (order, payment)) = sandbox.zip(parse_reference(reference)).ok_or(ServiceError::NoSuchAccount)?;

@@ -1,17 +1,17 @@
-//! Seats as people write and say them: `Stalls H 7–9, 12`.
+//! Parsing and formatting of human-readable seat notation: `Stalls H 7–9, 12`.
 
 use crate::common::error::ServiceError;
 use crate::cache::Layout;
 use std::collections::{BTreeMap, BTreeSet};
 use vestibule_engine::{Places, RowSpan, SeatId, SeatRow, Section};
 
-/// The most lines in one text.
+/// The maximum number of input lines.
 const LINES_MAX: usize = 2_000;
-/// The most seats that all lines may name, counting repetitions: five times the largest venue.
+/// The maximum number of seats across all lines, including duplicates: five times the largest venue.
 const SEATS_NAMED_MAX: usize = 1_000_000;
 
-/// The seats that a text names. Each line names a part of the venue: `Stalls`, `Stalls H`, `Stalls H–K`, `Stalls H 7–9,
-/// 12`, or a seat as the API calls it, `Stalls-H-7`.
+/// Parses one selection per line: `Stalls`, `Stalls H`, `Stalls H–K`, `Stalls H 7–9, 12`, or an API seat label such as
+/// `Stalls-H-7`.
 pub(crate) fn parse(text: &str, layout: &Layout) -> Result<Vec<SeatId>, ServiceError> {
     let refused = |line: &str, reason: &str| ServiceError::InvalidSeatList { line: line.to_owned(), reason: reason.to_owned() };
     let (mut seats, mut named) = (BTreeSet::new(), 0);
@@ -36,7 +36,7 @@ pub(crate) fn parse(text: &str, layout: &Layout) -> Result<Vec<SeatId>, ServiceE
     Ok(seats.into_iter().collect())
 }
 
-/// The seats that somebody may mean who looks for one: without a section, those of every section.
+/// Finds the seats that match a search text. If the text has no section, all sections are searched.
 pub(crate) fn find(text: &str, layout: &Layout) -> Vec<SeatId> {
     parse(text, layout).unwrap_or_else(|_| {
         let (text, mut rows, mut found) = (strip_row_and_seat_words(&format!(", {text}")), layout.index.rows(), Vec::new());
@@ -50,20 +50,20 @@ pub(crate) fn find(text: &str, layout: &Layout) -> Vec<SeatId> {
     })
 }
 
-/// A seat as tickets print it, `Stalls, row H, seat 7`, without the words for row and seat.
+/// Removes the words for row and seat from the form printed on tickets: `Stalls, row H, seat 7`.
 fn strip_row_and_seat_words(line: &str) -> String {
     let line = line.to_lowercase().replace('\u{a0}', " ");
     [", row ", ", seat ", ", reihe ", ", platz "].iter().fold(line, |line, word| line.replace(word, " "))
 }
 
-/// Everything that a line can mean. Names of sections and rows may contain any character, so there can be several.
+/// All interpretations of a line. There can be several, because section and row names may contain any character.
 fn interpretations(line: &str, layout: &Layout) -> BTreeSet<Vec<SeatId>> {
     if let Some(seat) = layout.index.seat_id(line) {
         return BTreeSet::from([vec![seat]]);
     }
     let mut line = line.to_lowercase().replace(['–', '—'], "-").replace(" - ", "-");
     if !line.contains(' ') {
-        // A seat as the API calls it, in another case.
+        // Possibly an API seat label with different capitalisation.
         line = line.replace('-', " ");
     }
     let mut found = BTreeSet::new();
@@ -95,8 +95,8 @@ fn parse_in_section(text: &str, section: &Section, spans: &[RowSpan]) -> BTreeSe
     found
 }
 
-/// Seats of a row: `7–9, 12`. A range between two numbers has all numbers between them, even if odd and even seats
-/// stand apart.
+/// Parses seats within a row: `7–9, 12`. A numeric range includes every number in between, even if odd and even seats
+/// are on opposite sides.
 fn parse_in_row(text: &str, row: &SeatRow, first: SeatId) -> Option<Vec<SeatId>> {
     let exactly = |number: &str| row.seats.iter().position(|seat| seat.number == number);
     let position =
@@ -126,14 +126,14 @@ fn seats_of(rows: &[RowSpan]) -> Vec<SeatId> {
     rows.iter().flat_map(|row| row.first.0..row.first.0 + row.len).map(SeatId).collect()
 }
 
-/// Whether the text is the name, apart from upper and lower case.
+/// Whether the text equals the name, ignoring case.
 fn name_matches(name: &str, text: &str) -> bool {
     !name.is_empty() && strip_name(text, name) == Some("") && !text.ends_with([' ', ','])
 }
 
-/// What follows a name at the beginning of a lower-case text.
+/// Strips a name from the start of a lower-case text and returns the rest.
 fn strip_name<'a>(text: &'a str, name: &str) -> Option<&'a str> {
-    // Any space is a space, and 5 is 05.
+    // All whitespace characters match each other, and leading zeros are ignored.
     let is_number = !name.is_empty() && name.bytes().all(|digit| digit.is_ascii_digit());
     let (text, name) = if is_number { (strip_leading_zeros(text), strip_leading_zeros(name)) } else { (text, name) };
     let mut rest = text.chars();
@@ -147,7 +147,6 @@ fn strip_name<'a>(text: &'a str, name: &str) -> Option<&'a str> {
     (name.is_empty() || rest.is_empty() || next.len() < rest.len()).then_some(next)
 }
 
-/// The text without the zeros that fill the number at its beginning.
 fn strip_leading_zeros(mut text: &str) -> &str {
     while let Some(rest) =
         text.strip_prefix('0').filter(|rest| rest.starts_with(|letter: char| letter.is_ascii_digit()))
@@ -157,7 +156,7 @@ fn strip_leading_zeros(mut text: &str) -> &str {
     text
 }
 
-/// Seats by row, in the form that [`read`] accepts: `Stalls H 7–9, 12`.
+/// Formats seats by row, in the notation that [`parse`] accepts: `Stalls H 7–9, 12`.
 pub(crate) fn format_seats(seats: &[SeatId], layout: &Layout) -> Vec<String> {
     let mut rows: BTreeMap<SeatId, (RowSpan, BTreeSet<usize>)> = BTreeMap::new();
     for &seat in seats {
@@ -195,7 +194,7 @@ fn format_numbers(row: &SeatRow, chosen: &BTreeSet<usize>) -> String {
     parts.join(", ")
 }
 
-/// Seats and places: `Stalls H 7, 9`, `Standing × 2`.
+/// Formats seats and standing places: `Stalls H 7, 9`, `Standing × 2`.
 pub(crate) fn format_places(places: &Places, layout: &Layout) -> Vec<String> {
     let areas = places.areas.iter().filter_map(|&(id, quantity)| {
         let area = layout.map.area(id)?;
@@ -210,7 +209,7 @@ mod tests {
     use std::sync::Arc;
     use vestibule_engine::{Category, CategoryId, OrganisationId, Seat, SeatMap, VenueId, VenueRecord};
 
-    /// Odd and even numbers apart, a section with unnamed rows, and names with a common beginning.
+    /// A venue with separated odd and even seats, an unnamed row, and names that share a prefix.
     fn venue() -> Layout {
         let mut guid = 0;
         let mut row = |name: &str, numbers: &[&str]| {
@@ -274,7 +273,7 @@ mod tests {
         ] {
             assert_eq!(normalise(text, &venue), meant, "{text:?}");
         }
-        // No match, or more than one: it is refused.
+        // Unknown and ambiguous input is rejected.
         for text in ["Stalls H 7", "Stalls Z", "Stall", "Balcony", "Box 3 A 7", "Stalls H 1-9"] {
             assert_eq!(normalise(text, &venue), format!("{text}?"));
         }

@@ -1,4 +1,4 @@
-//! Organisers correct what is on sale: they move a showtime, change its prices, or call it off.
+//! Changes to a showtime that is on sale: rescheduling, price changes and cancellation.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::state::AppState;
@@ -16,21 +16,21 @@ use vestibule_engine::{
     ShardCommand, ShowtimeId, Timestamp, UserId,
 };
 
-/// The most replaced sales that are changed along with a showtime.
+/// The maximum number of replaced sales that are updated along with a showtime.
 const REPLACED_SALES_MAX: usize = 100;
 
-/// Another start for a showtime.
+/// A new start time for a showtime.
 #[derive(Debug, Clone)]
 pub(crate) struct RescheduleRequest {
     pub(crate) starts_at: Timestamp,
-    /// For buyers. It may be empty.
+    /// Shown to buyers. May be empty.
     pub(crate) reason: String,
-    /// Whether another show of the venue at that time takes place as well.
+    /// Whether the new time may overlap another showtime at the venue.
     pub(crate) alongside: bool,
 }
 
 impl AppState {
-    /// A showtime of the caller's house with its event, and all that can change about both as of now.
+    /// Returns a showtime of the caller's organisation and its event, after refreshing both from the cluster.
     pub(crate) async fn reload_own_showtime(
         &self,
         caller: Caller,
@@ -43,7 +43,8 @@ impl AppState {
         Ok((showtime, cached_event))
     }
 
-    /// The sales that one has replaced, and those that they have, the oldest first. Their tickets are for the same show.
+    /// The sales that a showtime replaced, directly or transitively, oldest first. Their tickets are valid for the same
+    /// show.
     pub(super) async fn list_replaced_showtimes(&self, id: ShowtimeId) -> Result<Vec<Arc<Showtime>>, ServiceError> {
         let (mut found, mut open) = (Vec::new(), vec![id]);
         while let Some(id) = open.pop() {
@@ -59,8 +60,8 @@ impl AppState {
         Ok(found)
     }
 
-    /// Calls a showtime off. Its group then makes all money due, and every gateway pays it back. Sales that it has replaced
-    /// come first, so nobody is left with a ticket once it reads as cancelled.
+    /// Cancels a showtime. Its group marks all payments as due for refund, and the gateways issue the refunds. Replaced
+    /// sales are cancelled first, so no valid ticket remains once the showtime appears as cancelled.
     pub(crate) async fn cancel_showtime(
         &self,
         caller: Caller,
@@ -85,7 +86,7 @@ impl AppState {
         Ok(written)
     }
 
-    /// How far the buyers of a showtime, and of the sales that it has replaced, have got their money back.
+    /// Refund progress for a showtime and the sales it replaced.
     pub(crate) async fn get_refund_progress(&self, caller: Caller, id: ShowtimeId) -> Result<Box<RefundProgress>, ServiceError> {
         self.get_own_showtime(caller, id).await?;
         let mut all = self.cluster.repayment(id).await?.ok_or_else(no_such_showtime)?;
@@ -104,7 +105,6 @@ impl AppState {
         Ok(all)
     }
 
-    /// Whether these are all called off.
     async fn are_all_cancelled(&self, ids: Vec<ShowtimeId>) -> Result<bool, ServiceError> {
         for id in ids {
             let terms = self.cluster.showtime_terms(id, Consistency::Linearizable).await?;
@@ -115,7 +115,7 @@ impl AppState {
         Ok(true)
     }
 
-    /// Changes the prices of these categories, for holds that are made from now on.
+    /// Updates the prices of the given categories. Existing holds keep their prices.
     pub(crate) async fn update_prices(
         &self,
         caller: Caller,
@@ -147,8 +147,8 @@ impl AppState {
         Ok(written)
     }
 
-    /// Gives a showtime another start. Tickets stay valid. The sales that it has replaced move along, and the end of its
-    /// own keeps its distance to the start. Those are more commands: repeating the call with its key finishes all.
+    /// Reschedules a showtime and the sales it replaced. Tickets stay valid, and the sale's closing time shifts by the
+    /// same amount. This takes several commands; a retry with the same idempotency key completes any that remain.
     pub(crate) async fn move_showtime(
         &self,
         caller: Caller,
@@ -172,7 +172,7 @@ impl AppState {
             return Err(out_of_bounds("startsAt", format!("the sale opens later, at {}", time_text(opens_at))));
         }
 
-        // The directory does not know which shows were called off.
+        // The directory does not track cancellations.
         let others = self.cluster.overlapping(showtime.info.venue, vec![starts_at]).await?;
         let others: Vec<_> = others.iter().map(|other| other.showtime).filter(|other| *other != id).collect();
         let may_overlap = alongside || !others.is_empty() && self.are_all_cancelled(others).await?;
@@ -206,7 +206,7 @@ impl AppState {
             let end = if end > self.clock.now() && sale.opens_at < Some(end) { end } else { starts_at };
             let patch = SalePatch { closes_at: Some(Some(end)), ..SalePatch::default() };
             match self.update_sale(caller, id, &key.step("end"), patch).await {
-                // The first call has moved it.
+                // A reused request id means that the first attempt already shifted the closing time.
                 Ok(_) | Err(ServiceError::Refused { refusal: Refusal::RequestIdReused, .. }) => {}
                 Err(error) => return Err(error),
             }

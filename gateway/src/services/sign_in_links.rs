@@ -1,4 +1,4 @@
-//! Organisers and operators sign in by a link that works once.
+//! Single-use sign-in links for organisers and operators.
 
 use super::state::AppState;
 use crate::common::error::{ServiceError, unexpected};
@@ -20,18 +20,17 @@ fn link_hash(code: &str) -> u128 {
     u128::from_be_bytes(first)
 }
 
-/// The hash under which the directory stores the session that an operator's link begins. Only operators can store one, so a
-/// gateway that is in other hands cannot make an operator. No link has this hash: it is not that of a text.
+/// The hash under which the directory stores an operator's session. Only operators can store one, so a compromised
+/// gateway cannot create an operator. The input is invalid UTF-8, so the hash cannot equal a link's hash.
 fn session_hash(secret: u128) -> u128 {
     vestibule_engine::fingerprint(&[&[0xff], &secret.to_be_bytes()])
 }
 
-/// How long the session of an operator lasts after their link has ended, and how long the directory keeps either.
+/// How long an operator's session outlasts its link, and the longest time that the directory stores either.
 const OPERATOR_SESSION_TTL: Duration = Duration::from_secs(24 * 60 * 60);
 const STORED_TTL_MAX: Duration = Duration::from_secs(7 * 24 * 60 * 60 - 60);
 
 impl AppState {
-    /// The organisation with this name. It is made if there is none.
     pub(crate) async fn find_or_create_organisation(&self, name: &str, by: UserId) -> Result<OrganisationId, ServiceError> {
         let query = DirectoryQuery::Organisations;
         let answer = self.cluster.ask_directory(&query, Consistency::Linearizable).await?;
@@ -49,7 +48,7 @@ impl AppState {
         }
     }
 
-    /// The path of a link that signs somebody in once.
+    /// Creates a single-use sign-in link and returns its path.
     pub(crate) async fn create_sign_in_link(
         &self,
         user: UserId,
@@ -69,17 +68,18 @@ impl AppState {
         Ok(format!("/sign-in/{code}"))
     }
 
-    /// Uses up a link. Returns whom it signs in.
+    /// Consumes a link and returns the signed-in caller.
     pub(crate) async fn redeem_sign_in_link(&self, code: &str, key: &IdempotencyKey) -> Result<Caller, ServiceError> {
         let secret_hash = link_hash(code);
         let command = DirectoryCommand::TakeSignIn(TakeSignIn { secret_hash });
-        // There is no user yet, so the key belongs to the link.
+        // There is no user yet, so the idempotency key is scoped to the link.
         let request = key.request_id(&*self.ids, UserId(secret_hash));
         match self.cluster.directory(request, command).await?.outcome()? {
             Outcome::SignedIn { role: Role::Guest | Role::Customer, .. } => Err(ServiceError::SignInLinkExpired),
             Outcome::SignedIn { user, role, organisation } => {
                 let mut caller = Caller::plain(user, Grant::Access { role, organisation }, false);
-                // The link of an older `vestibule ctl` has no session. It works until operators have their own key.
+                // Links from older versions of `vestibule ctl` have no session. They work until operators have their
+                // own key.
                 if let (Ok(()), Ok(secret)) = (caller.admin(), u128::from_str_radix(code, 16))
                     && self.require_operator_session(secret).await.is_ok()
                 {
@@ -91,8 +91,8 @@ impl AppState {
         }
     }
 
-    /// Refuses the session of an operator that has ended. While the directory does not answer, operators need their page most:
-    /// a session that this gateway has seen goes on then.
+    /// Fails if an operator's session has ended. A cached session stays valid while the directory is unavailable,
+    /// because that is when operators need the console most.
     pub(super) async fn require_operator_session(&self, secret: u128) -> Result<(), ServiceError> {
         let ask = async |consistency| {
             let answer = self.cluster.ask_staff(StaffQuery::OperatorSession(session_hash(secret)), consistency).await?;
@@ -118,7 +118,7 @@ impl AppState {
             .ok_or(vestibule_engine::Denial::SessionOver.into())
     }
 
-    /// Ends what stands behind the cookie of an organiser or operator.
+    /// Revokes the session behind an organiser's or operator's cookie.
     pub(crate) async fn sign_out(&self, caller: Caller) -> Result<(), ServiceError> {
         match caller.via {
             AuthSource::Session(..) => self.end_session(caller, None).await,

@@ -1,4 +1,4 @@
-//! The desk itself: all that the use cases work with.
+//! The application state shared by all services.
 
 use super::due_groups::DueGroups;
 use super::admin_client::ClusterAdminClient;
@@ -25,10 +25,10 @@ use vestibule_cluster::seams::{Clock, IdSource};
 use vestibule_cluster::{Cluster, ClusterCalls};
 use vestibule_notifications::links::LinkKey;
 
-/// How many payments are followed up at once after their requests have ended.
+/// The maximum number of concurrent background payment tasks.
 const PAYMENT_TASKS_MAX: usize = 1_024;
 
-/// All that the use cases work with. The faces share one; only the use cases reach the cluster.
+/// The state shared by all handlers and services. Only services access the cluster.
 pub(crate) struct AppState {
     pub(crate) config: Arc<GatewayConfig>,
     pub(crate) clock: Arc<dyn Clock>,
@@ -39,29 +39,29 @@ pub(crate) struct AppState {
     pub(crate) pages: PageCache,
     pub(crate) presence: Arc<Presence>,
     pub(crate) streams: Streams,
-    /// When those come again who are turned away.
+    /// Computes `Retry-After` for rejected requests.
     pub(crate) retry_after: RetrySchedule,
-    /// Runs work that buyers wait for, such as signatures.
+    /// Runs latency-sensitive CPU work, such as signing.
     pub(crate) blocking_pool: BlockingPool,
-    /// Reads and writes the files of organisers, one at a time: each takes seconds, and much memory.
+    /// Processes organisers' imports and exports one at a time, because each takes seconds and a lot of memory.
     pub(crate) file_pool: BlockingPool,
     pub(super) cluster: ClusterCalls,
-    /// The same clock, for those who correct it.
+    /// The concrete type behind `clock`, for skew correction.
     pub(super) common_clock: Arc<CorrectedClock>,
     pub(super) catalogue: CatalogueCache,
     pub(super) event_cache: EventCache,
     pub(super) summaries: SummaryCache,
     pub(super) pictures: PictureCache,
-    /// The key of the links to tickets, and when it was read.
+    /// The cached ticket link key, and when it was read.
     pub(super) link_key: RwLock<Option<(LinkKey, Instant)>>,
     pub(super) buyer_states: BuyerStateCache,
-    /// Limits the payments that are followed up at once.
+    /// Limits concurrent background payment tasks.
     pub(super) payment_task_permits: Arc<Semaphore>,
     pub(super) providers: PaymentProviderState,
     pub(crate) notification_state: NotificationState,
     pub(crate) identity_state: IdentityState,
     pub(super) due_groups: DueGroups,
-    /// How operators reach the nodes, if that is set.
+    /// The cluster admin client, if configured.
     pub(super) admin_client: RwLock<Option<Arc<ClusterAdminClient>>>,
     site: RwLock<Arc<Site>>,
 }
@@ -118,7 +118,7 @@ impl AppState {
         }
     }
 
-    /// Where browsers find this gateway.
+    /// The gateway's public address.
     pub(crate) fn site(&self) -> Arc<Site> {
         Arc::clone(&self.site.read())
     }
@@ -130,12 +130,12 @@ impl AppState {
         *self.site.write() = Arc::new(site);
     }
 
-    /// Whether it is known that the nodes take from this process only what gateways may send.
+    /// Whether this process is known to have only gateway permissions on the nodes.
     pub(crate) fn is_restricted_to_gateway_role(&self) -> bool {
         self.admin_client.read().as_ref().is_some_and(|operators| operators.changes.is_none())
     }
 
-    /// Sets how operators reach the nodes. `changes` is `None` if the nodes accept no changes from here.
+    /// Sets the cluster admin client. `changes` is `None` if this gateway has read-only access.
     pub(crate) fn set_admin_client(&self, reads: Admin, changes: Option<Admin>) {
         *self.admin_client.write() = Some(Arc::new(ClusterAdminClient::new(reads, changes)));
     }

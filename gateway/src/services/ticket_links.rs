@@ -1,4 +1,4 @@
-//! The short link that opens the tickets of one order in any browser, and nothing else of its buyer's.
+//! Ticket links: short URLs that show one order's tickets in any browser and grant no other access.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::orders::OrderWithShowtime;
@@ -12,17 +12,17 @@ use vestibule_engine::{BoughtView, OrderId, Outcome, RenewLink, ShardCommand};
 use vestibule_notifications::links::LinkKey;
 use vestibule_notifications::passes::Pass;
 
-/// How long the key is kept. It changes only if a cluster is restored to a time before it had one.
+/// How long the key is cached. It changes only if the cluster is restored to a point before the key existed.
 const LINK_KEY_TTL: Duration = Duration::from_secs(60);
 
 impl AppState {
-    /// The code of the link to an order of the caller, or of the caller's house.
+    /// The link code for an order of the caller or the caller's organisation.
     pub(crate) async fn get_ticket_link_code(&self, caller: Caller, id: OrderId) -> Result<String, ServiceError> {
         self.get_order(caller, id).await?;
         self.current_ticket_link_code(id).await
     }
 
-    /// The same for an order that the caller was found to have.
+    /// The link code for an order whose access has already been checked.
     pub(crate) async fn ticket_link_code_for_order(&self, loaded: &OrderWithShowtime) -> Result<String, ServiceError> {
         self.current_ticket_link_code(loaded.order.order).await
     }
@@ -32,7 +32,8 @@ impl AppState {
         Ok(self.link_key().await?.code(id, generation))
     }
 
-    /// Replaces the link: the old one opens nothing any more. Who only has the link cannot do it, and lock the buyer out.
+    /// Replaces the link and revokes the old one. The link itself does not authorise this, so its holder cannot lock
+    /// the buyer out.
     pub(crate) async fn renew_ticket_link(
         &self,
         caller: Caller,
@@ -48,7 +49,7 @@ impl AppState {
         })
     }
 
-    /// The order that a link opens, and its code as we write it.
+    /// Resolves a link code to its order, and also returns the code in canonical form.
     pub(crate) async fn open_ticket_link(&self, typed: &str) -> Result<(Box<BoughtView>, String), ServiceError> {
         let key = self.link_key().await?;
         let (id, generation) = key.read(typed).ok_or_else(no_such_order)?;
@@ -58,7 +59,7 @@ impl AppState {
         Ok((self.cluster.bought(id).await?.ok_or_else(no_such_order)?, key.code(id, generation)))
     }
 
-    /// An order that a link has opened, with its passes.
+    /// Loads the showtime and passes of an order opened through a link.
     pub(crate) async fn with_passes(&self, bought: BoughtView) -> Result<(OrderWithShowtime, Vec<Pass>), ServiceError> {
         let passes = self.pass_keys().await?.of_order(&bought)?;
         Ok((self.with_showtime(Box::new(bought.order), bought.name).await?, passes))

@@ -1,4 +1,4 @@
-//! Reads seating plans and seat lists, and makes venues from them.
+//! Venue creation from imported seating plans and seat lists.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::state::AppState;
@@ -16,12 +16,12 @@ use vestibule_engine::plan::{self, Answers, ExtraArea, PlanProblems, Question};
 use vestibule_engine::{CreateVenue, DescribeVenue, DirectoryCommand, Outcome, SeatMap, VenueDetails, VenueId};
 use vestibule_seatlist::CategoryPrice;
 
-/// What could be read from a file.
+/// The result of parsing a seating plan or seat list.
 #[derive(Default)]
 pub(crate) struct VenueFile {
     pub(crate) map: Option<SeatMap>,
     pub(crate) prices: Vec<CategoryPrice>,
-    /// If there are any, no venue can be made.
+    /// Errors that prevent creating the venue.
     pub(crate) problems: PlanProblems,
     pub(crate) warnings: PlanProblems,
     pub(crate) questions: Vec<Question>,
@@ -29,7 +29,7 @@ pub(crate) struct VenueFile {
     pub(crate) plan: Option<Box<RawValue>>,
 }
 
-/// The text of a body in any Unicode encoding. A plan that was pasted into it may bring a second byte order mark.
+/// Decodes a UTF-8 or UTF-16 body, and strips the extra byte order mark that a pasted plan may contain.
 pub(crate) fn decode_body_text(body: &[u8]) -> Result<Cow<'_, str>, ServiceError> {
     let text =
         plan::json_text(body).ok_or_else(|| ServiceError::Malformed("the body is neither UTF-8 nor UTF-16".to_owned()))?;
@@ -46,7 +46,7 @@ pub(crate) fn parse_venue_file(file: &[u8], is_csv: bool, answers: &Answers) -> 
     read.map_err(ServiceError::internal)
 }
 
-/// A plan alone, or the body of `POST /venues` with one.
+/// Parses a bare plan, or a `POST /venues` body that contains one.
 fn parse_seating_plan(text: &str, answers: &Answers) -> Result<VenueFile, Error> {
     #[derive(Deserialize)]
     struct Venue<'a> {
@@ -87,7 +87,7 @@ fn parse_seat_list(file: &[u8], answers: &Answers) -> Result<VenueFile, Error> {
     let list = vestibule_seatlist::read_answered(file, answers);
     let (map, problems) = match plan::read(list.plan.as_bytes(), &[]) {
         Ok(read) => (Some(read.map), list.problems),
-        // Errors in the list explain more than errors in the plan that was made from it.
+        // Errors in the seat list are more useful than errors in the plan generated from it.
         Err(problems) if list.problems.is_empty() => (None, problems),
         Err(_) => (None, list.problems),
     };
@@ -105,7 +105,7 @@ pub(crate) struct NewVenue {
 }
 
 impl NewVenue {
-    /// Refuses text that cannot be displayed. Replaces the time zone by its spelling in the IANA database.
+    /// Rejects text that cannot be displayed, and normalises the time zone to its IANA spelling.
     pub(crate) fn check(&mut self) -> Result<(), ServiceError> {
         check_name("name", &self.name)?;
         check_line("city", &self.city)?;
@@ -115,19 +115,19 @@ impl NewVenue {
     }
 }
 
-/// The time zone of this name, as the IANA database spells it.
+/// Validates a time zone name and returns its IANA spelling.
 pub(super) fn time_zone(name: &str) -> Result<String, ServiceError> {
-    // Uses the zones built into the program: those of the machine may be missing, or differ between gateways.
+    // Use the bundled database: the system's may be missing or differ between gateways.
     let zone = TimeZoneDatabase::bundled().get(name).ok();
     let unknown = || ServiceError::UnknownTimeZone { name: name.chars().take(64).collect() };
     zone.as_ref().and_then(|zone| zone.iana_name()).map(str::to_owned).ok_or_else(unknown)
 }
 
 impl AppState {
-    /// Makes a venue whose details were checked. Returns its id and the version of its layout.
+    /// Creates a venue from validated details. Returns its id and layout version.
     ///
-    /// A venue and its time zone take two commands. The request id of each follows from that of the call, so repeating
-    /// the call finishes both.
+    /// The venue and its time zone take two commands. Both request ids are derived from the idempotency key, so a retry
+    /// completes both.
     pub(crate) async fn create_venue(
         &self,
         caller: Caller,
@@ -154,7 +154,7 @@ impl AppState {
         Ok(written)
     }
 
-    /// The venues of the caller's house.
+    /// The venues of the caller's organisation.
     pub(crate) async fn list_own_venues(&self, caller: Caller) -> Result<Vec<VenueDetails>, ServiceError> {
         Ok(self.cluster.venues(caller.organiser()?.organisation()?).await?)
     }

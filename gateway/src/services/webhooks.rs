@@ -1,4 +1,4 @@
-//! The endpoints of a house for webhooks, and what was sent to them.
+//! Outgoing webhooks: an organisation's endpoints and their delivery logs.
 
 use super::write_result::{IntoWriteResult, WriteResult};
 use super::state::AppState;
@@ -19,14 +19,14 @@ use vestibule_engine::{
 use vestibule_notifications::sinks::WEBHOOKS;
 use vestibule_notifications::{ENDPOINTS_MAX, Endpoint, DisabledReason, SECRET_OVERLAP, parse_endpoint_name, matches_event_type};
 
-/// The most tries in the log of an endpoint.
+/// The maximum number of attempts in an endpoint's delivery log.
 const LOG_LEN: usize = 100;
-/// How often a request looks for the result of a trial.
+/// How often a request polls for the result of a test webhook.
 const TEST_POLL_INTERVAL: Duration = Duration::from_millis(200);
-/// How often a change is made anew because somebody else was faster.
+/// The maximum number of attempts when an update conflicts with a concurrent one.
 const UPDATE_ATTEMPTS_MAX: usize = 3;
 
-/// What is `None` stays as it is.
+/// A partial update of an endpoint. `None` fields are unchanged.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct EndpointChange {
     pub(crate) url: Option<String>,
@@ -34,12 +34,12 @@ pub(crate) struct EndpointChange {
     pub(crate) is_on: Option<bool>,
 }
 
-/// One try in the log of an endpoint.
+/// One attempt in an endpoint's delivery log.
 #[derive(Debug, Clone)]
 pub(crate) struct WebhookLogEntry {
-    /// By which it is sent again.
+    /// The id used to request redelivery.
     pub(crate) name: String,
-    /// Its `webhook-id`.
+    /// The value of the `webhook-id` header.
     pub(crate) event: String,
     pub(crate) kind: &'static str,
     pub(crate) attempt: DeliveryAttempt,
@@ -54,12 +54,12 @@ fn validate_event_types(mut events: Vec<String>) -> Result<Vec<String>, ServiceE
     if events.is_empty() { Err(out_of_bounds("events", "name at least one type, or *")) } else { Ok(events) }
 }
 
-/// What stands for a request in an endpoint. Never 0.
+/// A non-zero short form of a request id, stored in an endpoint to detect retries.
 fn request_marker(request: RequestId) -> u64 {
     (request.0 as u64).max(1)
 }
 
-/// Relays keep the endpoints of a house for a moment. Whatever happens after this wait is sent by the new ones.
+/// Relays cache endpoints briefly. Events that occur after this wait use the updated endpoints.
 async fn wait_for_relay_cache_expiry() {
     sleep(vestibule_notifications::AGE_MAX).await;
 }
@@ -70,13 +70,14 @@ impl AppState {
         address.map(|_| url.trim().to_owned()).map_err(|error| out_of_bounds("url", error.to_string()))
     }
 
-    /// An endpoint of the caller's house, by its public id.
+    /// An endpoint of the caller's organisation, by its public id.
     pub(crate) async fn get_webhook_endpoint(&self, caller: Caller, name: &str) -> Result<Endpoint, ServiceError> {
         let organisation = self.get_notification_settings(caller).await?;
         parse_endpoint_name(name).and_then(|id| organisation.endpoint(id)).cloned().ok_or(ServiceError::NoSuchEndpoint)
     }
 
-    /// Adds an endpoint. Its id follows from the key, so a repeat finds it, with the same secret.
+    /// Creates an endpoint. Its id is derived from the idempotency key, so a retry returns the same endpoint and
+    /// secret.
     pub(crate) async fn create_webhook_endpoint(
         &self,
         caller: Caller,
@@ -115,7 +116,7 @@ impl AppState {
         Ok(written)
     }
 
-    /// Changes an endpoint as it is now. It counts as a repeat if that changes nothing.
+    /// Applies `change` to the current endpoint, retrying on version conflicts. A no-op is reported as a replay.
     async fn compare_and_swap_endpoint(
         &self,
         caller: Caller,
@@ -138,7 +139,7 @@ impl AppState {
         Err(ServiceError::Unavailable("others are changing the endpoint at this moment".to_owned()))
     }
 
-    /// Changes an endpoint. If it is on, what waits for it is tried now.
+    /// Updates an endpoint. If it is enabled, its pending deliveries are retried immediately.
     pub(crate) async fn update_webhook_endpoint(
         &self,
         caller: Caller,
@@ -161,7 +162,8 @@ impl AppState {
         Ok(endpoint)
     }
 
-    /// Gives an endpoint a new secret. The last one signs too for a day, unless it is to end now.
+    /// Rotates an endpoint's signing secret. Webhooks are also signed with the old secret for a day, unless `ends_now`
+    /// is set.
     pub(crate) async fn rotate_webhook_secret(
         &self,
         caller: Caller,
@@ -179,26 +181,28 @@ impl AppState {
         self.compare_and_swap_endpoint(caller, name, renew).await
     }
 
-    /// Removes an endpoint, with all that waits for it.
+    /// Deletes an endpoint and drops its pending deliveries.
     pub(crate) async fn delete_webhook_endpoint(&self, caller: Caller, name: &str) -> Result<(), ServiceError> {
         let endpoint = self.get_webhook_endpoint(caller, name).await?;
-        // In this order a call that fails half-way can be repeated. What is parked meanwhile is moot when it is due.
+        // Drop the deliveries first, so that a partly failed call can be retried. Messages dead-lettered in between are
+        // discarded when they become due.
         self.retry_or_drop_in_all_groups(WEBHOOKS, Lanes::Of(endpoint.id), DeadLetterAction::Drop).await?;
         let command = endpoint.removed(caller.organiser()?.organisation()?);
         self.update_organisation_setting(caller, &IdempotencyKey::new(None), command).await.map(drop)
     }
 
-    /// Retries or drops all that waits for an endpoint.
+    /// Retries or drops all pending deliveries of an endpoint.
     pub(crate) async fn retry_or_drop_webhooks(&self, caller: Caller, name: &str, action: DeadLetterAction) -> Result<u64, ServiceError> {
         self.retry_or_drop_in_all_groups(WEBHOOKS, Lanes::Of(self.get_webhook_endpoint(caller, name).await?.id), action).await
     }
 
-    /// The last tries at an endpoint, the newest first, and its parked lanes.
+    /// An endpoint's recent delivery attempts, newest first, and its dead-lettered lanes.
     pub(crate) async fn list_webhook_deliveries(&self, endpoint: &Endpoint) -> Result<(Vec<WebhookLogEntry>, Vec<LaneView>), ServiceError> {
         let of_group = async |group| {
             let (sink, lanes) = (WEBHOOKS.to_owned(), Lanes::Of(endpoint.id));
             let log = self.webhook_log_in_group(group, endpoint.id).await?;
-            // A lane is parked only after a try. So most groups are spared a question that would wake them.
+            // A lane is dead-lettered only after an attempt, so skip the query for groups with an empty log and avoid
+            // waking them.
             let filter = LaneFilter { sink, lanes, after: None, limit: PARKED_PER_ANSWER_MAX };
             let lanes = if log.is_empty() { Vec::new() } else { self.cluster.lanes(group, filter).await? };
             Ok::<_, ServiceError>((log, lanes))
@@ -225,7 +229,7 @@ impl AppState {
         Ok(attempts.into_iter().map(logged).collect())
     }
 
-    /// Has an endpoint called once, and waits for the result for half of the time that a request has.
+    /// Enqueues a test webhook, and waits up to half the request timeout for the result.
     pub(crate) async fn send_test_webhook(
         &self,
         caller: Caller,
@@ -249,7 +253,7 @@ impl AppState {
         }
     }
 
-    /// Has something from the log of an endpoint sent again, under the id that it had.
+    /// Redelivers an entry from an endpoint's delivery log with its original id.
     pub(crate) async fn redeliver_webhook(
         &self,
         caller: Caller,

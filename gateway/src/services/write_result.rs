@@ -1,30 +1,30 @@
-//! The result of a change.
+//! The result of a committed write.
 
 use crate::common::error::{ServiceError, unexpected};
 use crate::cache::Layout;
 use vestibule_cluster::Applied;
 use vestibule_engine::Outcome;
 
-/// The result of a change.
+/// A write's return value, with its replay flag and log index.
 pub(crate) struct WriteResult<T> {
     pub(crate) value: T,
-    /// Whether this is the remembered answer to an earlier request under the same key.
+    /// Whether this replays the response to an earlier request with the same idempotency key.
     pub(crate) replayed: bool,
     /// The log index of the change: a replica that has applied it shows the change.
     pub(crate) index: u64,
 }
 
 impl<T> WriteResult<T> {
-    /// The same with the value converted.
+    /// Maps the value and keeps the metadata.
     pub(crate) fn map<U>(self, make: impl FnOnce(T) -> U) -> WriteResult<U> {
         WriteResult { value: make(self.value), replayed: self.replayed, index: self.index }
     }
 }
 
-/// Makes the result of a change from the reply to its command.
+/// Converts a command's reply into a [`WriteResult`].
 pub(super) trait IntoWriteResult {
-    /// Converts the outcome with `pick`. An outcome of another command is a bug of ours. `layout` is needed if a
-    /// refusal may name seats.
+    /// Extracts the value with `pick`. An outcome that `pick` rejects is an internal error. Pass `layout` if a refusal
+    /// may refer to seats.
     fn into_write_result<T>(
         self,
         layout: Option<&Layout>,

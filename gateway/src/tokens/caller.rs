@@ -1,76 +1,76 @@
-//! Who asks, and what their token lets them do.
+//! The authenticated caller, and authorisation checks.
 
 use crate::common::error::{ServiceError, no_such_ticket};
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{OrganisationId, Role, ShowtimeId, TicketId, TicketNumber, UserId};
 
-/// The sender of a request, as their token says.
+/// The sender of a request, as identified by their token.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Caller {
     pub(crate) user: UserId,
     pub(crate) grant: Grant,
-    /// Whether it is a guest. Tokens of older gateways do not always say so.
+    /// Whether the caller is a guest. Tokens from older gateways may omit this.
     pub(crate) is_guest: bool,
-    /// The house for which they work. Tokens of older gateways do not always say so.
+    /// The organisation that the caller works for. Tokens from older gateways may omit this.
     pub(crate) staff: Option<Staff>,
     /// Whether the token came in a cookie, from one of our pages.
     pub(crate) by_cookie: bool,
-    /// What stands behind the token, and can end before it.
+    /// The credential behind the token, which can be revoked before the token expires.
     pub(crate) via: AuthSource,
-    /// What they may do for their house.
+    /// The caller's permissions in their organisation.
     pub(crate) scopes: Scopes,
 }
 
-/// What stands behind a token.
+/// The credential from which a token was issued.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum AuthSource {
-    /// Nothing but its signature: those of guests, of tickets, and from `vestibule ctl`.
+    /// Only the signature: guest tokens, ticket tokens and tokens from `vestibule ctl`.
     Token,
-    /// A session of an account. The caller's user may be a former self of it.
+    /// An account's session. The caller's user id may be that of a guest merged into the account.
     Session(UserId, u64),
-    /// An API key of the caller's house.
+    /// An API key of the caller's organisation.
     Key(u64),
-    /// The word of the shop of this house.
+    /// This organisation's shop authenticated the buyer.
     Shop(OrganisationId),
-    /// The link with this secret, by which an operator has signed in.
+    /// An operator's sign-in link, identified by its secret.
     Link(u128),
 }
 
 /// What a valid token proves.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Grant {
-    /// Who somebody is.
+    /// The user's identity and role.
     Access { role: Role, organisation: Option<OrganisationId> },
-    /// This ticket is theirs. `position` is the log index at which they joined.
+    /// Ownership of a queue ticket. `position` is the log index of the join.
     Ticket { showtime: ShowtimeId, number: TicketNumber, position: u64 },
     /// This ticket was admitted.
     Admission { showtime: ShowtimeId, number: TicketNumber },
-    /// This is another device of theirs: it opens what they have in one showtime. At the log index `position` they had
-    /// joined.
+    /// Access from another device to the user's holdings in one showtime. `position` is a log index at which the user
+    /// had joined.
     Place { showtime: ShowtimeId, position: u64 },
 }
 
-/// The house for which somebody works.
+/// The organisations that a staff member may act for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Staff {
-    /// One house.
+    /// One organisation.
     Of(OrganisationId),
-    /// All houses.
+    /// All organisations.
     OfAll,
 }
 
 impl Caller {
-    /// Somebody who works for no house, with nothing behind their token.
+    /// A non-staff caller, authenticated only by a token signature.
     pub(crate) fn plain(user: UserId, grant: Grant, is_guest: bool) -> Self {
         Self { user, grant, is_guest, staff: None, by_cookie: false, via: AuthSource::Token, scopes: Scopes::default() }
     }
 
-    /// Whether something is known of them that the gate of a sale may ask for.
+    /// Whether the caller has an account session or shop identity, which a sale's entry rules may require.
     pub(crate) fn has_credentials(&self) -> bool {
         matches!(self.via, AuthSource::Session(..) | AuthSource::Shop(_))
     }
 
-    /// Their account and its session.
+    /// The caller's account id and session id.
     pub(crate) fn session(&self) -> Result<(UserId, u64), ServiceError> {
         let AuthSource::Session(user, id) = self.via else {
             return Err(ServiceError::WrongRole("this needs the access token of an account"));
@@ -78,7 +78,7 @@ impl Caller {
         Ok((user, id))
     }
 
-    /// The same caller as one who does not work for a house.
+    /// Returns this caller without staff privileges.
     pub(crate) fn as_customer(self) -> Self {
         Self {
             grant: Grant::Access { role: Role::Customer, organisation: None },
@@ -88,19 +88,18 @@ impl Caller {
         }
     }
 
-    /// Refuses anybody who may not do this for a house.
+    /// Requires an organiser with this scope.
     pub(crate) fn require_scope(&self, scope: Scope) -> Result<Organiser, ServiceError> {
         self.organiser()
             .and_then(|organiser| if self.scopes.has(scope) { Ok(organiser) } else { Err(ServiceError::LacksScope(scope)) })
     }
 
-    /// Whether they work for this house.
     pub(crate) fn is_staff_of(&self, organisation: OrganisationId) -> bool {
         self.staff.is_some_and(|staff| staff == Staff::OfAll || staff == Staff::Of(organisation))
     }
 
-    /// A buyer: the owner of an access, admission or place token. A ticket token is not enough. The caller must check
-    /// [`opens`](Self::opens) as well.
+    /// Requires an access, admission or place token; a ticket token is not enough. Also check
+    /// [`covers_showtime`](Self::covers_showtime).
     pub(crate) fn buyer(&self) -> Result<UserId, ServiceError> {
         match self.grant {
             _ if matches!(self.via, AuthSource::Key(_)) => {
@@ -111,7 +110,7 @@ impl Caller {
         }
     }
 
-    /// The one showtime that the token is for. `None` for an access token, which is for all of them.
+    /// The showtime that the token is restricted to. `None` for an access token.
     pub(crate) fn restricted_to(&self) -> Option<ShowtimeId> {
         match self.grant {
             Grant::Access { .. } => None,
@@ -121,7 +120,7 @@ impl Caller {
         }
     }
 
-    /// Whether the token gives access to what its owner has in this showtime.
+    /// Whether the token grants access to its owner's holdings in this showtime.
     pub(crate) fn covers_showtime(&self, asked: ShowtimeId) -> bool {
         self.restricted_to().is_none_or(|showtime| showtime == asked)
     }
@@ -138,7 +137,7 @@ impl Caller {
         }
     }
 
-    /// Refuses anybody but an operator.
+    /// Requires an operator.
     pub(crate) fn admin(&self) -> Result<(), ServiceError> {
         match self.grant {
             Grant::Access { role: Role::Admin, organisation: None } => Ok(()),
@@ -146,7 +145,7 @@ impl Caller {
         }
     }
 
-    /// An organiser, with the organisation they act for; an operator may act for all.
+    /// Requires an organiser, or an operator, who may act for every organisation.
     pub(crate) fn organiser(&self) -> Result<Organiser, ServiceError> {
         match self.grant {
             Grant::Access { role: Role::Admin, organisation: None } => {
@@ -160,7 +159,7 @@ impl Caller {
     }
 }
 
-/// Somebody who acts for an organisation.
+/// A user acting for an organisation.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Organiser {
     pub(crate) user: UserId,
@@ -169,12 +168,12 @@ pub(crate) struct Organiser {
 }
 
 impl Organiser {
-    /// The organisation that new things belong to.
+    /// The organisation that owns newly created resources.
     pub(crate) fn organisation(&self) -> Result<OrganisationId, ServiceError> {
         self.organisation.ok_or(ServiceError::WrongRole("this token names no organisation"))
     }
 
-    /// Refuses to touch what belongs to another organisation.
+    /// Rejects access to another organisation's resources.
     pub(crate) fn require_owner(&self, owner: OrganisationId) -> Result<(), ServiceError> {
         if self.admin || self.organisation == Some(owner) { Ok(()) } else { Err(ServiceError::WrongOrganisation) }
     }

@@ -1,8 +1,8 @@
-//! Codes that open a channel, short enough to be read out: `press-0S3K-N7QX-…`.
+//! Channel access codes, short enough to be read aloud: `press-0S3K-N7QX-…`.
 //!
-//! A code is the name of the channel followed by 24 letters: when the code expires, and 90 bits of an HMAC over the
-//! showtime, the channel and that time. Its key is derived from a token key, so every gateway has it. Nothing is
-//! stored, and no code can be revoked before it expires: give the seats another channel instead.
+//! A code is the channel name followed by 24 characters, which encode the expiry and 90 bits of an HMAC over the
+//! showtime, channel and expiry. The HMAC key is derived from a token key, so every gateway has it. Codes are not
+//! stored and cannot be revoked: move the seats to another channel instead.
 
 use super::key_ring::KeyRing;
 use aws_lc_rs::constant_time::verify_slices_are_equal;
@@ -23,7 +23,7 @@ fn mac(key: &hmac::Key, showtime: ShowtimeId, channel: &str, minutes: u128) -> u
     first >> (128 - MAC_BITS)
 }
 
-/// The channel that a code names, and the value of its letters.
+/// Splits a code into its channel name and decoded value.
 fn parse(code: &str) -> Option<(&str, u128)> {
     let (mut value, mut count) = (0, 0);
     for (at, letter) in code.char_indices().rev().filter(|(_, letter)| !matches!(letter, '-' | ' ')) {
@@ -37,8 +37,8 @@ fn parse(code: &str) -> Option<(&str, u128)> {
 }
 
 impl KeyRing {
-    /// The code that opens a channel until then, to the minute. `None` if the name could not be told apart from the
-    /// letters after it.
+    /// Creates a channel code that is valid until `until`, rounded down to the minute. `None` if the name would make
+    /// the code ambiguous.
     pub(crate) fn channel_code(&self, showtime: ShowtimeId, channel: &str, until: Timestamp) -> Option<String> {
         let minutes = u128::from(until.0 / MINUTE).min((1 << 30) - 1);
         let value = minutes << MAC_BITS | mac(self.codes.first()?, showtime, channel, minutes);
@@ -52,7 +52,7 @@ impl KeyRing {
         (!channel.is_empty() && parse(&code) == Some((channel, value))).then_some(code)
     }
 
-    /// The channel that a code opens, and until when; `None` for a code that we have not made.
+    /// Verifies a code and returns its channel and expiry.
     pub(crate) fn verify_channel_code(&self, showtime: ShowtimeId, code: &str) -> Option<(String, Timestamp)> {
         let (channel, value) = parse(code)?;
         let (minutes, given) = (value >> MAC_BITS, value & ((1 << MAC_BITS) - 1));

@@ -1,4 +1,4 @@
-//! What stands in a token.
+//! JWT claims and audiences.
 
 use super::caller::{Caller, Staff, AuthSource};
 use serde::{Deserialize, Serialize};
@@ -12,17 +12,17 @@ pub(super) const TICKET: &str = "vestibule:ticket";
 /// The audience of admission tokens.
 pub(super) const ADMISSION: &str = "vestibule:admission";
 
-/// The audience of tokens that carry a place to another device.
+/// The audience of place tokens, which share a queue position with another device.
 pub(super) const PLACE: &str = "vestibule:place";
 
-/// The audience of codes that open a channel.
+/// The audience of channel access codes.
 pub(super) const CHANNEL: &str = "vestibule:channel";
 
-/// Prefix of the `jti` in the tokens of guests. Tokens for a ticket have no role, and released gateways refuse claims
-/// that they do not know, so the `jti` carries it.
+/// The `jti` prefix that marks a guest's tokens. The `jti` is used because ticket tokens have no role, and released
+/// gateways reject unknown claims.
 pub(super) const GUEST: &str = "guest-";
 
-/// The same for the staff of a house: the id of the house follows, or nothing for all houses.
+/// The `jti` prefix that marks staff. The organisation id follows, or nothing for all organisations.
 pub(super) const STAFF: &str = "staff-";
 
 /// Prefix of the `jti` in the tokens of people who signed in by a link; the time follows, in seconds since 1970.
@@ -54,16 +54,16 @@ pub(crate) struct Claims {
     /// The API key, in hex.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) key: Option<String>,
-    /// The scopes of the key that were asked for.
+    /// The requested scopes of the API key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) scope: Option<String>,
-    /// The house whose shop vouches.
+    /// The organisation whose shop authenticated the buyer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) shop: Option<String>,
 }
 
-/// Prefix of the `jti` in tokens that are derived from theirs. Those of members say nothing of their house: they would
-/// outlive the membership.
+/// The `jti` prefix for tokens derived from the caller's. Team members get no staff prefix, because the derived token
+/// could outlive the membership.
 pub(super) fn jti_prefix(caller: Caller) -> String {
     match caller.staff.filter(|_| caller.via == AuthSource::Token) {
         Some(Staff::Of(organisation)) => format!("{STAFF}{organisation}-"),

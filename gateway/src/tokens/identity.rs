@@ -1,4 +1,4 @@
-//! Tokens with something behind them, the key of operators, and texts that only gateways can make.
+//! Tokens for sessions, API keys and operators; key rotation; and HMAC-signed payloads.
 
 use super::caller::{Caller, Grant, AuthSource};
 use super::claims::SIGNED_IN;
@@ -18,7 +18,7 @@ use vestibule_engine::{
 };
 
 impl Tokens {
-    /// An access token that says what the caller is, for so many seconds. `signed_in_at` is when they began to work.
+    /// Issues an access token for `caller`. `signed_in_at` is the start of their staff session.
     pub(crate) async fn issue_for_caller(
         self: &Arc<Self>,
         caller: Caller,
@@ -48,12 +48,12 @@ impl Tokens {
         }
     }
 
-    /// An ID token of OpenID Connect.
+    /// Issues an OpenID Connect ID token.
     pub(crate) async fn id_token(self: &Arc<Self>, claims: serde_json::Value) -> Result<String, ServiceError> {
         self.sign_access(claims).await
     }
 
-    /// The access token of an operator. Only a process with an operator's certificate can make it.
+    /// Issues an operator access token. The process needs an operator certificate.
     pub(crate) async fn issue_for_operator(self: &Arc<Self>, user: UserId, ttl_secs: u64) -> Result<String, ServiceError> {
         self.ring().await?;
         let claims = self.access_claims(ttl_secs, user, Role::Admin, None);
@@ -64,7 +64,7 @@ impl Tokens {
         }
     }
 
-    /// The private key for operators. It is made if there is none.
+    /// Returns the private operator key, creating it if needed.
     pub(crate) async fn operator_key(self: &Arc<Self>) -> Result<TokenKey, ServiceError> {
         let read = async || match self.cluster.ask_staff(StaffQuery::OperatorKey, Consistency::Linearizable).await? {
             StaffAnswer::OperatorKey(key) => Ok::<_, ServiceError>(key),
@@ -82,7 +82,7 @@ impl Tokens {
         read().await?.ok_or_else(|| ServiceError::internal("the key of operators is missing"))
     }
 
-    /// Replaces all keys, unless they are younger than `age_min`. Returns whether it did.
+    /// Rotates all keys, unless they are younger than `age_min`. Returns whether they were rotated.
     pub(crate) async fn rotate_keys(self: &Arc<Self>, overlap: Option<Millis>, age_min: Millis) -> Result<bool, ServiceError> {
         self.ring().await?;
         let (set, now) = (self.fetch_key_set(Consistency::Linearizable).await?, self.clock.now());
@@ -96,7 +96,7 @@ impl Tokens {
         self.reload().await.map(|_| true)
     }
 
-    /// 256 bits that follow from the parts and from the key that signs: the same on every gateway, and unknown to others.
+    /// Derives a 256-bit secret from `parts` and the current signing key. All gateways derive the same value.
     pub(crate) async fn derive(self: &Arc<Self>, parts: &[&[u8]]) -> Result<[u8; 32], ServiceError> {
         let (ring, message) =
             (self.ring().await?, [&b"vestibule:derived"[..], &fingerprint(parts).to_be_bytes()].concat());
@@ -104,7 +104,8 @@ impl Tokens {
         tag.ok_or_else(|| ServiceError::internal("there is no key for codes"))
     }
 
-    /// A text that holds the facts, readable but not changeable. It opens only for this purpose, and until the keys turn.
+    /// Signs a payload with an HMAC, without encrypting it. The result is valid only for `purpose`, until it expires or
+    /// the keys are rotated.
     pub(crate) async fn sign_payload(
         self: &Arc<Self>,
         purpose: &str,
@@ -116,7 +117,7 @@ impl Tokens {
         Ok(BASE64_URL_SAFE_NO_PAD.encode([&bytes[..], &mac[..16]].concat()))
     }
 
-    /// The facts in such a text, while it lives.
+    /// Verifies an unexpired result of [`sign_payload`](Self::sign_payload) and returns the payload.
     pub(crate) async fn verify_payload<T: DeserializeOwned>(self: &Arc<Self>, purpose: &str, text: &str) -> Result<T, ServiceError> {
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(text).ok().filter(|bytes| bytes.len() <= 4_096).unwrap_or_default();
         let (bytes, given) = bytes.split_last_chunk::<16>().ok_or(ServiceError::SignInLinkExpired)?;

@@ -1,4 +1,4 @@
-//! Makes and checks tokens, with the keys that all gateways share.
+//! Issues and verifies tokens, with keys shared by all gateways.
 
 use super::verified_cache::Keys;
 use super::caller::{Caller, Grant};
@@ -27,7 +27,7 @@ use vestibule_engine::{
 const AFTER_SHOW_SECS: u64 = 24 * 60 * 60;
 /// Keys older than this are refreshed in the background.
 const KEYS_AGE_MAX: Duration = Duration::from_secs(3);
-/// With keys older than this, whoever is more than a guest waits for the refresh, though not for long.
+/// If the keys are older than this, non-guest requests wait briefly for the refresh.
 const STALE_AFTER: Duration = Duration::from_secs(4);
 const REFRESH_TIMEOUT: Duration = Duration::from_millis(500);
 /// A refresh that fails is logged once the keys are this old.
@@ -43,24 +43,24 @@ pub(crate) struct Tokens {
     pub(super) clock: Arc<dyn Clock>,
     pub(super) ids: Arc<dyn IdSource>,
     config: Arc<GatewayConfig>,
-    /// The public address, which tokens name as their issuer once the directory has it.
+    /// The public URL. It becomes the token issuer once the directory lists it.
     address: RwLock<Option<String>>,
     loaded: RwLock<Option<LoadedKeys>>,
-    /// By when the keys were loaded that are out of date, and whether the leader is asked.
+    /// Keyed by the load time of the stale keys, and by whether the read is linearizable.
     loading: SingleFlight<(Option<Instant>, bool), Arc<Keys>>,
     refreshing: AtomicBool,
-    /// That of the directory, as far as it is known. It says what every gateway accepts.
+    /// The directory's last known level, which determines the token formats that all gateways accept.
     level: AtomicU32,
     pub(super) pool: BlockingPool,
 }
 
-/// What a place token opens. The desk decides who may have one.
+/// The access that a place token grants. Services decide who may get one.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct PlaceGrant {
-    /// In whose name it acts.
+    /// The user whom the token acts for.
     pub(crate) owner: Caller,
     pub(crate) ticket: TicketId,
-    /// The log index at which they had joined.
+    /// A log index at which the owner had joined the queue.
     pub(crate) position: u64,
     /// When the show begins.
     pub(crate) starts_at: Timestamp,
@@ -94,7 +94,7 @@ impl Tokens {
         }
     }
 
-    /// The keys, loaded at the first call. Old keys are returned too, and refreshed in the background.
+    /// Returns the keys, loading them on first use. Stale keys are still returned, and are refreshed in the background.
     pub(crate) async fn ring(self: &Arc<Self>) -> Result<Arc<Keys>, ServiceError> {
         let known = self.loaded.read().clone();
         let Some(known) = known else {
@@ -125,7 +125,7 @@ impl Tokens {
         self.loading.join(flight, || async move { tokens.read(seen, consistency).await }).await
     }
 
-    /// Loads the keys as they are now.
+    /// Reloads the keys with a linearizable read.
     pub(crate) async fn reload(self: &Arc<Self>) -> Result<Arc<Keys>, ServiceError> {
         let seen = self.loaded.read().as_ref().map(|known| known.loaded_at);
         self.load_as(seen, Consistency::Linearizable).await
@@ -160,7 +160,7 @@ impl Tokens {
         if set.keys.is_empty() {
             set = self.install().await?;
         }
-        // A level is never lowered. Without an answer, tokens are made as before.
+        // Levels never decrease, so the previous token format is safe if this query fails.
         if self.level.load(Ordering::Relaxed) < ISSUERS_LEVEL
             && let Ok(Some(level)) = self.cluster.level().await
         {
@@ -199,7 +199,8 @@ impl Tokens {
         }
     }
 
-    /// Checks a token: says who sends it, and until when it is valid. Whether what stands behind it has ended, the desk checks.
+    /// Verifies a token and returns its caller and validity period. The identity service checks for revoked sessions,
+    /// memberships and API keys.
     pub(crate) async fn verify(self: &Arc<Self>, token: &str) -> Result<Verified, ServiceError> {
         let ring = self.ring().await?;
         let checked = self.check(&ring, token);
@@ -213,7 +214,7 @@ impl Tokens {
                 Ok(self.check(&fresh.ok().and_then(Result::ok).unwrap_or(ring), token)?)
             }
             Err(TokenError::Expired) => self.verify_rescheduled(&ring, token).await?.ok_or(TokenError::Expired.into()),
-            // Another gateway may know more. To refuse a cookie would cost a guest their place.
+            // Another gateway may have newer keys. Wrongly rejecting a cookie would cost a guest their queue position.
             Err(TokenError::UnknownKey | TokenError::UnknownIssuer) => {
                 tokio::time::sleep_until(loaded_at + RELOAD_INTERVAL_MIN).await;
                 Ok(self.check(&*self.load_as(Some(loaded_at), Consistency::Linearizable).await?, token)?)
@@ -222,7 +223,7 @@ impl Tokens {
         }
     }
 
-    /// A token that has expired with its show, if that show was moved and is not over yet.
+    /// Accepts an expired ticket or place token if its showtime was rescheduled and is not over yet.
     async fn verify_rescheduled(&self, ring: &Keys, token: &str) -> Result<Option<Verified>, ServiceError> {
         let verified = verify(token, ring, &self.config.issuer, self.clock.now(), Duration::from_secs(LIFE_SECS_MAX));
         let Some(verified) = verified.ok().filter(|verified| self.config.guests || !verified.caller.is_guest) else {
@@ -253,21 +254,21 @@ impl Tokens {
         Ok(verified)
     }
 
-    /// An access token, and its lifetime in seconds.
+    /// Issues an access token. Also returns its lifetime in seconds.
     pub(crate) async fn issue_access(
         self: &Arc<Self>,
         user: UserId,
         role: Role,
         organisation: Option<OrganisationId>,
     ) -> Result<(String, u64), ServiceError> {
-        // The claims name the issuer that the keys know.
+        // The issuer claim depends on the key set, so load the keys first.
         self.ring().await?;
         let ttl_secs = self.config.access_ttl.as_secs();
         Ok((self.sign_access(self.access_claims(ttl_secs, user, role, organisation)).await?, ttl_secs))
     }
 
-    /// The access token for the cookie of a guest, with this lifetime in seconds. Programs never see it, and may count on
-    /// RS256 in all others.
+    /// Issues the access token for a guest's cookie. It may use Ed25519, because API clients, which can rely on RS256,
+    /// never see it.
     pub(crate) async fn guest_cookie(self: &Arc<Self>, ttl_secs: u64, user: UserId) -> Result<String, ServiceError> {
         let (ring, claims) = (self.ring().await?, self.access_claims(ttl_secs, user, Role::Guest, None));
         if self.rules().signs_cookies_with_ed25519 {
@@ -277,7 +278,7 @@ impl Tokens {
         }
     }
 
-    /// Signs with Ed25519. The token is remembered, since it usually comes back with the next request.
+    /// Signs with Ed25519, and caches the token because the next request usually presents it.
     pub(super) fn sign_ed25519(&self, ring: &Keys, claims: &Claims) -> Result<String, ServiceError> {
         let token = ring.sign_ticket(claims).map_err(ServiceError::internal)?;
         if let Ok(verified) = validate_claims(claims, KeyAlgorithm::Ed25519, self.clock.now(), self.config.token_leeway) {
@@ -308,7 +309,7 @@ impl Tokens {
         self.pool.run(move || ring.sign_access(&claims)).await?.map_err(ServiceError::internal)
     }
 
-    /// A token that proves whose ticket it is. It is valid until the show is over.
+    /// Issues a token that proves ownership of a queue ticket. It is valid until the showtime is over.
     pub(crate) async fn issue_ticket(
         self: &Arc<Self>,
         caller: Caller,
@@ -321,7 +322,8 @@ impl Tokens {
         self.sign_for_ticket(claims, ticket.showtime, ticket.number).await
     }
 
-    /// A token that opens on another device what its owner has in one showtime, and when it expires.
+    /// Issues a place token, which gives another device access to the owner's holdings in one showtime. Also returns
+    /// its expiry.
     pub(crate) async fn issue_place(self: &Arc<Self>, grant: PlaceGrant) -> Result<(String, Timestamp), ServiceError> {
         let PlaceGrant { owner: caller, ticket, position, starts_at } = grant;
         let exp = self.showtime_token_expiry(starts_at);
@@ -331,8 +333,8 @@ impl Tokens {
         Ok((token, Timestamp(exp.saturating_mul(1_000))))
     }
 
-    /// When tokens for a show expire: a day after its beginning, but not before the configured lifetime is over, and
-    /// not after the longest lifetime that gateways accept.
+    /// A showtime's tokens expire a day after it starts, clamped between the configured minimum lifetime and the
+    /// maximum that gateways accept.
     fn showtime_token_expiry(&self, starts_at: Timestamp) -> u64 {
         let now = self.now_secs();
         let wanted = (starts_at.0 / 1_000).saturating_add(AFTER_SHOW_SECS);
@@ -340,7 +342,7 @@ impl Tokens {
         wanted.max(sooner).min(now.saturating_add(LIFE_SECS_MAX))
     }
 
-    /// A token that proves that a ticket was admitted.
+    /// Issues a token that proves a ticket's admission.
     pub(crate) async fn issue_admission(
         self: &Arc<Self>,
         caller: Caller,
@@ -352,7 +354,7 @@ impl Tokens {
         self.sign_for_ticket(claims, showtime, number).await
     }
 
-    /// A code that opens a channel until then; `None` if no code can be made for this name.
+    /// Creates a channel access code. `None` if the channel name cannot be encoded.
     pub(crate) async fn issue_channel_code(
         self: &Arc<Self>,
         showtime: ShowtimeId,
@@ -362,7 +364,7 @@ impl Tokens {
         Ok(self.ring().await?.channel_code(showtime, channel, until))
     }
 
-    /// The channel that a code opens now, and until when.
+    /// Returns the channel and expiry of a code that is currently valid.
     pub(crate) async fn verify_channel_code(
         self: &Arc<Self>,
         showtime: ShowtimeId,
@@ -374,7 +376,7 @@ impl Tokens {
             && let Some(moved) = &schedule.moved
             && [moved.from, moved.before].iter().any(|start| start.0.abs_diff(until.0) < 60_000)
         {
-            // It was to last until the show, to the minute.
+            // The code was set to expire at the showtime's old start, so it moves with the showtime.
             until = schedule.starts_at;
         }
         Ok((self.clock.now() < until).then_some((channel, until)))
@@ -421,7 +423,7 @@ impl Tokens {
         self.address.read().as_ref().filter(is_known).unwrap_or(&self.config.issuer).clone()
     }
 
-    /// Sets the public address. It becomes the issuer, unless another than the usual one is configured.
+    /// Sets the public URL. It becomes the issuer, unless a non-default issuer is configured.
     pub(crate) fn set_address(&self, origin: &str) {
         *self.address.write() = (self.config.issuer == GatewayConfig::default().issuer).then(|| origin.to_owned());
     }

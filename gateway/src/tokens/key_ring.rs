@@ -1,4 +1,4 @@
-//! The token keys: made once for the whole cluster, stored in the directory, used to sign and to check.
+//! The key ring for signing and verifying tokens. Keys are shared by the whole cluster and stored in the directory.
 
 use super::claims::{CHANNEL, Claims};
 use aws_lc_rs::encoding::{AsDer, Pkcs8V1Der};
@@ -21,7 +21,7 @@ use vestibule_engine::{KeyAlgorithm, KeySet, OperatorKey, Timestamp, TokenKey};
 #[error("token keys: {0}")]
 pub(crate) struct KeyError(String);
 
-/// Fresh keys, one of each algorithm. Takes a tenth of a second or more: not for an async worker.
+/// Generates one key per algorithm. This takes 100 ms or more, so do not call it on an async worker.
 pub(crate) fn generate_keys(now: Timestamp) -> Result<Vec<TokenKey>, KeyError> {
     let failed = |error: aws_lc_rs::error::Unspecified| KeyError(error.to_string());
     let rsa = RsaKeyPair::generate(KeySize::Rsa2048).map_err(failed)?;
@@ -40,7 +40,7 @@ pub(crate) fn generate_keys(now: Timestamp) -> Result<Vec<TokenKey>, KeyError> {
     ])
 }
 
-/// A fresh key for operators, in both halves. It takes as long.
+/// Generates the operator key pair. As slow as [`generate_keys`].
 pub(crate) fn generate_operator_key(now: Timestamp) -> Result<(TokenKey, OperatorKey), KeyError> {
     let mut key = generate_keys(now)?.swap_remove(0);
     key.kid = key.kid.replace("rs-", "op-");
@@ -56,7 +56,7 @@ pub(super) fn sign_as_operator(key: &TokenKey, claims: &Claims) -> Result<String
     SigningKey::new(pair, key, "RS256").sign(claims)
 }
 
-/// Keys that have never turned.
+/// Builds a key set that has never been rotated.
 pub(super) fn initial_key_set(keys: Vec<TokenKey>) -> KeySet {
     let mut set = KeySet::default();
     set.keys = keys;
@@ -78,11 +78,11 @@ pub(crate) struct KeyRing {
     public: BTreeMap<String, PublicKey>,
     rsa: SigningKey<RsaKeyPair>,
     ed: SigningKey<Ed25519KeyPair>,
-    /// For codes that open a channel, the newest first.
+    /// HMAC keys for codes, newest first.
     pub(super) codes: Vec<hmac::Key>,
-    /// How many of those are not of former keys.
+    /// How many entries of `codes` come from current rather than retired keys.
     pub(super) current_code_keys: usize,
-    /// What it was made from.
+    /// The stored key set that this ring was built from.
     pub(super) set: KeySet,
 }
 
@@ -90,14 +90,14 @@ pub(crate) struct KeyRing {
 pub(crate) struct PublicKey {
     pub(crate) algorithm: KeyAlgorithm,
     pub(crate) key: DecodingKey,
-    /// Set if it signs no more.
+    /// Set once the key has been rotated out.
     pub(super) trusted_until: Option<Timestamp>,
     pub(super) is_for_operators: bool,
     jwk: Value,
 }
 
 impl PublicKey {
-    /// The algorithm as the header must name it, and as the library does.
+    /// The algorithm as a JWT `alg` value and as the library's enum.
     pub(crate) fn named_algorithm(&self) -> (&'static str, Algorithm) {
         match self.algorithm {
             KeyAlgorithm::Rs256 => ("RS256", Algorithm::RS256),
@@ -209,7 +209,7 @@ impl KeyRing {
         self.public.get(kid)
     }
 
-    /// The public keys that are trusted now, as a JSON Web Key Set. Those that sign come first, in their stored order.
+    /// The currently trusted public keys, as a JSON Web Key Set. Signing keys come first, in their stored order.
     pub(crate) fn jwks(&self, now: Timestamp) -> String {
         let KeySet { keys, former, operators, .. } = &self.set;
         let kids = keys.iter().chain(former.iter().map(|former| &former.key)).map(|key| &key.kid);

@@ -1,24 +1,22 @@
-//! Tokens: they prove who somebody is, which ticket is theirs, and that they were admitted.
+//! JSON Web Tokens (JWT) that prove identity, queue ticket ownership and admission.
 //!
-//! There are four kinds, told apart by audience. Each is signed by keys of one algorithm:
+//! There are four kinds, distinguished by audience. Each has one signing algorithm:
 //!
 //! | Kind      | `aud`                 | Algorithm | Proves |
-//! |-----------|-----------------------|-----------|------|
-//! | access    | `vestibule`           | RS256     | who somebody is, in which role, for which organisation |
-//! | ticket    | `vestibule:ticket`    | EdDSA     | this ticket is theirs |
-//! | admission | `vestibule:admission` | EdDSA     | this ticket was admitted, until `exp` |
-//! | place     | `vestibule:place`     | EdDSA     | a place on another device: it opens place, holds and orders of one showtime |
+//! |-----------|-----------------------|-----------|--------|
+//! | access    | `vestibule`           | RS256     | the user's identity, role and organisation |
+//! | ticket    | `vestibule:ticket`    | EdDSA     | ownership of a queue ticket |
+//! | admission | `vestibule:admission` | EdDSA     | that the ticket is admitted, until `exp` |
+//! | place     | `vestibule:place`     | EdDSA     | access from another device to the queue position, holds and orders of one showtime |
 //!
-//! The cookie of a buyer has an access token too, signed with EdDSA: a crowd needs them all at once.
+//! The access token in a buyer's cookie is an exception. It uses the faster EdDSA, because an on-sale needs many at
+//! once.
 //!
-//! There are also codes that open a channel (`vestibule:channel`). They are short, since people type them.
+//! Channel access codes (`vestibule:channel`) use a shorter format, since buyers type them.
 //!
-//! Tokens only open the gateway's routes. Whether a buyer is admitted is decided by the state machine.
+//! Tokens only authorise gateway routes. The state machine decides whether a buyer is admitted.
 //!
-//! `caller`: who asks, and what they may do. `claims`: what stands in a token. `ring`: the keys. `verify`: checks a token.
-//! `believed`: those that were checked before.
-//! `issuer`: loads the keys, and makes tokens. `people`: those of accounts, programs and operators.
-//! `place_codes`: short links to a place in a queue.
+//! `issuer` loads the keys and issues tokens, `verify` checks them, and `caller` has the authorisation checks.
 
 mod verified_cache;
 mod caller;

@@ -1,7 +1,7 @@
-//! Codes that open a place in a queue on another device. A place token is too long for a QR code that phones can read
-//! from a screen, so the link has this code, and whoever opens it gets the token.
+//! Short codes that share a queue position with another device. A place token is too long for a QR code that phones can
+//! scan from a screen, so the link carries a code that is exchanged for the token.
 //!
-//! A code is what the token would say, followed by 128 bits of an HMAC over it. Nothing is stored.
+//! A code holds the token's claims, followed by a 128-bit HMAC. Nothing is stored.
 
 use super::caller::{Caller, Grant};
 use super::issuer::PlaceGrant;
@@ -12,11 +12,11 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use vestibule_engine::{ShowtimeId, TicketId, TicketNumber, Timestamp, UserId};
 
-/// The bytes of the HMAC.
+/// The length of the truncated HMAC, in bytes.
 const MAC_LEN: usize = 16;
 const MINUTE: u64 = 60_000;
 
-/// Uses a key of its own, so that no code of another kind has a seal that fits.
+/// Derives a separate key, so that the MAC of another kind of code is never valid here.
 fn mac(key: &hmac::Key, payload: &[u8]) -> Vec<u8> {
     let own = hmac::Key::new(hmac::HMAC_SHA256, hmac::sign(key, b"vestibule:place-code").as_ref());
     hmac::sign(&own, payload).as_ref().iter().take(MAC_LEN).copied().collect()
@@ -30,8 +30,8 @@ fn take_bytes<const LEN: usize>(bytes: &mut &[u8]) -> Option<[u8; LEN]> {
 }
 
 impl KeyRing {
-    /// The code for a place, until then, to the minute. `None` for the staff of a house: only a token says for whom they
-    /// work.
+    /// Creates a code that is valid until `until`, rounded down to the minute. `None` for staff, because only a token
+    /// can carry their organisation.
     pub(crate) fn place_code(&self, grant: &PlaceGrant, until: Timestamp) -> Option<String> {
         let PlaceGrant { owner, ticket, position, .. } = grant;
         if owner.staff.is_some() {
@@ -50,12 +50,12 @@ impl KeyRing {
         Some(BASE64_URL_SAFE_NO_PAD.encode(bytes))
     }
 
-    /// What a code opens, and until when; `None` for a code that we have not made. The grant lacks the time of the show.
+    /// Verifies a code and returns its grant and expiry. The grant's `starts_at` is not set.
     pub(crate) fn verify_place_code(&self, code: &str) -> Option<(PlaceGrant, Timestamp)> {
         let bytes = BASE64_URL_SAFE_NO_PAD.decode(code).ok()?;
         let (mut payload, given) = bytes.split_last_chunk::<MAC_LEN>()?;
         let key = self.codes.iter().position(|key| verify_slices_are_equal(&mac(key, payload), given).is_ok())?;
-        // Whoever has an account signs in instead: a former key may be in other hands.
+        // A retired key may be compromised, so account holders must sign in instead.
         let user = Some(UserId(u128::from_be_bytes(take_bytes(&mut payload)?)))
             .filter(|user| key < self.current_code_keys || user.home().is_none())?;
         let is_guest = take_bytes(&mut payload)? != [0];

@@ -1,4 +1,4 @@
-//! Tokens whose signatures were found good, so that the next request with one costs a look-up.
+//! A cache of verified tokens, so that repeated requests skip signature verification.
 
 use super::key_ring::KeyRing;
 use super::verify::Verified;
@@ -10,12 +10,12 @@ use std::ops::Deref;
 use std::time::Duration;
 use vestibule_engine::Timestamp;
 
-/// Each part has its own lock, so that processors seldom wait for each other.
+/// The cache is striped to reduce lock contention.
 const STRIPES: usize = 16;
-/// A quarter of a million tokens in all, in about 50 MB. The one that was not used for the longest time goes first.
+/// Gives an LRU capacity of a quarter of a million tokens in total, about 50 MB.
 const STRIPE_LEN_MAX: NonZeroUsize = NonZeroUsize::new(16_384).expect("it is not 0");
 
-/// The keys, and the tokens that they are known to have signed. When the keys change, all tokens are checked again.
+/// A key ring with the tokens that it has verified. When the keys change, all tokens are verified again.
 pub(crate) struct Keys {
     ring: KeyRing,
     pub(super) cache: VerifiedTokenCache,
@@ -35,13 +35,13 @@ impl Deref for Keys {
     }
 }
 
-/// By the SHA-256 of the whole token: no token is kept, and how long a look-up takes says nothing about one.
+/// Keyed by the SHA-256 of the whole token, so no token is stored and lookup timing reveals nothing about one.
 pub(super) struct VerifiedTokenCache([Mutex<LruCache<[u8; 32], Verified>>; STRIPES]);
 
 impl Default for VerifiedTokenCache {
     fn default() -> Self {
         Self(std::array::from_fn(|_| {
-            // Made like this it takes memory only as it fills.
+            // Resizing an unbounded cache avoids preallocation.
             let mut stripe = LruCache::unbounded();
             stripe.resize(STRIPE_LEN_MAX);
             Mutex::new(stripe)
@@ -50,7 +50,7 @@ impl Default for VerifiedTokenCache {
 }
 
 impl VerifiedTokenCache {
-    /// What the token proves, if it is known and valid now.
+    /// Returns the verification result, if the token is cached and still valid.
     pub(super) fn get(&self, token: &str, now: Timestamp, leeway: Duration) -> Option<Verified> {
         let digest = Sha256::digest(token).into();
         let mut stripe = self.stripe(&digest).lock();

@@ -1,4 +1,4 @@
-//! The one place where tokens are checked.
+//! JWT verification. All tokens are verified here.
 
 use super::caller::{Caller, Grant, Staff, AuthSource};
 use super::claims::{ACCESS, ADMISSION, Claims, GUEST, PLACE, SIGNED_IN, STAFF, TICKET};
@@ -12,7 +12,7 @@ use std::time::Duration;
 use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{KeyAlgorithm, RETIRED_FOR, MemberRole, Role, TicketNumber, Timestamp};
 
-/// Longer tokens are refused, in bytes.
+/// The maximum token length, in bytes.
 pub(super) const TOKEN_LEN_MAX: usize = 4_096;
 /// The longest lifetime of a token, in seconds: 400 days.
 pub(super) const LIFE_SECS_MAX: u64 = 400 * 24 * 60 * 60;
@@ -34,13 +34,13 @@ struct Header {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Verified {
     pub(crate) caller: Caller,
-    /// In seconds since 1970, as the next two.
+    /// In Unix seconds, like `begins_at` and `expires_at`.
     pub(crate) issued_at: u64,
     pub(crate) begins_at: u64,
     pub(crate) expires_at: u64,
-    /// When its owner signed in to work for a house or the cluster, if they did.
+    /// When the owner signed in as staff or as an operator, if they did.
     pub(crate) signed_in_at: Option<u64>,
-    /// Whether its key signs no more, so that a cookie should be renewed.
+    /// Whether the signing key has been rotated out, so that a cookie should be renewed.
     pub(crate) has_rotated_key: bool,
 }
 
@@ -91,7 +91,7 @@ pub(crate) fn verify(
     apply_key_trust(validate_claims(&claims, key.algorithm, now, leeway)?, key, ring, now)
 }
 
-/// Limits a token to what its key may vouch for. Whoever has had a gateway in their hands has all keys but those of operators.
+/// Restricts a token to what its key is trusted for. A compromised gateway exposes every key except the operator key.
 fn apply_key_trust(
     mut verified: Verified,
     key: &PublicKey,
@@ -105,7 +105,7 @@ fn apply_key_trust(
     }
     let Some(until) = key.trusted_until else { return Ok(verified) };
     verified.has_rotated_key = true;
-    // A guest has nothing but tokens to show that a place or an order is theirs. Others can sign in again.
+    // Tokens are a guest's only proof of owning a queue position or order. Other users can sign in again.
     let is_access = matches!(caller.grant, Grant::Access { role, .. } if role != Role::Guest);
     let is_spared = !is_access && caller.user.home().is_none();
     if is_spared {
@@ -118,7 +118,7 @@ fn apply_key_trust(
     Ok(Verified { expires_at: verified.expires_at.min(ends_at.0 / 1_000), ..verified })
 }
 
-/// Checks claims that were signed with a key of ours.
+/// Validates claims whose signature is already trusted.
 pub(super) fn validate_claims(
     claims: &Claims,
     algorithm: KeyAlgorithm,
@@ -153,7 +153,7 @@ fn check_time(life: Range<u64>, now: Timestamp, leeway: Duration) -> Result<(), 
     Ok(())
 }
 
-/// What the claims prove. They must be exactly those of their audience, and signed by its algorithm.
+/// Builds the caller from the claims, which must match the fields and algorithm of their audience.
 fn caller_from_claims(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller, TokenError> {
     let user = claims.sub.parse().map_err(|_| TokenError::Malformed)?;
     let ticket = || {
@@ -170,7 +170,7 @@ fn caller_from_claims(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller
             if claims.showtime.is_some() || claims.ticket.is_some() || claims.position.is_some() {
                 return Err(TokenError::Malformed);
             }
-            // The admin of a house is none of the cluster.
+            // An organisation's admin is not a cluster admin.
             let role = if role == Role::Admin && organisation.is_some() { Role::Organizer } else { role };
             Grant::Access { role, organisation }
         }
@@ -197,7 +197,7 @@ fn caller_from_claims(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller
         _ => Scopes::default(),
     };
     let staff = match grant {
-        // The directory says whether they are.
+        // The membership is looked up in the directory later.
         Grant::Access { role: Role::Staff, .. } if via != AuthSource::Token => None,
         Grant::Access { role: Role::Admin, .. } => Some(Staff::OfAll),
         Grant::Access { role: Role::Organizer | Role::Staff, organisation } => organisation.map(Staff::Of),
@@ -207,14 +207,14 @@ fn caller_from_claims(claims: &Claims, algorithm: KeyAlgorithm) -> Result<Caller
     Ok(Caller { user, grant, is_guest, staff, by_cookie: false, via, scopes })
 }
 
-/// What stands behind a token; `None` if its claims do not go together.
+/// The credential behind a token, or `None` if its claims are inconsistent.
 fn auth_source(claims: &Claims, user: vestibule_engine::UserId, grant: Grant) -> Option<AuthSource> {
     let Grant::Access { role, organisation } = grant else { return Some(AuthSource::Token) };
     Some(match (role, organisation, &claims.sid, &claims.key, &claims.shop) {
         (Role::Customer, None, Some(id), None, None) | (Role::Staff, Some(_), Some(id), None, None) => {
             AuthSource::Session(user.home().map(|_| user)?, u64::from_str_radix(id, 16).ok()?)
         }
-        // Nothing but a session opens an account.
+        // Only a session grants access to an account.
         _ if user.home().is_some() => return None,
         (Role::Admin, None, Some(secret), None, None) => AuthSource::Link(u128::from_str_radix(secret, 16).ok()?),
         (Role::Staff, Some(_), None, Some(id), None) => AuthSource::Key(u64::from_str_radix(id, 16).ok()?),
@@ -230,7 +230,7 @@ fn parse_role(name: &str) -> Option<Role> {
         .find(|role| role.as_str() == name)
 }
 
-/// The house for which the owner of a token works, from its `jti`.
+/// Parses the staff organisation from a `jti`.
 fn parse_staff(jti: &str) -> Option<Staff> {
     let (organisation, _) = jti.strip_prefix(STAFF)?.split_once('-')?;
     if organisation.is_empty() { Some(Staff::OfAll) } else { organisation.parse().ok().map(Staff::Of) }

@@ -1,4 +1,4 @@
-//! What a show tells, and the short link to its tickets.
+//! Event information on pages, and short links to tickets.
 
 use crate::amend::{CACHE_EXPIRY, ORGANISATION, buyer, event_of, open_sale};
 use crate::support::World;
@@ -34,7 +34,7 @@ async fn short_link_works_in_any_browser_until_replaced() {
     assert!(!phone.open("/tickets").await.contains("Hamlet"));
     phone.open(&new).await.expect(200, "paid");
 
-    // The box office reads it out, and replaces it for those who have lost their browser.
+    // The box office can see the link, and replace it for buyers who have lost their session.
     let mut office = signed_in(&world, ORGANISATION).await;
     assert!(office.open(&format!("/organiser{order}")).await.contains(&new["/t/".len()..]));
     office.submit(&format!("/organiser{order}/link"), &[("renew", "1")]).await;
@@ -87,7 +87,7 @@ async fn profiles_reach_buyers_as_escaped_text() {
     let facts = [("lengthMinutes", "165"), ("intervalMinutes", "0"), ("doorsMinutes", "45"), ("ageMin", "12")];
     let show = [("title", "Hamlet"), ("category", "theatre"), ("description", "A \"prince\" <hesitates>.")];
     assert_eq!(send(&mut ann, "show", &[&show[..], &facts].concat()).await, 200);
-    // Bob's page is older. What he has not edited stays as Ann has saved it.
+    // Bob's page is stale. Fields that he did not edit keep Ann's values.
     assert_eq!(send(&mut bob, "show", &[("title", "Hamlet, again"), ("ageMin", ""), ("description", "")]).await, 200);
     let venue = [("name", "The Studio"), ("address", "1 Market Street"), ("timeZone", "Europe/Vienna")];
     assert_eq!(send(&mut ann, "venue", &venue).await, 200);

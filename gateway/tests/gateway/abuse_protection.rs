@@ -1,4 +1,4 @@
-//! Crowds that are not people: limits by subject, failed sign-ins, who is served when there is too much, and other sites.
+//! Abuse protection: per-caller rate limits, login throttling, load shedding, CORS and security headers.
 
 use crate::support::browser::{Browser, ORIGIN, signed_in};
 use crate::support::shop::{HOUR, ORGANISATION, MINUTE, SECOND};
@@ -12,7 +12,7 @@ use vestibule_gateway::GatewayConfig;
 const SHOP: &str = "https://shop.example";
 const OPEN: &str = "2026-11-20T09:00:00Z";
 
-/// How many of 30 requests with a token are not refused as too many.
+/// Sends 30 requests with a token, and counts those that are not rate limited.
 async fn served(world: &World, token: &str) -> usize {
     let mut served = 0;
     for _ in 0..30 {
@@ -89,7 +89,7 @@ async fn network_is_limited_to_thirty_failed_logins_per_hour() {
     assert_eq!((login("2001:db8::1".into(), 32).await, login("2001:db8::1".into(), 33).await), (401, 429));
 }
 
-/// Takes all slots that a gateway gives to requests for a path, with requests whose bodies never come.
+/// Fills all of a gateway's request slots for a path, using requests whose bodies never arrive.
 async fn fill(world: &World, path: &str, token: &str) -> usize {
     let requests = (0..40).map(|_| {
         let request = Request::post(format!("/api/v1{path}")).header("authorization", format!("Bearer {token}"));
@@ -149,7 +149,7 @@ async fn cors_allows_configured_origins() {
         answer
     };
     let allowed = |answer: &TestResponse| answer.header("access-control-allow-origin").to_owned();
-    // The second status is answered before the router.
+    // The second status request takes the fast path, which bypasses the router.
     for path in [&*status, &status, "/api/v1/orders/order_1", "/api/v1/nothing", "/.well-known/jwks.json"] {
         let (ours, other) =
             (ask(&world, "GET", path, SHOP).await, ask(&world, "GET", path, "https://evil.example").await);

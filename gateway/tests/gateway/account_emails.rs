@@ -1,4 +1,4 @@
-//! The mails about accounts and invitations, asked for by commands of the engine.
+//! Account and invitation emails, triggered directly by engine commands.
 
 use crate::support::notifications::{RelayFixture, Receiver, assert_contains_all, link_in};
 use crate::support::shop::{DAY, HOUR, ORGANISATION, MINUTE, SITE};
@@ -51,7 +51,7 @@ async fn register(fixture: &RelayFixture, language: &str) -> UserId {
     user
 }
 
-/// The fingerprint of the secret in the link of a mail, which must be below `path` and name `head`.
+/// The fingerprint of the secret in an email's link. The link must be below `path` and contain `head`.
 #[track_caller]
 fn secret(letter: &Email, path: &str, head: &[u8]) -> u128 {
     let end = format!("?lang={}", letter.language.code());

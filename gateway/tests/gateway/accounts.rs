@@ -154,7 +154,7 @@ async fn second_factor_code_is_single_use_and_not_bypassed_by_email() {
 async fn email_change_notifies_and_releases_old_address() {
     let fixture = RelayFixture::open().await;
     let (world, ann) = (&fixture.world, fixture.person(ANN).await);
-    // Some of them have their home in the other group.
+    // Some of these addresses are stored in the other group.
     let mut old = ANN.to_owned();
     for new in (1..=4).map(|number| format!("ann{number}@example.org")) {
         world.ok(&ann.token, "POST /account/email", json!({"email": new})).await;
@@ -198,7 +198,8 @@ async fn registering_keeps_queue_position_hold_order_and_limit() {
     assert_eq!(other.ok(&ann.token, "GET /account/orders", Null).await["items"].as_array().unwrap().len(), 2);
     hold(&admission, "Stalls-A-3").await.expect(StatusCode::CREATED);
 
-    // A second guest of the same person has a place of its own only until it signs in, and no second limit.
+    // A second guest session has its own queue position only until it signs in, and does not get a second purchase
+    // limit.
     let (again, _, admission) = world.admitted(&show).await;
     world.ok(&again, "POST /auth/login", json!({"email": ANN, "password": PASSWORD})).await;
     assert_eq!(hold(&admission, "Circle-A-1").await.expect_problem(422, "buyer_limit")["taken"], 3);

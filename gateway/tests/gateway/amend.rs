@@ -1,4 +1,4 @@
-//! A date that is on sale is called off, moved, or gets other prices.
+//! Cancelling, rescheduling and repricing a showtime that is on sale.
 
 use crate::support::browser::{Browser, ORIGIN, signed_in};
 use crate::support::{World, eur};
@@ -12,14 +12,14 @@ use vestibule_engine::PaymentOutcome;
 use vestibule_gateway::{Charge, ChargeError, PaymentProvider, Refund, RefundError};
 
 pub(crate) const ORGANISATION: &str = "Theatre Royal";
-/// Longer than any gateway keeps what can change.
+/// Longer than the TTL of any mutable data in a gateway's caches.
 pub(crate) const CACHE_EXPIRY: Duration = Duration::from_secs(20);
 
 pub(crate) async fn open_sale(world: &World) -> String {
     world.showtime(json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})).await
 }
 
-/// A guest with a hold of these seats: the token, and the hold.
+/// Holds these seats as a new guest. Returns the token and the hold.
 async fn hold(world: &World, showtime: &str, seats: &[&str]) -> (String, Value) {
     let token = world.guest().await;
     let call =
@@ -28,7 +28,7 @@ async fn hold(world: &World, showtime: &str, seats: &[&str]) -> (String, Value) 
     (token, hold)
 }
 
-/// Orders a hold and pays. Gives the order's id.
+/// Orders a hold and pays. Returns the order's id.
 async fn pay(world: &World, token: &str, hold: &Value) -> String {
     let body = json!({"holdId": hold["holdId"], "email": "ann@example.org", "name": "Ann Byrne"});
     let order = world.post("/orders").token(token).key("order").json(body).send().await.expect(StatusCode::CREATED);
@@ -55,7 +55,7 @@ pub(crate) async fn event_of(world: &World, showtime: &str) -> String {
     found["eventId"].as_str().unwrap().to_owned()
 }
 
-/// Takes all money, and refuses the first refund of €50.
+/// A fake provider that accepts every charge and declines the first refund of €50.
 #[derive(Default)]
 struct Bank(AtomicBool);
 
@@ -142,7 +142,7 @@ async fn repricing_leaves_holds_orders_refunds_and_reports_unchanged() {
     let changed = change(json!({"Stalls": eur(8_000)})).send().await.expect(StatusCode::OK);
     assert_eq!(changed["prices"], json!({"Stalls": eur(8_000), "Circle": eur(2_500)}));
 
-    // The other gateway has not heard of it yet.
+    // The other gateway's cache is still stale.
     let (bob, late) = hold(&other, &showtime, &["Stalls-B-1"]).await;
     assert_eq!([&late["total"], &late["seats"][0]["price"]], [&eur(8_000); 2]);
     let order = pay(&other, &ann, &early).await;
@@ -196,7 +196,7 @@ async fn tickets_stay_valid_after_rescheduling() {
     office.open(&page).await;
     assert!(office.submit(&format!("{page}/move"), &[("starts", "2020-01-01T10:00")]).await.contains("in the future"));
     office.submit(&format!("{page}/move"), &[("starts", "2027-03-12T20:00"), ("why", "The singer is ill")]).await;
-    // A slip of the hand is corrected. Buyers still read the date that they bought, and why.
+    // After a mistyped date is corrected, buyers still see the original date and the reason for the change.
     office.submit(&format!("{page}/move"), &[("starts", "2027-03-13T20:00")]).await;
     let typed = [("name", "Bob Hale"), ("email", "bob@example.org"), ("card", "tok_ok")];
     assert!(bob.submit(&order, &typed).await.contains("just been moved to Sat 13 March"), "{}", bob.page.html);
@@ -214,7 +214,7 @@ async fn tickets_stay_valid_after_rescheduling() {
     assert_eq!([&found["sale"]["closesAt"], &found["startsAt"]], ["2027-03-13T19:00:00Z", "2027-03-13T20:00:00Z"]);
     assert!(found["moved"]["from"].as_str().unwrap().starts_with("2026-12-24T18:30"), "{found}");
 
-    // Links that would have ended a day after the old date.
+    // Go past the original expiry of the links, a day after the old date.
     world.jump(Duration::from_secs(70 * 24 * 3_600));
     Browser::new(&other).open(&link).await.expect(200, "paid");
     assert!(Browser::new(&other).open(&code).await.contains("with your code"));

@@ -1,4 +1,4 @@
-//! API keys, and OAuth 2 and OpenID Connect for programs.
+//! API keys, OAuth 2 and OpenID Connect for API clients.
 
 use crate::support::notifications::RelayFixture;
 use crate::support::shop::{DAY, SECOND, SITE, text};
@@ -64,7 +64,7 @@ async fn client_discovers_token_endpoint_and_gets_key_scopes() {
     }
     let token = text(&ask(&key, "grant_type=client_credentials&scope=orders").await["access_token"]);
     assert_eq!(jsonwebtoken::dangerous::insecure_decode::<serde_json::Value>(&token).unwrap().claims["iss"], SITE);
-    // That gateway has no public address of its own.
+    // The second gateway has no public URL configured.
     let other = world.another_gateway();
     assert_eq!(
         [other.result(&token, "GET /orders").await, other.result(&token, "GET /figures").await],

@@ -1,4 +1,4 @@
-//! A week at the box office: sponsors, the guest list, refunds with their reasons, several dates.
+//! Back office workflows: sponsor seats, the guest list, refund reasons and events with several dates.
 
 use crate::support::browser::{Browser, ORIGIN, signed_in};
 use crate::support::{World, eur, venue};
@@ -117,7 +117,7 @@ async fn selection_survives_pagination() {
         buy(&world, &showtime, json!({"area": "Standing", "quantity": 1}), &format!("Guest {number}")).await;
     }
     let (mut office, action) = (signed_in(&world, "Theatre Royal").await, "/organiser/orders/refunds");
-    // What a browser would send besides the hidden fields: the boxes that are ticked, and the button.
+    // Besides the hidden fields, a browser submits the ticked checkboxes and the button.
     let value = |rest: &str| rest.split('"').next().unwrap().to_owned();
     let send = async |office: &mut Browser<'_>, html: &str, more: &str| {
         let boxes = html.split("type=\"checkbox\" name=\"order\" value=\"").skip(1);

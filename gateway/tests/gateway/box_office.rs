@@ -9,12 +9,12 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-/// A sale without a line, open at once.
+/// A sale without a queue that opens immediately.
 fn on_sale() -> Value {
     json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})
 }
 
-/// A browser signed in for a house.
+/// A browser signed in as staff of an organisation.
 async fn signed_in<'a>(world: &'a World, organisation: &str) -> Browser<'a> {
     let link = world.gateway.sign_in_link(organisation, Duration::from_secs(600)).await.unwrap();
     let path = link.strip_prefix(ORIGIN).unwrap().to_owned();
@@ -37,7 +37,7 @@ async fn buy(world: &World, showtime: &str, wish: Value, email: &str) -> String 
     id
 }
 
-/// The addresses of the orders that are found, and the cursor of the next page.
+/// Searches orders. Returns their email addresses and the cursor of the next page.
 async fn find(world: &World, token: &str, query: &str) -> (Vec<String>, Value) {
     let found = world.get(&format!("/orders?{query}")).token(token).send().await.expect(StatusCode::OK);
     let emails = found["items"].as_array().unwrap().iter().map(|order| order["email"].as_str().unwrap().to_owned());
@@ -81,7 +81,7 @@ async fn order_search_matches_buyer_details() {
         assert_eq!(problem["field"], field);
     }
 
-    // Another house finds none of them, whatever it searches for.
+    // Another organisation cannot find these orders with any query.
     let opera = world.gateway.organizer_token("Opera").await.unwrap().token;
     for query in [String::new(), "q=byrne".to_owned(), format!("q={ann}"), "q=Stalls-A-1".to_owned()] {
         assert_eq!(find(&world, &opera, &query).await, (vec![], Value::Null), "{query}");
@@ -142,7 +142,7 @@ async fn box_office_refunds_seat_changes_email_and_shares_link() {
     office.submit(&format!("{path}/refund"), &[]).await;
     assert!(office.page.status == 422 && office.page.contains("Nothing was chosen."), "{}", office.page.html);
     office.submit(&format!("{path}/refund"), &[("seat", "Stalls-A-1"), ("reason", "ill")]).await;
-    // Money that was sent cannot be fetched back, so there is a confirmation first.
+    // Refunds cannot be undone, so they need confirmation.
     for text in ["Confirm this refund", "€50", "Stalls A 1"] {
         assert!(office.page.contains(text), "{text}: {}", office.page.html);
     }
@@ -188,7 +188,7 @@ async fn box_office_refunds_seat_changes_email_and_shares_link() {
     let mut phone = Browser::new(&world);
     assert_eq!(phone.open(&format!("/orders/{id}")).await.status, 404);
     phone.open(link).await.expect(200, "paid");
-    // The number that stands on the tickets finds the order.
+    // The order can be found by the number printed on its tickets.
     assert!(phone.page.contains("1-0001"));
     assert_eq!(find(&world, &own, "q=1-0001").await.0, ["ann@example.org"]);
     assert!(find(&world, &own, "q=555-0001").await.0.is_empty());
@@ -236,7 +236,7 @@ async fn bulk_refund_reports_result_per_order() {
     assert!(!states.contains("completed"), "{states:?}");
 }
 
-/// A file for spreadsheets.
+/// Downloads a spreadsheet export.
 async fn file(world: &World, token: &str, path: &str) -> Vec<u8> {
     let answer = world.get(path).token(token).send().await;
     assert_eq!(answer.status, StatusCode::OK, "{}", String::from_utf8_lossy(&answer.body));
@@ -273,7 +273,7 @@ async fn sales_are_reported_by_category_day_and_channel() {
     let csv = String::from_utf8(csv).unwrap();
     assert!(csv.contains(r#""2026-11-21","'@press","Stalls",1,50.00,0.00,"EUR",50.00,"#), "{csv}");
 
-    // No text that a buyer typed becomes a formula, in either format.
+    // Formula injection: buyer input never becomes a formula, in either format.
     let csv = file(&world, &own, &format!("/showtimes/{showtime}/guests?format=csv")).await;
     let csv = String::from_utf8(csv).unwrap();
     let cells = csv.trim_start_matches('\u{feff}').split(['\n', ',']).map(|cell| cell.trim_start_matches('"'));
@@ -465,7 +465,7 @@ async fn unblocking_seats_can_be_undone() {
     office.submit(&format!("{path}/release"), &[]).await;
     assert!(office.page.contains("The seats are back on sale."), "{}", office.page.html);
     buy(&world, &showtime, json!({"seats": ["Stalls-A-2"]}), "ann@example.org").await;
-    // The first form is that of "Undo".
+    // The first form is the "Undo" button.
     office.submit(&path, &[("do", "keep")]).await;
     assert_eq!(office.page.status, 200);
     assert!(office.page.contains("Already sold or in a basket: Stalls A 2."), "{}", office.page.html);
@@ -473,7 +473,7 @@ async fn unblocking_seats_can_be_undone() {
     let kept = json!({"reason": "critics", "channel": "press", "seats": ["Stalls-A-1", "Stalls-A-3"]});
     assert_eq!(blocks.expect(StatusCode::OK)["items"], json!([kept]));
 
-    // The same by JSON.
+    // Repeat through the JSON API.
     let block = async |key: &str, only_free: bool| {
         let body = json!({"seats": ["Stalls-A-2", "Circle-A-1"], "reason": "camera", "onlyFree": only_free});
         let call = world.post(&format!("/showtimes/{showtime}/blocks")).token(&world.organizer().await).key(key);
@@ -501,7 +501,7 @@ async fn guests_with_same_email_share_purchase_limit() {
     let refused = order("Stalls-A-3").await.expect_problem(422, "address_limit");
     assert_eq!((&refused["max"], &refused["taken"]), (&json!(2), &json!(2)));
 
-    // The house switches it off on a page.
+    // The organiser disables the limit on the settings page.
     let path = format!("/organiser/showtimes/{showtime}/sale");
     let shown =
         async || world.get(&format!("/showtimes/{showtime}")).send().await.expect(StatusCode::OK)["sale"].clone();
@@ -515,7 +515,7 @@ async fn guests_with_same_email_share_purchase_limit() {
     order("Circle-A-1").await.expect(StatusCode::CREATED);
 }
 
-/// Ten times the size of a theatre: nothing is left out, and each page shows where the next one begins.
+/// A venue ten times the size of a theatre: nothing is omitted, and each page links to the next.
 #[tokio::test(start_paused = true)]
 async fn large_venue_is_reported_completely() {
     let world = World::new().with_public_url(ORIGIN);

@@ -1,4 +1,4 @@
-//! The API for buyers, from joining the line to paying.
+//! The buyer API, from joining the queue to paying.
 
 use crate::support;
 use crate::support::{InjectedFault, World};
@@ -101,7 +101,7 @@ async fn queue_reports_positions() {
     let (ticket, queue_token) = (ticket["ticketId"].as_str().unwrap(), ticket["ticketToken"].as_str().unwrap());
     let path = format!("{entries}/{ticket}");
 
-    // Both tokens can read it, and no others.
+    // Only the owner's access token and ticket token can read the queue ticket.
     for token in [&bob, queue_token] {
         let now = world.get(&path).token(token).send().await.expect(StatusCode::OK);
         assert_eq!((&now["state"], &now["ahead"], &now["place"]), (&json!("waiting"), &json!(1), &json!(3)));
@@ -116,7 +116,7 @@ async fn queue_reports_positions() {
 
     let problem = world.post(&format!("{path}/claim")).token(&bob).send().await;
     assert_eq!(problem.expect_problem(409, "not_called_yet")["ahead"], 1);
-    // A ticket token only opens its ticket.
+    // A ticket token grants access only to its queue ticket.
     let holds = format!("/showtimes/{showtime}/holds");
     let seats = json!({"seats": ["Stalls-A-1"]});
     for token in [queue_token, &bob] {
@@ -145,7 +145,7 @@ async fn holds_are_all_or_nothing_and_expire() {
     let answer = hold(&bob_in, "1", json!({"seats": ["Stalls-A-1", "Stalls-A-2", "Circle-A-4"]})).await;
     let problem = answer.expect_problem(409, "seats_unavailable");
     assert_eq!(problem["seats"], json!(["Stalls-A-1", "Circle-A-4"]));
-    // The refusal is remembered too.
+    // Refusals are also replayed for the same idempotency key.
     let answer = hold(&bob_in, "1", json!({"seats": ["Stalls-A-1", "Stalls-A-2", "Circle-A-4"]})).await;
     assert_eq!(answer.header("idempotency-replayed"), "true");
     answer.expect_problem(409, "seats_unavailable");
@@ -268,14 +268,14 @@ async fn other_users_resources_look_nonexistent() {
     let order = world.post("/orders").token(&ann).key("o").json(body).send().await.expect(StatusCode::CREATED);
     let order = order["orderId"].as_str().unwrap();
 
-    // Everything but the request's own id.
+    // Returns the response without its request id.
     let answer = async |token: &str, method: &str, path: &str, body: Value| {
         let answer = world.call(method, path).token(token).key(path).json(body).send().await;
         let mut problem = answer.json();
         problem.as_object_mut().unwrap().remove("requestId");
         (answer.status, problem)
     };
-    // A gateway that did not see them end gives the same answers.
+    // A gateway started afterwards gives the same responses.
     let later = world.another_gateway();
     let never = "hold_0008000000099";
     for (method, rest) in [("GET", ""), ("PATCH", ""), ("DELETE", ""), ("POST", "/extend")] {
@@ -319,7 +319,7 @@ async fn other_users_resources_look_nonexistent() {
         assert_eq!(answer(token, method, &format!("/orders/{order}{rest}"), body).await, expected, "{method} {rest}");
     }
 
-    // The house sees its orders in the same form as their buyers.
+    // Staff get the same representation of an order as its buyer.
     let path = format!("/orders/{order}");
     let seen = world.get(&path).token(&world.organizer().await).send().await.expect(StatusCode::OK);
     assert_eq!(seen, world.get(&path).token(&ann).send().await.json());
@@ -380,9 +380,9 @@ async fn orders_belong_to_their_buyer_and_are_paid_once() {
 #[derive(Default)]
 struct Bank {
     charged: Mutex<BTreeMap<PaymentId, PaymentOutcome>>,
-    /// It takes the money, and then does not answer.
+    /// Charges succeed, but the response is lost.
     drops_responses: AtomicBool,
-    /// Requests do not reach it.
+    /// Requests do not reach the provider.
     is_unreachable: AtomicBool,
 }
 
@@ -424,7 +424,7 @@ async fn concurrent_payments_charge_once() {
         world.post(&format!("{order}/payments")).token(&ann).key(key).json(body).send().await
     };
 
-    // A double click, each with a key of its own.
+    // A double click that sends two different idempotency keys.
     let first = order("Stalls-A-1").await;
     let (one, other) = tokio::join!(pay(&first, "a"), pay(&first, "b"));
     let paid = one.expect(StatusCode::OK);
@@ -439,7 +439,7 @@ async fn concurrent_payments_charge_once() {
     assert_eq!(pay(&second, "d").await.expect_problem(409, "wrong_order_state")["state"], "completed");
     assert_eq!(bank.charged.lock().len(), 2);
 
-    // A charge that never arrived blocks others until it cannot arrive any more.
+    // A charge that never reached the provider blocks other payments for as long as it could still arrive.
     bank.is_unreachable.store(true, Ordering::SeqCst);
     let third = order("Stalls-A-3").await;
     pay(&third, "e").await.expect_problem(503, "outcome_unknown");
@@ -489,7 +489,7 @@ async fn queue_counts_buyers_ahead_and_resumes_after_closing() {
         world.post(&path).token(&world.organizer().await).send().await.expect(StatusCode::OK)
     };
     let mut tickets = Vec::new();
-    // The sale has no time for joining, so people can join at once.
+    // The sale has no pre-queue time, so buyers can join immediately.
     for _ in 0..10 {
         let guest = world.guest().await;
         let ticket = world.post(&entries).token(&guest).send().await.expect(StatusCode::CREATED);
@@ -565,7 +565,7 @@ async fn without_a_payment_provider_nothing_is_sold() {
     world.post(&payments).token(&ann).key("p").json(card).send().await.expect(StatusCode::OK);
 }
 
-/// Decodes the code of a pass, as a door does: the number of its key, the signed data, the signature.
+/// Decodes a pass code as a door scanner would. Returns the key number, the signed data and the signature.
 fn read_code(code: &str) -> (u8, Vec<u8>, Vec<u8>) {
     let digits: Vec<usize> =
         code.chars().map(|c| "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:".find(c).unwrap()).collect();
@@ -604,7 +604,7 @@ async fn paid_order_has_one_pass_per_place() {
     assert_eq!(all[0]["seat"], json!({"id": "Stalls-A-1", "category": "Stalls", "price": support::eur(5_000)}));
     assert_eq!((&all[0]["holder"], &all[0]["state"]), (&json!("ann@example.org"), &json!("valid")));
 
-    // Doors get the public keys from any gateway, and need no network afterwards.
+    // Door scanners fetch the public keys from any gateway, and then work offline.
     let keys = world.another_gateway().get("/.well-known/pass-keys.json").send().await.expect(StatusCode::OK);
     assert!(keys["keys"].as_array().unwrap().iter().all(|key| key.get("d").is_none()), "{keys}");
     let mut said = Vec::new();
@@ -661,7 +661,7 @@ async fn unsafe_retries_require_idempotency_key() {
     let twice = world.post(&holds).token(&ann).key("a").key("b").json(seats.clone()).send().await;
     twice.expect_problem(400, "invalid_idempotency_key");
 
-    // A key works the same on another gateway, and only for its user.
+    // An idempotency key works across gateways and is scoped to its user.
     let held = world.post(&holds).token(&ann).key("k").json(seats.clone()).send().await;
     let other = world.another_gateway();
     let replayed = other.post(&holds).token(&ann).key("k").json(seats.clone()).send().await;
@@ -672,7 +672,8 @@ async fn unsafe_retries_require_idempotency_key() {
     answer.expect_problem(409, "seats_unavailable");
 }
 
-/// Found by `vestibule-sim run --seed 3`: if changes were not remembered any more, an old cached body was returned.
+/// Found by `vestibule-sim run --seed 3`: once the requested changes had been evicted, a stale cached body was
+/// returned.
 #[tokio::test(start_paused = true)]
 async fn seat_reads_are_monotonic_across_gateways() {
     let seats_age_max = Duration::from_secs(60);
@@ -793,7 +794,7 @@ async fn lagging_replica_causes_no_404() {
     for part in ["queue", "queue/draw", "seats"] {
         world.get(&format!("{path}/{part}")).send().await.expect(StatusCode::OK);
     }
-    // The same on a gateway that has not cached it.
+    // Repeat on a gateway with a cold cache.
     let elsewhere = world.another_gateway();
     let about = elsewhere.get(&path).send().await.expect(StatusCode::OK);
     let event = format!("/events/{}", about["eventId"].as_str().expect("a showtime is of an event"));
@@ -873,7 +874,7 @@ async fn seat_cache_matches_cluster_state() {
     assert!(forgotten > 10 && changed > 100, "{changed} changes were seen, {forgotten} requests came too late");
 }
 
-/// How often changes were asked for too late, and how many were seen in time.
+/// Returns how many requests for changes came too late, and how many changes were seen in time.
 async fn run_cache_scenario(seed: u64) -> (u32, usize) {
     let world = World::with(GatewayConfig { changes_max: 4, ..support::config() });
     let sale = json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z", "maxSeatsPerBuyer": 100});

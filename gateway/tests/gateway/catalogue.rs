@@ -1,4 +1,4 @@
-//! Searches for events: from the gateway's own copy of the catalogue, and never for more than anybody types.
+//! Event search: served from the gateway's catalogue cache, with bounded queries.
 
 use crate::support;
 use crate::support::World;
@@ -55,7 +55,7 @@ async fn search_reflects_changes() {
     let aida = announce(&world, "Aida").await;
     assert_eq!(titles(&other, "").await, ["Aida"]);
 
-    // At once where the change was made, and a little later elsewhere.
+    // A change is visible immediately on the gateway that made it, and shortly afterwards on others.
     let token = world.organizer().await;
     let path = format!("/events/{aida}");
     let patch = json!({"title": "Aïda"});
@@ -88,7 +88,7 @@ async fn directory_outage_serves_stale_cache_with_age() {
     assert_eq!(old.headers["age"], "60");
     assert_eq!(old.expect(StatusCode::OK)["items"][0]["title"], Value::from("Aida"));
 
-    // A gateway that has no copy yet says that it cannot know.
+    // A gateway with a cold cache returns an error.
     let cold = world.another_gateway().get("/events").send().await;
     assert_eq!(cold.status, StatusCode::SERVICE_UNAVAILABLE);
 }
@@ -115,7 +115,7 @@ async fn search_uses_venue_day_and_name_and_sorts_by_date() {
     post("/events", json!(["A list", "is no event"])).await.expect_problem(400, "malformed_request");
     world.jump(std::time::Duration::from_secs(86_400));
 
-    // One event a page, so that the order holds across pages.
+    // One event per page, to check the order across pages.
     let titles = async |query: &str| {
         let (mut titles, mut cursor) = (Vec::new(), String::new());
         loop {

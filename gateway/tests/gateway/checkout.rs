@@ -1,4 +1,4 @@
-//! The checkout in a browser without scripts: whatever happens there, nothing that was typed is lost.
+//! Checkout without JavaScript. Entered values must survive every outcome.
 
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN, Page};
@@ -7,7 +7,7 @@ use serde_json::json;
 
 const TYPED: [(&str, &str); 3] = [("name", "Ann Ó Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
 
-/// A sale with a queue, and the addresses of its forms.
+/// A sale with a queue, and the URLs of its forms.
 struct Sale {
     world: World,
     path: String,
@@ -21,7 +21,7 @@ impl Sale {
         Self { world, aside: format!("{path}/checkout"), path }
     }
 
-    /// A browser at the checkout with two seats and a place for standing, and the address that orders them.
+    /// Returns a browser at checkout with two seats and a standing place, and the URL of the order form.
     async fn at_checkout(&self) -> (Browser<'_>, String) {
         let (mut browser, path) = (Browser::new(&self.world), &self.path);
         browser.open(path).await;
@@ -34,7 +34,7 @@ impl Sale {
         (browser, format!("/holds/{hold}/order"))
     }
 
-    /// Presses a button of the checkout that does not order.
+    /// Presses a checkout button other than the order button.
     async fn press<'a>(&self, browser: &'a mut Browser<'_>, go: &str) -> &'a Page {
         assert!(browser.page.contains(&format!("name=\"go\" value=\"{go}\"")), "{}", browser.page.html);
         let order = format!("/holds/{}/order", browser.page.hold());
@@ -80,7 +80,7 @@ async fn taken_seats_are_not_offered_and_input_is_preserved() {
     ann.submit(&format!("{}/hold", sale.path), &[("quantity", "1")]).await;
     assert_input_preserved(ann.open(&format!("{}?pay=1", sale.path)).await);
 
-    // The time to choose ends too.
+    // The shopping session expires too.
     let order = format!("/holds/{}/order", ann.page.hold());
     advance_in_steps(&sale.world, 601).await;
     assert!(ann.submit(&order, &TYPED).await.contains("Your turn has ended, too"), "{}", ann.page.html);
@@ -114,7 +114,7 @@ async fn other_tab_or_lost_cookies_are_not_reported_as_expiry() {
     ann.submit(&order.replace("/order", "/release"), &[]).await;
     let page = ann.send("POST", &order, first_tab.clone()).await;
     assert!(page.contains("removed them in another tab") && !page.contains("time ran out"), "{}", page.html);
-    // With other seats in the basket, those are shown, and nothing is bought unseen.
+    // If the basket has changed, the new seats are shown before anything is bought.
     ann.open(&sale.path).await;
     ann.submit(&format!("{}/hold", sale.path), &[("quantity", "1")]).await;
     let page = ann.send("POST", &order, first_tab).await;
@@ -127,7 +127,7 @@ async fn back_after_paying_shows_that_tickets_were_bought() {
     let sale = Sale::new().await;
     let (mut ann, order) = sale.at_checkout().await;
     let with_errors = ann.fill(&order, &[("card", "tok_ok")]);
-    // Browsers keep a page with errors, so it must claim nothing that paying makes untrue.
+    // Browsers cache a page with validation errors, so its text must still be true after payment.
     let page = ann.submit(&order, &[("email", "ann"), ("card", "tok_ok")]).await.expect(422, "checkout");
     assert!(page.contains("Please check 2 fields") && !page.contains("been charged"), "{}", page.html);
     ann.submit(&order, &TYPED).await.expect(200, "paid");
@@ -159,7 +159,7 @@ async fn order_summary_is_directly_above_button() {
     let checkout = ann.page.html.clone();
     let declined = ann.submit(&order, &[TYPED[0], TYPED[1], ("card", "tok_declined")]).await.expect(200, "to_pay");
     for html in [&checkout, &declined.html] {
-        // From the last field on.
+        // Look only at the HTML after the last field.
         let (_, rest) = html.rsplit_once("type=\"radio\"").unwrap();
         let (above, _) = rest.split_once("data-order").unwrap();
         let at =

@@ -1,4 +1,4 @@
-//! The compact forms of map and seats have the same content as the full ones, in far fewer bytes.
+//! The compact encodings of the seat map and seat states have the same content as the full ones, in far fewer bytes.
 
 use crate::support;
 use crate::support::{TestResponse, World, eur};
@@ -142,7 +142,7 @@ async fn venue_with_60_000_seats_encodes_compactly() {
         let blocks = format!("/showtimes/{showtime}/blocks");
         world.post(&blocks).token(&token).json(body).send().await.expect(StatusCode::OK);
     }
-    // Waits until the feed has applied it.
+    // Wait until the cache has applied the block.
     while world.get(&seats).send().await.json()["counts"]["blocked"] != taken.len() {
         tokio::task::yield_now().await;
     }

@@ -1,4 +1,5 @@
-//! Two people run one house: an evening is on sale once, and nobody saves over what the other has changed.
+//! Concurrent edits by two staff members: a showtime goes on sale only once, and neither user overwrites the other's
+//! changes.
 
 use crate::support;
 use crate::support::browser::{ORIGIN, signed_in};
@@ -22,7 +23,7 @@ pub(crate) async fn planned(world: &World, token: &str) -> Value {
     })
 }
 
-/// The body with other members.
+/// Returns the JSON body with these fields overridden.
 pub(crate) fn with(body: &Value, more: Value) -> Value {
     let mut body = body.clone();
     body.as_object_mut().unwrap().extend(more.as_object().unwrap().clone());
@@ -65,16 +66,16 @@ async fn duplicate_showtime_is_rejected() {
 
     let problem = create(&world, &token, &body).await.expect_problem(409, "venue_taken");
     assert_eq!(problem["showtimes"], json!([{"showtimeId": first, "startsAt": "2026-12-24T19:30:00Z"}]));
-    // A program may sell a tour every half hour. One that asks for it is told of the others.
+    // An API client may schedule a tour every half hour. The overlap check is opt-in.
     let later = with(&body, json!({"startsAt": "2026-12-24T20:00:00Z"}));
     create(&world, &token, &with(&later, json!({"alongside": []}))).await.expect_problem(409, "venue_taken");
     created(&world, &token, &later).await;
-    // A matinee is another show, and another hall has one of its own.
+    // Neither a matinee nor a showtime in another hall is a conflict.
     created(&world, &token, &with(&body, json!({"startsAt": "2026-12-24T15:00:00Z"}))).await;
     let hall = world.post("/venues").token(&token).json(venue()).send().await.expect(StatusCode::CREATED);
     created(&world, &token, &with(&body, json!({"venueId": hall["venueId"]}))).await;
 
-    // Two colleagues publish the same evening in the same second: the second one is asked.
+    // Two users publish the same date simultaneously. The second gets a conflict.
     let evening = with(&body, json!({"draft": true, "startsAt": "2026-12-27T19:30:00Z"}));
     let (ann, bob) = (created(&world, &token, &evening).await, created(&world, &token, &evening).await);
     let publish = async |id: &str, body: Value| {
@@ -89,7 +90,7 @@ async fn duplicate_showtime_is_rejected() {
     publish(&loser, json!({"alongside": [winner]})).await.expect(StatusCode::OK);
 }
 
-/// What the first sale has sold stays valid, and is sold to nobody else.
+/// Tickets from the replaced sale stay valid, and their seats are not sold again.
 #[tokio::test(start_paused = true)]
 async fn replacement_sale_preserves_sold_seats() {
     let world = World::new().with_public_url(ORIGIN);
@@ -131,7 +132,7 @@ async fn replacement_sale_preserves_sold_seats() {
     release().await.expect(StatusCode::OK);
     hold(&world, &new, json!({"seats": ["Stalls-A-1"]})).await.1.expect(StatusCode::CREATED);
 
-    // Buyers find the new one alone; the house finds both lists of guests.
+    // Buyers see only the new sale; staff see both guest lists.
     let mut ann = signed_in(&world, ORGANISATION).await;
     let event = ann.open(&format!("/events/{}", body["eventId"].as_str().unwrap())).await.html.clone();
     assert!(event.contains(&new) && !event.contains(&old), "{event}");
@@ -142,7 +143,8 @@ async fn replacement_sale_preserves_sold_seats() {
     world.cluster.audit();
 }
 
-/// A gateway stops after each step in turn, and the next request finishes: no seat is ever on sale in both.
+/// The gateway fails after each step in turn, and a retry completes the work. No seat is ever on sale in both
+/// showtimes.
 #[tokio::test(start_paused = true)]
 async fn replacement_resumes_after_failure_at_any_step() {
     let mut stopped = 0;
@@ -218,7 +220,7 @@ async fn passed_opening_time_needs_confirmation() {
     ann.submit(&publish, &[]).await.expect(200, "console");
     assert!(ann.page.contains("the sale is open"), "{}", ann.page.html);
 
-    // Who saves an opening that has passed wants to sell at once.
+    // Saving an opening time that has already passed means "open immediately".
     let now = with(&body, json!({"draft": true, "startsAt": "2026-12-26T19:30:00Z"}));
     let draft = created(&world, &token, &now).await;
     world.post(&format!("/showtimes/{draft}/publish")).token(&token).send().await.expect(StatusCode::OK);
@@ -238,7 +240,7 @@ async fn draw_opened_early_shows_original_time() {
     assert_eq!(draw["movedFrom"], "2026-11-21T09:00:00Z", "{draw}");
 }
 
-/// Ann postpones the opening. Bob's page is older, and he changes something else.
+/// Ann postpones the opening. Bob changes another field on a stale page.
 #[tokio::test(start_paused = true)]
 async fn stale_page_does_not_revert_settings() {
     let world = World::new().with_public_url(ORIGIN);
@@ -266,7 +268,7 @@ async fn stale_page_does_not_revert_settings() {
     let now = sale().await["sale"].clone();
     assert_eq!([&now["opensAt"], &now["maxSeatsPerBuyer"]], [&json!("2026-11-22T09:00:00Z"), &json!(4)]);
 
-    // The same for the speed of the line, its message, and an order that was meant for another state.
+    // Conflicts are also detected for the admission rate, the queue message, and an action meant for another state.
     let status = async || world.get(&format!("/showtimes/{showtime}/queue")).send().await.expect(StatusCode::OK);
     let [pace, message, line] = ["pace", "message", "line"].map(|part| format!("{console}/{part}"));
     ann.open(&console).await;
@@ -319,7 +321,7 @@ async fn stale_page_does_not_overwrite_emails_or_blocks() {
     assert!(bob.page.contains("<bdi>press</bdi>") && bob.page.contains("value=\"cameras\""), "{}", bob.page.html);
     bob.submit(&path, &keep("cameras")).await.expect(409, "other");
     bob.submit(&path, &[("overlap", "move")]).await.expect(200, "other");
-    // Ann's page still shows them as kept for the press.
+    // Ann's page still shows the seats as blocked for the press.
     let release = [("words", "Stalls A 1"), ("reason", ""), ("channel", ""), ("do", "release")];
     ann.submit(&path, &release).await.expect(412, "other");
     assert_eq!(world.actual_seats(&showtime)["states"]["Stalls-A-1"], "blocked");
@@ -379,7 +381,7 @@ async fn area_shrinks_to_sold_count_and_survives_restart() {
     size(2).send().await.expect(StatusCode::OK);
     assert_eq!(hold(&world, &id, places(1)).await.1.status, 409);
 
-    // One colleague keeps places back on a page from before the other made room.
+    // One user blocks standing places on a page loaded before the other raised the capacity.
     let (mut office, path) = (signed_in(&world, ORGANISATION).await, format!("/organiser/showtimes/{id}/seats"));
     office.open(&path).await;
     size(9).send().await.expect(StatusCode::OK);

@@ -1,4 +1,4 @@
-//! What organisers see and do while a showtime sells, and which settings they can change.
+//! The live dashboard and the settings page of a sale.
 
 use crate::support;
 use crate::support::World;
@@ -15,7 +15,7 @@ async fn status(world: &World, showtime: &str) -> Value {
     answer.expect(StatusCode::OK)
 }
 
-/// The figure with this name on the page.
+/// The value of the named statistic on the page.
 #[track_caller]
 fn statistic(browser: &Browser<'_>, name: &str) -> String {
     let html = &browser.page.html;
@@ -90,7 +90,7 @@ async fn early_opening_can_be_undone() {
     hold("late").send().await.expect_problem(409, "wrong_queue_state");
     assert_eq!(world.actual_seats(&showtime)["states"]["Stalls-A-1"], "available");
 
-    // The same by JSON. A draw cannot be undone, once it is made.
+    // Repeat through the JSON API. A completed draw cannot be undone.
     let call = async |showtime: &str, order: &str, key: &str| {
         let call = world.post(&format!("/showtimes/{showtime}/queue/{order}")).token(&world.organizer().await);
         call.key(key).send().await

@@ -1,4 +1,4 @@
-//! A hot on-sale has a group for itself: chosen when it is planned, or by a move while nobody has come.
+//! A high-demand sale gets a dedicated Raft group, either when it is planned or by moving before any buyer arrives.
 
 use crate::concurrent_edits::{created, hold, planned, with};
 use crate::support::browser::ORIGIN;
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 use std::time::Duration;
 use vestibule_engine::GroupId;
 
-/// The body on the evening of that day of December.
+/// Returns the body with its start on the evening of that day in December.
 fn on(body: &Value, day: u32) -> Value {
     with(body, json!({"startsAt": format!("2026-12-{day}T19:30:00Z")}))
 }
@@ -29,7 +29,7 @@ async fn crowded(world: &World, token: &str, body: &Value) -> String {
     first
 }
 
-/// Puts a second show into the first group. A draft takes the turn of the other group, and is dropped.
+/// Puts a second showtime into the first group. A temporary draft uses up the other group's turn.
 async fn crowded_beside(world: &World, token: &str, body: &Value) {
     let draft = created(world, token, &with(&on(body, 25), json!({"draft": true, "sale": {}}))).await;
     created(world, token, &on(body, 26)).await;
@@ -96,11 +96,11 @@ async fn unused_sale_moves_with_its_settings() {
     world.post(&format!("/showtimes/{old}/queue/open")).token(&token).send().await.expect(StatusCode::OK);
     let before = read(&world, &token, &format!("/showtimes/{old}")).await;
 
-    // The new group gives no answer: the old sale is closed, and a repetition goes on from there.
+    // The new group is unreachable, so the move stops after closing the old sale. A retry resumes from there.
     world.cluster.unreachable_groups.lock().insert(GroupId(2));
     assert!(choose(&world, &token, &old, true, "move").await.status.is_server_error());
     world.cluster.unreachable_groups.lock().clear();
-    // The gateway refuses at once until it has heard of the group again.
+    // The gateway fails fast until it has reached the group again.
     choose(&world, &token, &old, true, "move").await;
     world.advance(Duration::from_secs(5)).await;
     let moved = choose(&world, &token, &old, true, "move").await.expect(StatusCode::OK);

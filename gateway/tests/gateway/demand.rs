@@ -1,4 +1,4 @@
-//! How far buyers got, and how fast shows sold.
+//! Demand statistics: the conversion funnel and sales speed.
 
 use crate::support::browser::{ORIGIN, signed_in};
 use crate::support::{World, eur};
@@ -71,14 +71,14 @@ async fn funnel_counts_each_ticket_once_at_its_last_step() {
     let (access, _, admission) = world.admitted(&showtime).await;
     let paid = order(&world, &access, &hold(&world, &showtime, &admission, seat("Stalls-B-1")).await).await;
     pay(&world, &access, &paid).await;
-    // One takes a seat twice and orders neither, one never pays.
+    // One buyer holds a seat twice without ordering, and another never pays.
     let (access, _, admission) = world.admitted(&showtime).await;
     let first = hold(&world, &showtime, &admission, seat("Stalls-A-1")).await;
     assert!(world.call("DELETE", &format!("/holds/{first}")).token(&access).send().await.status.is_success());
     hold(&world, &showtime, &admission, seat("Stalls-A-3")).await;
     let (access, _, admission) = world.admitted(&showtime).await;
     order(&world, &access, &hold(&world, &showtime, &admission, seat("Circle-A-1")).await).await;
-    // There is room for two, so these wait.
+    // The capacity is two, so these buyers wait.
     join(&world, &showtime).await;
     let (guest, ticket) = join(&world, &showtime).await;
     leave(&world, &guest, &ticket).await;
@@ -87,7 +87,7 @@ async fn funnel_counts_each_ticket_once_at_its_last_step() {
         ["queued 5 1 1", "called 3 0 0", "entered 3 0 0", "chose 3 1 0", "ordered 2 1 0", "paid 1 0 0"]
     );
 
-    // All times run out, and the one who waited misses the call. Then one only looks, and one is called.
+    // All deadlines pass, and the waiting buyer misses their turn. Then one buyer only browses, and another is called.
     wait(&world, 1_200).await;
     let (access, ticket, _) = world.admitted(&showtime).await;
     leave(&world, &access, &format!("/showtimes/{showtime}/queue/entries/{ticket}")).await;
@@ -139,7 +139,8 @@ async fn shows_are_compared_by_how_fast_they_sold() {
     let (fast, slow) = (world.showtime(sale.clone()).await, world.showtime(sale).await);
     let token = world.organizer().await;
     assert!(world.post(&format!("/showtimes/{fast}/queue/open")).token(&token).send().await.status.is_success());
-    // Of 15 places: 4 after a minute, to one buyer in two orders; 9 after half an hour; one more that is refunded.
+    // Of 15 places, 4 sell after a minute (two orders by one buyer) and 9 after half an hour. One more is sold and
+    // refunded.
     world.advance(Duration::from_secs(60)).await;
     let ann = world.guest().await;
     buy(&world, &fast, &ann, json!({"seats": ["Stalls-B-1", "Stalls-B-2", "Stalls-B-3"]})).await;
@@ -171,7 +172,7 @@ async fn shows_are_compared_by_how_fast_they_sold() {
     assert!(page.contains("30 minutes") && page.html.matches(" checked>").count() == 2, "{}", page.html);
     assert!(!office.open(&format!("/organiser/figures?show={slow}")).await.contains("30 minutes"));
 
-    // Nobody else gets them.
+    // Other organisations cannot see the statistics.
     let mut stranger = signed_in(&world, "Other House").await;
     assert!(!stranger.open(&format!("/organiser/figures?show={fast}")).await.contains("Hamlet"));
     assert_eq!(stranger.open(&format!("/organiser/showtimes/{fast}/figures")).await.status, 403);

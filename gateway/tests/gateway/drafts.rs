@@ -1,4 +1,4 @@
-//! Drafts: nobody but their house sees them, and publishing puts all dates on sale at once.
+//! Drafts: only their organisation can see them, and publishing puts all dates on sale together.
 
 use crate::support::browser::{Browser, ORIGIN, signed_in};
 use crate::support::{InjectedFault, World, eur, venue};
@@ -114,8 +114,8 @@ async fn several_dates_go_on_sale_together_and_once() {
     let event = format!("/events/{}", body["eventId"].as_str().unwrap());
     let id = draft(&world, &token, body).await;
     let publish = format!("/showtimes/{id}/publish");
-    // After each interruption the next request continues: before publishing, before the first showtime is created,
-    // before it is active.
+    // Fail before publishing, before the first showtime is created, and before it is active. Each retry resumes the
+    // work.
     for good in [0, 1, 1] {
         *world.cluster.injected_fault.lock() = Some((good, InjectedFault::NoLeader));
         let answer = world.post(&publish).token(&token).key(&format!("try {good}")).send().await;
@@ -325,7 +325,7 @@ async fn accessible_draft(world: &World, token: &str) -> (String, Value) {
     (draft(world, token, body).await, event)
 }
 
-/// A gateway stops after each step in turn, and another one finishes.
+/// The gateway fails after each step in turn, and another gateway completes the work.
 #[tokio::test(start_paused = true)]
 async fn publishing_resumes_after_failure_at_any_step() {
     let mut stopped = 0;
@@ -375,7 +375,7 @@ async fn concurrent_draft_edit_reports_conflict() {
     let publish = world.post(&format!("{path}/publish")).token(&token).header("if-match", &tag).send().await;
     publish.expect_problem(412, "version_mismatch");
 
-    // The same on the pages: Ann and Bob both open the limits, and Bob saves first.
+    // Repeat through the pages: Ann and Bob both open the limits step, and Bob saves first.
     let (mut ann, mut bob) = (signed_in(&world, ORGANISATION).await, signed_in(&world, ORGANISATION).await);
     let limits = format!("/organiser/drafts/{id}/limits");
     ann.open(&limits).await.expect(200, "planner");

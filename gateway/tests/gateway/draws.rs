@@ -1,5 +1,5 @@
-//! Draws that everybody can check: the entrants are public before anybody can know the order, and the randomness is a
-//! round of drand that the gateway fetches.
+//! Verifiable draws: the entrants are published before the order can be known, and the gateway fetches the randomness
+//! from drand.
 
 use crate::support::browser::{Browser, ORIGIN};
 use crate::support::{World, config};
@@ -78,7 +78,7 @@ async fn entrants_are_published_before_randomness() {
     world.cluster.audit();
 }
 
-/// A browser that has just joined a line before its opening.
+/// A browser that has just joined a queue before its opening.
 async fn joined<'a>(world: &'a World, showtime: &str) -> Browser<'a> {
     let path = format!("/showtimes/{showtime}");
     let mut browser = Browser::new(world);

@@ -1,4 +1,4 @@
-//! What buyers are sent: mail, their tickets as files, and word of their turn.
+//! Notifications to buyers: emails, ticket attachments and turn alerts.
 
 use crate::amend::{buyer, event_of};
 use crate::support::browser::{Browser, signed_in};
@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 use vestibule_engine::{NoteMailBounce, OrderId, SetLimits, ShardCommand, ShowtimeId};
 
-/// An order of one seat by somebody who reads this language. It is paid unless it is free.
+/// Orders one seat as a buyer with this language, and pays unless the seat is free.
 async fn bought(fixture: &RelayFixture, showtime: &str, seat: &str, name: &str, language: &str) -> Order {
     let (world, token) = (&fixture.world, fixture.world.guest().await);
     let hold = world.post(&format!("/showtimes/{showtime}/holds")).token(&token).key("hold");
@@ -26,13 +26,13 @@ async fn bought(fixture: &RelayFixture, showtime: &str, seat: &str, name: &str, 
     order
 }
 
-/// The staff send something to a path below a showtime.
+/// Sends a staff request to a subpath of a showtime.
 async fn change(fixture: &RelayFixture, showtime: &str, what: &str, body: Value) {
     let answer = fixture.staff("POST", &format!("/showtimes/{showtime}/{what}"), body).await;
     assert!(answer.status.is_success(), "{}", answer.line());
 }
 
-/// A line that takes people now, and opens in a minute.
+/// A queue that can be joined now and opens in a minute.
 async fn queued_sale(world: &World) -> String {
     let sale = json!({"method": "fifo", "prequeueAt": "2026-11-20T09:00:00Z", "opensAt": "2026-11-20T09:01:00Z"});
     let showtime = world.showtime(sale).await;
@@ -40,7 +40,7 @@ async fn queued_sale(world: &World) -> String {
     showtime
 }
 
-/// A new guest joins a line. Gives their token, and the path of their contact.
+/// Joins a queue as a new guest. Returns the token and the path of the contact details.
 async fn joined(world: &World, showtime: &str) -> (String, String) {
     let (token, entries) = (world.guest().await, format!("/showtimes/{showtime}/queue/entries"));
     let ticket = world.post(&entries).token(&token).send().await.expect(StatusCode::CREATED);
@@ -67,7 +67,7 @@ async fn ticket_email_uses_buyer_language_and_custom_template() {
     let own = lines(&all["items"], &["/own", "/kind", "/language"]).into_iter().filter(|it| it.starts_with("true"));
     assert_eq!(own.collect::<Vec<_>>(), ["true tickets de"]);
 
-    // A relay learns of a change within a second.
+    // The relay picks up a change within a second.
     fixture.world.advance(SECOND).await;
     fixture.order("B-1").await;
     let order = bought(&fixture, &fixture.showtime, "Stalls-A-1", "Jörg <i>{show}", "de").await;
@@ -158,7 +158,7 @@ async fn refund_sends_email_but_partial_transfer_does_not() {
     let [tickets] = fixture.expect_emails().await;
     assert_contains_all(&tickets.subject, &["Your tickets"]);
 
-    // The rest of this one never comes. An order of which nothing was paid ends without a mail.
+    // The rest of this payment never arrives. A completely unpaid order expires without an email.
     fixture.choose_transfer(&lost).await;
     fixture.book(&lost, "transfers", json!({"amount": eur(1_000)})).await.expect(StatusCode::OK);
     fixture.order("B-3").await;
@@ -175,7 +175,7 @@ async fn pending_transfer_is_notified_of_reschedule_expiry_and_cancellation() {
     fixture.offer_transfers(7).await;
     fixture.world.advance(SECOND).await;
     fixture.choose_transfer(&fixture.order("B-1").await).await;
-    // This one is in a checkout, and sees the move there.
+    // This buyer is at checkout, and sees the new date there.
     fixture.order("B-2").await;
     let [_] = fixture.expect_emails().await;
     change(&fixture, &fixture.showtime, "move", json!({"startsAt": "2026-12-27T18:30:00Z", "reason": "Ill"})).await;
@@ -290,7 +290,7 @@ async fn organiser_previews_template_and_sends_test_email() {
     let fixture = RelayFixture::open().await;
     let (mut office, page) = (signed_in(&fixture.world, ORGANISATION).await, "/organiser/mail/refund/en");
     office.open("/organiser/mail").await;
-    // A browser does not send what follows the # in the address of a form.
+    // Browsers do not send the fragment of a form's URL.
     office.send("POST", "/organiser/mail", office.fill("/organiser/mail#look", &[("colour", "#004488")])).await;
     office.open(page).await;
     let typed = [("subject", "Sorry from {house}"), ("text", "<script>Come again</script>")];

@@ -1,11 +1,11 @@
-//! Who may take part in a sale.
+//! Entry gates, which restrict who may take part in a sale.
 
 use crate::support::identity::PASSWORD;
 use crate::support::notifications::RelayFixture;
 use crate::support::shop::{HOUR, text};
 use serde_json::{Value, Value::Null, json};
 
-/// A sale with this entry, and the call that joins it.
+/// Creates a sale with these entry requirements. Also returns the API call that joins it.
 async fn sale(fixture: &RelayFixture, method: &str, entry: Value) -> (String, String) {
     let (world, show) = (&fixture.world, fixture.world.open_sale(method).await);
     world.ok(&world.organizer().await, &format!("PATCH /showtimes/{show}/entry"), entry).await;

@@ -1,4 +1,4 @@
-//! Accounts, teams and gates, as people meet them in a browser without scripts.
+//! The account, team and entry gate pages, without JavaScript.
 
 use crate::support::browser::{Browser, ORIGIN, Page, signed_in};
 use crate::support::notifications::{RelayFixture, assert_contains_all, link_in};
@@ -11,14 +11,14 @@ use vestibule_auth::{totp, provider, proof_of_work};
 const PASSWORD: &str = " purple lamp under water ";
 const TEAM: &str = "/organiser/team";
 
-/// What stands between two marks on a page.
+/// The text between two markers on a page.
 #[track_caller]
 fn between(page: &Page, from: &str, to: &str) -> String {
     let (_, rest) = page.html.split_once(from).unwrap_or_else(|| panic!("no {from}: {}", page.html));
     rest.split(to).next().unwrap().replace("&quot;", "\"").replace("&#x2f;", "/").replace("&amp;", "&")
 }
 
-/// Sends a form of the page to the page's own address, and checks that the next page says something.
+/// Submits a form to the current page's URL, and asserts that the next page contains `says`.
 async fn send(browser: &mut Browser<'_>, typed: &[(&str, &str)], says: &str) {
     let path = browser.path.clone();
     // A page may have several forms, so only the key is taken from it.
@@ -31,13 +31,13 @@ async fn assert_page_contains(browser: &mut Browser<'_>, path: &str, says: &str)
     assert_contains_all(&browser.open(path).await.html, &[says]);
 }
 
-/// The link in the next mail.
+/// The link in the next email.
 async fn emailed_link(fixture: &RelayFixture) -> String {
     let [mail] = fixture.expect_emails().await;
     link_in(&mail.text).to_owned()
 }
 
-/// Somebody with a confirmed account.
+/// A browser signed in to a newly confirmed account.
 async fn registered<'a>(fixture: &'a RelayFixture, email: &str) -> Browser<'a> {
     let mut browser = Browser::new(&fixture.world);
     browser.open("/account/register").await;
@@ -47,19 +47,19 @@ async fn registered<'a>(fixture: &'a RelayFixture, email: &str) -> Browser<'a> {
     browser
 }
 
-/// Sets up an authenticator app, and gives a recovery code.
+/// Sets up a TOTP authenticator app and returns a recovery code.
 async fn set_up_app(fixture: &RelayFixture, browser: &mut Browser<'_>) -> String {
     browser.open(&browser.page.link("/account/authenticator")).await;
     let secret = between(&browser.page, "name=\"secret\" value=\"", "\"");
     send(browser, &[("secret", &secret), ("code", "12")], "This code is wrong").await;
     let now = totp::at(&totp::read_secret(&secret).unwrap(), fixture.world.clock.now().0 / 30_000);
     send(browser, &[("secret", &secret), ("code", &now)], "Save your recovery codes").await;
-    // Its owner is told by mail.
+    // The account's owner is notified by email.
     fixture.expect_emails::<1>().await;
     between(&browser.page, "dir=\"ltr\">", "\n")
 }
 
-/// Somebody new whom an admin invites, and who comes into the house.
+/// Invites a new user and signs them in to the organisation.
 async fn colleague<'a>(fixture: &'a RelayFixture, admin: &mut Browser<'_>, name: &str, role: &str) -> Browser<'a> {
     admin.open(TEAM).await;
     send(admin, &[("do", "invite"), ("email", &format!("{name}@example.org")), ("role", role)], "on its way").await;

@@ -1,4 +1,4 @@
-//! Keys that turn, and the key of operators.
+//! Key rotation, and the operator key.
 
 use crate::support::browser::Browser;
 use crate::support::notifications::RelayFixture;
@@ -9,7 +9,7 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use serde_json::{Value, Value::Null, json};
 use vestibule_gateway::OldKeys;
 
-/// An access token as anybody can make it who has had a gateway.
+/// Forges an access token with the keys available on a compromised gateway.
 fn forged(mut claims: Value) -> String {
     let usual = json!({"iss": "https://vestibule.local", "aud": "vestibule", "sub": "user_00000000000000000000000009", "jti": "1", "exp": START / 1_000 + 600, "nbf": 0, "iat": START / 1_000});
     usual

@@ -1,4 +1,4 @@
-//! The books of a house, and the payout lists of its provider.
+//! An organisation's ledger, and payout reconciliation.
 
 use crate::support::eur;
 use crate::support::shop::{DAY, ORGANISATION, SERVICES, Shop, lines};
@@ -7,8 +7,8 @@ use http::StatusCode;
 use serde_json::{Value, json};
 use vestibule_fakes::{Fake, Service};
 
-/// Two shows of one house. On 20 November three seats are sold by card and one by transfer. A day later a part of one goes
-/// back, one is disputed, and the transfer is paid back in cash.
+/// Two showtimes of one organisation. On 20 November, three seats are sold by card and one by bank transfer. A day
+/// later, one order is partly refunded, one is disputed, and the transfer is refunded in cash.
 async fn two_days(service: Service) -> ([Shop; 2], Fake) {
     let (shop, fake) = Shop::at(service).await;
     let other = Shop::open(shop.world.another_gateway_with_account(&fake), ORGANISATION).await;
@@ -78,7 +78,7 @@ async fn ledger_filters_by_day_and_method_and_is_private() {
 async fn ledger_exports_match_entries_and_totals() {
     let ([shop, _], _) = two_days(Service::Mollie).await;
     let file = async |format: &str| shop.staff("GET", &format!("/ledger?format={format}"), Value::Null).await.body;
-    // The columns of what was paid, refunded and withdrawn, and of what is left.
+    // The columns for the paid, refunded, withdrawn and net amounts.
     let (columns, wanted) = ([4, 5, 6, 7], [200.0, 60.0, 50.0, 90.0]);
 
     let csv = String::from_utf8(file("csv").await.to_vec()).unwrap();

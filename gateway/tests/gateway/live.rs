@@ -1,4 +1,4 @@
-//! Live streams through real sockets: what they send, how clients reconnect, and how streams end.
+//! WebSocket and SSE streams over real sockets: messages, reconnection and shutdown.
 
 use crate::support;
 use crate::support::World;
@@ -20,7 +20,7 @@ use tokio_tungstenite::{WebSocketStream, client_async};
 use vestibule_gateway::{GatewayConfig, serve};
 
 const COMPACT: &str = "application/vnd.vestibule.seats.compact+json";
-/// A limit for waits that would otherwise never end.
+/// The timeout for waits that could otherwise hang.
 const TEST_TIMEOUT: Duration = Duration::from_secs(60);
 
 struct Served {
@@ -49,7 +49,7 @@ impl Served {
         Watcher::new(TcpStream::connect(self.address).await.unwrap(), &path).await.unwrap()
     }
 
-    /// Opens the stream of the line.
+    /// Opens the queue's SSE stream.
     async fn listen(&self, last_id: &str) -> Listener {
         let mut stream = TcpStream::connect(self.address).await.unwrap();
         let path = format!("/api/v1/showtimes/{}/queue/live", self.showtime);
@@ -74,7 +74,7 @@ impl Served {
     }
 }
 
-/// A client of the stream of the seats, with the state that it has received.
+/// A WebSocket client of the seat stream, with the state that it has received.
 struct Watcher<Io> {
     socket: WebSocketStream<Io>,
     states: Vec<u8>,
@@ -146,14 +146,14 @@ impl<Io: AsyncRead + AsyncWrite + Unpin> Watcher<Io> {
     }
 }
 
-/// A client of the stream of a line.
+/// An SSE client of the queue stream.
 struct Listener {
     stream: TcpStream,
     text: String,
 }
 
 impl Listener {
-    /// Reads until `wanted` has come, and returns everything up to there that was not returned before.
+    /// Reads until `wanted` appears, and consumes and returns the text up to that point.
     async fn until(&mut self, wanted: &str) -> String {
         loop {
             if let Some(end) = self.text.find(wanted).map(|at| at + wanted.len()) {
@@ -220,7 +220,7 @@ async fn reconnecting_client_gets_missed_changes_or_snapshot() {
     let backup = served.world.cluster.back_up();
     served.hold(&ann, "1", json!(["Stalls-A-2"])).await;
 
-    // With the history, and with the sequence alone, as old clients send it.
+    // Resume with history and sequence, and with the sequence alone, as old clients do.
     for since in [id.clone(), seen["sequence"].to_string()] {
         let again = served.watch(&since).await.read().await;
         assert_eq!((&again["since"], &again["changes"]), (&seen["sequence"], &json!({"held": [1]})), "{since}");
@@ -269,7 +269,7 @@ async fn shutdown_asks_clients_to_reconnect() {
     served.stop.send(()).unwrap();
     assert_eq!(watcher.end().await, (1012, "this gateway stops: come again within 5 s".to_owned()));
     drop(watcher);
-    // Every client gets another time, since the next gateway would get them all at once.
+    // Each client gets a different retry delay (jitter), so that they do not all reconnect at once.
     listener.until("retry: ").await;
     // The regular end of a chunked body, and not a broken connection.
     listener.until("\r\n0\r\n\r\n").await;

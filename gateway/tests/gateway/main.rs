@@ -1,4 +1,5 @@
-//! The gateway through its router, over the real state machines. One program, since each takes long to build.
+//! Gateway integration tests, through the router and against the real state machines. They share one binary to save
+//! build time.
 
 #![allow(clippy::unwrap_used, reason = "a test that cannot go on fails")]
 

@@ -1,4 +1,4 @@
-//! The description of the calls, as programs and people read it.
+//! The OpenAPI document and the API reference page.
 
 use crate::support::World;
 use crate::support::openapi_validation::{DOCUMENT, validate};

@@ -76,13 +76,13 @@ async fn cluster_routes_require_operator() {
             assert_eq!((refused.status, refused.code().as_str()), (StatusCode::FORBIDDEN, "wrong_role"), "{name}");
         }
         let answer = ask(Some(&admin)).await;
-        // Nobody has an account here, and no mail is sent.
+        // This test has no accounts and no relay, so these errors also mean that access was granted.
         let is_let_in = answer.status.as_u16() < 400 || ["no_such_user", "not_relayed"].contains(&&*answer.code());
         assert!(is_let_in, "{name}: {}", answer.line());
         seen += 1;
     }
     assert_eq!(seen, 21);
-    // The same in the browser: organisers are refused, and told which link is needed.
+    // In the browser, organisers are refused too, and the page names the link that is needed.
     let link = world.gateway.sign_in_link("Opera", Duration::from_secs(60)).await.unwrap();
     let path = link.strip_prefix(ORIGIN).unwrap().to_owned();
     let mut opera = Browser::new(&world);

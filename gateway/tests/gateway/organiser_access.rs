@@ -1,4 +1,4 @@
-//! Access rights, and organisers in the browser.
+//! Organiser sign-in, queue controls and tenant isolation.
 
 use crate::support;
 use crate::support::World;
@@ -21,7 +21,7 @@ async fn sign_in_link_is_single_use() {
     browser.open("/organiser").await.expect(401, "no_sign_in");
     let link = world.gateway.sign_in_link(ORGANISATION, Duration::from_secs(60)).await.unwrap();
     let path = link.strip_prefix(ORIGIN).unwrap().to_owned();
-    // Programs open links too, to show a preview.
+    // Link previewers also open links.
     Browser::new(&world).open(&path).await.expect(200, "sign_in");
     browser.open(&path).await.expect(200, "sign_in");
     let twice = browser.fill(&path, &[]);
@@ -197,7 +197,7 @@ async fn organisations_are_isolated() {
     let other = world.gateway.organizer_token("Opera").await.unwrap().token;
 
     let mut seen = BTreeSet::new();
-    // Only a key vouches for buyers: see `entry`.
+    // Only an API key can vouch for buyers: see `entry`.
     for right in rights().into_iter().filter(|right| right.who == Who::House && right.path != "/api/v1/buyers") {
         let path = right.path.replace("{showtime}", showtime).replace("{event}", event).replace("{venue}", venue);
         let path = path

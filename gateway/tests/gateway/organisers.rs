@@ -90,8 +90,7 @@ async fn organiser_creates_sale_from_seating_plan() {
     world.cluster.audit();
 }
 
-/// Everything that is put on sale here begins in an hour, and its sale ends then, unless the organiser sets another
-/// end.
+/// Each showtime here starts in an hour. Its sale ends then, unless the organiser sets another end.
 #[tokio::test(start_paused = true)]
 async fn a_show_is_sold_until_it_begins() {
     let world = World::new();
@@ -362,7 +361,7 @@ async fn a_draw_takes_the_randomness_that_was_planned_and_no_other() {
     let draw = world.get(&format!("{path}/draw")).send().await.json();
     assert_eq!((&draw["beacon"], &draw["entrants"]), (&json!("00ffa5"), &json!(1)));
 
-    // Repeating it succeeds, and another value comes too late.
+    // Resubmitting the same value succeeds; a different value is refused.
     record(&organiser, good).await.expect(StatusCode::OK);
     record(&organiser, json!({"round": 71, "randomness": "01"})).await.expect_problem(409, "already_exists");
     world.cluster.audit();

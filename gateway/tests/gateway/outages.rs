@@ -1,4 +1,4 @@
-//! Parts of the cluster that a gateway cannot reach, and crowds that wait for them: everything else is sold on.
+//! Failure isolation: other sales continue while part of the cluster is unreachable or one showtime is overloaded.
 
 use crate::support::browser::ORIGIN;
 use crate::support::{TestResponse, START, World, config};
@@ -13,7 +13,7 @@ use vestibule_cluster::unreached::Unreached;
 use vestibule_engine::{GroupId, ShowtimeId, Timestamp};
 use vestibule_gateway::GatewayConfig;
 
-/// A gateway with this many places, and two shows that are open, each in a group of its own.
+/// A gateway with this many request slots, and two open showtimes in different groups.
 async fn two_shows(requests_max: usize, method: &str) -> (World, String, String) {
     let world = World::with(GatewayConfig { requests_max, ..config() });
     let sale = || json!({"method": method, "opensAt": "2026-11-20T09:00:00Z"});
@@ -30,7 +30,7 @@ fn group_of(showtime: &str) -> GroupId {
     showtime.parse::<ShowtimeId>().expect("an id").group()
 }
 
-/// Somebody takes a seat, and how long that takes.
+/// Holds a seat. Returns the response and its latency.
 async fn hold(world: &World, showtime: &str, seat: &str) -> (TestResponse, Duration) {
     let begun = Instant::now();
     let guest = world.guest().await;
@@ -55,13 +55,14 @@ async fn a_dead_group_stops_only_its_own_shows() {
     world.cluster.unreachable_groups.lock().insert(group_of(&dead));
     world.advance(Duration::from_secs(10)).await;
 
-    // Far more people than the gateway has places wait for the dead show. Meanwhile the other one sells.
+    // Far more requests wait for the unreachable showtime than the gateway has slots. The other showtime keeps selling.
     let begun = Instant::now();
     let crowd = join_all((0..1_000).map(|_| world.get(&line).send()));
     let (crowd, (held, took)) = tokio::join!(crowd, hold(&world, &healthy, "Stalls-A-1"));
     held.expect(StatusCode::CREATED);
     assert_eq!(took, Duration::ZERO, "nobody waits for another show");
-    // One failure answers all who wait, with the last status and its age. The others are told why they are not served.
+    // After one failed query, all waiting requests get the last status and its age. The rest are rejected with a
+    // reason.
     let timeout = config().read_patience;
     assert!(begun.elapsed() < timeout * 2, "it took {:?}", begun.elapsed());
     let (served, shed): (Vec<_>, Vec<_>) = crowd.into_iter().partition(|answer| answer.status == StatusCode::OK);
@@ -74,7 +75,7 @@ async fn a_dead_group_stops_only_its_own_shows() {
     assert_eq!(metric_value(&world, "vestibule_gateway_requests_shed_from_share_total").await, 700);
     assert_eq!(metric_value(&world, "vestibule_gateway_groups_silent").await, 1);
 
-    // From now on nobody waits, and one query at a time looks whether the group is back.
+    // Requests now fail fast, and one query at a time probes whether the group has recovered.
     world.cluster.unanswered_requests.store(0, Ordering::SeqCst);
     let begun = Instant::now();
     for _ in 0..10 {
@@ -88,7 +89,7 @@ async fn a_dead_group_stops_only_its_own_shows() {
     let refused = world.get(&format!("/showtimes/{dead}/seats")).send().await;
     refused.expect_problem(503, "unavailable");
 
-    // Once the group is back, its show goes on.
+    // The sale resumes once the group recovers.
     world.cluster.unreachable_groups.lock().clear();
     for _ in 0..4 {
         world.advance(Duration::from_secs(1)).await;
@@ -116,7 +117,7 @@ async fn pages_show_age_of_stale_status() {
 async fn busy_showtime_leaves_slots_for_others() {
     let (world, hot, other) = two_shows(40, "passthrough").await;
     let guest = world.guest().await;
-    // Commands hang, as in a moment of many orders.
+    // Commands stall, as during a burst of orders.
     world.cluster.stalled.send_replace(true);
     let path = format!("/showtimes/{hot}/holds");
     let body = || json!({"seats": ["Stalls-A-1"]});
@@ -151,7 +152,7 @@ async fn gateway_reports_unreachable_nodes_and_clock_skew() {
     assert_eq!(metric_value(&world, "vestibule_gateway_node_unreached{node=\"3\"}").await, 0);
     assert_eq!(metric_value(&world, "vestibule_gateway_clock_ahead_milliseconds").await, -8_000);
 
-    // Of two clocks, the wild one does not count.
+    // Of two node clocks, the outlier is ignored.
     for wild in [START - 3_600_000, START + 3_600_000] {
         let mut other = node(2);
         other.clock = Some(Timestamp(wild));
@@ -169,7 +170,7 @@ async fn cached_queue_can_be_joined_during_directory_outage() {
     );
     let other = world.another_gateway().with_public_url(crate::support::browser::ORIGIN);
     let mut buyer = crate::support::browser::Browser::new(&other);
-    // It has the token keys, as every gateway that serves.
+    // Load the token keys first, as any gateway in service has done.
     other.guest().await;
     buyer.open(&page).await;
     world.cluster.unreachable_groups.lock().insert(vestibule_engine::GroupId::DIRECTORY);

@@ -14,12 +14,12 @@ use std::time::Duration;
 use vestibule_engine::{PaymentId, PaymentOutcome};
 use vestibule_gateway::{Charge, ChargeError, Gateway, PaymentProvider};
 
-/// An open line that admits one buyer at a time.
+/// An open queue that admits one buyer at a time.
 fn slow_queue() -> Value {
     json!({"opensAt": "2026-11-20T09:00:00Z", "admission": {"maxActive": 1, "ratePerMinute": 60}})
 }
 
-/// A sale without a line.
+/// A sale without a queue.
 fn no_queue() -> Value {
     json!({"method": "passthrough", "opensAt": "2026-11-20T09:00:00Z"})
 }
@@ -34,7 +34,7 @@ async fn admitted_browser<'a>(world: &'a World, showtime: &str) -> Browser<'a> {
     browser
 }
 
-/// The same with two held seats, on the checkout page.
+/// An admitted browser on the checkout page, with two held seats.
 async fn at_checkout<'a>(world: &'a World, showtime: &str) -> (Browser<'a>, String) {
     let mut browser = admitted_browser(world, showtime).await;
     let path = format!("/showtimes/{showtime}");
@@ -54,7 +54,7 @@ async fn purchase_works_with_forms_alone() {
     let event = ann.page.link("/events/event_");
     assert!(ann.open(&event).await.expect(200, "event").contains(&path));
     ann.open(&path).await.expect(200, "outside");
-    // Opening pages does not make anybody a guest.
+    // A GET does not create a guest.
     assert!(ann.cookies.is_empty());
     ann.submit(&format!("{path}/join"), &[]).await.expect(200, "called");
 
@@ -113,7 +113,7 @@ async fn csrf_check_rejects_cross_site_requests() {
         // The browser does not get somebody else's cookie either.
         assert!(!answer.headers.contains_key("set-cookie"));
 
-        // The same cookie with JSON calls.
+        // The check also covers JSON calls that use the cookie.
         let call = world.post(&format!("{path}/holds")).header("cookie", &cookies).header(name, value).key("k");
         call.json(json!({"best": {"quantity": 1}})).send().await.expect_problem(403, "foreign_origin");
         // Reading is allowed: other sites cannot see the response.
@@ -149,7 +149,7 @@ async fn other_buyers_holds_are_inaccessible() {
         assert!(!answer.contains("ann@"));
     }
     assert_eq!(world.actual_seats(&showtime), before);
-    // A visitor without anything finds nothing either.
+    // A visitor without a session has no access either.
     let mut eve = Browser::new(&world);
     assert_eq!(eve.send("POST", &format!("/holds/{hold}/release"), "key=k".to_owned()).await.status, 404);
 }
@@ -206,7 +206,7 @@ async fn a_second_tab_shows_what_the_first_one_bought() {
     let (mut ann, hold) = at_checkout(&world, &showtime).await;
     let order = format!("/holds/{hold}/order");
     let typed = [("name", "Ann Byrne"), ("email", "ann@example.org"), ("card", "tok_ok")];
-    // Another page has another key.
+    // Each rendered page has its own key.
     let second = ann.fill(&order, &typed).replace("key=", "key=1");
     ann.submit(&order, &typed).await.expect(200, "paid");
     let bought = ann.path.clone();
@@ -370,12 +370,12 @@ async fn link_opens_queue_position_on_another_device() {
     let picture = world.plain("GET", &format!("{link}/code.svg")).send().await;
     assert_eq!((picture.status.as_u16(), picture.header("content-type")), (200, "image/svg+xml"));
 
-    // It opens this place, and nothing else of its owner.
+    // The link grants access to this queue position only.
     assert!(!desktop.open("/tickets").await.expect(200, "other").contains(&there));
     desktop.open(&format!("/showtimes/{there}")).await.expect(200, "seats");
     assert!(!desktop.page.contains("/holds/"), "{}", desktop.page.html);
 
-    // The link from the JSON API, and who may ask for one.
+    // The JSON API also issues links, but only to authorised callers.
     let line = world.showtime(slow_queue()).await;
     let (access, ticket, admission) = world.admitted(&line).await;
     let call = format!("/showtimes/{line}/queue/entries/{ticket}/link");
@@ -467,7 +467,7 @@ async fn pages_retry_during_election_then_report_outage() {
     }
     ann.submit(&format!("{path}/join"), &[]).await.expect(200, "waiting");
 
-    // If the cluster does not answer, the page shows the last known place, and when it will reload.
+    // If the cluster is unavailable, the page shows the last known queue position and when it will reload.
     world.cluster.down.store(true, Ordering::SeqCst);
     world.advance(Duration::from_secs(30)).await;
     let page = ann.open(&path).await.expect(503, "lost").clone();
@@ -482,7 +482,7 @@ async fn pages_retry_during_election_then_report_outage() {
     assert!(!answer.header("retry-after").is_empty());
 }
 
-/// Takes the money, but answers only after this many requests.
+/// A provider that charges the card but responds only after a set number of requests.
 struct Slow {
     silent: AtomicU32,
     charged: Mutex<BTreeSet<PaymentId>>,
@@ -677,7 +677,7 @@ async fn changing_hold_keeps_other_seats() {
         lines.map(|line| line.split('"').next().unwrap().to_owned()).collect::<Vec<_>>().join(" ")
     };
     assert_eq!(held(&ann.page), "Stalls-A-1 Stalls-A-2");
-    // A seat from the list, the best one in the circle, and removing one.
+    // Add a seat from the list, add the best one in the circle, then remove one.
     for (typed, now) in [
         (&[("add", "Stalls-A-3")][..], "Stalls-A-1 Stalls-A-2 Stalls-A-3"),
         (&[("remove", "Stalls-A-1")], "Stalls-A-2 Stalls-A-3"),

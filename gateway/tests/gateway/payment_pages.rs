@@ -1,4 +1,4 @@
-//! Money in a browser without scripts: what buyers read in each bad moment, and what staff book.
+//! Payment pages without JavaScript: the messages that buyers see for each failure, and manual bookings by staff.
 
 use crate::support::browser::{Browser, Page, signed_in};
 use crate::support::shop::{ORGANISATION, MINUTE, Order, SECOND, SERVICES, SITE, Shop, TIME_TO_PAY, text};
@@ -7,7 +7,7 @@ use http::StatusCode;
 use serde_json::json;
 use vestibule_fakes::{Fake, RefundFate, Service, Trouble};
 
-/// A buyer who has ordered a seat in the stalls and chosen this way, and the id of the order.
+/// Orders a seat in the stalls with this payment method. Returns the browser and the order's id.
 async fn ordered<'a>(shop: &'a Shop, seat: &str, way: &str) -> (Browser<'a>, String) {
     let (mut browser, path) = (Browser::new(&shop.world), format!("/showtimes/{}", shop.showtime));
     browser.open(&path).await;
@@ -20,7 +20,7 @@ async fn ordered<'a>(shop: &'a Shop, seat: &str, way: &str) -> (Browser<'a>, Str
     (browser, order)
 }
 
-/// Follows the link of the provider's page back to ours.
+/// Follows the return URL from the provider's hosted page.
 async fn return_from_provider<'a>(browser: &'a mut Browser<'_>, fake: &Fake) -> &'a Page {
     browser.open(fake.return_url_of(&fake.last_payment()).strip_prefix(SITE).unwrap()).await
 }
@@ -29,7 +29,7 @@ async fn reload<'a>(browser: &'a mut Browser<'_>) -> &'a Page {
     browser.open(&browser.path.clone()).await
 }
 
-/// Sends a file as the form of the books does.
+/// Uploads a file through the form on the finance page.
 async fn upload(shop: &Shop, what: &str, file: &str) -> Page {
     let part = |head: &str, text: &str| format!("--x\r\nContent-Disposition: form-data; {head}\r\n\r\n{text}\r\n");
     let body = part("name=\"key\"", "1") + &part("name=\"file\"; filename=\"a.csv\"", file) + "--x--";
@@ -84,7 +84,7 @@ async fn a_provider_that_is_down_or_slow_costs_no_seats() {
         fake.trouble(trouble, u32::MAX);
         let (mut ann, order) = ordered(&shop, "A-1", "page").await;
         assert_text(ann.page.expect(200, "to_pay"), "can’t reach our payment provider");
-        // The script that pays loads the page twice.
+        // The payment script loads the page twice.
         assert_text(reload(&mut ann).await, "can’t reach our payment provider");
         fake.recover();
         assert_text(ann.submit(&format!("/orders/{order}/pay"), &[("card", "page")]).await, "On to the payment");
@@ -148,7 +148,7 @@ async fn the_sandbox_has_a_page() {
     ann.submit(&sandbox, &[("action", "pay")]).await.expect(200, "paid");
 }
 
-/// A shop whose staff have offered transfers on their pages.
+/// A shop whose staff have enabled bank transfers in the back office.
 async fn with_transfers() -> (Shop, Fake) {
     let (shop, fake) = Shop::at(Service::Stripe).await;
     let (mut staff, sale) =

@@ -1,4 +1,4 @@
-//! Whom a gateway hears takes room inside, and whom nobody hears does not.
+//! Presence tracking: active buyers count against a sale's capacity, and idle ones do not.
 
 use crate::support;
 use crate::support::World;
@@ -9,7 +9,7 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt, DuplexStream, duplex};
 
-/// An open line with room for one buyer.
+/// An open queue that admits one buyer at a time.
 fn single_buyer_sale() -> Value {
     json!({"opensAt": "2026-11-20T09:00:00Z", "admission": {"maxActive": 1, "ratePerMinute": 6_000}})
 }
@@ -20,7 +20,7 @@ struct TestQueue<'a> {
 }
 
 impl TestQueue<'_> {
-    /// Somebody who joins: the token and the ticket.
+    /// Joins as a new guest. Returns the token and the queue ticket.
     async fn join(&self) -> (String, String) {
         let token = self.world.guest().await;
         let ticket = self.world.post(&self.entries).token(&token).send().await.expect(StatusCode::CREATED);
@@ -32,7 +32,7 @@ impl TestQueue<'_> {
         found.expect(StatusCode::OK)["state"].as_str().unwrap().to_owned()
     }
 
-    /// Lets time pass in short steps, so that the gateway reports in between.
+    /// Advances time in short steps, so that the gateway reports presence in between.
     async fn pass(&self, secs: u64) {
         for _ in 0..secs / 2 {
             self.world.advance(Duration::from_secs(2)).await;
@@ -44,7 +44,7 @@ fn commands(world: &World) -> u64 {
     world.cluster.commands.load(Ordering::SeqCst)
 }
 
-/// A world on the newest level whose gateway reports, with a line for one.
+/// A cluster on the newest level, with presence reporting and a queue that admits one buyer.
 async fn world() -> (World, String) {
     let world = World::new();
     let showtime = world.showtime(single_buyer_sale()).await;
@@ -79,14 +79,14 @@ async fn requests_and_streams_count_as_presence() {
     world.post(&format!("{}/{}/claim", queue.entries, ann.1)).token(&ann.0).send().await.expect(StatusCode::OK);
     let bob = queue.join().await;
 
-    // Looks at the seats.
+    // The buyer polls the seats.
     for _ in 0..5 {
         queue.pass(30).await;
         world.get(&format!("/showtimes/{showtime}/seats")).token(&ann.0).send().await.expect(StatusCode::OK);
     }
     assert_eq!(queue.state(&bob).await, "waiting");
 
-    // Watches the line, and says nothing else.
+    // The buyer only keeps the queue stream open.
     for how in ["header", "parameter"] {
         let stream = watch(&world, &showtime, &ann.0, how).await;
         queue.pass(150).await;
@@ -97,7 +97,7 @@ async fn requests_and_streams_count_as_presence() {
     assert_eq!(queue.state(&bob).await, "called");
 }
 
-/// Opens the stream of a line on a connection of its own, and shows who watches.
+/// Opens the queue stream on its own connection, identified by `token`.
 async fn watch(world: &World, showtime: &str, token: &str, how: &str) -> DuplexStream {
     let (mut client, server) = duplex(1 << 16);
     let router = world.router.clone();
@@ -121,7 +121,7 @@ async fn streams_open_with_an_invalid_token() {
     let (world, showtime) = world().await;
     let path = format!("/showtimes/{showtime}/queue/live");
     for call in [world.get(&path).token("nonsense"), world.get(&format!("{path}?token=nonsense"))] {
-        // A refusal ends at once, and an open stream never does.
+        // A rejected request ends immediately, whereas an open stream never ends.
         let ended = tokio::time::timeout(Duration::from_secs(30), call.send()).await;
         assert!(ended.is_err(), "released programs may send a token that has expired");
     }
@@ -161,7 +161,7 @@ async fn buyer_who_missed_turn_rejoins_at_front() {
     queue.pass(124).await;
     assert!(ann.open(&path).await.expect(200, "missed").contains("We’ve kept your place"));
 
-    // Somebody else is inside now, and somebody waits.
+    // Another buyer is admitted now, and a third is waiting.
     let bob = queue.join().await;
     assert_eq!(queue.state(&bob).await, "called");
     let cid = queue.join().await;

@@ -1,4 +1,4 @@
-//! Personal data ends, and the books stay.
+//! Erasure and retention of personal data. Financial records are preserved.
 
 use crate::support::identity::PASSWORD;
 use crate::support::notifications::RelayFixture;
@@ -29,7 +29,7 @@ async fn erasure_keeps_ledger_and_is_reapplied_after_restore() {
     wanted.as_object_mut().unwrap().remove("name").unwrap();
     assert_eq!(order_of(&fixture, &paid).await, wanted);
 
-    // An order that may still be paid follows when it has ended.
+    // An order that can still be paid is erased once it has ended.
     fixture.cancel(&unpaid).await;
     world.gateway.forget_due().await.unwrap();
     assert_eq!(order_of(&fixture, &unpaid).await["email"], ERASED_ADDRESS);

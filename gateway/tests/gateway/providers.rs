@@ -1,4 +1,4 @@
-//! Payments on the pages of Stripe and Mollie, and their bad moments.
+//! Payments on the hosted pages of Stripe and Mollie, including failure cases.
 
 use crate::support::shop::{ORGANISATION, MINUTE, SECOND, SERVICES, SITE, Shop, TIME_TO_PAY, lines, text};
 use crate::support::{InjectedFault, START, World, config, eur};
@@ -82,7 +82,7 @@ async fn a_double_click_does_not_end_the_payment_that_the_buyer_was_sent_to() {
     for service in SERVICES {
         let (shop, fake) = Shop::at(service).await;
         let order = shop.order("A-1").await;
-        // The first request is answered, and the second one tries in vain until after that.
+        // The first request succeeds, while the second keeps failing until after the first has finished.
         fake.trouble(Trouble::Slow(2 * SECOND), 1);
         let second = async {
             tokio::time::sleep(SECOND).await;
@@ -104,7 +104,7 @@ async fn a_transfer_is_chosen_only_once_the_page_cannot_be_paid() {
         let order = shop.order("A-1").await;
         let reference = shop.start_hosted_payment(&order).await;
         if service == Service::Mollie {
-            // Mollie does not end a payment by card on request.
+            // Mollie does not allow cancelling a card payment.
             shop.pay_by(&order, "transfer", json!({"type": "transfer"}))
                 .await
                 .expect_problem(409, "payment_in_progress");
@@ -190,7 +190,7 @@ async fn cancelling_during_payment_refunds_it() {
         shop.until(&order, "state", "refunded").await;
         assert_eq!((fake.taken(), fake.kept(), &*shop.seat("A-1")), (5_000, 0, "available"));
 
-        // The other way round, Stripe's page takes no more money, and Mollie's does.
+        // If the order is cancelled first, Stripe's page rejects the payment but Mollie's still accepts it.
         let order = shop.order("B-1").await;
         let reference = shop.start_hosted_payment(&order).await;
         shop.cancel(&order).await;
@@ -254,7 +254,7 @@ async fn recovers_from_gateway_crash_before_redirect() {
         let (shop, fake) = Shop::at(service).await;
         let (same, fresh) = (shop.order("A-1").await, shop.order("B-1").await);
         for order in [&same, &fresh] {
-            // The payment is opened and the provider makes its page, but the reference is never noted.
+            // The provider creates its hosted page, but the gateway never records the reference.
             fake.trouble(Trouble::Slow(SECOND), 1);
             let dies = async {
                 tokio::time::sleep(SECOND / 2).await;
@@ -421,7 +421,7 @@ async fn amount_below_stripe_minimum_is_not_sent() {
     assert_eq!(fake.calls(), 0);
 }
 
-/// Carries each call to the fake that has its address.
+/// Routes each call to one of two fakes by its URL.
 struct RoutingTransport(Fake, Fake);
 
 impl Transport for RoutingTransport {
@@ -453,7 +453,7 @@ async fn accounts_are_per_organisation_and_secrets_stay_out_of_cluster() {
     let session = theatre.buy(&stripe, &play).await;
     let reference = opera.start_hosted_payment(&aria).await;
     assert!(mollie.pay(&reference));
-    // An account speaks only for its own payments.
+    // A provider account's webhooks affect only its own payments.
     let event = json!({"type": "checkout.session.completed", "data": {"object": {"id": reference}}});
     opera.deliver("main", &stripe.signed(event.to_string().as_bytes(), START)).await.expect(StatusCode::NO_CONTENT);
     assert_eq!(opera.transaction_summary(&aria).await, "payment open 5000");

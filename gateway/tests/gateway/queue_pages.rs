@@ -1,4 +1,4 @@
-//! Waiting, in a browser without scripts: every page says where one stands, and the wait is told as it is.
+//! Queueing without JavaScript: the status banner on every page, and wait time estimates.
 
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN};
@@ -6,13 +6,13 @@ use serde_json::json;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-/// The path of a sale that is open, and in which this many may choose seats at a time.
+/// Creates an open sale that admits `room` buyers at a time. Returns its path.
 async fn sale(world: &World, room: u32) -> String {
     let admission = json!({"maxActive": room, "ratePerMinute": 600});
     format!("/showtimes/{}", world.showtime(json!({"opensAt": "2026-11-20T09:00:00Z", "admission": admission})).await)
 }
 
-/// A browser whose visitor has pressed the button of the sale.
+/// A browser that has joined the sale.
 async fn joined<'a>(world: &'a World, path: &str) -> Browser<'a> {
     let mut browser = Browser::new(world);
     browser.open(path).await;
@@ -42,7 +42,7 @@ async fn empty_queue_goes_straight_to_seats() {
     let mut ann = Browser::new(&world);
     assert!(ann.open(&path).await.contains("name=\"enter\" value=\"1\">Choose seats"), "{}", ann.page.html);
     ann.submit(&format!("{path}/join"), &[("enter", "1")]).await.expect(200, "seats");
-    // There is no room for the next one, and the button does not promise any.
+    // The sale is now at capacity, so the button does not promise immediate entry.
     world.advance(Duration::from_secs(5)).await;
     let mut bob = Browser::new(&world);
     assert!(bob.open(&path).await.contains(">Join the queue<"), "{}", bob.page.html);
@@ -61,7 +61,7 @@ async fn every_page_shows_queue_banner() {
         let html = &cem.open(page).await.html;
         assert!(html.contains("Your place: <b class=\"num\">3</b>") && html.contains("data-before>1<"), "{html}");
     }
-    // The page of the queue says it itself.
+    // The queue page shows the status itself, so it has no banner.
     assert!(!cem.open(&path).await.contains("data-turn="));
 
     buy(&mut ann, &path).await;
@@ -75,7 +75,7 @@ async fn every_page_shows_queue_banner() {
     bob.submit(&format!("{path}/claim"), &[]).await.expect(200, "seats");
     assert!(bob.open("/").await.contains("10:00</strong> left to choose seats"), "{}", bob.page.html);
 
-    // That a turn has ended is said once.
+    // The end of a turn is shown only once.
     advance_in_steps(&world, 601).await;
     assert!(bob.open("/").await.contains("Your turn has ended"), "{}", bob.page.html);
     assert!(!bob.open("/").await.contains("data-turn="));
@@ -104,7 +104,7 @@ async fn banner_is_cached_and_does_not_block_pages() {
     assert!(bob.open("/turns").await.contains("data-turn=\"waiting\""), "{}", bob.page.html);
 }
 
-/// The two ends of the wait that the page names, in minutes.
+/// The lower and upper bounds of the page's wait estimate, in minutes.
 fn minutes(browser: &Browser<'_>) -> (u64, u64) {
     let html = &browser.page.html;
     let words: Vec<&str> = html.split(['\u{a0}', ' ', '>']).collect();
@@ -122,12 +122,12 @@ async fn wait_estimate_uses_capacity_then_measured_rate() {
         world.advance(Duration::from_millis(200)).await;
     }
     let mut last = crowd.pop().unwrap();
-    // Two came in at once, but the other twenty have to wait for them.
+    // Two buyers were admitted immediately, and the other twenty must wait for them.
     world.advance(Duration::from_secs(5)).await;
     last.open(&path).await;
     assert_eq!(minutes(&last), (32, 50));
 
-    // They are quick: one leaves every half a minute, so the last twelve take about six minutes.
+    // One buyer leaves every 30 seconds, so the last twelve wait about six minutes.
     for browser in crowd.iter_mut().take(8) {
         world.advance(Duration::from_secs(30)).await;
         if browser.open(&path).await.kind() == "called" {
@@ -145,7 +145,7 @@ async fn wait_estimate_uses_capacity_then_measured_rate() {
     let (from, to) = minutes(&last);
     assert!(from <= 6 && (6..=8).contains(&to), "{from} to {to}");
 
-    // Then nobody does.
+    // Then no more buyers leave.
     world.advance(Duration::from_secs(180)).await;
     assert!(last.open(&path).await.contains("The queue <strong>isn’t moving</strong>"), "{}", last.page.html);
     assert!(minutes(&last).0 > to);
@@ -172,7 +172,7 @@ async fn device_link_is_short_and_expires_after_show() {
     let link = joined(&world, &path).await.page.link(&format!("{ORIGIN}/place/"));
     let link = link.strip_prefix(ORIGIN).unwrap();
     let picture = world.plain("GET", &format!("{link}/code.svg")).send().await;
-    // 37 modules, and a margin of 4.
+    // The QR code has 37 modules and a margin of 4.
     assert!(String::from_utf8_lossy(&picture.body).contains("viewBox=\"-4 -4 45 45\""), "{link}");
 
     let mut phone = Browser::new(&world);

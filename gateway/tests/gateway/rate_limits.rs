@@ -1,4 +1,4 @@
-//! How much one address may ask, and when those come again who are turned away.
+//! Per-IP rate limits, and `Retry-After` for rejected requests.
 
 use crate::support;
 use crate::support::World;
@@ -28,7 +28,7 @@ async fn rate_limit_applies_per_ip() {
         (seen.header("ratelimit-policy"), seen.header("ratelimit")),
         (r#""address";q=60;w=60"#, r#""address";a=59"#)
     );
-    // A new guest counts as ten.
+    // Creating a guest costs as much as ten requests.
     for left in ["49", "39", "29", "19", "9"] {
         let guest = world.post("/auth/guest").from(SCHOOL).send().await;
         assert_eq!(
@@ -41,7 +41,7 @@ async fn rate_limit_applies_per_ip() {
     assert_eq!(refused.header("ratelimit-policy"), r#""address";q=60;w=60"#);
     let after: u64 = refused.header("retry-after").parse().unwrap();
     refused.expect_problem(429, "too_many_requests");
-    // Reading goes on for a while, and what keeps a page and a gateway alive always does.
+    // Reads still have some budget, and requests that keep pages and the gateway running are exempt.
     world.get(&status).from(SCHOOL).send().await.expect(StatusCode::OK);
     for _ in 0..100 {
         assert_eq!(world.get("/health/live").from(SCHOOL).send().await.status, StatusCode::OK);
@@ -49,7 +49,7 @@ async fn rate_limit_applies_per_ip() {
     assert!(metrics(&world).await.contains("requests_limited_total 1\n"));
     world.post("/auth/guest").from(OTHERS).send().await.expect(StatusCode::CREATED);
 
-    // People get a page that says when it tries again.
+    // Browsers get a page that says when it will retry.
     for _ in 0..8 {
         world.get(&status).from(SCHOOL).send().await.expect(StatusCode::OK);
     }
@@ -57,7 +57,7 @@ async fn rate_limit_applies_per_ip() {
     assert_eq!((page.status.as_u16(), page.header("content-type")), (429, "text/html; charset=utf-8"));
     assert!(!page.header("retry-after").is_empty() && String::from_utf8_lossy(&page.body).contains("data-left"));
 
-    // Whoever obeys is served.
+    // A client that respects `Retry-After` is served.
     tokio::time::advance(Duration::from_secs(after.max(10))).await;
     world.post("/auth/guest").from(SCHOOL).send().await.expect(StatusCode::CREATED);
 }
@@ -68,7 +68,7 @@ async fn forwarded_ip_counts_only_from_trusted_proxies() {
     let ask = async |peer: &str, header: &str, name: &str| {
         world.post("/auth/guest").header(header, name).from(peer).send().await.status.as_u16()
     };
-    // Whichever of them the visitor comes through.
+    // The limit is shared across the trusted proxies.
     let mut asked = Vec::new();
     for proxy in ["10.0.0.1", "10.0.0.2", "::1"] {
         asked.push(ask(proxy, "x-forwarded-for", "1.2.3.4, 203.0.113.7").await);
@@ -76,11 +76,11 @@ async fn forwarded_ip_counts_only_from_trusted_proxies() {
     assert_eq!(asked, [201, 201, 429]);
     assert_eq!(ask("10.0.0.1", "x-forwarded-for", "203.0.113.7, 203.0.113.8").await, 201);
     assert_eq!(ask("10.0.0.1", "forwarded", "for=203.0.113.77;proto=https").await, 201);
-    // A health check of the proxy itself, or a proxy that says nothing: nobody can be told apart.
+    // Without a forwarding header, as in the proxy's own health check, clients cannot be distinguished.
     for _ in 0..10 {
         world.post("/auth/guest").from("10.0.0.1").send().await.expect(StatusCode::CREATED);
     }
-    // Anybody can claim to be somebody else.
+    // Forwarding headers from untrusted peers can be spoofed.
     let claims = [ask(OTHERS, "x-forwarded-for", "1.1.1.1").await, ask(OTHERS, "x-forwarded-for", "1.1.1.2").await];
     assert_eq!((claims, ask(OTHERS, "x-forwarded-for", "1.1.1.3").await), ([201, 201], 429));
 }
@@ -115,7 +115,7 @@ async fn client_ip_comes_from_connection() {
     serving.abort();
 }
 
-/// Without the change every answer said "after a second".
+/// Regression test: every response used to have `Retry-After: 1`.
 #[tokio::test(start_paused = true)]
 async fn retry_after_staggers_rejected_clients() {
     let world = World::with(GatewayConfig { requests_max: 0, ..support::config() });
@@ -130,7 +130,7 @@ async fn retry_after_staggers_rejected_clients() {
     assert_eq!(world.get("/health/live").send().await.header("retry-after"), "1");
 }
 
-/// Those who came to the same sale a year ago come to the next one at the same moment, with cookies of the same age.
+/// Buyers from last year's sale all return at the same moment, with cookies of the same age.
 #[tokio::test]
 async fn cookie_renewals_are_staggered() {
     let pooled = GatewayConfig { heavy_work: HeavyWork::Pool(1), ..support::config() };
@@ -150,7 +150,7 @@ async fn cookie_renewals_are_staggered() {
     world.jump(day * 201);
     assert_eq!(renewed(1).await, 1);
     assert!((1..40).contains(&renewed(40).await));
-    // Nobody loses a place for that.
+    // A postponed renewal does not cost a buyer their queue position.
     world.jump(day * 160);
     assert_eq!(renewed(40).await, 40);
 }

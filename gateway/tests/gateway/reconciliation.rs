@@ -74,7 +74,7 @@ impl PaymentProvider for Bank {
     }
 }
 
-/// A venue on sale through a gateway with this bank, which settles payments.
+/// A showtime on sale through a gateway that uses this provider and reconciles payments.
 struct PaymentFixture {
     world: World,
     showtime: String,
@@ -149,7 +149,7 @@ impl PaymentFixture {
 async fn a_refund_pays_the_buyer_once() {
     let bank = Arc::new(Bank::default());
     let fixture = PaymentFixture::new(&bank).await;
-    // Another gateway settles the same payments, and the bank's first answers get lost.
+    // Another gateway reconciles the same payments, and the provider's first responses are lost.
     let other = fixture.world.another_gateway_with_provider(bank.clone()).gateway;
     tokio::spawn(async move { other.look_after_money().await });
     let order = fixture.bought(json!({"seats": ["Stalls-A-1", "Stalls-A-2"]})).await;

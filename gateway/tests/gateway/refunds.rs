@@ -1,4 +1,4 @@
-//! Money that goes back through Stripe and Mollie, and money that is taken back there.
+//! Refunds and disputes at Stripe and Mollie.
 
 use crate::support::eur;
 use crate::support::shop::{DAY, HOUR, MINUTE, Order, SECOND, SERVICES, Shop, lines};
@@ -50,7 +50,7 @@ async fn cancelled_showtime_refunds_each_order_once() {
             shop.buy(&fake, &order).await;
             orders.push(order);
         }
-        // One more buyer is paying just then.
+        // One more buyer is paying at the moment of the cancellation.
         orders.push(shop.order("B-3").await);
         assert!(fake.pay(&shop.start_hosted_payment(&orders[5]).await));
         fake.trouble_of_refunds(Trouble::LosesAnswer, 3);

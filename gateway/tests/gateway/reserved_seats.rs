@@ -1,4 +1,4 @@
-//! Reserved seats: those of channels, which need a code, and wheelchair spaces.
+//! Reserved seats: channel seats, which need an access code, and wheelchair spaces.
 
 use crate::support::browser::{Browser, ORIGIN};
 use crate::support::{START, World};
@@ -51,7 +51,7 @@ async fn channel_name_alone_grants_no_access() {
     let other = code_for(&world, &token, &showtime, "club").await["code"].clone();
     hold(&guest, "7", json!({"seats": seat(3), "code": other})).await.expect_problem(409, "seats_unavailable");
 
-    // The staff of the house need no code. For organisers of other houses the same rules apply as for buyers.
+    // The organisation's own staff need no code. Staff of other organisations are treated as buyers.
     let theirs = world.gateway.organizer_token("Globe").await.unwrap().token;
     hold(&theirs, "8", json!({"seats": seat(3), "channel": "press"})).await.expect_problem(403, "code_required");
     hold(&token, "9", json!({"seats": seat(3), "channel": "press"})).await.expect(StatusCode::CREATED);
@@ -126,7 +126,7 @@ async fn a_link_with_a_code_opens_its_seats_on_the_page() {
     let made = code_for(&world, &token, &showtime, "press").await;
     let link = made["url"].as_str().unwrap().strip_prefix(ORIGIN).unwrap();
     ann.open(link).await.expect(200, "seats");
-    // The final address does not contain the code.
+    // The final URL does not contain the code.
     assert_eq!(ann.path, path);
     assert!(
         is_free(&ann) && ann.page.contains("data-opened=\"0 1 2\"") && ann.page.contains("reserved for “press”"),

@@ -1,4 +1,4 @@
-//! What a gateway makes once for many: it must be what each of them would have got alone.
+//! Response caching: a shared response must equal the one that each visitor would have got individually.
 
 use crate::support::World;
 use crate::support::browser::{Browser, ORIGIN};
@@ -102,7 +102,7 @@ async fn shared_page_creates_distinct_guests() {
     one.open(&path).await;
     other.open(&path).await;
     assert_ne!(one.page.form(&join), other.page.form(&join));
-    // The key makes the guest, so the length of the page must not tell it.
+    // The guest id is derived from the page's key, so the compressed length must not leak that key (BREACH).
     let page = world.plain("GET", &path).header("accept-encoding", "gzip").send().await;
     assert!(!page.headers.contains_key("content-encoding"));
     one.submit(&join, &[]).await;
@@ -110,7 +110,7 @@ async fn shared_page_creates_distinct_guests() {
     world.advance(Duration::from_secs(5)).await;
     assert_eq!(world.get(&format!("{path}/queue")).send().await.json()["joined"], 2);
 
-    // What the home page says of somebody's turn, it says to them alone.
+    // A visitor's queue banner on the home page is never shown to others.
     let stranger = Browser::new(&world).open("/").await.html.clone();
     assert_ne!(one.open("/").await.html, stranger);
     assert_eq!(Browser::new(&world).open("/").await.html, stranger);

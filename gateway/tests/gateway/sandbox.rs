@@ -1,4 +1,4 @@
-//! The sandbox with its page and its mischief, across two gateways.
+//! The sandbox payment provider, with its hosted page and simulated failures, across two gateways.
 
 use crate::support::shop::{ORGANISATION, Order, SECOND, SITE, Shop, lines, text};
 use crate::support::{World, eur};
@@ -16,7 +16,7 @@ async fn shops() -> (Shop, Shop) {
     (one, other)
 }
 
-/// Makes a choice on the page of a payment. Returns how the payment stands then.
+/// Submits a choice on the sandbox page. Returns the resulting payment status.
 async fn choose(shop: &Shop, reference: &str, choice: Value) -> String {
     let answer = shop.world.post(&format!("/sandbox/payments/{reference}")).json(choice).send().await;
     let answer = answer.expect(StatusCode::OK);
@@ -24,7 +24,7 @@ async fn choose(shop: &Shop, reference: &str, choice: Value) -> String {
     text(&answer["status"])
 }
 
-/// A buyer is sent away by one gateway, and makes this choice at the other.
+/// Starts a payment on one gateway and submits this choice on the other.
 async fn pay_with_choice(choice: Value) -> (Shop, Shop, Order) {
     let (one, other) = shops().await;
     let order = one.order("A-1").await;

@@ -1,12 +1,14 @@
-//! Choosing seats on the page, without scripts: wheelchairs, one more, swaps, splits, codes and limits.
+//! Seat selection without JavaScript: wheelchair spaces, adding and swapping seats, split groups, access codes and
+//! limits.
 
 use crate::support::browser::{Browser, ORIGIN, Page};
 use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
 
-/// A sale without a queue in a venue that is drawn here. Each row is `section name: seats`, from the front: `o` is a
-/// seat, `W` a wheelchair space, `C` a companion seat, `|` an aisle. Seats are numbered from 1, and cost by section.
+/// A sale without a queue, in a venue described as text. Each row is `section name: seats`, from the front: `o` is a
+/// seat, `W` a wheelchair space, `C` a companion seat and `|` an aisle. Seats are numbered from 1 and priced by
+/// section.
 struct Sale {
     world: World,
     showtime: String,
@@ -76,7 +78,7 @@ impl Sale {
     }
 }
 
-/// The address and the body of the page's main form, after a press on the button `what`.
+/// The URL and body that the page's main form submits for the button `what`.
 fn filled(browser: &Browser<'_>, what: &str, typed: &[(&str, &str)]) -> (String, String) {
     let html = &browser.page.html;
     assert!(html.contains(&format!("name=\"do\" value=\"{what}\"")), "no button {what}: {html}");
@@ -90,7 +92,7 @@ async fn press<'a>(browser: &'a mut Browser<'_>, what: &str, typed: &[(&str, &st
     browser.send("POST", &action, body).await
 }
 
-/// What stands between each such beginning and the next quotation mark.
+/// Collects the text between each occurrence of `beginning` and the next quotation mark.
 fn values(html: &str, beginning: &str) -> String {
     html.split(beginning).skip(1).map(|rest| rest.split('"').next().unwrap()).collect::<Vec<_>>().join(" ")
 }
@@ -103,7 +105,7 @@ fn offered(page: &Page) -> String {
     values(&page.html, "name=\"offered\" value=\"")
 }
 
-/// The page as it is read out.
+/// The page's text without markup.
 fn page_text(page: &Page) -> String {
     let shown = page.html.split("<template id=\"texts\"").next().unwrap();
     shown.split('<').filter_map(|part| Some(part.split_once('>')?.1)).collect::<String>().replace('\u{a0}', " ")
@@ -129,7 +131,7 @@ async fn wheelchair_option_holds_labelled_space_and_companion_seat() {
         assert_text(page, "Stalls, row B, seat 4, wheelchair space");
         assert_text(page, "Stalls, row B, seat 5, companion seat");
     }
-    // The other space has no companion seat, and an ordinary one serves.
+    // The other space has no companion seat, so an ordinary seat is used.
     let mut bob = sale.buyer().await;
     assert_eq!(held(press(&mut bob, "find", &[("quantity", "2"), WHEELCHAIR]).await), "Stalls-B-3 Stalls-B-2");
     let mut cem = sale.buyer().await;
@@ -167,7 +169,7 @@ async fn added_seat_is_adjacent() {
     let page = press(&mut ann, "find", &[("quantity", "4")]).await;
     assert_eq!(offered(page), "Stalls-B-1 Stalls-B-2 Stalls-B-3 Stalls-B-4");
 
-    // Nothing is beside them now but an aisle.
+    // No adjacent seat is left on this side of the aisle.
     sale.buyer_of("Stalls-B-1").await;
     let page = press(&mut ann, "beside", &[]).await;
     assert_text(page, "All 4 of you can sit together here");
@@ -203,7 +205,7 @@ async fn new_search_offers_swap_and_keeps_hold() {
     assert_eq!(held(press(&mut ann, "swap", &cheaper).await), row("Circle-B"));
     assert_eq!(sale.world.actual_seats(&sale.showtime)["counts"]["held"], 6);
 
-    // The wishes outlast the seats.
+    // The preferences are kept after the seats are released.
     let release = format!("/holds/{}/release", ann.page.hold());
     let page = ann.submit(&release, &[]).await;
     assert!(page.contains("name=\"quantity\" value=\"5\"") && page.contains("value=\"Circle\" selected"), "{}", page.html);

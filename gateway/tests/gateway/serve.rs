@@ -58,12 +58,12 @@ async fn send(address: SocketAddr, text: &str) -> TcpStream {
 
 async fn read_all(mut stream: TcpStream) -> String {
     let mut text = Vec::new();
-    // If the connection is reset, the text up to there counts.
+    // If the connection is reset, keep the text received so far.
     let _ = stream.read_to_end(&mut text).await;
     String::from_utf8_lossy(&text).into_owned()
 }
 
-/// Checks that a raw response is a complete problem.
+/// Asserts that a raw response is a complete problem details response.
 fn expect_problem(answer: &str, status: u16, code: &str) {
     let (head, body) = answer.split_once("\r\n\r\n").unwrap_or((answer, ""));
     assert!(head.starts_with(&format!("HTTP/1.1 {status}")), "{answer}");
@@ -80,12 +80,12 @@ const GUEST: &str = "POST /api/v1/auth/guest HTTP/1.1\r\nhost: x\r\nconnection: 
 async fn request_headers_have_time_and_size_limits() {
     let served = served(GatewayConfig { head_timeout: Duration::from_millis(100), ..support::config() }).await;
     assert!(read_all(send(served.address, GUEST).await).await.starts_with("HTTP/1.1 201"));
-    // A head that stops in the middle is given up.
+    // Incomplete request headers time out.
     let slow = send(served.address, "GET /health/live HTTP/1.1\r\nhost: x\r\nx-slow: ").await;
     assert!(!read_all(slow).await.starts_with("HTTP/1.1 200"));
     let many: String = (0..100).map(|n| format!("x-{n}: 1\r\n")).collect();
     let many = format!("GET /health/live HTTP/1.1\r\nhost: x\r\n{many}\r\n");
-    // Much longer than what is read of it: the unread rest must not prevent the client from getting the response.
+    // The header is far over the limit. Its unread remainder must not prevent the client from getting the response.
     let long = format!("GET /health/live HTTP/1.1\r\nhost: x\r\nx-long: {}\r\n\r\n", "x".repeat(8 << 20));
     let address = format!("GET /{} HTTP/1.1\r\nhost: x\r\n\r\n", "x".repeat(70_000));
     for (request, status, code) in [
@@ -210,7 +210,7 @@ async fn client_that_does_not_read_loses_its_slot() {
         near
     };
 
-    // Its responses do not fit into the pipe, and it reads none of them.
+    // This client reads nothing, so its responses fill the pipe.
     let start = Instant::now();
     let deaf = connect(&"GET /metrics HTTP/1.1\r\nhost: x\r\n\r\n".repeat(2)).await;
     let mut next = connect("GET /health/live HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n").await;

@@ -1,4 +1,5 @@
-//! Signing in at other services: a real issuer of OpenID Connect, and a fake of GitHub. And programs that sign people in here.
+//! Single sign-on through a real OpenID Connect issuer and a fake GitHub, and Vestibule as an identity provider for API
+//! clients.
 
 use crate::support::World;
 use crate::support::browser::Browser;
@@ -22,13 +23,13 @@ fn parameters(url: &str) -> BTreeMap<String, String> {
     form_urlencoded::parse(url.rsplit('?').next().unwrap().as_bytes()).into_owned().collect()
 }
 
-/// Where the browser is sent to sign in.
+/// Starts a login and returns the provider's authorisation URL.
 async fn start_login(browser: &mut Browser<'_>, name: &str) -> String {
     let page = browser.send_once("GET", &format!("/account/with/{name}"), String::new()).await;
     page.headers.get("location").unwrap_or_else(|| panic!("{}", page.html)).to_str().unwrap().to_owned()
 }
 
-/// A new browser that has been at the issuer, and is back.
+/// A new browser that has signed in at the issuer and followed the callback.
 async fn log_in_at_issuer<'a>(world: &'a World, issuer: &Issuer, name: &str, subject: &str) -> Browser<'a> {
     let mut browser = Browser::new(world);
     let back = issuer.sign_in(&start_login(&mut browser, name).await, subject).await;
@@ -47,7 +48,7 @@ async fn by_password<'a>(world: &'a World, email: &str) -> Browser<'a> {
     browser
 }
 
-/// Sends a form to the address of the page.
+/// Submits a form to the current page's URL.
 async fn send(browser: &mut Browser<'_>, typed: &[(&str, &str)]) {
     let key = browser.page.html.split("name=\"key\" value=\"").nth(1).unwrap().split('"').next().unwrap();
     let body = form_urlencoded::Serializer::new(String::new()).append_pair("key", key).extend_pairs(typed).finish();
@@ -62,7 +63,7 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
     fixture.world.ok(&staff, "POST /invitations", json!({"email": "bob@example.org", "role": "staff"})).await;
     let invitation = json!({"token": fixture.link("bob@example.org", "/invitations").await});
     fixture.world.ok(&bob.token, "POST /account/memberships", invitation).await;
-    // The issuer takes real time.
+    // The issuer needs a running clock.
     tokio::time::resume();
     let back = ["club", "house"].map(|name| format!("{SITE}/account/with/{name}/back"));
     let Some(issuer) = Issuer::start(&back).await else { return };
@@ -71,7 +72,7 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
         format!("[providers.club]\n{client}[providers.house]\n{client}organisation = '{organisation}'\ntwo_factors = true");
     let (world, other) = (with_providers(&fixture.world, &settings), with_providers(&fixture.world, &settings));
 
-    // The answer counts at any gateway, once, and only in the browser that has left.
+    // The callback works on any gateway, but only once and only in the browser that started the login.
     let (mut ann, mut stranger) = (Browser::new(&world), Browser::new(&world));
     let back = issuer.sign_in(&start_login(&mut ann, "club").await, "ann").await;
     let back = back.strip_prefix(SITE).unwrap();
@@ -84,13 +85,13 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
     assert_eq!((&first["email"], &first["emailConfirmed"]), (&json!("ann@example.org"), &json!(true)), "{first}");
     assert_contains_all(&ann.open(back).await.html, &["You were not signed in"]);
 
-    // An account is issuer and subject, never the address.
+    // Accounts are identified by issuer and subject, never by email address.
     assert_eq!(account(&mut log_in_at_issuer(&world, &issuer, "club", "ann").await).await["userId"], first["userId"]);
     assert_contains_all(&log_in_at_issuer(&world, &issuer, "club", "ann-2").await.page.html, &["There is already an account"]);
     let unverified = account(&mut log_in_at_issuer(&world, &issuer, "club", "unverified").await).await;
     assert!(unverified["userId"].is_string() && unverified["email"].is_null(), "{unverified}");
 
-    // A sale for its subjects.
+    // A sale restricted to this provider's users.
     let show = world.open_sale("fifo").await;
     let gate = json!({"admits": "provider", "provider": "club"});
     world.ok(&world.organizer().await, &format!("PATCH /showtimes/{show}/entry"), gate).await;
@@ -100,7 +101,7 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
     there.submit(&format!("{page}/join"), &[]).await;
     assert!(!there.path.ends_with("/entry") && there.page.status == 200, "{}", there.page.html);
 
-    // The provider of a house signs in its members only, after they have joined it to their account.
+    // An organisation's provider signs in only members who have linked it to their account.
     for subject in ["ann", "bob"] {
         assert_contains_all(&log_in_at_issuer(&world, &issuer, "house", subject).await.page.html, &["You are not in a team"]);
     }
@@ -114,7 +115,7 @@ async fn buyers_and_staff_sign_in_at_a_real_issuer() {
 
 #[tokio::test]
 async fn github_login_reads_identity_from_api() {
-    // The fake's code is the challenge of PKCE, so that it need not remember one.
+    // The fake uses the PKCE challenge as its authorisation code, so it needs no state.
     let token = async |body: String| {
         let form = parameters(&body);
         let is_right = form["code"] == challenge_of(&form["code_verifier"]) && form["client_secret"] == "secret";

@@ -42,7 +42,7 @@ async fn roles_grant_their_scopes_and_no_cluster_routes() {
 #[test]
 fn every_staff_change_has_audit_log_action() {
     use vestibule_gateway::Scope::{Privacy, Team};
-    // The engine logs changes of the team and of its retention by itself.
+    // The engine writes its own audit entries for team and retention changes.
     let unlogged = route_permissions()
         .into_iter()
         .filter(|duty| duty.method != "GET" && duty.action.is_none() && ![Team, Privacy].contains(&duty.scope));
@@ -71,7 +71,7 @@ async fn removed_member_loses_access_everywhere_within_five_seconds() {
 
     // An email that waits for the directory would hold the paused clock for a minute of real time.
     fixture.settle().await;
-    // Without the directory nobody could say that they have left.
+    // Without the directory, a removal could go unnoticed, so the request fails closed.
     one.cluster.unreachable_groups.lock().insert(GroupId::DIRECTORY);
     one.advance(2 * SECOND).await;
     assert_eq!(other.api(&staff.token, &guests, Null).await.status, 503);

@@ -1,5 +1,5 @@
-//! Measures the speed of the gateway, without sockets and without waiting for a cluster. Run with `cargo test --release
-//! -p vestibule-gateway --test gateway -- figures --ignored --nocapture`.
+//! Benchmarks the gateway without sockets or cluster latency. Run with `cargo test --release -p vestibule-gateway
+//! --test gateway -- throughput --ignored --nocapture`.
 
 use crate::support;
 use crate::support::{World, eur};

@@ -1,4 +1,4 @@
-//! Invalid tokens, all of which must be refused; and the keys that all gateways share.
+//! JWT validation, and the signing keys that all gateways share.
 
 use crate::support;
 use crate::support::browser::{Browser, ORIGIN};
@@ -45,7 +45,7 @@ fn signed(message: &str, signature: &[u8]) -> String {
     format!("{message}.{}", BASE64.encode(signature))
 }
 
-/// An access token with this header and these claims, signed with our key in any case.
+/// Builds an access token from this header and these claims, always signed with our key.
 fn access(header: &str, claims: &str) -> String {
     let message = message(header, claims);
     let signature = rsa_sign(&rsa(), message.as_bytes(), false);
@@ -95,7 +95,7 @@ async fn invalid_tokens_are_rejected() {
         add(&format!("alg {none:?}, signed"), access(&header, &plain));
         add(&format!("alg {none:?}, no kid"), access(&json!({"alg": none}).to_string(), &plain));
     }
-    // The classic attack: our public key as the secret of an HMAC.
+    // Algorithm confusion: our public key used as an HMAC secret.
     let public = rsa().public_key().as_ref().to_vec();
     for secret in [public.clone(), BASE64.encode(&public).into_bytes()] {
         let header = with(header(), "alg", Some("HS256".into())).to_string();
@@ -111,7 +111,8 @@ async fn invalid_tokens_are_rejected() {
         let signature = rsa_sign(&rsa(), message.as_bytes(), true);
         add(&format!("alg {alg} over RS512"), signed(&message, &signature));
     }
-    // An access token signed with the key for tickets, under either name. Under its own, only a buyer's counts.
+    // An access token signed with the queue ticket key, under either key id. Under that key's own id, only a buyer's
+    // token is valid.
     for (kid, alg, role) in [
         ("ed-test", "EdDSA", "organizer"),
         ("ed-test", "EdDSA", "admin"),
@@ -254,7 +255,7 @@ async fn ticket_and_admission_tokens_are_scoped() {
     world.get(&entry(&there, &ticket)).token(&admission).send().await.expect_problem(404, "no_such_ticket");
     world.get(&entry(&there, &other)).token(&admission).send().await.expect_problem(404, "no_such_ticket");
 
-    // Forged with our own key: the state machine still knows who was admitted.
+    // Even with a token forged with our own key, the state machine checks who was admitted.
     let forge = |aud: &str, user: &str, number: u64| {
         let mut claims = with(with(claims(), "role", None), "aud", Some(aud.into()));
         claims = with(with(claims, "showtime", Some(here.as_str().into())), "ticket", Some(number.into()));
@@ -317,12 +318,12 @@ async fn admission_token_is_limited_to_its_showtime() {
         assert_eq!((answer.status.as_u16(), &*answer.code()), (404, code), "{method} {path}: {}", answer.line());
     }
     order(&held, &admission).await.expect_problem(404, "no_such_hold");
-    // It does not get the remembered reply to its owner's request with the same key either.
+    // The admission token cannot replay its owner's response by reusing the idempotency key either.
     order(&ordered, &admission).await.expect_problem(404, "no_such_hold");
     let line = format!("/showtimes/{there}/queue/entries");
     world.post(&line).token(&admission).send().await.expect_problem(403, "wrong_token");
 
-    // Everything still exists, and in its own showtime the token opens it.
+    // The resources still exist, and the token works within its own showtime.
     world.get(&format!("/holds/{held}")).token(&access).send().await.expect(StatusCode::OK);
     let order_there = world.get(&format!("/orders/{bought}")).token(&access).send().await.expect(StatusCode::OK);
     assert_eq!(order_there["state"], "pendingPayment");
@@ -334,7 +335,7 @@ async fn admission_token_is_limited_to_its_showtime() {
 
 #[tokio::test(start_paused = true)]
 async fn gateways_share_keys_and_publish_jwks() {
-    // These gateways have no configured keys: the first one that needs them makes them for all.
+    // These gateways have no configured keys. The first gateway that needs keys generates them for all.
     let world = World::with(GatewayConfig { first_token_keys: None, ..support::config() });
     let token = world.guest().await;
     let other = world.another_gateway();
@@ -349,7 +350,7 @@ async fn gateways_share_keys_and_publish_jwks() {
     assert_eq!(openid["issuer"], "https://vestibule.local");
     assert_eq!((list("response_types_supported"), list("subject_types_supported")), (vec!["code"], vec!["public"]));
     assert!(list("id_token_signing_alg_values_supported").contains(&"RS256"));
-    // Both addresses exist. No clients are registered there, and nobody is redirected.
+    // Both endpoints exist. With no clients registered, neither redirects.
     let path = |name: &str| openid[name].as_str().unwrap().strip_prefix("http://localhost").unwrap().to_owned();
     let ask =
         format!("{}?response_type=code&client_id=x&redirect_uri=https://x.example/", path("authorization_endpoint"));
@@ -468,7 +469,7 @@ async fn cached_token_is_rejected_after_expiry_or_key_removal() {
     assert_eq!(world.post(&path).token(&long).send().await.status, StatusCode::UNAUTHORIZED);
 }
 
-/// Old keys are read again beside the first request that meets them.
+/// Expires the key cache and triggers its background refresh with a request.
 async fn refresh_key_cache(world: &World) {
     world.advance(Duration::from_secs(61)).await;
     world.guest().await;
@@ -492,7 +493,7 @@ async fn cookies_are_signed_with_ed25519_once_every_gateway_reads_them() {
     let after = new_cookie().await;
     assert_eq!([&before, &after].map(|token| algorithm(token)), [Algorithm::RS256, Algorithm::EdDSA]);
     assert_eq!(algorithm(&world.guest().await), Algorithm::RS256, "programs may count on it");
-    // Both have their places, also at a gateway that has never seen them.
+    // Both guests keep their queue positions, even on a gateway that has never seen them.
     let other = world.another_gateway();
     for token in [before, after] {
         other.post(&format!("/showtimes/{showtime}/queue/entries")).token(&token).send().await.expect(StatusCode::OK);

@@ -1,24 +1,24 @@
-//! Payments by bank transfer: their terms, and how the house learns that the money has come.
+//! Bank transfers: deadlines, manual confirmation and statement imports.
 
 use crate::support::shop::{DAY, ORGANISATION, SECOND, Shop, lines, text};
 use crate::support::{World, eur};
 use http::StatusCode;
 use serde_json::{Value, json};
 
-/// A house without a payment provider.
+/// A shop without a payment provider.
 async fn shop_without_provider(world: &World, name: &'static str) -> Shop {
     let accounts = vestibule_payments::Accounts::default();
     Shop::open(world.another_gateway_configured(|gateway| gateway.with_accounts(accounts).unwrap()), name).await
 }
 
-/// A house whose orders wait for two weeks.
+/// A shop with a transfer deadline of two weeks.
 async fn shop() -> Shop {
     let shop = shop_without_provider(&World::new(), ORGANISATION).await;
     shop.offer_transfers(14).await;
     shop
 }
 
-/// Statements of 20 November with these euros and texts: as CAMT.053, MT940 and CSV.
+/// Bank statements for 20 November with these credits (euros and text), as CAMT.053, MT940 and CSV.
 fn statements(credits: &[(u32, &str)]) -> [String; 3] {
     let all =
         |line: fn(u32, &str) -> String| credits.iter().map(|&(euros, text)| line(euros, text)).collect::<String>();

@@ -1,4 +1,4 @@
-//! From files to venues, and how their special seats are sold.
+//! Importing venues from files, and selling their special seats.
 
 use crate::support::{World, eur, venue};
 use expect_test::expect;
@@ -12,8 +12,8 @@ fn with_plan(plan: &str) -> String {
     format!(r#"{{"name": "House", "city": "Vienna", "country": "AT", "plan": {plan}}}"#)
 }
 
-/// Plans from other people, with the expected results in a table next to them. They are outside the repository, in the
-/// directory `VESTIBULE_SHARED`, or else in `../shared` next to the repository.
+/// Third-party seating plans, with a table of expected results. They are stored outside the repository, in
+/// `VESTIBULE_SHARED` or else in `../shared`.
 #[tokio::test(start_paused = true)]
 #[ignore = "needs the shared test data: just integration"]
 async fn third_party_plans_import_as_expected() {
@@ -57,7 +57,7 @@ async fn third_party_plans_import_as_expected() {
         zone-name-persian: 201 6"#]].assert_eq(&seen.join("\n"));
 }
 
-/// Seats that the plan keeps back are blocked from the beginning, and can be released like any others.
+/// Seats that the plan marks as not for sale start out blocked, and can be released like any other block.
 #[tokio::test(start_paused = true)]
 async fn seats_blocked_by_plan_are_not_sold() {
     let world = World::new();

@@ -1,4 +1,4 @@
-//! Webhooks to the servers of houses, and the dead letters that operators look after.
+//! Outgoing webhooks, and the dead-letter queue.
 
 use crate::support::browser::{Browser, signed_in};
 use crate::support::notifications::{RelayFixture, Received, Receiver, assert_contains_all, link_in};
@@ -27,7 +27,7 @@ fn assert_signed_by(request: &Received, secrets: &[&str]) {
     assert_eq!(request.header("webhook-signature"), wanted.join(" "));
 }
 
-/// The orders that these requests tell of.
+/// The orders to which these requests refer.
 fn orders(requests: &[Received]) -> Vec<String> {
     requests.iter().map(|request| text(&request.json()["data"]["orderId"])).collect()
 }
@@ -77,7 +77,7 @@ async fn endpoint_gets_own_events_signed_and_in_order() {
         answer.expect_problem(404, "no_such_delivery");
     }
 
-    // What happens while it is off is missed for good.
+    // Events that occur while the endpoint is disabled are never delivered.
     for (enabled, seat) in [(false, "A-2"), (true, "A-3")] {
         let change = json!({"enabled": enabled, "events": ["orders.created"]});
         assert_eq!(fixture.staff("PATCH", &endpoint.path, change).await.expect(StatusCode::OK)["enabled"], enabled);
@@ -197,7 +197,7 @@ async fn failures_are_dead_lettered_in_order_without_blocking_others() {
     let lanes = lines(&parked(&fixture).await, &["/sink", "/endpointId", "/type", "/parked", "/reason"]);
     assert_eq!(lanes, [format!("webhooks {} orders.completed 3 it answered 503", broken.id)]);
 
-    // It is tried again by itself, after about five minutes.
+    // The lane is retried automatically after about five minutes.
     server.set_status("/broken", 200);
     fixture.world.advance(6 * MINUTE).await;
     let caught_up: [_; 3] = server.expect_requests(&fixture, "/broken").await;
@@ -211,7 +211,7 @@ async fn operators_retry_skip_and_drop_dead_letters() {
     let (fixture, server) = (RelayFixture::open().await, Receiver::start().await);
     fixture.endpoint(&server.url("/shop"), &["orders.completed"]).await;
     let mend = async |body: Value| as_operator(&fixture, "POST", "/admin/sinks/webhooks/dead-letters", body).await;
-    // Sells two seats while the endpoint fails. Gives the orders, and their lane.
+    // Sells two seats while the endpoint fails. Returns the orders and their lane.
     let park = async |seats: [&str; 2]| {
         fixture.until("nothing is parked", async || parked(&fixture).await == json!([])).await;
         server.set_status("/shop", 500);
@@ -265,7 +265,7 @@ async fn private_addresses_require_operator_allowlist() {
     let misspelt = fixture.staff("PATCH", &endpoint.path, json!({"events": ["order.*"]})).await;
     assert_eq!(misspelt.expect_problem(422, "out_of_bounds")["field"], "events");
 
-    // A relay checks for itself, whatever a gateway has let through.
+    // The relay does its own SSRF check, regardless of what the gateway accepted.
     let trial = format!("{}/test", endpoint.path);
     assert_eq!(fixture.staff("POST", &trial, Value::Null).await.code(), "not_relayed");
     fixture.start_relay_for("", PrivateHostAllowlist::default()).await;

@@ -1,7 +1,10 @@
-//! Checks what people show to prove who they are. It knows nothing of clusters, and takes time and randomness from its caller.
+//! Authentication primitives. The crate does not depend on the cluster, and the caller supplies time and randomness.
 //!
-//! [`password`]: which are good enough, and the pool that hashes them. [`code`]: those of authenticator apps. [`passkey`]:
-//! WebAuthn. [`provider`]: sign-in at other services. [`work`]: proof of work.
+//! - [`password`]: the password policy and the hashing pool.
+//! - [`totp`]: authenticator app codes.
+//! - [`passkey`]: WebAuthn.
+//! - [`provider`]: single sign-on with OpenID Connect or GitHub.
+//! - [`proof_of_work`]: ALTCHA challenges.
 
 pub mod totp;
 mod compat;

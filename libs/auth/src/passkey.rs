@@ -1,6 +1,7 @@
-//! Passkeys, by sections 7.1 and 7.2 of WebAuthn. No attestation is asked for, and the device must have verified its user.
+//! Passkey verification, following sections 7.1 and 7.2 of WebAuthn. Attestation is not requested, and user
+//! verification is required.
 //!
-//! The libraries for this need OpenSSL or the crate `rsa`, which `deny.toml` bans.
+//! Existing WebAuthn libraries need OpenSSL or the `rsa` crate, which `deny.toml` bans.
 
 use aws_lc_rs::signature::{self, RsaPublicKeyComponents, UnparsedPublicKey};
 use base64::Engine;
@@ -12,17 +13,17 @@ use sha2::{Digest, Sha256};
 #[doc(hidden)]
 pub use crate::compat::passkey::*;
 
-/// The most bytes of any part of an answer.
+/// The maximum size of any field of an authenticator response, in bytes.
 const LEN_MAX: usize = 16 << 10;
-/// The flags that the user was there, and was verified.
+/// The user-present and user-verified flags.
 const VERIFIED: u8 = 0b101;
 
-/// What a page has asked a browser for.
+/// The expected origin and challenge of a WebAuthn ceremony.
 #[derive(Debug, Clone, Copy)]
 pub struct Ceremony<'a> {
-    /// The origin of the page. Its host is the id of the relying party.
+    /// The page's origin. Its host is the relying party id.
     pub origin: &'a str,
-    /// In base64url.
+    /// The challenge, in base64url.
     pub challenge: &'a str,
 }
 
@@ -33,7 +34,7 @@ pub struct RegisteredCredential {
     pub id: Vec<u8>,
     /// Its public key as COSE.
     pub key: Vec<u8>,
-    /// How often it has signed.
+    /// The signature counter.
     pub count: u32,
 }
 
@@ -42,7 +43,7 @@ enum Key {
     Rsa(RsaPublicKeyComponents<Vec<u8>>),
 }
 
-/// The bytes of a part of an answer.
+/// Decodes a base64url field of an authenticator response.
 pub fn decode(text: &str) -> Option<Vec<u8>> {
     BASE64_URL_SAFE_NO_PAD.decode(Some(text).filter(|text| text.len() <= LEN_MAX)?).ok()
 }
@@ -57,7 +58,7 @@ fn member(map: &[(Value, Value)], name: impl Into<Value>) -> Option<&Value> {
 }
 
 impl Key {
-    /// Reads a key from the front of the bytes.
+    /// Parses a COSE key and advances `bytes` past it.
     fn read(bytes: &mut &[u8]) -> Option<Self> {
         let map = cbor(bytes)?;
         let (number, part) = (
@@ -76,12 +77,12 @@ impl Key {
 }
 
 impl Ceremony<'_> {
-    /// Checks the answer to `navigator.credentials.create`. Its parts are in base64url.
+    /// Verifies a registration response from `navigator.credentials.create`. The arguments are in base64url.
     pub fn verify_registration(self, client_data: &str, attestation: &str) -> Option<RegisteredCredential> {
         let attestation = cbor(&mut &*decode(attestation)?)?;
         let data = member(&attestation, "authData")?.as_bytes()?;
         let count = self.check("webauthn.create", &decode(client_data)?, data).filter(|_| data[32] & 0x40 != 0)?;
-        // The kind of the device comes first.
+        // Skip the header and the AAGUID.
         let (id_len, rest) = data.get(37 + 16..)?.split_first_chunk()?;
         let (id, key) = rest.split_at_checked(u16::from_be_bytes(*id_len).into())?;
         let mut extensions = key;
@@ -89,7 +90,7 @@ impl Ceremony<'_> {
         Some(RegisteredCredential { id: id.to_vec(), key: key[..key.len() - extensions.len()].to_vec(), count })
     }
 
-    /// Checks the answer to `navigator.credentials.get` against a stored key, and gives its count.
+    /// Verifies an assertion from `navigator.credentials.get` against a stored key, and returns its signature counter.
     pub fn verify_assertion(self, mut key: &[u8], client_data: &str, data: &str, signed: &str) -> Option<u32> {
         let (client_data, data, signed) = (decode(client_data)?, decode(data)?, decode(signed)?);
         let count = self.check("webauthn.get", &client_data, &data)?;

@@ -1,4 +1,4 @@
-//! Passwords: which are good enough, and the pool that hashes them with argon2id.
+//! The password policy, and a thread pool for Argon2id hashing.
 
 use argon2::{Algorithm, Argon2, Block, Params, Version};
 use aws_lc_rs::constant_time::verify_slices_are_equal;
@@ -13,18 +13,20 @@ use vestibule_engine::PasswordHash;
 #[doc(hidden)]
 pub use crate::compat::password::*;
 
-/// The fewest characters of a password.
+/// The minimum password length, in characters.
 pub const LEN_MIN: usize = 15;
-/// The most.
+/// The maximum password length, in characters.
 pub const LEN_MAX: usize = 1_000;
-/// In KiB, and the passes: what OWASP asks for at least.
+/// Argon2id memory cost in KiB. Together with `PASSES`, this is OWASP's recommended minimum.
 const MEMORY_KIB: u32 = 19 * 1_024;
 const PASSES: u32 = 2;
-/// How many may wait for each thread: a few seconds of its work.
+/// The queue capacity per thread, which is a few seconds of work.
 const QUEUE_LEN_PER_THREAD: usize = 48;
 
-/// The first 5 bytes of SHA-256, sorted, of each of the 9,728 passwords that are long enough among the million commonest, in
-/// lower case. The list is `10_million_password_list_top_1M` of OWASP's SecLists, by Daniel Miessler and Jason Haddix, from
+/// The breached-password list: sorted 5-byte SHA-256 prefixes of lower-cased passwords. It covers the 9,728 of the
+/// million most common passwords that meet the minimum length.
+///
+/// The source is `10_million_password_list_top_1M` from OWASP's SecLists, by Daniel Miessler and Jason Haddix, from
 /// Mark Burnett's collection (MIT; earlier copies CC BY-SA 3.0).
 const LEAKED: &[u8] = include_bytes!("leaked.bin");
 
@@ -37,19 +39,19 @@ pub enum Weakness {
     /// More than [`LEN_MAX`].
     #[error("a password has {LEN_MAX} characters at most")]
     Long,
-    /// It has leaked, repeats a few characters, or is little more than a name.
+    /// The password is breached, has too few distinct characters, or is little more than a name.
     #[error("this password is too easy to guess")]
     Common,
 }
 
 impl Weakness {
-    /// Its name in the public contract.
+    /// The name used in the API.
     pub const fn as_str(self) -> &'static str {
         ["short", "long", "common"][self as usize]
     }
 }
 
-/// Refuses a password that is easy to guess. `names` are those that a guesser would try, such as the address.
+/// Rejects weak passwords. `names` are context-specific words that an attacker would try, such as the email address.
 pub fn check(password: &str, names: &[&str]) -> Result<(), Weakness> {
     match password.chars().take(LEN_MAX + 1).count() {
         ..LEN_MIN => return Err(Weakness::Short),
@@ -68,7 +70,7 @@ pub fn check(password: &str, names: &[&str]) -> Result<(), Weakness> {
 
 type Job = Box<dyn FnOnce(&mut Vec<Block>) + Send>;
 
-/// Hashes on threads of its own. They run with a low priority, so that a storm of sign-ins takes little from a queue.
+/// Hashes passwords on dedicated low-priority threads, so that a burst of sign-ins barely slows the waiting room.
 pub struct Pool {
     threads: usize,
     permits: Arc<Semaphore>,
@@ -76,21 +78,21 @@ pub struct Pool {
     jobs: OnceLock<mpsc::Sender<Job>>,
 }
 
-/// A place in the pool.
+/// A reserved slot in the pool.
 pub struct HashPermit<'a>(&'a Pool, OwnedSemaphorePermit);
 
-/// The pool has no room, or no threads.
+/// The pool is full, or its threads could not be started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("too many people sign in at once")]
 pub struct Busy;
 
 impl Pool {
-    /// With no threads it hashes in the task of its caller: for simulations.
+    /// Creates a pool. With zero threads, hashing runs inline in the caller's task, for simulations.
     pub fn new(threads: usize) -> Self {
         Self { threads, permits: Arc::new(Semaphore::new(threads.clamp(1, 256) * QUEUE_LEN_PER_THREAD)), jobs: OnceLock::new() }
     }
 
-    /// Takes a place. Whoever gets none is refused before any other work is done for them.
+    /// Reserves a slot. Call this first, so that excess requests are shed before they cause any other work.
     pub fn turn(&self) -> Result<HashPermit<'_>, Busy> {
         Arc::clone(&self.permits).try_acquire_owned().map(|permit| HashPermit(self, permit)).map_err(|_| Busy)
     }
@@ -100,9 +102,9 @@ impl Pool {
         let jobs = Arc::new(Mutex::new(jobs));
         for _ in 0..self.threads {
             let jobs = Arc::clone(&jobs);
-            // Without any thread the channel is closed, and callers are told so.
+            // If no thread starts, the channel closes and callers get `Busy`.
             let _ = std::thread::Builder::new().name("passwords".into()).spawn(move || {
-                // Only on Linux does this leave the other threads as they are.
+                // `nice` is per-thread only on Linux.
                 #[cfg(target_os = "linux")]
                 let _ = rustix::process::nice(10);
                 let mut memory = Vec::new();
@@ -114,7 +116,7 @@ impl Pool {
 }
 
 impl HashPermit<'_> {
-    /// The hash of a new password.
+    /// Hashes a new password.
     pub async fn hash(self, password: &str, salt: [u8; 16]) -> Result<PasswordHash, Busy> {
         let (password, blank) = (normalise(password), PasswordHash { salt, ..dummy_hash() });
         self.run(move |memory| Some(PasswordHash { hash: hash(&password, &blank, memory)?, ..blank }))
@@ -122,7 +124,8 @@ impl HashPermit<'_> {
             .ok_or(Busy)
     }
 
-    /// Which of the hashes is that of the password. It takes as long where there are none.
+    /// Returns the index of the hash that matches the password. A missing hash takes equally long, which prevents
+    /// timing attacks.
     pub async fn find<const N: usize>(
         self,
         password: &str,
@@ -143,7 +146,7 @@ impl HashPermit<'_> {
         }
         let (done, result) = oneshot::channel();
         let job: Job = Box::new(move |memory| {
-            // Whoever has stopped waiting costs nothing.
+            // Skip the work if the caller has stopped waiting.
             if !done.is_closed() {
                 drop((done.send(work(memory)), permit));
             }
@@ -157,7 +160,7 @@ fn dummy_hash() -> PasswordHash {
     PasswordHash { memory: MEMORY_KIB, passes: PASSES, salt: [0; 16], hash: [0; 32] }
 }
 
-/// Keyboards write one letter in different ways. A text that is too long stays too long to match.
+/// Applies NFKC, because keyboards encode the same character differently. An overlong password stays too long to match.
 fn normalise(password: &str) -> String {
     password.chars().take(LEN_MAX + 1).nfkc().collect()
 }

@@ -1,21 +1,22 @@
-//! Proof of work by version 2 of ALTCHA. A challenge is for one buyer in one sale, so its solution helps nobody else.
+//! Proof of work using ALTCHA version 2. A challenge is bound to one buyer and one sale, so others cannot reuse its
+//! solution.
 
 use altcha::{ChallengeParameters, HmacAlgorithm, Payload, VerifySolutionOptions};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use serde_json::Value;
 
-/// The rounds of one try. Checking a solution is one try.
+/// PBKDF2 iterations per attempt. Verifying a solution costs one attempt.
 const COST: u32 = 1_000;
-/// One try in 4,096 gives a key that begins so.
+/// One attempt in 4,096 yields a key with this prefix.
 const PREFIX: &str = "000";
 
-/// A challenge as JSON. `secret` is known to gateways only, and belongs to the buyer and the sale.
+/// Creates a challenge as JSON. `secret` is known only to gateways and is specific to the buyer and the sale.
 pub fn challenge(secret: &str, random: [u128; 2], until_secs: u64) -> Option<Value> {
     let mut parameters = ChallengeParameters {
         algorithm: "PBKDF2/SHA-256".to_owned(),
         cost: COST,
-        // The library would compare `expires_at` with the clock of the machine.
+        // Avoid `expires_at`, which the library would compare with the system clock.
         data: Some([("until".to_owned(), until_secs.into())].into()),
         expires_at: None,
         key_length: 32,
@@ -29,7 +30,7 @@ pub fn challenge(secret: &str, random: [u128; 2], until_secs: u64) -> Option<Val
     serde_json::to_value(altcha::sign_challenge(&HmacAlgorithm::Sha256, &mut parameters, None, secret, None).ok()?).ok()
 }
 
-/// Whether this is base64 of such a challenge with its solution. It takes about a quarter of a millisecond.
+/// Verifies a base64 payload that contains a challenge and its solution. Takes about 0.25 ms.
 pub fn is_solved(secret: &str, payload: &str, now_secs: u64) -> bool {
     let check = || {
         let bytes = BASE64_STANDARD.decode(Some(payload).filter(|payload| payload.len() <= 2_048)?).ok()?;
@@ -40,7 +41,7 @@ pub fn is_solved(secret: &str, payload: &str, now_secs: u64) -> bool {
     check().is_some_and(|result| result.verified)
 }
 
-/// Solves a challenge, for programs. It takes about a second.
+/// Solves a challenge, for API clients. Takes about a second.
 pub fn solve(challenge: &Value) -> Option<String> {
     let challenge = serde_json::from_value(challenge.clone()).ok()?;
     let solution = altcha::solve_challenge(altcha::SolveChallengeOptions::new(&challenge)).ok()??;

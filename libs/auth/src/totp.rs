@@ -1,4 +1,5 @@
-//! The codes of authenticator apps (RFC 6238): six digits, every 30 seconds, by HMAC-SHA-1, which is all that every app knows.
+//! TOTP (RFC 6238): six digits, 30-second steps and HMAC-SHA-1, the only parameters that every authenticator app
+//! supports.
 
 use aws_lc_rs::hmac;
 use data_encoding::BASE32_NOPAD;
@@ -6,7 +7,7 @@ use data_encoding::BASE32_NOPAD;
 #[doc(hidden)]
 pub use crate::compat::totp::*;
 
-/// The code of a step.
+/// Returns the code for a time step.
 pub fn at(secret: &[u8; 20], step: u64) -> String {
     let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, secret), &step.to_be_bytes());
     let from = usize::from(tag.as_ref()[19] & 15);
@@ -14,7 +15,7 @@ pub fn at(secret: &[u8; 20], step: u64) -> String {
     format!("{:06}", (number & 0x7fff_ffff) % 1_000_000)
 }
 
-/// The step whose code was typed, if it is this one or a neighbour.
+/// Verifies a code against the current and adjacent time steps, and returns the step that matches.
 pub fn step_of(secret: &[u8; 20], typed: &str, now_secs: u64) -> Option<u64> {
     let (typed, now) = (typed.replace([' ', '-'], ""), now_secs / 30);
     let is_match = |step: &u64| {
@@ -23,17 +24,17 @@ pub fn step_of(secret: &[u8; 20], typed: &str, now_secs: u64) -> Option<u64> {
     (now.saturating_sub(1)..=now + 1).rfind(is_match)
 }
 
-/// A secret as apps take it.
+/// Encodes a secret in base 32, as authenticator apps expect.
 pub fn write_secret(secret: &[u8; 20]) -> String {
     BASE32_NOPAD.encode(secret)
 }
 
-/// The secret in such a text.
+/// Decodes a base 32 secret.
 pub fn read_secret(text: &str) -> Option<[u8; 20]> {
     BASE32_NOPAD.decode(text.replace(' ', "").to_ascii_uppercase().as_bytes()).ok()?.try_into().ok()
 }
 
-/// What the QR code for an app says.
+/// Returns the `otpauth://` URI for the enrolment QR code.
 pub fn provisioning_uri(secret: &str, site: &str, account: &str) -> String {
     let [site, account] = [site, account]
         .map(|it| form_urlencoded::byte_serialize(it.as_bytes()).collect::<String>().replace('+', "%20"));

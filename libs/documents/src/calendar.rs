@@ -1,11 +1,11 @@
-//! A show as an `.ics` file (RFC 5545).
+//! Renders a showtime as an iCalendar (`.ics`) file (RFC 5545).
 
 use crate::time::utc;
 
-/// The most characters of one value. The rest is left out.
+/// The maximum number of characters in a value. Longer values are truncated.
 const VALUE_CHARS_MAX: usize = 4_000;
 
-/// The format allows no longer line.
+/// The maximum line length in RFC 5545.
 const LINE_LEN_MAX: usize = 75;
 
 /// One entry in a buyer's calendar.
@@ -13,13 +13,13 @@ const LINE_LEN_MAX: usize = 75;
 pub struct Appointment {
     /// Stays the same through all changes, so that a calendar replaces the entry.
     pub uid: String,
-    /// Rises with each change.
+    /// The revision number, which increases with each change.
     pub sequence: u32,
     /// When this version was made, in Unix time.
     pub stamp_millis: u64,
     /// When the show starts, in Unix time.
     pub starts_millis: u64,
-    /// How long it lasts, if that is known.
+    /// The running time, if known.
     pub minutes: Option<u32>,
     /// The name of the show.
     pub title: String,
@@ -27,13 +27,13 @@ pub struct Appointment {
     pub location: String,
     /// Free text, which may have several lines. May be empty.
     pub description: String,
-    /// Where the tickets are. May be empty.
+    /// The link to the tickets. May be empty.
     pub url: String,
-    /// Whether the show is off.
+    /// Whether the showtime is cancelled.
     pub is_canceled: bool,
 }
 
-/// The text of an `.ics` file with this one appointment. No value can start a line of its own.
+/// Renders an `.ics` file with one appointment. Values are escaped, so they cannot inject lines.
 pub fn calendar(appointment: &Appointment) -> String {
     let Appointment {
         uid,
@@ -64,7 +64,7 @@ pub fn calendar(appointment: &Appointment) -> String {
         ("SUMMARY", escape_text(title)),
         ("LOCATION", escape_text(location)),
         ("DESCRIPTION", escape_text(description)),
-        // An address is not text to the format: its commas take no backslash.
+        // A URI value is not of type TEXT, so its commas are not escaped.
         ("URL", url.chars().take(VALUE_CHARS_MAX).filter(|c| !c.is_control() && !c.is_whitespace()).collect()),
         ("END", "VEVENT".to_owned()),
         ("END", "VCALENDAR".to_owned()),
@@ -96,7 +96,7 @@ fn escape_text(value: &str) -> String {
     escaped
 }
 
-/// A long line goes on in the next, after a space. It never breaks inside a character.
+/// Appends a line, folding it into continuation lines if it is too long. Never splits a character.
 fn push_folded(file: &mut String, line: &str) {
     let mut len = 0;
     for letter in line.chars() {

@@ -21,7 +21,7 @@ impl<'a> Canvas<'a> {
         Self { surface, section: TagGroup::new(Tag::Section) }
     }
 
-    /// The tags of all that was drawn.
+    /// Returns the accessibility tags of everything drawn.
     pub(crate) fn finish(self) -> TagGroup {
         self.section
     }
@@ -55,7 +55,7 @@ impl<'a> Canvas<'a> {
                 path.push_rect(bar);
             }
         }
-        // Printers mix a black of red, green and blue from coloured inks. A black of grey is one ink, with sharp edges.
+        // Printers mix RGB black from coloured inks. Greyscale black uses one ink and gives sharp edges.
         self.paint(Some(Fill { paint: luma::Color::black().into(), ..Fill::default() }), None);
         let content = self.surface.start_tagged(ContentTag::Other);
         self.surface.push_transform(&Transform::from_row(module, 0.0, 0.0, module, x, y));

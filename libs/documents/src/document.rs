@@ -23,7 +23,8 @@ pub fn pdf(content: &TicketDocument) -> Result<Vec<u8>, DocumentError> {
         return Err(DocumentError::TicketCount(content.tickets.len()));
     }
     let codes = content.tickets.iter().map(|ticket| Code::new(&ticket.code)).collect::<Result<Vec<_>, _>>()?;
-    // A damaged font of the machine shows only when it is embedded. Boxes in a name are better than no ticket.
+    // A corrupt system font is detected only when it is embedded. Retry with the built-in fonts: placeholder boxes in a
+    // name are better than no ticket.
     write(content, &codes, Fonts::All).or_else(|_| write(content, &codes, Fonts::BuiltIn)).map_err(DocumentError::unwritable)
 }
 
@@ -51,12 +52,12 @@ fn write(content: &TicketDocument, codes: &[Code], fonts: Fonts) -> KrillaResult
     document.finish()
 }
 
-/// The first that is not blank. PDF/UA allows no empty title.
+/// Returns the first non-blank text. PDF/UA forbids empty titles.
 fn first_text(texts: [&str; 2]) -> Option<String> {
     texts.into_iter().map(sanitise).find(|text| !text.trim().is_empty())
 }
 
-/// The tag, or the one for "undetermined" if it cannot be a language tag.
+/// Returns the language tag, or `und` (undetermined) if it is malformed.
 fn language(tag: &str) -> String {
     let is_part = |part: &str| (1..=8).contains(&part.len()) && part.bytes().all(|byte| byte.is_ascii_alphanumeric());
     if tag.len() <= 35 && tag.split('-').all(is_part) { tag } else { "und" }.to_owned()

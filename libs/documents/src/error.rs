@@ -1,8 +1,8 @@
-//! Why nothing was made.
+//! The crate's error type.
 
 use crate::{CODE_LEN_MAX, TICKETS_MAX};
 
-/// Why there is no document or picture. Another try with the same input fails in the same way.
+/// Why a document or image could not be rendered. A retry with the same input fails in the same way.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum DocumentError {
     /// There are no tickets, or too many.
@@ -11,7 +11,7 @@ pub enum DocumentError {
     /// A code is empty, or too long.
     #[error("an entry code has 1 to {CODE_LEN_MAX} bytes, not {0}")]
     CodeLength(usize),
-    /// A library refused what we gave it. That is our bug.
+    /// An encoding library rejected its input, which indicates a bug in this crate.
     #[error("the file could not be written: {0}")]
     Unwritable(String),
 }

@@ -1,14 +1,14 @@
-//! Tickets as PDF, entry codes as pictures, and shows as calendar entries.
+//! Renders ticket PDFs, QR code images and iCalendar files.
 //!
-//! The caller brings finished texts and the time. The crate translates nothing and reads no clock, so the same input gives
-//! the same bytes on machines with the same fonts. No text makes a document fail: what is too long shrinks and is then cut,
-//! and a letter that no font has becomes a box.
+//! The caller supplies translated text and the time. The crate reads no clock, so the same input gives the same bytes
+//! on machines with the same fonts. Text never causes an error: long text is shrunk and then truncated, and a character
+//! that no font covers is drawn as a box.
 //!
-//! [`pdf`] keeps a processor busy, and may read font files. Call it where blocking is allowed.
+//! [`pdf`] is CPU-intensive and may read font files. Call it on a blocking thread.
 //!
-//! `sheets`: what is printed. `document`: the PDF as a whole. `page`: where things stand. `canvas`: draws and tags.
-//! `block`: fits text into a box. `paragraph`: turns text into glyphs. `typeface`: one font. `installed`: the machine's fonts.
-//! `code`: the QR code. `colour`: contrast. `calendar`: the `.ics` file.
+//! - PDF: `ticket_document` (input), `document` (assembly), `page` (layout), `canvas` (drawing and tagging).
+//! - Text: `text_block` (fitting), `paragraph` (shaping), `typeface`, `system_fonts`, `colour` (contrast).
+//! - Other formats: `qr_code`, `calendar`.
 
 mod text_block;
 mod compat;

@@ -1,18 +1,18 @@
-//! Where things stand on a ticket's page. Measures are in points.
+//! The layout of a ticket page. Measurements are in points.
 //!
 //! ```text
 //! ┌───────────────┬─────────┐
-//! │ house         ┆  code   │   The code is above the folds that cut a sheet into halves or thirds,
-//! │ show, when    ┆         │   and to the right of the fold along its length. It never moves.
+//! │ organisation  ┆  code   │   The code is above the folds that divide a sheet into halves or thirds,
+//! │ show, when    ┆         │   and to the right of the lengthwise fold. Its position is fixed.
 //! │ PLACE         ┆  count  │   Long texts make the card grow downwards.
 //! └───────────────┴─────────┘
-//!  fact     fact     fact
-//!  lines
+//! fact     fact     fact
+//! lines
 //!
-//!  notes
+//! notes
 //! ```
 //!
-//! Each text has a greatest height. Together those leave room for the notes.
+//! Each text has a maximum height, chosen so that the notes always have room.
 
 use std::num::NonZeroU16;
 
@@ -58,7 +58,7 @@ const VALUE: Style = Style { weight: Bold, size: 14.0, size_min: 7.0, leading: 1
 const LINES: Style = Style { weight: Regular, size: 12.0, size_min: 7.5, leading: 1.5 };
 const NOTES: Style = Style { weight: Regular, size: 9.0, size_min: 7.0, leading: 1.45 };
 
-/// What is the same on all pages of a document, and is therefore set once.
+/// The content that all pages share, laid out once.
 pub(crate) struct Layout {
     colour: [u8; 3],
     fonts: Fonts,
@@ -84,7 +84,7 @@ impl Layout {
         }
     }
 
-    /// `name` is not empty. It stands in for a heading or an alternative text that is.
+    /// `name` must not be empty. It is the fallback for an empty heading or alternative text.
     pub(crate) fn draw(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, code: &Code, name: &str) {
         let card_bottom = self.draw_card(canvas, ticket, name);
         self.draw_stub(canvas, ticket, code, name);
@@ -100,7 +100,7 @@ impl Layout {
         }
     }
 
-    /// Returns where the card ends.
+    /// Draws the card and returns its bottom edge.
     fn draw_card(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, name: &str) -> f32 {
         let place = Block::fit(&[&ticket.place], PLACE, CARD_TEXT_WIDTH, 100.0, self.fonts);
         let organisation_top = TOP + PADDING - 2.0;
@@ -135,7 +135,7 @@ impl Layout {
         canvas.text(&count, (STUB_LEFT + (STUB_WIDTH - count.width) / 2.0, TOP + STUB_WIDTH), INK, Tag::P);
     }
 
-    /// Sets the facts in rows, and returns where they end. A long value takes several columns.
+    /// Draws the facts in rows and returns their bottom edge. A long value spans several columns.
     fn draw_facts(&self, canvas: &mut Canvas<'_>, ticket: &Ticket, mut top: f32) -> f32 {
         const GAP: f32 = 12.0;
         const COLUMN: f32 = (WIDTH + GAP) / FACT_COLUMNS as f32;
@@ -147,7 +147,7 @@ impl Layout {
         let mut rows: Vec<Vec<_>> = Vec::new();
         let mut column = FACT_COLUMNS;
         for (at, fact) in facts.iter().enumerate() {
-            // With more than four rows nothing is legible. So a fact widens only as far as the later ones still find room.
+            // More than four rows would be illegible, so a fact spans extra columns only if the later facts still fit.
             let taken = (rows.len() * FACT_COLUMNS + column).saturating_sub(FACT_COLUMNS);
             let room = (4 * FACT_COLUMNS).saturating_sub(taken + facts.len() - at - 1);
             let mut span = span(&fact.1).clamp(1, FACT_COLUMNS);

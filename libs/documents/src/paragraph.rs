@@ -1,4 +1,4 @@
-//! Turns text into glyphs, once for all sizes.
+//! Text shaping: converts text to glyphs, independently of the font size.
 
 use std::ops::Range;
 
@@ -10,28 +10,28 @@ use unicode_segmentation::UnicodeSegmentation;
 use crate::system_fonts;
 use crate::typeface::{Typeface, Weight};
 
-/// The most characters of one text. The rest becomes an ellipsis.
+/// The maximum number of characters in a text. An ellipsis replaces the rest.
 const CHARS_MAX: usize = 1_000;
 
-/// The most characters in one letter with its accents. More would pile up over other lines.
+/// The maximum number of characters in a grapheme. More combining marks would overlap other lines.
 const GRAPHEME_CHARS_MAX: usize = 10;
 
-/// Stands for a letter that no font has. PDF/UA forbids the box that fonts have for this purpose.
+/// The placeholder for a character that no font covers. PDF/UA forbids the `.notdef` glyph.
 const BOX: &str = "□";
 
 /// A text with its glyphs. Widths are in ems: multiply them by the size.
 pub(crate) struct Paragraph {
-    /// The text and then an ellipsis. Glyphs point into it, which is how a reader gets the text back.
+    /// The text followed by an ellipsis. Glyphs index into it, so that PDF readers can extract the text.
     pub(crate) text: String,
-    /// In the order of reading.
+    /// In logical (reading) order.
     pub(crate) clusters: Vec<Cluster>,
-    /// Ends the paragraph if it is cut.
+    /// Appended if the paragraph is truncated.
     pub(crate) ellipsis: Cluster,
-    /// The direction of the whole.
+    /// The paragraph's base direction.
     pub(crate) level: Level,
 }
 
-/// Glyphs that no line break may part: a letter with its accents, or a ligature.
+/// Glyphs that a line break must not separate: a letter with its accents, or a ligature.
 #[derive(Clone)]
 pub(crate) struct Cluster {
     pub(crate) first: char,
@@ -74,7 +74,7 @@ impl Paragraph {
     }
 }
 
-/// The text on one line, of bounded length, without the characters that a PDF must not hold.
+/// Reduces text to one line of bounded length, without characters that are invalid in a PDF.
 pub(crate) fn sanitise(text: &str) -> String {
     let mut letters = text.chars();
     let mut kept: String = (letters.by_ref().take(CHARS_MAX))
@@ -87,7 +87,7 @@ pub(crate) fn sanitise(text: &str) -> String {
 }
 
 impl Cluster {
-    /// A sign of the built-in font that is drawn in place of the text in `range`.
+    /// A symbol from the built-in font, drawn instead of the text in `range`.
     fn substitute(sign: &str, first: char, range: Range<usize>, weight: Weight, level: Level) -> Self {
         let typeface = Typeface::built_in(weight);
         let glyphs =
@@ -126,7 +126,7 @@ impl Run {
         clusters
     }
 
-    /// Takes in the run that follows, if the two can be shaped together.
+    /// Merges the next run into this one, if the two can be shaped together.
     fn absorb(&mut self, next: &Self) -> bool {
         let is_same_typeface =
             self.typeface.zip(next.typeface).is_some_and(|(ours, theirs)| std::ptr::eq(ours, theirs));
@@ -139,7 +139,7 @@ impl Run {
     }
 }
 
-/// Parts the text where its font, script or direction changes.
+/// Splits the text where its font, script or direction changes.
 fn runs(text: &str, levels: &[Level], weight: Weight, fonts: Fonts) -> Vec<Run> {
     let graphemes: Vec<_> = (text.grapheme_indices(true))
         .map(|(at, grapheme)| {
@@ -148,7 +148,7 @@ fn runs(text: &str, levels: &[Level], weight: Weight, fonts: Fonts) -> Vec<Run> 
         .collect();
     let mut runs = Vec::new();
     for word in graphemes.chunk_by(|left, right| left.1 == right.1 && left.1 != Script::Common) {
-        // Letters join only within one font, so a font that has the whole word is better than the first for each letter.
+        // Letters join only within one font, so prefer a font that covers the whole word to per-letter fallback.
         let whole = typeface_for(&text[word[0].0.start..word[word.len() - 1].0.end], weight, fonts);
         for (range, script, level) in word.iter().cloned() {
             let typeface = whole.or_else(|| typeface_for(&text[range.clone()], weight, fonts));
@@ -161,7 +161,7 @@ fn runs(text: &str, levels: &[Level], weight: Weight, fonts: Fonts) -> Vec<Run> 
 
 fn typeface_for(text: &str, weight: Weight, fonts: Fonts) -> Option<&'static Typeface> {
     let letters: Vec<_> = text.chars().filter(|&letter| !is_invisible(letter)).collect();
-    // What a font draws for a private character has nothing to do with what the writer meant.
+    // A font's glyph for a private-use character is unrelated to what the author meant.
     if letters.iter().any(|letter| matches!(letter, '\u{e000}'..='\u{f8ff}' | '\u{f0000}'..)) {
         return None;
     }
@@ -187,7 +187,7 @@ fn glyphs(typeface: &Typeface, text: &str, is_rtl: bool) -> Vec<KrillaGlyph> {
         .collect()
 }
 
-/// Joiners, marks of direction and variation selectors. They steer their neighbours and need no glyph.
+/// Joiners, direction marks and variation selectors, which affect adjacent characters and need no glyph.
 fn is_invisible(letter: char) -> bool {
     matches!(letter, '\u{34f}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}')
         || matches!(letter, '\u{fe00}'..='\u{fe0f}' | '\u{e0000}'..='\u{e0fff}')

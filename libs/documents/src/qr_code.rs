@@ -4,13 +4,13 @@ use qrcode::{Color, EcLevel, QrCode};
 
 use crate::DocumentError;
 
-/// The most bytes in an entry code. With more, the squares get too small for a poor printer.
+/// The maximum length of an entry code, in bytes. Longer codes make the modules too small for poor printers.
 pub const CODE_LEN_MAX: usize = 256;
 
 /// The white margin that scanners need on each side, in modules. A module is one small square.
 pub(crate) const QUIET_MODULES: usize = 4;
 
-/// A picture is as wide as whole pixels to a module allow, up to this.
+/// The maximum image width. The actual width is the largest that gives a whole number of pixels per module.
 const PICTURE_PIXELS_MAX: usize = 500;
 
 /// A square of dark and light modules, without the margin.
@@ -30,7 +30,7 @@ impl Code {
         self.0.width()
     }
 
-    /// Each stretch of dark modules in a row: its column, its row and its length.
+    /// Returns each horizontal run of dark modules as column, row and length.
     pub(crate) fn bars(&self) -> Vec<(usize, usize, usize)> {
         let mut bars = Vec::new();
         for (row, colours) in self.0.to_colors().chunks(self.modules()).enumerate() {
@@ -46,8 +46,8 @@ impl Code {
     }
 }
 
-/// The code as a black and white PNG of about 490 pixels a side, for mails. It brings its own white margin, so it also scans
-/// on a dark background.
+/// Renders the code for emails, as a black and white PNG about 490 pixels wide. The image includes the white margin, so
+/// it also scans on a dark background.
 pub fn code_png(code: &str) -> Result<Vec<u8>, DocumentError> {
     let code = Code::new(code)?;
     let modules = code.modules() + 2 * QUIET_MODULES;

@@ -1,7 +1,7 @@
-//! The fonts of this machine, for letters that the built-in ones lack.
+//! Fallback to system fonts, for characters that the built-in fonts lack.
 //!
-//! The font directories are read once, when the first letter is missing. Only a list of each font's letters is kept, so a
-//! letter that no font has costs no reading. A font is loaded when it is first used, and stays.
+//! The font directories are scanned once, at the first missing character. Only each font's character coverage is kept,
+//! so a character that no font covers causes no I/O. A font is loaded on first use and stays in memory.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -13,13 +13,13 @@ use rustybuzz::ttf_parser::{Face, Permissions};
 
 use crate::typeface::{Typeface, Weight};
 
-/// The most fonts that are considered.
+/// The maximum number of fonts considered.
 const FONTS_MAX: usize = 1_000;
 
-/// The most bytes of font files in memory. A font that would exceed it counts as missing.
+/// The memory budget for font files, in bytes. A font that would exceed it is treated as missing.
 const LOADED_LEN_MAX: usize = 128 << 20;
 
-/// The best first.
+/// In order of preference.
 static FONTS: LazyLock<Vec<SystemFont>> = LazyLock::new(scan);
 
 /// Several fonts can share one file.
@@ -29,12 +29,12 @@ struct SystemFont {
     path: PathBuf,
     index: u32,
     weight: Weight,
-    /// In rising order.
+    /// The covered code points, in ascending order.
     coverage: Vec<RangeInclusive<u32>>,
     typeface: OnceLock<Option<Typeface>>,
 }
 
-/// A font that has all these letters, in this weight if there is one.
+/// Finds a font that covers all these characters, preferably in this weight.
 pub(crate) fn typeface_with(letters: &[char], weight: Weight) -> Option<&'static Typeface> {
     let same = FONTS.iter().filter(|font| font.weight == weight);
     let other = FONTS.iter().filter(|font| font.weight != weight);
@@ -83,7 +83,7 @@ fn scan() -> Vec<SystemFont> {
             && !info.post_script_name.contains("LastResort")
     };
     let mut infos: Vec<_> = database.faces().filter(is_plain).collect();
-    // Fonts that look like ours come first. The name settles ties, since directories are listed in no fixed order.
+    // Prefer fonts that resemble the built-in one. Break ties by name, because directory order is not deterministic.
     infos.sort_by_key(|&info| {
         let name = &info.post_script_name;
         (!name.starts_with("NotoSans"), name.contains("Serif"), name.contains("Mono"), name)
@@ -91,7 +91,7 @@ fn scan() -> Vec<SystemFont> {
     infos.into_iter().take(FONTS_MAX).filter_map(|info| SystemFont::new(&database, info)).collect()
 }
 
-/// Whether it has plain outlines, unlike a font of colour emoji, and its licence lets them into a document.
+/// Whether the font has plain outlines (unlike colour emoji fonts) and its licence permits embedding.
 fn can_be_embedded(face: &Face<'_>) -> bool {
     let tables = face.tables();
     let has_outlines = tables.glyf.is_some() || tables.cff.is_some();

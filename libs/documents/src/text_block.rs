@@ -1,4 +1,4 @@
-//! Fits text into a box: it wraps, then it shrinks, and at last it is cut.
+//! Fits text into a box by wrapping, then shrinking, and finally truncating it.
 
 use krilla::text::KrillaGlyph;
 use unicode_bidi::BidiInfo;
@@ -7,16 +7,16 @@ use unicode_script::{Script, UnicodeScript};
 use crate::paragraph::{Cluster, Fonts, Paragraph};
 use crate::typeface::{Typeface, Weight};
 
-/// The most paragraphs that are looked at. No box has room for so many lines.
+/// The maximum number of paragraphs laid out. No box has room for this many lines.
 const PARAGRAPHS_MAX: usize = 40;
 
-/// How one kind of text is set. Sizes are in points.
+/// A text style. Sizes are in points.
 #[derive(Clone, Copy)]
 pub(crate) struct Style {
     pub(crate) weight: Weight,
     pub(crate) size: f32,
     pub(crate) size_min: f32,
-    /// From line to line, in ems.
+    /// The line height, in ems.
     pub(crate) leading: f32,
 }
 
@@ -43,7 +43,7 @@ pub(crate) struct GlyphRun {
 }
 
 impl Block {
-    /// Sets each text as a paragraph, as large as the box allows.
+    /// Lays out each text as a paragraph, at the largest size that fits the box.
     pub(crate) fn fit(texts: &[impl AsRef<str>], style: Style, width: f32, height: f32, fonts: Fonts) -> Self {
         let paragraphs =
             texts.iter().take(PARAGRAPHS_MAX).map(|text| Paragraph::new(text.as_ref(), style.weight, fonts));
@@ -54,7 +54,7 @@ impl Block {
         let mut wrapped = loop {
             let wrapped: Vec<_> = paragraphs.iter().map(|paragraph| wrap(&paragraph.clusters, width / size)).collect();
             let fits = wrapped.iter().map(|(lines, _)| lines.len()).sum::<usize>() <= lines_max(size);
-            // Smaller letters are better than a broken word, while they are still large.
+            // Prefer shrinking to breaking a word, down to 60% of the normal size.
             let breaks_a_word = size > style.size * 0.6 && wrapped.iter().any(|&(_, breaks_a_word)| breaks_a_word);
             if (fits && !breaks_a_word) || size <= style.size_min {
                 break wrapped;
@@ -99,7 +99,7 @@ impl Block {
             } else {
                 0.0
             };
-            // This puts capital letters in the middle of the line.
+            // Centres capital letters vertically in the line.
             let baseline = self.height + size * (leading / 2.0 + 0.36);
             for piece in
                 visual.chunk_by(|left, right| std::ptr::eq(left.typeface, right.typeface) && left.level == right.level)
@@ -115,7 +115,7 @@ impl Block {
     }
 }
 
-/// The lines at a width in ems, and whether a word had to be broken.
+/// Wraps text at a width in ems. Returns the lines and whether a word had to be broken.
 fn wrap(mut rest: &[Cluster], width: f32) -> (Vec<&[Cluster]>, bool) {
     let (mut lines, mut breaks_a_word) = (Vec::new(), false);
     while !rest.is_empty() {
@@ -126,7 +126,7 @@ fn wrap(mut rest: &[Cluster], width: f32) -> (Vec<&[Cluster]>, bool) {
         });
         let end = overflow.map_or(rest.len(), |overflow| {
             let breaks = (1..=overflow).rev().filter(|&at| may_break(&rest[at - 1], &rest[at]));
-            // A comma shortly before the end is the better place: it keeps "seat 7" together.
+            // Prefer breaking after a comma near the end of the line, which keeps "seat 7" together.
             let after_comma = breaks.clone().find(|&at| at >= 2 && at + 8 >= overflow && rest[at - 2].first == ',');
             after_comma.or(breaks.clone().next()).unwrap_or_else(|| {
                 breaks_a_word = true;
@@ -145,7 +145,7 @@ fn may_break(before: &Cluster, after: &Cluster) -> bool {
     after.first != ' ' && (matches!(before.first, ' ' | '-') || needs_no_spaces())
 }
 
-/// A line keeps the space at its end, so that a screen reader parts the words. That space takes no room.
+/// The width without trailing spaces. Lines keep those spaces so that screen readers separate the words.
 fn width_of(line: &[Cluster]) -> f32 {
     line.iter().rev().skip_while(|cluster| cluster.first == ' ').map(|cluster| cluster.width).sum()
 }

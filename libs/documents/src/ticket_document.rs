@@ -1,9 +1,9 @@
-//! What is printed.
+//! The input for a ticket PDF.
 
-/// The most tickets in one document.
+/// The maximum number of tickets in a document.
 pub const TICKETS_MAX: usize = 1_000;
 
-/// The most facts on one ticket. Later ones are left out.
+/// The maximum number of facts on a ticket. Further ones are omitted.
 pub const FACTS_MAX: usize = 9;
 
 /// All tickets of one order. All texts are already in the buyer's language.
@@ -13,25 +13,25 @@ pub struct TicketDocument {
     pub language: String,
     /// The title of the document.
     pub title: String,
-    /// Who sells.
+    /// The name of the selling organisation.
     pub house: String,
-    /// The house's colour: red, green, blue.
+    /// The organisation's brand colour, as RGB.
     pub colour: [u8; 3],
     /// The name of the show.
     pub show: String,
-    /// When it starts: "Sat 13 March 2027, 19:30".
+    /// The formatted start time: "Sat 13 March 2027, 19:30".
     pub when: String,
     /// Doors, venue, address, "moved from …". Each starts a line.
     pub lines: Vec<String>,
     /// From one to [`TICKETS_MAX`]. Each gets a page.
     pub tickets: Vec<Ticket>,
-    /// The small print at the foot. What does not fit is cut with an ellipsis.
+    /// The small print in the footer, truncated with an ellipsis if too long.
     pub notes: Vec<String>,
     /// When the document was made, in Unix time.
     pub made_at_millis: u64,
 }
 
-/// What differs from page to page.
+/// The content of one ticket's page.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Ticket {
     /// "Ticket 1 of 2".
@@ -40,8 +40,8 @@ pub struct Ticket {
     pub place: String,
     /// Up to [`FACTS_MAX`] labels with their values, such as ("Price", "€45").
     pub facts: Vec<(String, String)>,
-    /// What the door scans. Base45 gives the coarsest QR code.
+    /// The entry code scanned at the door. Base45 gives the least dense QR code.
     pub code: String,
-    /// What a screen reader says in place of the code.
+    /// The QR code's alternative text, for screen readers.
     pub code_text: String,
 }

@@ -9,11 +9,11 @@ use rustybuzz::{Direction, Face, GlyphBuffer, Script, ShapePlan, UnicodeBuffer};
 static REGULAR: LazyLock<Typeface> = LazyLock::new(|| built_in(dejavu::sans::regular()));
 static BOLD: LazyLock<Typeface> = LazyLock::new(|| built_in(dejavu::sans::bold()));
 
-/// A font as the shaper and the PDF each need it.
+/// A font, parsed for both the text shaper and the PDF writer.
 pub(crate) struct Typeface {
     pub(crate) face: Face<'static>,
     pub(crate) font: Font,
-    /// A plan takes longer to make than a line takes to shape. There are at most two for each script of Unicode.
+    /// Cached shape plans, at most two per Unicode script. Building a plan is slower than shaping a line.
     plans: Mutex<BTreeMap<(Script, bool), Arc<ShapePlan>>>,
 }
 
@@ -32,7 +32,7 @@ impl Typeface {
         })
     }
 
-    /// DejaVu Sans, which is part of the program. It has Latin, Greek, Cyrillic, Arabic, Hebrew and more.
+    /// DejaVu Sans, embedded in the binary. It covers Latin, Greek, Cyrillic, Arabic, Hebrew and more.
     pub(crate) fn built_in(weight: Weight) -> &'static Self {
         match weight {
             Weight::Regular => &REGULAR,

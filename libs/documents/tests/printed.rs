@@ -1,6 +1,6 @@
-//! Tickets as a reader, a printer and a door see them, through poppler and zbar.
+//! Checks with poppler and zbar that tickets can be read, printed and scanned.
 //!
-//! To look at the documents, name a directory for them in `KEEP_PAPER`.
+//! To inspect the documents, set `KEEP_PAPER` to an output directory.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
@@ -176,7 +176,7 @@ fn ticket(seat: u32) -> Ticket {
     }
 }
 
-/// One ticket with the same text everywhere, and `count` of all that can be many.
+/// One ticket with `text` in every field and `count` items in every list.
 fn filled_with(text: &str, count: usize) -> TicketDocument {
     let text = || text.to_owned();
     let ticket =
@@ -215,7 +215,7 @@ fn assert_scans(picture: &[u8], code: &str) {
     }
 }
 
-/// What the program prints, with single spaces between the words.
+/// Returns the program's output with whitespace normalised.
 fn text(file: &[u8], program: &str, arguments: &[&str]) -> Option<String> {
     Some(String::from_utf8_lossy(&run(file, program, arguments)?).split_whitespace().collect::<Vec<_>>().join(" "))
 }

@@ -1,7 +1,7 @@
-//! The mails about accounts and invitations, written from how things stand now.
+//! Account and invitation emails, composed from the current cluster state.
 //!
-//! The secret of a link is drawn here, and only its fingerprint enters the log. No mail names a person: whoever typed a name
-//! may be a stranger to whoever has the address.
+//! Link secrets are generated here, and only their fingerprints enter the Raft log. These emails never contain a
+//! person's name, because the user who entered the name may not own the address.
 
 use crate::error::ComposeError;
 use crate::organisation::OrganisationSettings;
@@ -18,7 +18,7 @@ use vestibule_engine::{
 use vestibule_web::views::{EmailView, Moment};
 use vestibule_web::{Language, Words};
 
-/// Whether the fingerprint of a secret was stored. It is refused if there is nothing to open any more.
+/// Whether the secret's fingerprint was stored. The engine refuses it if the link's target no longer exists.
 fn is_stored(answer: Result<Outcome, CallError>) -> Result<bool, CallError> {
     match answer {
         Err(CallError::Refused { .. }) => Ok(false),
@@ -26,7 +26,7 @@ fn is_stored(answer: Result<Outcome, CallError>) -> Result<bool, CallError> {
     }
 }
 
-/// The words of the mail `letter-{name}-…`. `said` is what the reader must not miss.
+/// Builds an email from the Fluent messages for `name`. The `said` part is the highlighted text.
 fn view(organisation: &OrganisationSettings, language: Language, name: &str, values: &[(&str, &str)], link: String) -> EmailView {
     let say = |part| Words::of(language).say(&format!("letter-{name}-{part}"), values);
     EmailView {
@@ -40,7 +40,7 @@ fn view(organisation: &OrganisationSettings, language: Language, name: &str, val
 }
 
 impl Composer {
-    /// The mail to the owner of an account. Each call makes a new link.
+    /// Composes an email to an account's owner. Each call generates a new link.
     pub async fn about_account(&self, user: UserId, mail: &AccountMail) -> Result<Option<Email>, ComposeError> {
         let account = self.cluster().account(user, Consistency::Linearizable).await?;
         let Some((home, account)) = user.home().zip(account) else { return Ok(None) };
@@ -73,12 +73,12 @@ impl Composer {
         Email::from_view(&view, &site, to.to_owned(), self.now()).map(Some)
     }
 
-    /// An invitation, if it is still open.
+    /// Returns the invitation if it is still pending.
     pub async fn invitation(&self, organisation: OrganisationId, id: u64) -> Result<Option<Invitation>, ComposeError> {
         Ok(self.cluster().team(organisation).await?.invitations.remove(&id).filter(|it| self.now() < it.ends_at))
     }
 
-    /// The mail of an open invitation. Each call makes a new link.
+    /// Composes the email for a pending invitation. Each call generates a new link.
     pub async fn invite(
         &self,
         organisation: OrganisationId,
@@ -101,7 +101,7 @@ impl Composer {
         Email::from_view(&view, &sender, invitation.email, self.now()).map(Some)
     }
 
-    /// A token that ends in a new secret, and the fingerprint of that.
+    /// Returns a token that ends in a new secret, and the secret's fingerprint.
     fn generate_token(&self, head: &[u8]) -> (String, u128) {
         let secret = self.reader().ids.draw().to_be_bytes();
         (BASE64_URL_SAFE_NO_PAD.encode([head, &secret].concat()), fingerprint(&[&secret]))

@@ -1,27 +1,27 @@
-//! The files of an order: its tickets as PDF, its entry codes as pictures, and its show for a calendar.
+//! An order's attachments: the ticket PDF, QR code images and the calendar entry.
 
 use crate::error::ComposeError;
 use crate::booking_details::{BookingDetails, Ticket};
 use vestibule_documents::{Appointment, TicketDocument};
 
-/// A file with the name under which it is saved.
+/// A generated file and its download name.
 #[derive(Debug, Clone)]
 pub struct File {
     /// Only ASCII letters, digits, hyphens and a dot.
     pub name: String,
     /// Its media type.
     pub media_type: &'static str,
-    /// What it has.
+    /// The file's contents.
     pub bytes: Vec<u8>,
 }
 
-/// The name by which a mail refers to the picture of its ticket with this index.
+/// The content id of the QR code image for the ticket with this index.
 pub(crate) fn qr_image_name(index: usize) -> String {
     format!("ticket-{}.png", index + 1)
 }
 
 impl BookingDetails {
-    /// The valid tickets, a page each. It takes some milliseconds for each, so it belongs on a thread that may block.
+    /// Renders the valid tickets, one per page. Each takes a few milliseconds, so call this on a blocking thread.
     pub fn pdf(&self) -> Result<File, ComposeError> {
         let (words, count) = (self.words(), self.tickets.len().to_string());
         let ticket = |(index, ticket): (usize, &Ticket)| {
@@ -52,7 +52,7 @@ impl BookingDetails {
         Ok(File { name: self.pdf_name(), media_type: "application/pdf", bytes })
     }
 
-    /// The show for a calendar. It has no link to the tickets, since people share their calendars.
+    /// Renders the iCalendar entry. It omits the ticket link, because people share their calendars.
     pub fn calendar(&self) -> File {
         let lines = self.doors_sentence().into_iter().chain(self.tickets.iter().map(|ticket| ticket.place.clone()));
         let order = self.number.iter().map(|number| format!("{} {number}", self.words().word("order")));
@@ -72,7 +72,7 @@ impl BookingDetails {
         File { name, media_type: "text/calendar", bytes }
     }
 
-    /// The codes of the first so many tickets.
+    /// Renders the QR codes of the first `count` tickets.
     pub(crate) fn qr_images(&self, count: usize) -> Result<Vec<File>, ComposeError> {
         let picture = |(index, ticket): (usize, &Ticket)| {
             let bytes = vestibule_documents::code_png(&ticket.code).map_err(ComposeError::internal)?;

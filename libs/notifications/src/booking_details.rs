@@ -1,4 +1,4 @@
-//! All that a letter or a ticket says, in the buyer's language. From here on nothing is asked of the cluster.
+//! The localised data that an email or a ticket shows. Rendering it needs no further cluster calls.
 
 use crate::organisation::OrganisationSettings;
 use crate::passes::{Pass, Spot};
@@ -9,22 +9,22 @@ use vestibule_engine::{BoughtView, Money, Timestamp};
 use vestibule_web::views::{self, Moment, SeatKind};
 use vestibule_web::{Language, Words};
 
-/// A show, and what somebody has of it.
+/// A showtime and one buyer's order for it, ready for rendering.
 #[derive(Debug, Clone)]
 pub struct BookingDetails {
     pub(crate) organisation: Arc<OrganisationSettings>,
     pub(crate) language: Language,
     pub(crate) now: Timestamp,
     pub(crate) show: Show,
-    /// The buyer's.
+    /// The buyer's name.
     pub(crate) name: Option<String>,
-    /// The number of the order as people say it.
+    /// The human-readable order number.
     pub(crate) number: Option<String>,
-    /// What the order has cost, if it is paid.
+    /// The order total, if the order is paid.
     pub(crate) paid: Option<String>,
-    /// Those that are valid.
+    /// The valid tickets.
     pub(crate) tickets: Vec<Ticket>,
-    /// Where the tickets are, or the place in the queue.
+    /// The link to the tickets or to the queue position.
     pub(crate) link: String,
 }
 
@@ -33,18 +33,18 @@ pub(crate) struct Show {
     pub(crate) title: String,
     pub(crate) starts_at: Timestamp,
     pub(crate) zone: Option<String>,
-    /// How many minutes before the start the doors open, and how many the show lasts.
+    /// How many minutes before the start the doors open. `length` is the running time in minutes.
     pub(crate) doors: Option<u32>,
     pub(crate) length: Option<u32>,
     pub(crate) venue: String,
     /// The venue with its address and city.
     pub(crate) location: String,
-    /// The start before its last move, and when that was made.
+    /// The start time before the latest rescheduling, and the time of that change.
     pub(crate) moved: Option<(Timestamp, Timestamp)>,
-    /// Why it has moved, or was called off.
+    /// Why the showtime was rescheduled or cancelled.
     pub(crate) reason: String,
     pub(crate) is_canceled: bool,
-    /// What calendars know it by, and how often it has changed.
+    /// The iCalendar UID. `sequence` is the revision number.
     pub(crate) uid: String,
     pub(crate) sequence: u32,
 }
@@ -52,7 +52,7 @@ pub(crate) struct Show {
 #[derive(Debug, Clone)]
 pub(crate) struct Ticket {
     pub(crate) place: String,
-    /// That it is a wheelchair space or a companion seat.
+    /// The label of a wheelchair space or companion seat.
     pub(crate) mark: Option<String>,
     pub(crate) price: Option<String>,
     pub(crate) code: String,
@@ -83,12 +83,12 @@ impl Show {
     }
 }
 
-/// An amount as a language writes it.
+/// Formats an amount for a language.
 pub(crate) fn money(amount: Money, language: Language) -> String {
     Words::of(language).money(&views::Money { amount: amount.amount, currency: amount.currency.to_string() })
 }
 
-/// The valid ones of an order's passes, in the order of its page.
+/// Returns an order's valid tickets, sorted as on the order page.
 pub(crate) fn tickets(
     mut passes: Vec<Pass>,
     bought: &BoughtView,
@@ -114,7 +114,7 @@ pub(crate) fn tickets(
 }
 
 impl BookingDetails {
-    /// Made-up facts, with which an organiser sees what a mail looks like. Their codes open no door.
+    /// Sample data for an organiser's email preview. The entry codes are not valid.
     pub fn sample(organisation: Arc<OrganisationSettings>, language: Language, now: Timestamp, link: String) -> Self {
         const DAY: u64 = 24 * 60 * 60 * 1_000;
         let (words, starts_at) = (Words::of(language), Timestamp((now.0 / DAY + 30) * DAY + DAY / 48 * 39));
@@ -151,12 +151,12 @@ impl BookingDetails {
         Self { organisation, language, now, show, name, number, paid, tickets: vec![ticket("7"), ticket("8")], link }
     }
 
-    /// Whether there is a ticket that is valid.
+    /// Whether any ticket is valid.
     pub fn has_tickets(&self) -> bool {
         !self.tickets.is_empty()
     }
 
-    /// The same without name and prices, for a gift.
+    /// Removes the buyer's name and the prices, for gift tickets.
     pub fn into_gift(mut self) -> Self {
         self.name = None;
         self.tickets.iter_mut().for_each(|ticket| ticket.price = None);
@@ -167,12 +167,12 @@ impl BookingDetails {
         Words::of(self.language)
     }
 
-    /// A time in the zone of the venue.
+    /// Converts a timestamp to the venue's time zone.
     pub(crate) fn moment(&self, at: Timestamp) -> Moment {
         Moment { millis: i64::try_from(at.0).unwrap_or(i64::MAX), zone: self.show.zone.clone() }
     }
 
-    /// When the show begins.
+    /// The formatted start time.
     pub(crate) fn date(&self) -> String {
         self.words().date(&self.moment(self.show.starts_at))
     }
@@ -183,7 +183,7 @@ impl BookingDetails {
         Some(self.words().say("letter-doors", &[("clock", &self.words().clock(&self.moment(at)))]))
     }
 
-    /// How to reach the house, as a sentence.
+    /// The organisation's contact details, as a sentence.
     pub(crate) fn contact_sentence(&self) -> Option<String> {
         let ways: Vec<_> = ["email", "phone"].into_iter().filter_map(|way| self.organisation.text(way)).collect();
         (!ways.is_empty()).then(|| self.words().say("letter-questions", &[("ways", &ways.join(", "))]))

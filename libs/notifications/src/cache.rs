@@ -1,4 +1,4 @@
-//! Values that many want at the same moment, and that one of them reads.
+//! An LRU cache with a TTL and single-flight loading: concurrent requests for one key share one fetch.
 
 use lru::LruCache;
 use parking_lot::Mutex;
@@ -9,18 +9,18 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_cluster::CallError;
 
-/// The last reading of a key. Whoever has the lock reads, and the others wait for that.
+/// The latest entry for a key. The lock holder fetches while the other callers wait.
 type Slot<T> = Arc<tokio::sync::Mutex<Option<CacheEntry<T>>>>;
 
 struct CacheEntry<T> {
     value: Result<T, CallError>,
-    /// When it began, or when it failed.
+    /// When the fetch started, or when it failed.
     at: Instant,
-    /// Whether the cluster gave no answer then. The value is that of an earlier reading, if there was one.
+    /// Whether the fetch failed. If so, `value` is that of an earlier fetch, if there was one.
     has_failed: bool,
 }
 
-/// For how long a failure stands: all who have waited for the reading share it.
+/// How long a failure is cached, so that all callers waiting for the fetch share it.
 const FAILURE_TTL: Duration = Duration::from_millis(500);
 
 pub(crate) struct Cache<K: Hash + Eq, T> {
@@ -33,7 +33,7 @@ impl<K: Hash + Eq, T: Clone> Cache<K, T> {
         Self { slots: Mutex::new(LruCache::sparse(NonZeroUsize::new(len_max).unwrap_or(NonZeroUsize::MIN))), ttl }
     }
 
-    /// The value, read anew if it is too old. While the cluster gives no answer, an old one is better than none.
+    /// Returns the value, refetching it if it has expired. Serves a stale value while the cluster is unavailable.
     pub(crate) async fn get(&self, key: K, read: impl Future<Output = Result<T, CallError>>) -> Result<T, CallError> {
         let slot = Arc::clone(self.slots.lock().get_or_insert(key, Slot::default));
         let asked_at = Instant::now();
@@ -50,7 +50,7 @@ impl<K: Hash + Eq, T: Clone> Cache<K, T> {
         value
     }
 
-    /// Whoever asks from now on gets a value that was read from now on, or none.
+    /// Invalidates a key. Later callers get a freshly fetched value or an error, never a stale value.
     pub(crate) fn invalidate(&self, key: &K) {
         self.slots.lock().pop(key);
     }

@@ -1,7 +1,7 @@
-//! Decides whether an event still calls for a mail, and writes it from how things stand now.
+//! Decides whether an event still needs an email, and composes the email from the current cluster state.
 //!
-//! Events name no address and no name. So a mail that is sent late goes to the address that the order has by then, and none
-//! is sent about what is no longer true.
+//! Events contain no names or addresses. A delayed email therefore goes to the order's current address, and an outdated
+//! one is not sent at all.
 
 use crate::webhook_endpoint::{DisabledReason, endpoint_name};
 use crate::error::ComposeError;
@@ -20,24 +20,24 @@ use vestibule_engine::{
 use vestibule_payments::bank::reference;
 use vestibule_web::Language;
 
-/// Writes for one cluster, whose pages are at one address.
+/// Composes notifications for one cluster and its public URL.
 pub struct Composer {
     reader: Arc<CachedReader>,
     origin: String,
 }
 
-/// That somebody in line is called, for each way by which they may hear of it.
+/// A "your turn" notification for a buyer in the queue, with content for each channel.
 #[derive(Debug)]
 pub struct TurnNotification {
-    /// How they want to.
+    /// How the buyer asked to be notified.
     pub contact: Contact,
-    /// The mail, if they have left an address.
+    /// The email, if the buyer gave an address.
     pub letter: Option<Email>,
-    /// For a push message.
+    /// The title of the push notification.
     pub title: String,
-    /// For that, and for an SMS: one sentence and the link.
+    /// The body of the push notification or SMS: one sentence and the link.
     pub text: String,
-    /// Opens their place on any device.
+    /// The link that opens the buyer's queue position on any device.
     pub link: String,
 }
 
@@ -45,7 +45,7 @@ pub(crate) fn language_of(code: LanguageCode) -> Language {
     Language::choose(Some(code.as_str()), None)
 }
 
-/// Where a transfer for an order goes. Empty if the house has taken its account away.
+/// Returns the bank details for paying an order. Empty if the organisation has removed its bank account.
 pub(crate) fn bank_details(organisation: &OrganisationSettings, order: OrderId) -> Vec<(&'static str, String)> {
     let Some((holder, iban)) = organisation.text("accountHolder").zip(organisation.text("iban")) else { return Vec::new() };
     let bic = organisation.text("bic").map(|bic| ("bic", bic.to_owned()));
@@ -53,19 +53,19 @@ pub(crate) fn bank_details(organisation: &OrganisationSettings, order: OrderId) 
     fields.chain([("reference", reference::in_blocks(&reference::of(order)))]).collect()
 }
 
-/// All of an order that is to go back or has, in the currency of `like`.
+/// The sum of an order's due and completed refunds, in the currency of `like`.
 fn refund_total(order: &OrderView, like: Money) -> Money {
     let foreign = order.foreign.iter().find(|foreign| foreign.captured.currency == like.currency);
     Money { amount: foreign.map_or(order.refund_due.amount + order.refunded.amount, |it| it.captured.amount), ..like }
 }
 
 impl Composer {
-    /// `origin` is the public address, such as `https://tickets.example`: links begin with it.
+    /// `origin` is the public base URL for links, such as `https://tickets.example`.
     pub fn new(reader: Arc<CachedReader>, origin: &str) -> Self {
         Self { reader, origin: origin.trim_end_matches('/').to_owned() }
     }
 
-    /// What it reads with.
+    /// The cached reader.
     pub fn reader(&self) -> &CachedReader {
         &self.reader
     }
@@ -75,12 +75,12 @@ impl Composer {
         &self.reader.cluster
     }
 
-    /// The time of day.
+    /// The current wall-clock time.
     pub fn now(&self) -> Timestamp {
         self.reader.clock.now()
     }
 
-    /// A new id for a command.
+    /// Generates a request id for a command.
     pub fn request(&self) -> RequestId {
         RequestId(self.reader.ids.draw())
     }
@@ -94,7 +94,8 @@ impl Composer {
         self.origin.split_once("://").map_or(&self.origin, |(_, host)| host)
     }
 
-    /// Call this with each event before writing about it: no mail may tell of a show as it was before.
+    /// Invalidates the cached data that an event changes. Call this for each event before composing, so that no email
+    /// shows stale showtime details.
     pub fn invalidate_for(&self, record: &EventRecord) {
         if matches!(
             record.event,
@@ -104,7 +105,7 @@ impl Composer {
         }
     }
 
-    /// The facts of an order. `link` is the generation of its link.
+    /// Loads an order's booking details. `link` is the generation of its ticket link.
     pub async fn facts(&self, bought: &BoughtView, link: u8, language: Language) -> Result<BookingDetails, ComposeError> {
         let (order, reader) = (&bought.order, &self.reader);
         let (seating, info, keys) =
@@ -125,11 +126,11 @@ impl Composer {
         })
     }
 
-    /// The mail that an event of an order calls for.
+    /// Composes the email for an order event, if one is needed.
     pub async fn about_order(&self, id: OrderId, record: &EventRecord) -> Result<Option<Email>, ComposeError> {
         let Some(found) = self.cluster().addressee(id).await? else { return Ok(None) };
         let order = &found.bought.order;
-        // Most orders that end unpaid call for none, and are spared the rest.
+        // Most orders that end unpaid need no email, so return before loading more data.
         let has_paid = order.payments.iter().any(|it| it.outcome == PaymentOutcome::Succeeded && it.at <= record.at);
         match record.event {
             Event::OrderCanceled { .. } if !has_paid => return Ok(None),
@@ -144,8 +145,8 @@ impl Composer {
         Ok(Some(email))
     }
 
-    /// Whether the account that has an address has switched such news off. While its group gives no answer they are sent: a
-    /// dead group stops only its own shows.
+    /// Whether the account with this address has opted out of such emails. If the account's shard is unavailable, the
+    /// email is sent: a failed shard must affect only its own showtimes.
     async fn has_opted_out(&self, news: News, email: &str) -> bool {
         let (cluster, key) = (self.cluster(), AddressKey::of_mail(email));
         let owner = async { cluster.owner(key, &cluster.address(key).await.ok()?).await.ok()? };
@@ -180,20 +181,21 @@ impl Composer {
                 booking.has_tickets().then_some(EmailReason::Tickets)
             }
             Event::TransferAwaited { .. } => owed().map(EmailReason::Transfer),
-            // The mail about the cancellation tells of this money.
+            // The cancellation email already mentions this refund.
             Event::RefundDue { reason, .. } if show.is_canceled && *reason == show.reason => None,
             Event::OrderCanceled { .. } if show.is_canceled => None,
-            // A part of a transfer is due for refund until the rest arrives. It goes back only if the order ends unpaid.
+            // A partial transfer counts as due for refund until the rest arrives. It is refunded only if the order ends
+            // unpaid.
             Event::RefundDue { amount, .. } => back(*amount)
                 .filter(|all| !is_unpaid && all.amount >= amount.amount)
                 .map(|_| EmailReason::Refund { amount: written(*amount) }),
             Event::OrderCanceled { .. } | Event::OrderExpired { .. } => match back(order.total) {
                 Some(all) => Some(EmailReason::Refund { amount: written(all) }),
-                // Money that came late may have paid for the order after all.
+                // A late payment may have completed the order after all.
                 None => (order.state == OrderState::Expired).then_some(EmailReason::Lapsed),
             },
             Event::BuyerInformed { news: News::CalledOff, .. } => {
-                // Refunds from before the cancellation were told of then.
+                // Refunds made before the cancellation had their own emails.
                 let earlier = order
                     .payments
                     .iter()
@@ -207,7 +209,7 @@ impl Composer {
                 let message = self.reader.message(order.showtime, *index).await?;
                 Some(EmailReason::Message(EmailTemplate::clone(&message)))
             }
-            // Whoever has ordered since has never known another start.
+            // A buyer who ordered after the rescheduling never saw the old start time.
             Event::BuyerInformed { news: News::Moved, .. }
                 if show.moved.is_some_and(|(_, at)| at < order.placed_at) =>
             {
@@ -228,7 +230,7 @@ impl Composer {
         })
     }
 
-    /// What to tell somebody in line, if they are called now and want to hear of it.
+    /// Composes the "your turn" notification, if the buyer is currently called and asked to be notified.
     pub async fn turn(&self, id: TicketId) -> Result<Option<TurnNotification>, ComposeError> {
         let Some((ticket, contact)) = self.cluster().contact(id, Consistency::Linearizable).await?.map(|it| *it) else {
             return Ok(None);
@@ -260,7 +262,7 @@ impl Composer {
         Ok(Some(TurnNotification { contact, letter: email, title: words.word("letter-turn-head"), text, link }))
     }
 
-    /// A message as the ticket holders of a showtime would get it, with a sample order.
+    /// Previews a message to a showtime's ticket holders, using a sample order.
     pub async fn sample_message(
         &self,
         id: vestibule_engine::ShowtimeId,
@@ -273,7 +275,7 @@ impl Composer {
         Email::compose(booking, &EmailReason::Message(template), None, String::new())
     }
 
-    /// The mail that an errand of a house calls for. For the others see [`invite`](Self::invite) and
+    /// Composes the email for an organisation's job. For the other jobs, see [`invite`](Self::invite) and
     /// [`about_account`](Self::about_account).
     pub async fn about_job(&self, organisation: OrganisationId, job: &RelayJob) -> Result<Option<Email>, ComposeError> {
         let organisation = self.reader.organisation_uncached(organisation).await?;
@@ -289,7 +291,7 @@ impl Composer {
             RelayJob::EndpointOff(id) => {
                 match organisation.endpoint(*id).filter(|it| it.off.is_some_and(|off| off != DisabledReason::ByHand)) {
                     Some(endpoint) => {
-                        // The rest of an address may be a secret.
+                        // Show only the host: the rest of the URL may contain a secret.
                         let host = endpoint.url.split(['/', '?']).nth(2).unwrap_or_default();
                         let link = self.url(&format!("/organiser/webhooks/{}", endpoint_name(*id)));
                         Email::organiser_alert(&organisation, "letter-off", &[("host", host)], link, self.now())
@@ -301,7 +303,7 @@ impl Composer {
         }
     }
 
-    /// The order that the tag of a bounce names, if we have made that tag.
+    /// Verifies a bounce tag and returns its order.
     pub async fn order_of_tag(&self, tag: &str) -> Result<Option<OrderId>, ComposeError> {
         Ok(self.reader.keys().await?.1.order_of_tag(tag))
     }

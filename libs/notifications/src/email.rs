@@ -1,4 +1,4 @@
-//! One mail, as text and as HTML.
+//! Renders one email as plain text and HTML.
 
 use crate::error::ComposeError;
 use crate::booking_details::BookingDetails;
@@ -11,12 +11,12 @@ use vestibule_engine::{OrderId, Timestamp};
 use vestibule_web::Language;
 use vestibule_web::views::{EmailTicketView, EmailView};
 
-/// Of more tickets a mail shows no codes: they are in its PDF.
+/// With more tickets than this, QR codes appear only in the PDF, not inline.
 const INLINE_CODES_MAX: usize = 10;
-/// Of more tickets it has no PDF: that is behind its link. So a mail stays below a megabyte.
+/// With more tickets than this, the PDF is linked instead of attached, which keeps an email below 1 MB.
 const ATTACHED_TICKETS_MAX: usize = 50;
 
-/// What a buyer has yet to transfer.
+/// A bank transfer that the buyer has yet to make.
 #[derive(Debug, Clone)]
 pub(crate) struct PendingTransfer {
     pub(crate) amount: String,
@@ -24,7 +24,7 @@ pub(crate) struct PendingTransfer {
     pub(crate) account: Vec<(&'static str, String)>,
 }
 
-/// Why a mail is written, with what only such a mail says. Amounts are in the buyer's language.
+/// The reason for an email, with the data specific to it. Amounts are already localised.
 #[derive(Debug, Clone)]
 pub(crate) enum EmailReason {
     Tickets,
@@ -41,34 +41,34 @@ pub(crate) enum EmailReason {
     Refund {
         amount: String,
     },
-    /// The organiser's own.
+    /// A message written by the organiser.
     Message(EmailTemplate),
 }
 
-/// One mail.
+/// A rendered email.
 #[derive(Debug, Clone)]
 pub struct Email {
-    /// The address.
+    /// The recipient's address.
     pub to: String,
-    /// Whose that is.
+    /// The recipient's name.
     pub to_name: Option<String>,
     /// The name of the sender.
     pub house: String,
-    /// The address of the house.
+    /// The organisation's email address.
     pub reply_to: Option<String>,
     /// Its language.
     pub language: Language,
-    /// One line.
+    /// The subject line.
     pub subject: String,
-    /// As plain text.
+    /// The plain-text body.
     pub text: String,
-    /// As HTML. It refers to its [pictures](Self::pictures) as `cid:NAME`.
+    /// The HTML body. It refers to its [inline images](Self::pictures) as `cid:NAME`.
     pub html: String,
-    /// The order that it is about, and the tag by which its bounce names that.
+    /// The order that the email is about, and the tag that identifies the order in a bounce.
     pub order: Option<(OrderId, String)>,
-    /// When it was written.
+    /// When the email was composed.
     pub written_at: Timestamp,
-    /// What its files are made from, and which it has. They take time, so they are made only for who wants them.
+    /// The source data for images and attachments. Rendering those is slow, so it happens on demand.
     booking: Option<BookingDetails>,
     pictures: usize,
     has_pdf: bool,
@@ -97,7 +97,7 @@ impl EmailReason {
         }
     }
 
-    /// The sentences that a house cannot change, and the words on the button.
+    /// Returns the sentences that an organisation cannot customise, and the Fluent key of the button label.
     fn fixed_text(&self, booking: &BookingDetails) -> (Vec<String>, Option<&'static str>) {
         let (words, show) = (booking.words(), &booking.show);
         let date = |at| words.date(&booking.moment(at));
@@ -133,21 +133,21 @@ impl EmailReason {
     }
 }
 
-/// A text in paragraphs of lines.
+/// Splits text into paragraphs of lines.
 fn paragraphs(text: &str) -> Vec<Vec<String>> {
     let lines: Vec<&str> = text.lines().map(str::trim).collect();
     let paragraphs = lines.split(|line| line.is_empty()).filter(|lines| !lines.is_empty());
     paragraphs.map(|lines| lines.iter().map(|&line| line.to_owned()).collect()).collect()
 }
 
-/// A mail of this house with nothing in it yet.
+/// Returns an empty email with the organisation's branding.
 pub(crate) fn blank_view(organisation: &crate::OrganisationSettings, language: Language, subject: String) -> EmailView {
     let (colour, ink) = (colour_text(organisation.colour), colour_text(vestibule_documents::text_colour_on(organisation.colour)));
     EmailView { language, house: organisation.name.clone(), colour, ink, subject, ..EmailView::default() }
 }
 
 impl Email {
-    /// `wording` stands in for that of the house. A mail to nobody is a preview.
+    /// `template` overrides the organisation's template. An empty `to` produces a preview.
     pub(crate) fn compose(
         booking: BookingDetails,
         occasion: &EmailReason,
@@ -228,7 +228,8 @@ impl Email {
         Ok(Self { to_name: booking.name.clone(), booking: Some(booking), pictures, has_pdf, has_calendar, ..plain })
     }
 
-    /// A mail to a house itself, in every language: we do not know which its staff read.
+    /// Composes an email to the organisation itself. It contains every language, because the staff's language is
+    /// unknown.
     pub(crate) fn organiser_alert(
         organisation: &crate::OrganisationSettings,
         id: &str,
@@ -272,7 +273,7 @@ impl Email {
         })
     }
 
-    /// A mail of this kind with sample facts. `wording` stands in for that of the house.
+    /// Composes an email of this kind from sample data. `template` overrides the organisation's template.
     pub fn sample(kind: EmailKind, mut booking: BookingDetails, template: Option<&EmailTemplate>, to: String) -> Result<Self, ComposeError> {
         let (words, soon) = (booking.words(), |millis| Timestamp(booking.now.0 + millis));
         let amount = booking.paid.clone().unwrap_or_default();
@@ -300,12 +301,12 @@ impl Email {
         Self::compose(booking, &occasion, template, to)
     }
 
-    /// The pictures that its HTML shows.
+    /// Renders the inline images of the HTML body.
     pub fn pictures(&self) -> Result<Vec<File>, ComposeError> {
         self.booking.as_ref().map_or(Ok(Vec::new()), |booking| booking.qr_images(self.pictures))
     }
 
-    /// The names of the files that it carries.
+    /// The attachments' file names.
     pub fn attachment_names(&self) -> Vec<String> {
         let names = self
             .booking
@@ -314,14 +315,14 @@ impl Email {
         names.filter(|(has, _)| *has).map(|(_, name)| name).collect()
     }
 
-    /// The files that it carries. They belong on a thread that may block.
+    /// Renders the attachments. Call this on a blocking thread.
     pub fn attachments(&self) -> Result<Vec<File>, ComposeError> {
         let Some(booking) = &self.booking else { return Ok(Vec::new()) };
         let pdf = self.has_pdf.then(|| booking.pdf()).transpose()?;
         Ok(pdf.into_iter().chain(self.has_calendar.then(|| booking.calendar())).collect())
     }
 
-    /// Its HTML with the pictures inside, for a browser.
+    /// Returns the HTML with its images embedded as data URLs, for display in a browser.
     pub fn html_alone(&self) -> Result<String, ComposeError> {
         Ok(self.pictures()?.iter().fold(self.html.clone(), |html, File { name, bytes, .. }| {
             html.replace(

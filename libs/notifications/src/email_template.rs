@@ -1,34 +1,34 @@
-//! The kinds of mail, and the words in them that a house may change.
+//! Email kinds and the templates that an organisation can customise.
 
 use serde::{Deserialize, Serialize};
 use vestibule_web::{Language, Words};
 
-/// What the words of a house may name, each in curly brackets.
+/// The placeholders that a template may use, each in braces.
 pub const PLACEHOLDERS: [&str; 6] = ["name", "show", "date", "venue", "house", "order"];
 
-/// A mail that buyers get.
+/// A kind of email that buyers receive.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EmailKind {
     /// The order is paid.
     Tickets,
-    /// It waits for a bank transfer.
+    /// The order awaits a bank transfer.
     Transfer,
-    /// That has not come in time.
+    /// The bank transfer did not arrive in time.
     Lapsed,
-    /// The buyer is called in the queue.
+    /// It is the buyer's turn in the queue.
     Turn,
     /// The show is tomorrow.
     Reminder,
-    /// It has another start.
+    /// The showtime was rescheduled.
     Moved,
-    /// It does not take place.
+    /// The showtime was cancelled.
     Canceled,
-    /// Money goes back.
+    /// Money is being refunded.
     Refund,
 }
 
 impl EmailKind {
-    /// All of them, in the order in which buyers meet them.
+    /// All kinds, in the order in which a buyer would receive them.
     pub const ALL: [Self; 8] = [
         Self::Turn,
         Self::Transfer,
@@ -40,7 +40,7 @@ impl EmailKind {
         Self::Refund,
     ];
 
-    /// Its name in addresses, settings and the ids of texts.
+    /// The name used in URLs, settings and Fluent keys.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Tickets => "tickets",
@@ -54,8 +54,8 @@ impl EmailKind {
         }
     }
 
-    /// What the words of a kind may name, or with `None` those of a message. Somebody in the queue has neither a name nor
-    /// an order.
+    /// The placeholders available to a kind, or to an organiser message if `None`. A buyer in the queue has no name or
+    /// order yet.
     pub fn placeholders(kind: Option<Self>) -> Vec<&'static str> {
         PLACEHOLDERS.into_iter().filter(|name| kind != Some(Self::Turn) || !matches!(*name, "name" | "order")).collect()
     }
@@ -66,17 +66,17 @@ impl EmailKind {
     }
 }
 
-/// The subject and the opening of a mail. The facts below them are ours.
+/// An email's customisable subject and opening text. The booking details below them are fixed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EmailTemplate {
-    /// One line.
+    /// The subject line.
     pub subject: String,
     /// Plain text. An empty line begins a paragraph.
     pub text: String,
 }
 
 impl EmailTemplate {
-    /// The words of a house that has not changed them.
+    /// The default template.
     pub fn usual(kind: EmailKind, language: Language) -> Self {
         let names = PLACEHOLDERS.map(|name| format!("{{{name}}}"));
         let values: Vec<_> = PLACEHOLDERS.into_iter().zip(names.iter().map(String::as_str)).collect();
@@ -85,7 +85,7 @@ impl EmailTemplate {
     }
 }
 
-/// A text in pieces: what is plain, and the name in the brackets after it.
+/// Splits text into pairs of literal text and the placeholder that follows it.
 fn split_placeholders(text: &str) -> impl Iterator<Item = (&str, Option<&str>)> {
     text.split_inclusive('}').map(|piece| {
         let named = piece.strip_suffix('}').and_then(|piece| piece.rsplit_once('{'));
@@ -94,8 +94,8 @@ fn split_placeholders(text: &str) -> impl Iterator<Item = (&str, Option<&str>)> 
     })
 }
 
-/// Puts values in place of their names. What a value has in brackets stays. An empty value takes the space before it along,
-/// so that `Hello {name},` reads well without a name.
+/// Substitutes placeholders. Braces inside values are not expanded. An empty value also removes the preceding space, so
+/// that `Hello {name},` reads well without a name.
 pub fn fill(text: &str, values: &[(&str, &str)]) -> String {
     let mut filled = String::new();
     for (plain, name) in split_placeholders(text) {
@@ -109,7 +109,7 @@ pub fn fill(text: &str, values: &[(&str, &str)]) -> String {
     filled
 }
 
-/// The first name in brackets that is none of these.
+/// Returns the first placeholder that is not in `known`.
 pub fn unknown_placeholder(text: &str, known: &[&str]) -> Option<String> {
     split_placeholders(text).filter_map(|(_, name)| name).find(|name| !known.contains(name)).map(str::to_owned)
 }

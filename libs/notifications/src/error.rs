@@ -1,14 +1,14 @@
-//! Why a letter or a file cannot be made.
+//! The crate's error type.
 
 use vestibule_cluster::CallError;
 
-/// Why a letter or a file cannot be made.
+/// Why an email or a file could not be generated.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ComposeError {
-    /// It may work another time.
+    /// A cluster call failed. A retry may succeed.
     #[error(transparent)]
     Cluster(#[from] CallError),
-    /// A bug of ours.
+    /// An internal error, which indicates a bug.
     #[error("it cannot be made: {0}")]
     Unmade(String),
 }

@@ -1,17 +1,19 @@
-//! What leaves the house, made from what the cluster knows: passes, links, files and mails, and the endpoints of houses. Gateways
-//! show it and relays send it, so both have it from here.
+//! Builds notifications from cluster state: emails, passes, ticket links, attachments and webhook endpoint settings.
+//! Gateways display these and relays send them, so both depend on this crate.
 //!
 //! ```text
-//!   cluster ──▶ Reader ──▶ Writer ──▶ Facts ──▶ Letter        text and HTML, by `vestibule-web`
-//!                                        └────▶ File          PDF and calendar, by `vestibule-documents`
+//! cluster ──▶ CachedReader ──▶ Composer ──▶ BookingDetails ──▶ Email or File
 //! ```
 //!
-//! In reading order:
+//! `vestibule-web` renders an email's text and HTML; `vestibule-documents` renders PDF and calendar files. In reading
+//! order:
 //!
-//! - [`passes`]: the codes with which buyers enter. [`links`]: the codes that open their tickets. [`seats`]: their names.
-//! - `house`, with `wording` and `endpoint`: what a house has set up.
-//! - `reader`, with `cache`: what many letters share. `facts`: what one says. `files`, `letter`: made of that.
-//! - `writer`: which event calls for which mail. `accounts`: those about accounts and invitations. `mailbox`: keeps them, for the demo.
+//! - [`passes`]: signed entry codes. [`links`]: the codes in ticket links. [`seats`]: seat names.
+//! - `organisation`, `email_template`, `webhook_endpoint`: an organisation's settings.
+//! - `reader`, `cache`: cached data that many emails share.
+//! - `booking_details`: the data for one email, which `email` and `attachments` render.
+//! - `composer`: maps events to emails. `accounts`: account and invitation emails.
+//! - `mailbox`: the demo's in-memory mailbox.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 
@@ -46,20 +48,20 @@ pub use composer::{TurnNotification, Composer};
 #[doc(hidden)]
 pub use crate::compat::root::*;
 
-/// The names of the sinks by which a gateway knows what relays send.
+/// Sink names. A gateway uses them to find out which kinds of notification the relays deliver.
 pub mod sinks {
-    /// Tickets, transfers, refunds, and mail to houses.
+    /// Emails about tickets, transfers and refunds, and emails to organisations.
     pub const MAIL: &str = "mail";
-    /// Moves, cancellations, reminders and messages.
+    /// Emails about rescheduling and cancellation, reminders, and organiser messages.
     pub const MAIL_NEWS: &str = "mail:news";
-    /// "Your turn" by mail.
+    /// "Your turn" by email.
     pub const MAIL_TURNS: &str = "mail:turns";
-    /// Mail about accounts, and invitations to teams.
+    /// Account emails and team invitations.
     pub const MAIL_ACCOUNTS: &str = "mail:accounts";
     /// "Your turn" by SMS.
     pub const SMS: &str = "sms";
     /// "Your turn" by push.
     pub const PUSH: &str = "push";
-    /// The endpoints of all houses.
+    /// Webhooks to the endpoints of all organisations.
     pub const WEBHOOKS: &str = "webhooks";
 }

@@ -1,34 +1,34 @@
-//! The codes in links to tickets, short enough to be read out: `0070-0001-7Q2M-X9AB-CDEF`.
+//! Ticket link codes, short enough to read aloud: `0070-0001-7Q2M-X9AB-CDEF`.
 //!
-//! A code names its generation and its order, and ends in 60 bits of an HMAC over both. So a guess is refused without a
-//! question to the order's group, which only knows the generation that counts. The key is derived from the first pass key,
-//! which is never retired: a link must last until the show.
+//! A code contains a generation and an order id, followed by 60 bits of an HMAC over both. A guessed code is therefore
+//! rejected without querying the order's shard, which stores only the current generation. The HMAC key is derived from
+//! the first pass key, which is never retired, because a link must stay valid until the show.
 
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac;
 use vestibule_engine::{GroupId, OrderId, PassKey};
 
-/// Crockford's base 32: it leaves out letters that look like others.
+/// Crockford's base 32 alphabet, which omits easily confused letters.
 pub const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-/// The letters of the seal, and the least of the order's counter.
+/// The length of the truncated HMAC, in characters.
 const MAC_LEN: usize = 12;
 const COUNTER_LEN_MIN: usize = 5;
-/// Those of the generation and the group, with which a code begins.
+/// The length of the prefix that encodes the generation and the group.
 const PREFIX_LEN: usize = 3;
 /// A counter has 48 bits.
 const LEN_MAX: usize = PREFIX_LEN + 10 + MAC_LEN;
 
-/// Makes and checks codes.
+/// Creates and verifies link codes.
 #[derive(Clone)]
 pub struct LinkKey(hmac::Key);
 
-/// The last `len` letters of a number.
+/// Encodes a number as its last `len` base 32 digits.
 fn encode_base32(value: u64, len: usize) -> impl Iterator<Item = char> {
     (0..len).rev().map(move |place| char::from(LETTERS[(value >> (5 * place)) as usize % LETTERS.len()]))
 }
 
 impl LinkKey {
-    /// From the first pass key.
+    /// Derives the key from the first pass key.
     pub fn new(first: &PassKey) -> Self {
         let derived = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &first.seed), b"links to tickets");
         Self(hmac::Key::new(hmac::HMAC_SHA256, derived.as_ref()))
@@ -50,14 +50,14 @@ impl LinkKey {
         code
     }
 
-    /// What a mail about an order is marked with, so that its bounce names the order. It opens nothing.
+    /// Returns the tag that identifies an order in a bounced email. The tag grants no access.
     pub fn tag(&self, order: OrderId) -> String {
         let seal = hmac::sign(&self.0, &[b"bounce", &order.0.to_be_bytes()[..]].concat());
         let seal = seal.as_ref().iter().take(8).fold(0, |bits, &byte| bits << 8 | u64::from(byte));
         format!("{}-{}-{seal:016x}", order.group().0, order.counter())
     }
 
-    /// The order of a tag that we have made.
+    /// Verifies a bounce tag and returns its order.
     pub fn order_of_tag(&self, tag: &str) -> Option<OrderId> {
         let mut parts = tag.split('-');
         let group = parts.next()?.parse::<u16>().ok()?;
@@ -66,7 +66,7 @@ impl LinkKey {
         verify_slices_are_equal(self.tag(order).as_bytes(), tag.to_ascii_lowercase().as_bytes()).ok().map(|()| order)
     }
 
-    /// The order and the generation of a code that we have made, however it was typed.
+    /// Verifies a code and returns its order and generation. Ignores case, spaces and hyphens.
     pub fn read(&self, typed: &str) -> Option<(OrderId, u8)> {
         let given = digits(typed).filter(|digits| (PREFIX_LEN + MAC_LEN..=LEN_MAX).contains(&digits.len()))?;
         let value = |digits: &[u8]| digits.iter().fold(0, |value, &digit| value << 5 | u64::from(digit));
@@ -77,7 +77,7 @@ impl LinkKey {
     }
 }
 
-/// The value of a letter as somebody has typed it.
+/// Decodes one base 32 character, accepting lower case and look-alike letters.
 pub fn digit(letter: char) -> Option<u8> {
     let letter = match letter.to_ascii_uppercase() {
         'O' => '0',
@@ -87,7 +87,7 @@ pub fn digit(letter: char) -> Option<u8> {
     LETTERS.iter().position(|&known| char::from(known) == letter).map(|digit| digit as u8)
 }
 
-/// The number of an order as people say it: its group, and its number there.
+/// The human-readable order number: the group, then the counter within the group.
 pub fn order_number(order: OrderId) -> String {
     format!("{}-{:04}", order.group().0, order.counter())
 }

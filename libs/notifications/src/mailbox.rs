@@ -1,19 +1,19 @@
-//! Mail that is kept to be looked at, instead of being sent. It is for the demo.
+//! The demo's in-memory mailbox, which stores emails instead of sending them.
 
 use crate::email::Email;
 use parking_lot::Mutex;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// The most letters that are kept. The oldest make room.
+/// The maximum number of stored emails. The oldest are evicted first.
 pub const MAILBOX_LEN_MAX: usize = 500;
 
-/// The last letters, in memory.
+/// The most recent emails, in memory.
 #[derive(Debug, Default)]
 pub struct Mailbox(Mutex<VecDeque<(String, Arc<Email>)>>);
 
 impl Mailbox {
-    /// Keeps a letter, unless it has one with this id.
+    /// Stores an email, unless one with this id is already stored.
     pub fn put(&self, id: &str, email: Email) {
         let mut emails = self.0.lock();
         if emails.iter().all(|(known, _)| known != id) {
@@ -22,12 +22,12 @@ impl Mailbox {
         }
     }
 
-    /// All letters with their ids, the newest first.
+    /// Returns all emails with their ids, newest first.
     pub fn all(&self) -> Vec<(String, Arc<Email>)> {
         self.0.lock().iter().cloned().collect()
     }
 
-    /// The letter with this id.
+    /// Returns the email with this id.
     pub fn get(&self, id: &str) -> Option<Arc<Email>> {
         self.0.lock().iter().find(|(known, _)| known == id).map(|(_, email)| Arc::clone(email))
     }

@@ -1,4 +1,4 @@
-//! A house as its mails and webhooks need it: who it is, and what it has set up.
+//! An organisation's notification settings: profile, brand colour, email templates and webhook endpoints.
 
 use crate::webhook_endpoint::{self, Endpoint};
 use crate::email_template::{EmailKind, EmailTemplate};
@@ -7,28 +7,28 @@ use std::collections::BTreeMap;
 use vestibule_engine::{DirectoryCommand, OrganisationId, Profile, PutSetting, Secret, Setting};
 use vestibule_web::Language;
 
-/// The colour of a house that has chosen none: the spot colour of the pages.
+/// The default brand colour, which is the accent colour of the pages.
 pub const DEFAULT_COLOUR: [u8; 3] = [0xff, 0xc7, 0x2c];
 const COLOUR: &str = "colour";
 
-/// A house as its mails and webhooks need it.
+/// The profile and settings that an organisation's emails and webhooks use.
 #[derive(Debug, Clone)]
 pub struct OrganisationSettings {
-    /// Which.
+    /// The organisation's id.
     pub id: OrganisationId,
     /// Its name.
     pub name: String,
-    /// How to reach it, and its bank account.
+    /// Contact details and bank account.
     pub profile: Profile,
-    /// That of its mails and tickets.
+    /// The brand colour of emails and tickets.
     pub colour: [u8; 3],
-    /// The oldest first.
+    /// The webhook endpoints, oldest first.
     pub endpoints: Vec<Endpoint>,
-    /// By the names of their settings.
+    /// Custom email templates, keyed by setting name.
     templates: BTreeMap<String, EmailTemplate>,
 }
 
-/// The command that stores a value as JSON, or removes it.
+/// Returns the command that stores a setting as JSON, or deletes it if `value` is `None`.
 pub(crate) fn put_setting_command(
     organisation: OrganisationId,
     name: String,
@@ -43,19 +43,19 @@ fn template_setting_name(kind: EmailKind, language: Language) -> String {
     format!("mail_{}_{}", kind.name(), language.code())
 }
 
-/// A colour as `#rrggbb`.
+/// Formats a colour as `#rrggbb`.
 pub fn colour_text([red, green, blue]: [u8; 3]) -> String {
     format!("#{red:02x}{green:02x}{blue:02x}")
 }
 
-/// The colour that such a text names.
+/// Parses a `#rrggbb` colour.
 pub fn parse_colour(text: &str) -> Option<[u8; 3]> {
     let digits = text.strip_prefix('#').filter(|it| it.len() == 6 && it.bytes().all(|it| it.is_ascii_hexdigit()))?;
     u32::from_str_radix(digits, 16).ok().and_then(|value| value.to_be_bytes()[1..].try_into().ok())
 }
 
 impl OrganisationSettings {
-    /// Settings that it cannot read are those of a newer version, and count for nothing.
+    /// Ignores settings that cannot be parsed: a newer version wrote them.
     pub(crate) fn new(
         id: OrganisationId,
         name: String,
@@ -73,27 +73,27 @@ impl OrganisationSettings {
         Self { id, name, profile, colour, endpoints, templates: templates.collect() }
     }
 
-    /// A text of its profile.
+    /// Returns a profile field.
     pub fn text(&self, name: &str) -> Option<&str> {
         self.profile.get(name).map(String::as_str)
     }
 
-    /// One of its endpoints.
+    /// Returns the webhook endpoint with this id.
     pub fn endpoint(&self, id: u64) -> Option<&Endpoint> {
         self.endpoints.iter().find(|endpoint| endpoint.id == id)
     }
 
-    /// Its own words for a mail, if it has any.
+    /// Returns the organisation's custom template for an email, if any.
     pub fn own_wording(&self, kind: EmailKind, language: Language) -> Option<&EmailTemplate> {
         self.templates.get(&template_setting_name(kind, language))
     }
 
-    /// The words of a mail: its own, or the usual ones.
+    /// Returns the custom template for an email, or else the default.
     pub fn wording(&self, kind: EmailKind, language: Language) -> EmailTemplate {
         self.own_wording(kind, language).cloned().unwrap_or_else(|| EmailTemplate::usual(kind, language))
     }
 
-    /// The command that stores its words for a mail. With `None` it goes back to the usual ones.
+    /// Returns the command that stores a custom template. `None` restores the default.
     pub fn with_wording(
         id: OrganisationId,
         kind: EmailKind,
@@ -103,7 +103,7 @@ impl OrganisationSettings {
         put_setting_command(id, template_setting_name(kind, language), None, template)
     }
 
-    /// The command that stores its colour.
+    /// Returns the command that stores the brand colour.
     pub fn with_colour(id: OrganisationId, colour: [u8; 3]) -> DirectoryCommand {
         put_setting_command(id, COLOUR.to_owned(), None, Some(&colour))
     }

@@ -1,5 +1,5 @@
-//! Passes: with them buyers enter the venue, one for each seat or place. Each has a code that doors can check without a
-//! network. `docs/api.md` describes the code for those who write a reader.
+//! Entry passes, one per seat or standing place. Each has a signed code that door scanners can verify offline.
+//! `docs/api.md` specifies the format for scanner authors.
 
 use crate::error::ComposeError;
 use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair};
@@ -15,20 +15,21 @@ use vestibule_engine::{
 
 /// The version of the code, its first byte.
 const VERSION: u8 = 1;
-/// The generation of a pass that was never handed on.
+/// The generation of a pass that was never transferred.
 const FIRST_GENERATION: u16 = 1;
 
-/// What a pass is for: a seat, or standing room for one.
+/// The seat or standing place that a pass admits to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Spot {
-    /// This seat.
+    /// A reserved seat.
     Seat(SeatId),
-    /// One of the places that an order has in an area, counted from 0.
+    /// One of an order's standing places in an area, counted from 0.
     InArea(AreaId, u16),
 }
 
 impl Spot {
-    /// Its number in the code: a seat's own; the highest bit, 15 bits of the area and 16 of the place for the others.
+    /// The number in the entry code. A seat uses its id. A standing place sets the top bit, followed by 15 bits for the
+    /// area and 16 for the index.
     const fn number(self) -> u32 {
         match self {
             Self::Seat(seat) => seat.0,
@@ -37,16 +38,16 @@ impl Spot {
     }
 }
 
-/// One pass.
+/// An entry pass for one person.
 #[derive(Debug, Clone)]
 pub struct Pass {
-    /// `pass_…`, the order and the place.
+    /// `pass_` followed by the order and the spot.
     pub id: String,
-    /// What it is for.
+    /// The seat or standing place.
     pub spot: Spot,
-    /// 1 for a pass that was never handed on.
+    /// 1 for a pass that was never transferred.
     pub generation: u16,
-    /// What doors scan; `None` if the pass is void.
+    /// The entry code scanned at the door; `None` if the pass is void.
     pub code: Option<String>,
 }
 
@@ -54,7 +55,7 @@ pub struct Pass {
 pub struct PassKeys(Vec<(u8, Ed25519KeyPair)>);
 
 impl PassKeys {
-    /// From those that the directory has.
+    /// Loads the keys stored in the directory.
     pub fn new(keys: &[PassKey]) -> Result<Self, ComposeError> {
         let pair = |key: &PassKey| Ok((key.number, Ed25519KeyPair::from_seed_unchecked(&key.seed)?));
         let pairs = keys.iter().map(pair).collect::<Result<_, aws_lc_rs::error::KeyRejected>>();
@@ -70,7 +71,7 @@ impl PassKeys {
         json!({"keys": self.0.iter().map(key).collect::<Vec<_>>()})
     }
 
-    /// The code of a place, signed with the newest key.
+    /// Returns a spot's entry code, signed with the newest key.
     fn code(&self, showtime: ShowtimeId, order: OrderId, spot: Spot, generation: u16) -> Result<String, ComposeError> {
         let (number, pair) = self.0.last().ok_or_else(|| ComposeError::internal("there is no pass key"))?;
         let mut bytes = vec![VERSION, *number];
@@ -83,7 +84,7 @@ impl PassKeys {
         Ok(base45(&bytes))
     }
 
-    /// The passes of an order: valid ones for what it has once it is paid, then void ones for what was refunded.
+    /// Returns an order's passes: the valid ones if it is paid, then void ones for refunded spots.
     pub fn of_order(&self, bought: &BoughtView) -> Result<Vec<Pass>, ComposeError> {
         let BoughtView { order, refunded, .. } = bought;
         let pass = |spot: Spot, is_valid: bool| {
@@ -97,7 +98,7 @@ impl PassKeys {
     }
 }
 
-/// The pass keys as they are stored. If the cluster has none yet, this makes them.
+/// Returns the stored pass keys, creating the first one if the cluster has none.
 pub async fn stored_pass_keys(
     cluster: &ClusterCalls,
     ids: &dyn IdSource,
@@ -120,20 +121,20 @@ pub async fn stored_pass_keys(
     }
 }
 
-/// Every single seat and place.
+/// Iterates over the individual seats and standing places.
 fn spots(places: &Places) -> impl Iterator<Item = Spot> {
     let in_area = |&(area, count): &(AreaId, u32)| (0..count).map(move |spot| Spot::InArea(area, spot as u16));
     places.seats.iter().copied().map(Spot::Seat).chain(places.areas.iter().flat_map(in_area))
 }
 
-/// The digits of the order's id, and eight for the place.
+/// The digits of the order id, followed by eight hex digits for the spot.
 fn pass_id(order: OrderId, spot: Spot) -> String {
     let order = order.to_string();
     format!("pass_{}{:08x}", order.trim_start_matches("order_"), spot.number())
 }
 
-/// RFC 9285: two bytes are three characters, a last one is two. QR codes store these characters in five and a half bits
-/// each.
+/// Base45 (RFC 9285): each pair of bytes becomes three characters, and a trailing byte two. QR codes store these
+/// characters in 5.5 bits each.
 fn base45(bytes: &[u8]) -> String {
     const ALPHABET: &[u8; 45] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ $%*+-./:";
     let mut text = String::with_capacity(bytes.len().div_ceil(2) * 3);

@@ -1,4 +1,4 @@
-//! Reads from the cluster what many letters share: houses, shows, seat maps and keys.
+//! Cached reads of the cluster data that many emails share: organisations, showtimes, seat maps and keys.
 
 use crate::cache::Cache;
 use crate::error::ComposeError;
@@ -16,12 +16,12 @@ use vestibule_engine::{
     ShardAnswer, ShardQuery, ShowtimeId,
 };
 
-/// How long it takes at most until a change shows.
+/// The cache TTL: the longest delay before a change becomes visible.
 pub const AGE_MAX: Duration = Duration::from_secs(1);
-/// The same for what changes only if a cluster is restored.
+/// The TTL for data that changes only when a cluster is restored from a backup.
 const LONG_TTL: Duration = Duration::from_secs(10 * 60);
 
-/// Reads and caches. All of it is as of now when it is read.
+/// A read-through cache over the cluster. Values are current at the time they are fetched.
 pub struct CachedReader {
     pub(crate) cluster: ClusterCalls,
     pub(crate) clock: Arc<dyn Clock>,
@@ -34,24 +34,24 @@ pub struct CachedReader {
     keys: Cache<(), Arc<(PassKeys, LinkKey)>>,
 }
 
-/// The seats of a showtime, and whose they are.
+/// A showtime's seat map and its owner.
 #[derive(Debug)]
 pub struct ShowtimeSeats {
-    /// Who sells them.
+    /// The organisation that sells the seats.
     pub house: OrganisationId,
     /// The layout.
     pub map: Arc<SeatMap>,
-    /// Its look-ups.
+    /// Lookup tables for the layout.
     pub index: SeatIndex,
 }
 
-/// What is played, when and where, and for how much.
+/// A showtime's title, schedule, venue and prices.
 #[derive(Debug)]
 pub(crate) struct ShowtimeInfo {
     pub(crate) title: String,
     pub(crate) schedule: ShowtimeSchedule,
     pub(crate) terms: ShowtimeTerms,
-    /// Of the showtime's record. It rises with each move.
+    /// The version of the showtime's record. Each rescheduling increases it.
     pub(crate) version: u64,
     pub(crate) event: Profile,
     pub(crate) venue: Profile,
@@ -62,7 +62,7 @@ fn missing(what: impl std::fmt::Display) -> CallError {
 }
 
 impl CachedReader {
-    /// It asks nothing of the cluster before it is asked itself.
+    /// Creates a reader. Data is fetched lazily.
     pub fn new(cluster: ClusterCalls, clock: Arc<dyn Clock>, ids: Arc<dyn IdSource>) -> Self {
         let (owners, seat_maps) = (Cache::new(100_000, LONG_TTL), Cache::new(64, LONG_TTL));
         let (organisations, showtimes) = (Cache::new(1_024, AGE_MAX), Cache::new(1_024, AGE_MAX));
@@ -79,7 +79,7 @@ impl CachedReader {
         }
     }
 
-    /// Whose a showtime is.
+    /// Returns the organisation that owns a showtime.
     pub async fn organisation_of(&self, id: ShowtimeId) -> Result<OrganisationId, CallError> {
         let read = async {
             match self.cluster.ask_shard(id.group(), &ShardQuery::Showtime(id), Linearizable).await?.0 {
@@ -102,7 +102,7 @@ impl CachedReader {
         self.seat_maps.get(id, read).await
     }
 
-    /// A house, up to a second old, and older while the directory does not answer.
+    /// Returns an organisation's settings, up to a second stale, or more while the directory is unavailable.
     pub async fn organisation(&self, id: OrganisationId) -> Result<Arc<OrganisationSettings>, CallError> {
         let read = async {
             let answer = self.cluster.ask_directory(&DirectoryQuery::Organisation(id), Linearizable).await?;
@@ -115,7 +115,7 @@ impl CachedReader {
         self.organisations.get(id, read).await
     }
 
-    /// A house as of now.
+    /// Returns an organisation's current settings, bypassing the cache.
     pub async fn organisation_uncached(&self, id: OrganisationId) -> Result<Arc<OrganisationSettings>, CallError> {
         self.organisations.invalidate(&id);
         self.organisation(id).await
@@ -144,7 +144,7 @@ impl CachedReader {
         self.showtimes.get(id, read).await
     }
 
-    /// Call this when a show has moved, was called off, or has other prices.
+    /// Invalidates a cached showtime. Call this after a rescheduling, cancellation or price change.
     pub fn forget_show(&self, id: ShowtimeId) {
         self.showtimes.invalidate(&id);
     }

@@ -1,9 +1,9 @@
-//! Seats as tickets name and list them.
+//! Seat names and sort order on tickets.
 
 use vestibule_engine::{SEAT_COMPANION, SEAT_WHEELCHAIR, Seat, SeatId, SeatIndex, SeatMap};
 use vestibule_web::views::{SeatKind, SeatName};
 
-/// The names of a seat's section and row, and the seat.
+/// Returns the section name, the row name and the seat.
 fn find<'a>(map: &'a SeatMap, index: &SeatIndex, seat: SeatId) -> Option<(&'a str, &'a str, &'a Seat)> {
     let span = index.row_of(seat)?;
     let section = map.sections.get(span.section as usize)?;
@@ -18,7 +18,7 @@ pub fn name_of(map: &SeatMap, index: &SeatIndex, seat: SeatId) -> Option<SeatNam
     Some(SeatName { section: section.to_owned(), row: row.to_owned(), seat: seat.number.clone() })
 }
 
-/// Whether it is a wheelchair space or a companion seat.
+/// Whether the seat is a wheelchair space or a companion seat.
 pub fn kind_of(map: &SeatMap, index: &SeatIndex, seat: SeatId) -> Option<SeatKind> {
     match find(map, index, seat)?.2.flags {
         flags if flags & SEAT_WHEELCHAIR != 0 => Some(SeatKind::Wheelchair),
@@ -27,8 +27,8 @@ pub fn kind_of(map: &SeatMap, index: &SeatIndex, seat: SeatId) -> Option<SeatKin
     }
 }
 
-/// Where a seat stands in a list: wheelchair spaces, companion seats, then by row, and there by its number, wherever the
-/// numbers begin.
+/// The sort key for seat lists: wheelchair spaces, companion seats, then by row and seat number, regardless of the
+/// row's numbering direction.
 pub fn listed_at(map: &SeatMap, index: &SeatIndex, seat: SeatId) -> impl Ord + use<> {
     let (kind, number) =
         (kind_of(map, index, seat), name_of(map, index, seat).map(|name| (name.seat.len(), name.seat)));

@@ -1,4 +1,4 @@
-//! An endpoint of a house for webhooks.
+//! Webhook endpoints: event subscriptions, signing secrets and the private-host allowlist.
 
 use crate::organisation::put_setting_command;
 use base64::Engine;
@@ -8,54 +8,55 @@ use vestibule_cluster::seams::IdSource;
 use vestibule_engine::{DirectoryCommand, Millis, OrganisationId, Secret, Timestamp};
 use vestibule_outbound::{Address, BadAddress};
 
-/// The most endpoints of a house.
+/// The maximum number of endpoints per organisation.
 pub const ENDPOINTS_MAX: usize = 10;
-/// For how long a secret still signs after it was replaced.
+/// How long the previous secret keeps signing after a rotation.
 pub const SECRET_OVERLAP: Millis = Millis::from_secs(24 * 60 * 60);
 const SWITCHES_MAX: usize = 16;
-/// How the names of endpoints begin, as ids and as settings.
+/// The prefix of endpoint ids and of their setting names.
 pub(crate) const PREFIX: &str = "endpoint_";
 
-/// An endpoint of a house for webhooks.
+/// An organisation's webhook endpoint.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Endpoint {
-    /// Random bits, not 0.
+    /// A random, non-zero id.
     pub id: u64,
-    /// That of the setting, when it was read; 0 for a new one.
+    /// The version of the stored setting when it was read; 0 for a new endpoint.
     #[serde(skip)]
     pub version: u64,
-    /// Where it is.
+    /// The URL that receives the webhooks.
     pub url: String,
-    /// The types of the events that it gets, also as `orders.*` or `*`.
+    /// The subscribed event types. Wildcards such as `orders.*` and `*` are allowed.
     pub events: Vec<String>,
-    /// It gets no event from before this.
+    /// The creation time. Earlier events are not delivered.
     pub created_at: Timestamp,
-    /// `whsec_` and 32 random bytes.
+    /// The signing secret: `whsec_` and 32 random bytes.
     pub secret: Secret,
-    /// The secret before, and until when it signs too.
+    /// The previous secret and the time at which it stops signing.
     pub former: Option<(Secret, Timestamp)>,
-    /// Set if it gets no new events.
+    /// Set if the endpoint is disabled and receives no new events.
     pub off: Option<DisabledReason>,
-    /// When it was last switched off and on again, the latest last. A relay may read an event long after its time.
+    /// The recent times at which the endpoint was disabled and re-enabled, oldest first. They are needed because a
+    /// relay may read an event long after it occurred.
     pub switched: Vec<Timestamp>,
-    /// Stands for the request that has made its secret, so that a repeat of that request changes nothing.
+    /// Identifies the request that generated the secret, which makes that request idempotent.
     pub made_by: u64,
 }
 
-/// Why an endpoint gets no new events.
+/// Why an endpoint is disabled.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum DisabledReason {
-    /// The house has switched it off.
+    /// The organisation disabled it.
     ByHand,
-    /// It has answered 410.
+    /// It responded with 410 Gone.
     Gone,
-    /// It has failed for three days, or more was waiting for it than there is room for.
+    /// Deliveries failed for three days, or the backlog overflowed.
     Failing,
 }
 
 impl DisabledReason {
-    /// Its name in the API.
+    /// The name used in the API.
     pub const fn name(self) -> &'static str {
         match self {
             Self::ByHand => "byHand",
@@ -70,19 +71,19 @@ pub fn endpoint_name(id: u64) -> String {
     format!("{PREFIX}{id:016x}")
 }
 
-/// The endpoint that a public id names.
+/// Parses an endpoint's public id.
 pub fn parse_endpoint_name(name: &str) -> Option<u64> {
     u64::from_str_radix(name.strip_prefix(PREFIX)?, 16).ok().filter(|id| endpoint_name(*id) == name)
 }
 
-/// Whether a type is the one of a pattern, or begins as the pattern does before its `*`.
+/// Whether an event type matches a pattern, either exactly or through a trailing `*`.
 pub fn matches_event_type(kind: &str, pattern: &str) -> bool {
     let start = pattern.strip_suffix('*').filter(|start| start.is_empty() || start.ends_with('.'));
     start.map_or(kind == pattern, |start| kind.starts_with(start))
 }
 
 impl Endpoint {
-    /// A new secret.
+    /// Generates a signing secret.
     pub fn draw_secret(ids: &dyn IdSource) -> Secret {
         Secret(format!(
             "whsec_{}",
@@ -90,13 +91,13 @@ impl Endpoint {
         ))
     }
 
-    /// Whether it gets an event of this type and time.
+    /// Whether an event of this type and time is delivered to the endpoint.
     pub fn wants(&self, kind: &str, at: Timestamp) -> bool {
         let was_on = self.switched.iter().filter(|switched| **switched <= at).count().is_multiple_of(2);
         was_on && at >= self.created_at && self.events.iter().any(|pattern| matches_event_type(kind, pattern))
     }
 
-    /// Switches it off, or with `None` on.
+    /// Disables the endpoint, or enables it if `off` is `None`.
     pub fn switch(&mut self, off: Option<DisabledReason>, now: Timestamp) {
         self.switched.extend((self.off.is_some() != off.is_some()).then_some(now));
         if self.switched.len() > SWITCHES_MAX {
@@ -105,34 +106,35 @@ impl Endpoint {
         self.off = off;
     }
 
-    /// Until when the secret before still signs, if it does.
+    /// When the previous secret expires, if it is still in use.
     pub fn former_until(&self, now: Timestamp) -> Option<Timestamp> {
         self.former.as_ref().map(|(_, until)| *until).filter(|until| now < *until)
     }
 
-    /// The secrets that sign at this time, the newest first.
+    /// The secrets that sign at `now`, newest first.
     pub fn secrets(&self, now: Timestamp) -> impl Iterator<Item = &str> {
         let former = self.former.as_ref().filter(|(_, until)| now < *until).map(|(secret, _)| secret);
         std::iter::once(&self.secret).chain(former).map(|secret| secret.0.as_str())
     }
 
-    /// The command that stores it, unless somebody has changed it since it was read.
+    /// Returns the command that stores the endpoint, unless it has changed since it was read.
     pub fn stored(&self, organisation: OrganisationId) -> DirectoryCommand {
         put_setting_command(organisation, endpoint_name(self.id), Some(self.version), Some(self))
     }
 
-    /// The command that removes it.
+    /// Returns the command that deletes the endpoint.
     pub fn removed(&self, organisation: OrganisationId) -> DirectoryCommand {
         put_setting_command(organisation, endpoint_name(self.id), None, None::<&Self>)
     }
 }
 
-/// Hosts in the operator's own network that houses may name all the same. Without any, only the public internet is called.
+/// Hosts in the operator's private network that organisations may use for webhooks. If empty, only public hosts are
+/// called.
 #[derive(Debug, Clone, Default)]
 pub struct PrivateHostAllowlist(pub Vec<String>);
 
 impl PrivateHostAllowlist {
-    /// The address of an endpoint, if it may be called.
+    /// Validates an endpoint's URL.
     pub fn address(&self, url: &str) -> Result<Address, BadAddress> {
         let is_own = |address: &Address| self.0.iter().any(|own| own.eq_ignore_ascii_case(address.host()));
         Address::of_operator(url).ok().filter(is_own).map_or_else(|| Address::of_organiser(url), Ok)

@@ -1,18 +1,18 @@
-//! Addresses that may be called, by who has named them.
+//! URL validation for outbound requests. The rules depend on who supplied the URL.
 
 use crate::public_ip::is_public;
 use http::Uri;
 use std::fmt;
 use std::net::IpAddr;
 
-/// The longest address, in bytes.
+/// The maximum URL length, in bytes.
 const LEN_MAX: usize = 2_000;
 
-/// A URL that may be called: a value exists only after the check.
+/// A URL that has been validated for outbound requests.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Address {
     pub(crate) uri: Uri,
-    /// Whether it may lead to machines that are not public.
+    /// Whether the URL may point to a non-public host.
     pub(crate) is_trusted: bool,
 }
 
@@ -20,19 +20,19 @@ pub struct Address {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum BadAddress {
-    /// It cannot be read.
+    /// The URL cannot be parsed.
     #[error("it is not a URL of {LEN_MAX} bytes at most, with a host, and without a user or a # part")]
     Malformed,
-    /// Others on the way could read and answer.
+    /// The URL is not HTTPS, so traffic could be read or forged in transit.
     #[error("it does not begin with https://")]
     NotHttps,
-    /// It names a machine that is not public.
+    /// The host is not public.
     #[error("it does not lead to the public internet")]
     NotPublic,
 }
 
 impl Address {
-    /// An address from the settings of a process. It may lead anywhere, but plain `http` only to this machine.
+    /// Validates a URL from the operator's configuration. Any host is allowed, but plain `http` only for loopback.
     pub fn of_operator(url: &str) -> Result<Self, BadAddress> {
         let uri = parse_url(url)?;
         let is_loopback = uri.host() == Some("localhost") || ip_literal(&uri).is_some_and(|ip| ip.is_loopback());
@@ -43,13 +43,13 @@ impl Address {
         }
     }
 
-    /// An address that an organiser has entered. A name in it is checked when it is called, since it can change.
+    /// Validates a URL entered by an organiser. A host name is checked at request time, because DNS records can change.
     pub fn of_organiser(url: &str) -> Result<Self, BadAddress> {
         let uri = parse_url(url)?;
         if uri.scheme_str() != Some("https") {
             return Err(BadAddress::NotHttps);
         }
-        // Numbers are not looked up, so this is their only check.
+        // IP literals bypass the resolver, so this is their only check.
         if ip_literal(&uri).is_some_and(|ip| !is_public(ip)) {
             return Err(BadAddress::NotPublic);
         }
@@ -75,7 +75,7 @@ fn parse_url(url: &str) -> Result<Uri, BadAddress> {
     let uri: Uri = url.parse().map_err(|_| BadAddress::Malformed)?;
     let authority = uri.authority().ok_or(BadAddress::Malformed)?;
     let host = authority.host();
-    // A port that cannot be read must not become the default one.
+    // An invalid port must not fall back to the default port.
     let is_plain = authority.as_str() == host || authority.port_u16().is_some() && !authority.as_str().contains('@');
     if host.is_empty() || !is_plain || host.starts_with('[') && !ip_literal(&uri).is_some_and(|ip| ip.is_ipv6()) {
         return Err(BadAddress::Malformed);
@@ -83,7 +83,7 @@ fn parse_url(url: &str) -> Result<Uri, BadAddress> {
     Ok(uri)
 }
 
-/// The host, if it is written as a number that needs no look-up.
+/// Returns the host if it is an IP literal.
 fn ip_literal(uri: &Uri) -> Option<IpAddr> {
     uri.host()?.trim_start_matches('[').trim_end_matches(']').parse().ok()
 }

@@ -1,4 +1,4 @@
-//! The calls: each has a deadline, and a bound on what it reads.
+//! The HTTP client. Every request has a timeout and a response size limit.
 
 use crate::address::Address;
 use crate::public_ip::is_public;
@@ -16,24 +16,24 @@ use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-/// How long a call may take, from looking up the name to the end of the answer.
+/// The timeout for a whole request, from DNS lookup to the end of the response.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
-/// The longest body of an answer, in bytes.
+/// The maximum response body size, in bytes.
 pub const ANSWER_LEN_MAX: usize = 64 << 10;
-/// The most connections that stay open to one host between calls.
+/// The maximum number of idle connections per host.
 const IDLE_MAX: usize = 8;
 
 type Pool = Client<HttpsConnector<HttpConnector<Resolver>>, Full<Bytes>>;
 
-/// Makes calls to the outside. Clones share the connections.
+/// The outbound HTTP client. Clones share the connection pools.
 #[derive(Clone)]
 pub struct Outbound {
-    /// Apart from the others, so that an organiser never gets a connection that was opened for an operator.
+    /// A separate pool, so that an organiser's request never reuses a connection opened for an operator's URL.
     trusted: Pool,
     public: Pool,
 }
 
-/// What came back, whatever its status. A redirect is an answer too.
+/// An HTTP response of any status. Redirects are returned, not followed.
 #[derive(Debug, Clone)]
 #[non_exhaustive]
 pub struct Answer {
@@ -41,21 +41,21 @@ pub struct Answer {
     pub status: u16,
     /// The headers.
     pub headers: HeaderMap,
-    /// The body. Never show it to whoever named the address.
+    /// The body. Never show it to the user who supplied the URL.
     pub body: Bytes,
 }
 
-/// Why a call has no answer. Unless it is [`NotPublic`](Self::NotPublic), the other side may have got the request.
+/// Why a request failed. Except for [`NotPublic`](Self::NotPublic), the server may have received the request.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum OutboundError {
-    /// The name in an organiser's address stands for a machine that is not public. Nothing was sent.
+    /// The host in an organiser's URL resolves to a non-public IP address. Nothing was sent.
     #[error("it does not lead to the public internet")]
     NotPublic,
-    /// There is no connection, or it broke.
+    /// The connection could not be established or was lost.
     #[error("it cannot be reached: {0}")]
     Unreachable(String),
-    /// [`PATIENCE`] is over.
+    /// The request exceeded [`REQUEST_TIMEOUT`].
     #[error("it did not answer in time")]
     TimedOut,
     /// The body is longer than [`ANSWER_LEN_MAX`].
@@ -67,7 +67,8 @@ pub enum OutboundError {
 }
 
 impl Outbound {
-    /// A client that trusts the authorities that browsers trust. They are built in: a machine may have none.
+    /// Creates a client that trusts the same root CAs as browsers. They are built in, because the host may have no
+    /// trust store.
     pub fn new() -> Self {
         Self::with_roots(RootCertStore { roots: webpki_roots::TLS_SERVER_ROOTS.to_vec() }, is_public)
     }
@@ -81,7 +82,7 @@ impl Outbound {
         let pool = |is_allowed| {
             let mut plain = HttpConnector::new_with_resolver(Resolver { is_allowed });
             plain.enforce_http(false);
-            // An `Address` has the scheme that it may have.
+            // `Address` has already validated the scheme.
             let connector = HttpsConnectorBuilder::new().with_tls_config(tls.clone()).https_or_http().enable_http1();
             let mut builder = Client::builder(TokioExecutor::new());
             builder
@@ -92,12 +93,12 @@ impl Outbound {
         Self { trusted: pool(|_| true), public: pool(is_public) }
     }
 
-    /// Fetches what is at an address.
+    /// Sends a GET request.
     pub async fn get(&self, address: &Address) -> Result<Answer, OutboundError> {
         self.send(Method::GET, address, HeaderMap::new(), Bytes::new()).await
     }
 
-    /// Sends a request, and reads its answer.
+    /// Sends a request and reads the response.
     pub async fn send(
         &self,
         method: Method,
@@ -127,7 +128,7 @@ impl Default for Outbound {
     }
 }
 
-/// The deepest cause says the most: the others only name the step that failed.
+/// Reports the root cause, because the outer errors only name the step that failed.
 fn from_root_cause(mut error: &(dyn Error + 'static)) -> OutboundError {
     while let Some(cause) = error.source() {
         error = cause;

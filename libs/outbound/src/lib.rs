@@ -1,18 +1,20 @@
-//! The one client for HTTPS that leaves the house: to drand, and to whoever else is called.
+//! The shared client for outbound HTTPS (drand and all other external services), with SSRF protection.
 //!
-//! What may be called depends on who has named the [`Address`]:
+//! The rules depend on who supplied the [`Address`]:
 //!
-//! | Named by | Scheme | Machines |
+//! | Supplied by | Scheme | Hosts |
 //! |---|---|---|
-//! | an operator | `https`, or `http` on this machine | any |
-//! | an organiser | `https` | only those of the public internet |
+//! | an operator | `https`, or `http` on loopback | any |
+//! | an organiser | `https` | public internet only |
 //!
-//! An organiser is a customer of the operator, and must not reach the operator's own network through us. So the name in their
-//! address is looked up once, all that it stands for must be public, and the connection goes to what was checked.
+//! An organiser is the operator's customer and must not reach the operator's private network. The host in an
+//! organiser's URL is therefore resolved once, every resulting IP address must be public, and the connection uses
+//! exactly those addresses.
 //!
-//! For both: no redirect is followed, a call has 15 seconds, and an answer 64 KiB.
+//! Redirects are never followed. Requests time out after 15 seconds, and responses are limited to 64 KiB.
 //!
-//! `public`: which machines are public. `address`: who may name what. `resolver`: looks up names. `client`: the calls.
+//! Modules: `public_ip` classifies IP addresses, `address` validates URLs, `resolver` does DNS lookups, and `client`
+//! sends requests.
 
 mod address;
 mod compat;

@@ -1,15 +1,15 @@
-//! Which machines belong to the public internet, by IANA's registries of addresses for special purposes.
+//! Classifies IP addresses as public or not, following IANA's special-purpose address registries.
 
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
-/// Networks of IPv4 that are not public, and the length of their prefix.
+/// Non-public IPv4 networks with their prefix lengths.
 const SPECIAL_V4: [(Ipv4Addr, u32); 15] = [
     (Ipv4Addr::UNSPECIFIED, 8),
     (Ipv4Addr::new(10, 0, 0, 0), 8),
-    // Behind the routers of carriers. Some clouds have their metadata here.
+    // Carrier-grade NAT. Some clouds host their metadata service here.
     (Ipv4Addr::new(100, 64, 0, 0), 10),
     (Ipv4Addr::new(127, 0, 0, 0), 8),
-    // Not in the registry, but Azure's machines talk to their host there.
+    // Not in the registry, but Azure VMs reach their host at this address.
     (Ipv4Addr::new(168, 63, 129, 16), 32),
     // Link-local. Most clouds have their metadata here.
     (Ipv4Addr::new(169, 254, 0, 0), 16),
@@ -21,15 +21,14 @@ const SPECIAL_V4: [(Ipv4Addr, u32); 15] = [
     (Ipv4Addr::new(198, 18, 0, 0), 15),
     (Ipv4Addr::new(198, 51, 100, 0), 24),
     (Ipv4Addr::new(203, 0, 113, 0), 24),
-    // Multicast, what is reserved, and broadcast.
+    // Multicast, reserved and broadcast.
     (Ipv4Addr::new(224, 0, 0, 0), 3),
 ];
 
-/// All public addresses of IPv6 are in this network. Loopback, link-local and private ones are outside of it, and so are those
-/// that stand for an address of IPv4.
+/// The IPv6 global unicast range. It excludes loopback, link-local, private and IPv4-mapped addresses.
 const GLOBAL_V6: (Ipv6Addr, u32) = (Ipv6Addr::new(0x2000, 0, 0, 0, 0, 0, 0, 0), 3);
 
-/// Networks inside it that are not public: protocols such as Teredo, documentation, and 6to4.
+/// Non-public networks within the global range: protocols such as Teredo, documentation, and 6to4.
 const SPECIAL_V6: [(Ipv6Addr, u32); 4] = [
     (Ipv6Addr::new(0x2001, 0, 0, 0, 0, 0, 0, 0), 23),
     (Ipv6Addr::new(0x2001, 0xdb8, 0, 0, 0, 0, 0, 0), 32),
@@ -37,7 +36,7 @@ const SPECIAL_V6: [(Ipv6Addr, u32); 4] = [
     (Ipv6Addr::new(0x3fff, 0, 0, 0, 0, 0, 0, 0), 20),
 ];
 
-/// Whether the address is that of a machine on the public internet.
+/// Whether the address is on the public internet.
 pub(crate) fn is_public(ip: IpAddr) -> bool {
     match ip {
         IpAddr::V4(ip) => {

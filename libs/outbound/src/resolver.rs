@@ -1,4 +1,4 @@
-//! Looks up a name, and checks what it stands for before anything connects to it.
+//! A DNS resolver that checks the resolved addresses before any connection is made.
 
 use hyper_util::client::legacy::connect::dns::Name;
 use std::error::Error;
@@ -7,13 +7,13 @@ use std::pin::Pin;
 use std::task::{Context, Poll};
 use std::vec;
 
-/// A name stands for a machine that may not be called.
+/// The host resolves to an address that is not allowed.
 #[derive(Debug, thiserror::Error)]
 #[error("the name stands for a machine that is not public")]
 pub(crate) struct NonPublicHost;
 
-/// Gives the connector the addresses of a name, if all of them are allowed. The connector uses these and looks up nothing
-/// itself, so a name cannot stand for something else between the check and the connection.
+/// Returns a host's addresses only if all of them are allowed. The connector does no lookup of its own, which prevents
+/// DNS rebinding between the check and the connection.
 #[derive(Clone)]
 pub(crate) struct Resolver {
     pub(crate) is_allowed: fn(IpAddr) -> bool,

@@ -1,16 +1,16 @@
-//! Which provider takes the money of which house.
+//! Maps organisations to payment provider accounts.
 
 use crate::Provider;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use vestibule_engine::OrganisationId;
 
-/// A provider under a name. Transactions keep the name, so it stays with the account for good.
+/// A named provider account. Transactions store the name, so it must never change.
 #[derive(Clone)]
 pub struct Account {
-    /// The way of its transactions, and the last part of the address for its notices.
+    /// Stored as the `way` of the account's transactions, and used as the last segment of its webhook URL.
     pub name: String,
-    /// Who is asked.
+    /// The provider's client.
     pub provider: Arc<dyn Provider>,
 }
 
@@ -23,15 +23,15 @@ pub struct Accounts {
 }
 
 impl Accounts {
-    /// One account for all houses.
+    /// Uses one account for all organisations.
     pub fn only(name: &str, provider: Arc<dyn Provider>) -> Self {
         let mut accounts = Self::default();
         accounts.add(name, provider, None);
         accounts
     }
 
-    /// Adds the account of these houses; with `None`, of all that have no other. With an empty list it takes no new
-    /// payments, and still refunds its old ones.
+    /// Adds an account for these organisations. `None` makes it the default account. With an empty list, the account
+    /// takes no new payments but still refunds its old ones.
     pub fn add(&mut self, name: &str, provider: Arc<dyn Provider>, organisations: Option<&[OrganisationId]>) {
         self.by_name.insert(name.to_owned(), Account { name: name.to_owned(), provider });
         match organisations {
@@ -45,7 +45,7 @@ impl Accounts {
         self.by_name.get(name)
     }
 
-    /// The account that takes new payments for this house.
+    /// The account that takes new payments for this organisation.
     pub fn of_organisation(&self, organisation: OrganisationId) -> Option<&Account> {
         self.named(self.by_organisation.get(&organisation).or(self.default_account.as_ref())?)
     }
@@ -55,7 +55,7 @@ impl Accounts {
         self.by_name.keys().map(String::as_str)
     }
 
-    /// Whether every house has an account.
+    /// Whether there is a default account, so that every organisation has one.
     pub fn serves_all(&self) -> bool {
         self.default_account.is_some()
     }

@@ -1,4 +1,4 @@
-//! Money as decimal text.
+//! Formats and parses money as decimal text.
 
 use vestibule_engine::{Currency, Money};
 
@@ -9,7 +9,7 @@ pub(crate) fn digits(currency: Currency) -> u32 {
         .map_or(2, u32::from)
 }
 
-/// `95.50`, with as many decimals as the currency has.
+/// Formats an amount such as `95.50`, with the currency's number of decimals.
 pub(crate) fn decimal(money: Money) -> String {
     let digits = digits(money.currency) as usize;
     let (unit, amount) = (10_u64.pow(digits as u32), money.amount.unsigned_abs());
@@ -20,7 +20,8 @@ pub(crate) fn decimal(money: Money) -> String {
     }
 }
 
-/// Reads digits with at most one point. `None` if it is anything else, or finer than the currency.
+/// Parses digits with an optional decimal point. Returns `None` for other input, or if it has more decimals than the
+/// currency.
 pub(crate) fn from_decimal(text: &str, currency: Currency) -> Option<Money> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let (fraction, digits) = (fraction.trim_end_matches('0'), digits(currency) as usize);

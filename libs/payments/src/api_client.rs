@@ -1,4 +1,4 @@
-//! Calls to a service: sent within its limits, and repeated while that may help.
+//! The HTTP client for provider APIs, with rate limiting and retries.
 
 use crate::ProviderError;
 use crate::rate_limit::RateLimiter;
@@ -10,12 +10,12 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_outbound::{Address, Outbound};
 
-/// The pauses between the tries of a call.
+/// The backoff between attempts.
 const RETRY_DELAYS: [Duration; 3] = [Duration::from_millis(500), Duration::from_secs(1), Duration::from_secs(2)];
 
-/// Carries calls to a service. [`Outbound`] does it over the network.
+/// The HTTP transport for provider requests. [`Outbound`] is the network implementation.
 pub trait Transport: Send + Sync + 'static {
-    /// Sends a request. An error says why there is no answer; the service may have got the request all the same.
+    /// Sends a request. An error explains why there is no response; the provider may still have received the request.
     fn send(
         &self,
         method: Method,
@@ -25,7 +25,7 @@ pub trait Transport: Send + Sync + 'static {
     ) -> BoxFuture<'_, Result<Reply, String>>;
 }
 
-/// What a service has answered.
+/// A provider's HTTP response.
 #[derive(Debug, Clone, Default)]
 pub struct Reply {
     /// The HTTP status.
@@ -52,9 +52,9 @@ impl Transport for Outbound {
     }
 }
 
-/// One call.
+/// An API request.
 pub(crate) struct Call {
-    /// The name under which the service counts it.
+    /// The rate limit bucket.
     pub(crate) endpoint: &'static str,
     pub(crate) method: Method,
     pub(crate) path: String,
@@ -73,19 +73,19 @@ impl Call {
     }
 }
 
-/// The way to one account of a service.
+/// The API client for one provider account.
 pub(crate) struct ApiClient {
     pub(crate) transport: Arc<dyn Transport>,
     pub(crate) base: String,
-    /// Those of every call, the key of the account among them.
+    /// The headers sent with every request, including the API key.
     pub(crate) headers: HeaderMap,
     pub(crate) limiter: RateLimiter,
-    /// Finds the reason in the body of an error.
+    /// Extracts the message from an error response body.
     pub(crate) reason: fn(&serde_json::Value) -> Option<&str>,
 }
 
 impl ApiClient {
-    /// Makes a call, and reads its answer. `None` if there is nothing at its path.
+    /// Sends a request and parses the response. Returns `None` for 404.
     pub(crate) async fn request_optional<T: DeserializeOwned>(&self, call: Call) -> Result<Option<T>, ProviderError> {
         let reply = self.send_with_retries(&call).await?;
         let reason = || {
@@ -97,7 +97,7 @@ impl ApiClient {
             200..300 => serde_json::from_slice(&reply.body)
                 .map(Some)
                 .map_err(|error| ProviderError::NoAnswer(format!("its answer cannot be read: {error}"))),
-            // The reason may quote the key.
+            // Omit the error message, which may quote the API key.
             401 | 403 => Err(ProviderError::BadKey(reply.status.to_string())),
             404 => Ok(None),
             _ if is_duplicate_refund(&reply) => Err(ProviderError::TooSoon),
@@ -107,7 +107,7 @@ impl ApiClient {
         }
     }
 
-    /// The same for something that must be there. If it is not, the account is another one than before.
+    /// Requests a resource that must exist. A 404 means that the API key now belongs to a different account.
     pub(crate) async fn request<T: DeserializeOwned>(&self, call: Call) -> Result<T, ProviderError> {
         self.request_optional(call).await?.ok_or_else(|| ProviderError::BadKey("404: this account does not have it".to_owned()))
     }
@@ -130,7 +130,7 @@ impl ApiClient {
     }
 }
 
-/// Whether the same call may get another answer.
+/// Whether a retry may get a different response.
 fn is_retryable(reply: &Reply) -> bool {
     match reply.headers.get("stripe-should-retry") {
         Some(advice) => advice == "true",
@@ -138,12 +138,13 @@ fn is_retryable(reply: &Reply) -> bool {
     }
 }
 
-/// Mollie refuses a second refund of the same amount from one payment for an hour. Only the words tell this from a key in use.
+/// For an hour, Mollie rejects a second refund of the same amount on one payment. Only the message distinguishes this
+/// from an idempotency key conflict.
 fn is_duplicate_refund(reply: &Reply) -> bool {
     reply.status == 409 && String::from_utf8_lossy(&reply.body).to_lowercase().contains("duplicate refund")
 }
 
-/// The headers of an account whose key is a bearer token. No log shows the key.
+/// Builds the headers for bearer authentication. The key is marked sensitive, so that it is never logged.
 pub(crate) fn headers(key: &str, others: &[(&'static str, &str)]) -> Result<HeaderMap, http::Error> {
     let mut bearer = HeaderValue::from_str(&format!("Bearer {key}"))?;
     bearer.set_sensitive(true);
@@ -154,13 +155,13 @@ pub(crate) fn headers(key: &str, others: &[(&'static str, &str)]) -> Result<Head
     Ok(headers)
 }
 
-/// Whether a name of a service can stand in a path, and in the engine.
+/// Whether a provider's id is safe to use in a URL path and to store in the engine.
 pub(crate) fn is_reference(text: &str) -> bool {
     let is_plain = text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-".contains(&byte));
     is_plain && (1..=vestibule_engine::REFERENCE_LEN_MAX).contains(&text.len())
 }
 
-/// The start of a payment on a service's page, if it can be used. Buyers are sent there.
+/// Validates a hosted payment's id and the checkout URL that the buyer will be redirected to.
 pub(crate) fn checkout_redirect(reference: String, url: Option<String>) -> Result<crate::BeginOutcome, ProviderError> {
     let is_page = |url: &String| Address::of_operator(url.split('#').next().unwrap_or_default()).is_ok();
     match url.filter(|url| is_page(url) && url.len() <= vestibule_engine::URL_LEN_MAX) {

@@ -1,4 +1,5 @@
-//! Providers that charge a card at once, and have neither a page nor notices. [`Direct`] makes a [`Provider`] of one.
+//! Providers that charge a card synchronously, without a hosted page or webhooks. [`Direct`] adapts one to
+//! [`Provider`].
 
 use crate::{
     Capabilities, ProviderFuture, InvalidWebhook, BeginRequest, BeginOutcome, Cancel, Cause, WebhookEvent, Payment, Provider, ProviderError, ProviderRefundRequest, Return,
@@ -8,39 +9,38 @@ use futures::future::BoxFuture;
 use std::sync::Arc;
 use vestibule_engine::{Money, OrderId, PaymentId, PaymentOutcome, Timestamp};
 
-/// Takes money for orders. A charge whose payment id is known is not made again: it gives the first answer.
+/// A synchronous card payment provider. Charges are idempotent: a repeated payment id returns the first result.
 pub trait PaymentProvider: Send + Sync + 'static {
-    /// Charges a card that the provider knows as `card`.
+    /// Charges the card identified by the provider's token `card`.
     fn charge<'a>(&'a self, charge: Charge<'a>) -> BoxFuture<'a, Result<PaymentOutcome, ChargeError>>;
 
-    /// The outcome of a charge, or `None` if none was ever made under this id. A provider that cannot tell gives an
+    /// Returns a charge's outcome, or `None` if no charge has this id. A provider that cannot determine this returns an
     /// error.
     fn status(&self, payment: PaymentId) -> BoxFuture<'_, Result<Option<PaymentOutcome>, ChargeError>> {
         let _ = payment;
         Box::pin(async { Err(ChargeError::NoAnswer) })
     }
 
-    /// Gives money back. A refund whose id is known is not made again: it gives the first answer.
+    /// Issues a refund. Idempotent: a repeated refund id returns the first result.
     ///
-    /// Every gateway asks for a due refund, also after a restart, until the money has gone back. That happens only
-    /// where [`can_refund`](Self::can_refund) is true; elsewhere the refund stays due, and the organiser pays it by
-    /// other means.
+    /// If [`can_refund`](Self::can_refund) is true, every gateway retries a due refund until it succeeds, even after a
+    /// restart. Otherwise the refund stays due and the organiser pays it manually.
     fn refund<'a>(&'a self, refund: Refund<'a>) -> BoxFuture<'a, Result<PaymentOutcome, RefundError>> {
         let _ = refund;
         Box::pin(async { Err(RefundError::ByHand) })
     }
 
-    /// Whether it can give money back.
+    /// Whether the provider supports refunds.
     fn can_refund(&self) -> bool {
         false
     }
 
-    /// Whether it takes money at all. Where it does not, orders that cost something are refused.
+    /// Whether the provider accepts payments. If not, only free orders are allowed.
     fn takes_money(&self) -> bool {
         true
     }
 
-    /// Test cards of a provider that moves no money, and whether each pays. Pages offer them.
+    /// A test provider's cards, and whether each succeeds. The checkout page offers them.
     fn test_cards(&self) -> &[(&'static str, bool)] {
         &[]
     }
@@ -53,9 +53,9 @@ pub struct Charge<'a> {
     pub payment: PaymentId,
     /// The order that it pays.
     pub order: OrderId,
-    /// How much.
+    /// The amount to charge.
     pub amount: Money,
-    /// The provider's name of the card.
+    /// The provider's card token.
     pub card: &'a str,
 }
 
@@ -64,19 +64,19 @@ pub struct Charge<'a> {
 pub struct Refund<'a> {
     /// The id of this refund.
     pub refund: PaymentId,
-    /// The order whose money goes back.
+    /// The order being refunded.
     pub order: OrderId,
-    /// How much: never more than what was paid and not refunded yet.
+    /// The amount, which never exceeds the paid amount less earlier refunds.
     pub amount: Money,
-    /// The payments of the order in this currency that succeeded, the last one first, up to 100. The provider chooses
-    /// to which of them the money goes back; it may be more than one of them took.
+    /// Up to 100 of the order's successful payments in this currency, newest first. The provider chooses which to
+    /// refund. The amount may exceed any single payment.
     pub payments: &'a [PaymentId],
 }
 
 /// Why the outcome of a refund is not known.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum RefundError {
-    /// The provider cannot pay this refund: somebody has to do it by other means.
+    /// The provider cannot issue this refund, so it must be paid manually.
     #[error("the payment provider does not give this money back")]
     ByHand,
     /// The provider does not answer: retry under the same refund id.
@@ -95,7 +95,7 @@ pub enum ChargeError {
     NoAnswer,
 }
 
-/// Two test cards: `tok_ok` pays, `tok_declined` does not, no other card is known.
+/// A test provider with two cards: `tok_ok` succeeds and `tok_declined` fails. All others are unknown.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Sandbox;
 
@@ -109,12 +109,12 @@ impl PaymentProvider for Sandbox {
         Box::pin(async move { outcome })
     }
 
-    /// It stores nothing: what a gateway did not record was never charged.
+    /// The sandbox is stateless: a payment that no gateway recorded was never charged.
     fn status(&self, _: PaymentId) -> BoxFuture<'_, Result<Option<PaymentOutcome>, ChargeError>> {
         Box::pin(async { Ok(None) })
     }
 
-    /// No money has moved, so all of it can go back.
+    /// No real money has moved, so refunds always succeed.
     fn refund<'a>(&'a self, _: Refund<'a>) -> BoxFuture<'a, Result<PaymentOutcome, RefundError>> {
         Box::pin(async { Ok(PaymentOutcome::Succeeded) })
     }
@@ -128,7 +128,7 @@ impl PaymentProvider for Sandbox {
     }
 }
 
-/// Takes no money. A gateway with this provider gives away what is free, and sells nothing.
+/// Disables payments. A gateway with this provider accepts only free orders.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct NoPayments;
 
@@ -142,7 +142,7 @@ impl PaymentProvider for NoPayments {
     }
 }
 
-/// A [`PaymentProvider`] as a [`Provider`].
+/// Adapts a [`PaymentProvider`] to [`Provider`].
 pub struct Direct(pub Arc<dyn PaymentProvider>);
 
 fn status_of(outcome: PaymentOutcome, amount: Money) -> Status {
@@ -203,7 +203,7 @@ impl Provider for Direct {
         })
     }
 
-    /// It never forgets the id of a refund, so there is nothing to look up.
+    /// These providers deduplicate refund ids permanently, so no lookup is needed.
     fn returns<'a>(&'a self, _: &'a Payment) -> ProviderFuture<'a, Vec<Return>> {
         Box::pin(async { Ok(Vec::new()) })
     }

@@ -1,21 +1,22 @@
-//! All who take money, behind one interface. This crate knows neither the gateway's HTTP nor the cluster.
+//! Payment providers behind one interface. This crate depends on neither the gateway's HTTP layer nor the cluster.
 //!
 //! ```text
-//!   begin ──▶ Away ── the buyer pays ──▶ notice ──▶ status ──▶ Paid ──▶ refund ──▶ notice ──▶ returns
-//!     └─────▶ Over       └── leaves ───▶ cancel
+//! begin ──▶ Away ── buyer pays ────▶ webhook ──▶ status ──▶ Paid ──▶ refund ──▶ webhook ──▶ returns
+//! begin ──▶ Away ── buyer leaves ──▶ cancel
+//! begin ──▶ Over    (card charged or declined synchronously)
 //! ```
 //!
-//! [`Provider`] is the interface, and [`Accounts`] says which provider takes the money of which house.
+//! [`Provider`] is the interface, and [`Accounts`] maps each organisation to its provider.
 //!
-//! | Module | What it is |
+//! | Module | Contents |
 //! |---|---|
-//! | [`stripe`], [`mollie`] | the two services |
-//! | [`sandbox`] | a provider that moves no money, and misbehaves on request |
-//! | [`direct`] | providers that charge a card at once |
-//! | [`settings`] | the file with accounts and their keys |
-//! | [`bank`] | transfers: references, payment codes, statements, and the payout lists of providers |
+//! | [`stripe`], [`mollie`] | the two hosted providers |
+//! | [`sandbox`] | a test provider that moves no money and can simulate failures |
+//! | [`direct`] | providers that charge a card synchronously |
+//! | [`settings`] | the configuration file with accounts and API keys |
+//! | [`bank`] | bank transfers: references, QR codes, statements and payout reports |
 //!
-//! Below the services: `wire` sends and repeats calls, `pace` keeps their limits, `amounts` writes money.
+//! The providers share `api_client` (requests and retries), `rate_limit` and `amounts` (formatting).
 
 #![warn(clippy::disallowed_methods)]
 

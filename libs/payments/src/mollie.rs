@@ -1,4 +1,5 @@
-//! Mollie, by its payments on its own page. A payment has one name there, and a notice is that name, unsigned.
+//! The Mollie provider, using hosted checkout. A payment has a single Mollie id, and webhooks carry only that id,
+//! unsigned.
 
 use crate::amounts::{decimal, from_decimal};
 use crate::rate_limit::{Limits, RateLimiter};
@@ -12,17 +13,17 @@ use serde_json::{Value, json};
 use std::sync::Arc;
 use vestibule_engine::{Currency, Money, Timestamp};
 
-/// Where Mollie is.
+/// The base URL of Mollie's API.
 pub(crate) const URL: &str = "https://api.mollie.com";
 
-/// The length of the pages of a list: an answer has at most 64 KiB.
+/// The page size for list requests, chosen to keep responses within 64 KiB.
 const PAGE_LEN: u32 = 25;
 const PAGES_MAX: usize = 8;
 
 /// One account at Mollie.
 pub(crate) struct Mollie {
     api: ApiClient,
-    /// What its page offers.
+    /// The payment methods offered on the checkout page.
     methods: Vec<String>,
     is_test: bool,
 }
@@ -106,7 +107,7 @@ impl Mollie {
         for _ in 0..PAGES_MAX {
             let page: List = self.api.request(Call::get(what, format!("/v2/payments/{payment}/{what}?{query}"))).await?;
             all.extend(page.lists.into_values().flatten());
-            // Only the query of the next page is taken: the key goes to no other host.
+            // Use only the query string of the next-page link, so that the API key is never sent to another host.
             match page.links["next"]["href"].as_str().and_then(|href| href.split_once('?')) {
                 Some((_, next)) => next.clone_into(&mut query),
                 None => return Ok(all),
@@ -134,7 +135,7 @@ impl Provider for Mollie {
                 "method": self.methods,
                 "metadata": {"order": begin.order.to_string(), "payment": begin.payment.to_string()},
             });
-            // Mollie refuses a payment whose notices it could not deliver. Without them, gateways ask.
+            // Mollie rejects a payment whose webhook URL it cannot reach. Without webhooks, gateways poll.
             if begin.notice_url.starts_with("https:") || !self.api.base.starts_with("https:") {
                 body["webhookUrl"] = begin.notice_url.clone().into();
             }
@@ -162,7 +163,7 @@ impl Provider for Mollie {
         })
     }
 
-    /// Most of Mollie's methods cannot be cancelled. Their payments expire there by themselves.
+    /// Most Mollie payment methods cannot be cancelled. Such payments expire automatically.
     fn cancel<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Cancel> {
         Box::pin(async move {
             let call = Call {

@@ -1,235 +1,235 @@
-//! The interface of all who take money.
+//! The payment provider interface.
 
 use futures::future::BoxFuture;
 use vestibule_engine::{Money, OrderId, PaymentId, Timestamp};
 
-/// The answer of a provider, some time later.
+/// The future returned by a provider call.
 pub type ProviderFuture<'a, T> = BoxFuture<'a, Result<T, ProviderError>>;
 
-/// Takes money for orders, and gives it back. Every call may be repeated, by any gateway: the same arguments move no more
-/// money than the first time.
+/// Takes payments and issues refunds. Every call is idempotent: any gateway may repeat it with the same arguments
+/// without moving money twice.
 pub trait Provider: Send + Sync + 'static {
-    /// What it can do.
+    /// Returns the provider's capabilities.
     fn abilities(&self) -> Capabilities;
 
     /// Begins a payment.
     fn begin<'a>(&'a self, begin: &'a BeginRequest) -> ProviderFuture<'a, BeginOutcome>;
 
-    /// How a payment stands.
+    /// Queries a payment's status.
     fn status<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Status>;
 
-    /// Ends a payment, so that nobody can pay it any more.
+    /// Cancels a payment, so that it can no longer be paid.
     fn cancel<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Cancel>;
 
-    /// Gives money back. Providers forget keys, so whoever asks again looks into [`returns`](Self::returns) first.
+    /// Issues a refund. Providers expire idempotency keys, so check [`returns`](Self::returns) before retrying.
     fn refund<'a>(&'a self, refund: &'a ProviderRefundRequest) -> ProviderFuture<'a, Return>;
 
-    /// All that has left a payment, or was meant to: refunds and disputes.
+    /// Lists a payment's refunds and disputes, including failed ones.
     fn returns<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Vec<Return>>;
 
-    /// Reads what the provider has sent by itself, with the names of its headers in lower case. `None` if it is about
-    /// something else. A notice only means "look again": nothing in it is believed.
+    /// Parses a provider webhook. Header names must be in lower case. Returns `None` for irrelevant events. Webhooks
+    /// are untrusted: they only trigger a status query.
     fn notice(&self, headers: &[(&str, &str)], body: &[u8], now: Timestamp) -> Result<Option<WebhookEvent>, InvalidWebhook>;
 }
 
-/// What a provider can do.
+/// The features that a provider supports.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Capabilities {
-    /// Whether buyers pay on a page of its own.
+    /// Whether buyers pay on a hosted checkout page.
     pub has_page: bool,
-    /// Whether it charges a card that is named by a token.
+    /// Whether the provider can charge a card token.
     pub takes_tokens: bool,
-    /// Whether it gives money back.
+    /// Whether the provider supports refunds.
     pub refunds: bool,
-    /// Whether the money is not real.
+    /// Whether the account is in test mode.
     pub is_test: bool,
-    /// Tokens that pages offer, and whether each pays.
+    /// The test card tokens that the checkout page offers, and whether each succeeds.
     pub test_cards: Vec<(&'static str, bool)>,
-    /// How many payments a minute its limits allow, over all gateways.
+    /// The payments per minute that the rate limits allow, across all gateways.
     pub per_minute: Option<u32>,
 }
 
-/// A payment to begin.
+/// A request to start a payment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct BeginRequest {
     /// The order that it pays.
     pub order: OrderId,
     /// Its id.
     pub payment: PaymentId,
-    /// When it was opened. With the id this is the idempotency key.
+    /// When the payment was opened. Together with the id, this forms the idempotency key.
     pub begun_at: Timestamp,
-    /// How much.
+    /// The amount to charge.
     pub amount: Money,
-    /// The card to charge at once. Without one the buyer goes to the provider's page.
+    /// The card token to charge immediately. If `None`, the buyer is redirected to the provider's page.
     pub token: Option<String>,
-    /// What is bought, for the buyer.
+    /// The description of the purchase, shown to the buyer.
     pub title: String,
-    /// The buyer's address.
+    /// The buyer's email address.
     pub email: String,
-    /// Where the buyer comes back to, with or without paying.
+    /// The URL that the buyer returns to, whether or not they paid.
     pub return_url: String,
-    /// Where notices go.
+    /// The URL for provider webhooks.
     pub notice_url: String,
 }
 
-/// How a payment has begun.
+/// The result of starting a payment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum BeginOutcome {
-    /// The buyer has to go to the provider.
+    /// The buyer must be redirected to the provider.
     Away {
-        /// What the provider calls the payment.
+        /// The provider's payment id.
         reference: String,
-        /// The address of its page. One that begins with `/` is a page of the gateway.
+        /// The checkout page's URL. One that starts with `/` is served by the gateway.
         url: String,
     },
     /// The card was charged, or declined.
     Over(Status),
 }
 
-/// A payment that has begun. What is not known is empty.
+/// A payment that has been started. Unknown fields are empty.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Payment {
     /// The order that it pays.
     pub order: OrderId,
     /// Its id.
     pub id: PaymentId,
-    /// What was asked for.
+    /// The requested amount.
     pub amount: Money,
-    /// What the provider calls it.
+    /// The provider's payment id.
     pub reference: String,
-    /// What the provider calls the money that it took.
+    /// The provider's charge id.
     pub charge: String,
 }
 
-/// How a payment stands.
+/// A payment's status at the provider.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Status {
-    /// The provider has never heard of it.
+    /// The provider has no record of the payment.
     Unknown,
     /// The buyer can pay.
     Open,
-    /// The buyer has done everything, and a bank has yet to answer.
+    /// The buyer has finished, and the bank's confirmation is pending.
     Pending,
     /// The money was taken.
     Paid {
-        /// As much as the provider says, which may not be what was asked for.
+        /// The amount reported by the provider, which may differ from the requested amount.
         amount: Money,
-        /// What it calls that money, if it has another name for it.
+        /// The provider's charge id, if separate from its payment id.
         charge: String,
     },
-    /// It was declined.
+    /// The payment was declined.
     Failed,
-    /// It has expired or was cancelled, and nobody can pay it any more.
+    /// The payment expired or was cancelled, and can no longer be paid.
     Expired,
 }
 
-/// Whether a payment could be ended.
+/// The result of cancelling a payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Cancel {
-    /// Nobody can pay it any more.
+    /// The payment can no longer be paid.
     Canceled,
-    /// It could not. Its status says why.
+    /// The payment could not be cancelled. Query its status for the reason.
     TooLate,
 }
 
-/// A refund to make.
+/// A request to issue a refund.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ProviderRefundRequest {
-    /// Its id, and its idempotency key.
+    /// The refund's id, which is also the idempotency key.
     pub id: PaymentId,
-    /// How much.
+    /// The amount to refund.
     pub amount: Money,
-    /// The payment from which it goes back.
+    /// The payment being refunded.
     pub of: Payment,
     /// All payments of the order in this currency, the last one first, for providers that choose among them.
     pub payments: Vec<PaymentId>,
 }
 
-/// Money that has left a payment, or was meant to.
+/// A refund or dispute of a payment, in any state.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Return {
-    /// What the provider calls it. Empty if it has refused it at once.
+    /// The provider's id. Empty if the provider rejected the refund immediately.
     pub reference: String,
-    /// Who wanted it.
+    /// The initiator.
     pub cause: Cause,
-    /// How much.
+    /// The amount.
     pub amount: Money,
-    /// How far it is.
+    /// The current state.
     pub state: ReturnState,
 }
 
-/// Who wanted money to go back.
+/// The initiator of a refund or dispute.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Cause {
-    /// We, under this id.
+    /// Vestibule requested a refund with this id.
     Refund(PaymentId),
-    /// Somebody in the provider's own pages.
+    /// A refund made in the provider's dashboard.
     Outside,
-    /// The buyer's bank.
+    /// A chargeback by the buyer's bank.
     Dispute,
 }
 
-/// How far money has gone back.
+/// The state of a refund or dispute.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReturnState {
-    /// It is on its way, or still disputed.
+    /// The refund is in progress, or the dispute is open.
     Pending,
-    /// The buyer has it.
+    /// The buyer has received the money.
     Done,
-    /// The house has it: the refund failed or bounced, or the dispute was won.
+    /// The organisation keeps the money: the refund failed or bounced, or the dispute was won.
     Failed,
 }
 
-/// What to look at again.
+/// A provider webhook, reduced to the payment that should be queried.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WebhookEvent {
-    /// The reference or the charge of a payment.
+    /// The provider's payment id or charge id.
     pub reference: String,
     /// Whether its [`returns`](Provider::returns) may have changed, and not only its status.
     pub of_returns: bool,
 }
 
-/// Why a notice is refused.
+/// Why a provider webhook is rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum InvalidWebhook {
-    /// It has no signature of this account.
+    /// The webhook has no valid signature for this account.
     #[error("it is not signed with a secret of this account")]
     Forged,
-    /// It may be a recording.
+    /// The timestamp is out of tolerance, so this may be a replay.
     #[error("its time is more than five minutes from ours")]
     Old,
-    /// It cannot be read.
+    /// The payload cannot be parsed.
     #[error("it is not what this provider sends")]
     Malformed,
 }
 
-/// Why a call has no result. The texts are for the log, and have no secret.
+/// Why a provider call failed. The messages are for the log and contain no secrets.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ProviderError {
-    /// It may have been done: ask again with the same arguments.
+    /// The outcome is unknown. Retry with the same arguments.
     #[error("it does not answer: {0}")]
     NoAnswer(String),
-    /// Its limit of calls is reached. This call did nothing, but one before it may have.
+    /// The rate limit was reached. This attempt had no effect, but an earlier one may have.
     #[error("its limit of calls is reached")]
     Busy,
-    /// It takes this refund for a repeat of another one, and has done nothing. The same call works later.
+    /// The provider rejected the refund as a duplicate of a recent one. The same call succeeds later.
     #[error("it has just made a refund of the same amount")]
     TooSoon,
-    /// It does not accept the key of the account.
+    /// The provider rejected the account's API key.
     #[error("it does not accept the key: {0}")]
     BadKey(String),
-    /// It will not do this.
+    /// The provider rejected the request.
     #[error("it refuses: {0}")]
     Refused(String),
-    /// It does not take this amount or currency.
+    /// The provider does not support this amount or currency.
     #[error("it does not take this amount: {0}")]
     BadAmount(String),
-    /// It does not know the card.
+    /// The card token is unknown.
     #[error("it does not know the card")]
     UnknownCard,
-    /// It cannot pay this refund: the house has to.
+    /// The provider cannot issue this refund, so the organisation must pay it manually.
     #[error("it does not give this money back")]
     ByHand,
 }

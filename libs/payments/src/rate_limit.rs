@@ -1,4 +1,4 @@
-//! Keeps calls within the limits of an account. Each gateway has an equal share of them.
+//! Client-side rate limiting for a provider account. Each gateway gets an equal share of the limits.
 
 use crate::ProviderError;
 use parking_lot::Mutex;
@@ -6,22 +6,22 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// How long a call waits for its turn. Whoever would wait longer is refused at once.
+/// The longest wait for a slot. A request that would wait longer is rejected immediately.
 const WAIT_MAX: Duration = Duration::from_secs(5);
-/// How much of a limit is used, in per cent. Calls that leave evenly do not arrive evenly.
+/// The percentage of a limit to use. The margin covers network jitter.
 const UTILISATION_PERCENT: u32 = 90;
 
-/// How many calls a second a service allows an account.
+/// A provider account's rate limits, in requests per second.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Limits {
     pub(crate) total: u32,
     pub(crate) per_endpoint: u32,
-    /// How many share them.
+    /// The number of gateways that share the limits.
     pub(crate) gateways: u32,
 }
 
 impl Limits {
-    /// How many payments a minute they allow. Each takes one call to begin, and about two to learn its outcome.
+    /// The payments per minute that the limits allow. Each needs one request to start and about two to get its outcome.
     pub(crate) fn per_minute(self) -> u32 {
         (self.per_endpoint * 60 / 2).min(self.total * 60 / 3) * UTILISATION_PERCENT / 100
     }
@@ -31,7 +31,7 @@ impl Limits {
     }
 }
 
-/// The turns of the calls of an account.
+/// Schedules an account's requests into evenly spaced slots.
 pub(crate) struct RateLimiter {
     pub(crate) limits: Limits,
     schedule: Mutex<Schedule>,
@@ -39,9 +39,9 @@ pub(crate) struct RateLimiter {
 
 #[derive(Default)]
 struct Schedule {
-    /// When calls leave, to any endpoint.
+    /// The reserved send times, across all endpoints.
     taken: BTreeSet<Instant>,
-    /// When the next call to each endpoint may leave.
+    /// The earliest next send time for each endpoint.
     next: BTreeMap<&'static str, Instant>,
 }
 
@@ -50,14 +50,14 @@ impl RateLimiter {
         Self { limits, schedule: Mutex::default() }
     }
 
-    /// Waits for the turn of a call.
+    /// Waits until a request may be sent.
     pub(crate) async fn wait(&self, endpoint: &'static str) -> Result<(), ProviderError> {
         tokio::time::sleep_until(self.reserve_slot(endpoint)?).await;
         Ok(())
     }
 
-    /// The first moment that both limits allow. It may lie between the turns of others, so a crowd at one endpoint holds up
-    /// no other.
+    /// Reserves the earliest slot that both limits allow. It may lie between reserved slots, so a burst on one endpoint
+    /// does not delay the others.
     fn reserve_slot(&self, endpoint: &'static str) -> Result<Instant, ProviderError> {
         let (now, gap, mut turns) = (Instant::now(), self.limits.gap(self.limits.total), self.schedule.lock());
         while turns.taken.first().is_some_and(|&first| first + gap <= now) {
@@ -84,7 +84,7 @@ mod tests {
     use super::*;
     use futures::future::join_all;
 
-    /// When each of these calls leaves, in milliseconds, if all come at once. Those that are refused are left out.
+    /// Returns the send times, in milliseconds, of requests that all arrive at once. Rejected requests are omitted.
     async fn turns(gateways: u32, calls: impl Iterator<Item = &'static str>) -> Vec<u128> {
         let (limiter, start) = (RateLimiter::new(Limits { total: 100, per_endpoint: 25, gateways }), Instant::now());
         let call = async |endpoint| limiter.wait(endpoint).await.ok().map(|()| start.elapsed().as_millis());

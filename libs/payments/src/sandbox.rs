@@ -1,7 +1,7 @@
-//! A provider that moves no money. It has a page like the real ones, and misbehaves on request.
+//! A test provider that moves no money. It has a hosted checkout page and can simulate failures.
 //!
-//! Its state stands on a [`Shelf`] that all gateways share: one memo for each payment and refund. What changes with time
-//! follows from the time in the memo, so no task has to survive.
+//! Its state is one memo per payment or refund, kept in a [`SandboxStore`] that all gateways share. Time-dependent
+//! state is derived from the memo's timestamp, so no background task has to survive.
 
 use crate::direct::{self, Direct};
 use crate::{
@@ -16,94 +16,94 @@ use vestibule_engine::{PaymentHistory, Money, OrderId, PaymentId, Timestamp, Tra
 #[doc(hidden)]
 pub use crate::compat::sandbox::*;
 
-/// The name of its account.
+/// The sandbox's account name.
 pub const NAME: &str = "sandbox";
-/// Where the gateway has its pages.
+/// The path prefix of the sandbox's pages on the gateway.
 pub const PAGES: &str = "/sandbox/";
 
-/// How long the bank takes for a payment that is paid later.
+/// How long a delayed payment stays pending.
 const PENDING_DURATION: Duration = Duration::from_secs(20);
-/// How late a late notice is.
+/// The delay of a late webhook.
 const WEBHOOK_DELAY: Duration = Duration::from_secs(8);
 /// How long a refund hangs.
 const HANGS_FOR: Duration = Duration::from_secs(120);
 /// After how long a refund bounces.
 const BOUNCES_AFTER: Duration = Duration::from_secs(20);
 
-/// What the sandbox needs from the gateway.
+/// The clock, storage and webhook delivery that the gateway provides to the sandbox.
 pub trait SandboxStore: Send + Sync + 'static {
-    /// The time of day.
+    /// The current wall-clock time.
     fn now(&self) -> Timestamp;
 
-    /// The transactions of an order as of now, with their memos.
+    /// Reads an order's current transactions with their memos.
     fn read(&self, order: OrderId) -> ProviderFuture<'_, PaymentHistory>;
 
-    /// Writes the first memo of a transaction. Gives the one that it has then, which may be somebody else's.
+    /// Sets a transaction's memo unless it has one. Returns the stored memo, which another caller may have written.
     fn write(&self, order: OrderId, id: PaymentId, memo: String) -> ProviderFuture<'_, String>;
 
-    /// Delivers a notice after a while. It may get lost.
+    /// Delivers a webhook after a delay, on a best-effort basis.
     fn notify(&self, notice: WebhookEvent, after: Duration);
 }
 
-/// What the buyer does on the page.
+/// The buyer's action on the checkout page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum BuyerAction {
-    /// Pays.
+    /// The payment succeeds.
     Pay,
-    /// Is declined.
+    /// The payment is declined.
     Decline,
-    /// Pays, and the bank answers 20 seconds later.
+    /// The payment is pending for 20 seconds, then succeeds.
     Later,
-    /// Gives the payment up.
+    /// The buyer cancels the payment.
     Cancel,
 }
 
-/// How the notices of a payment come.
+/// How a payment's webhooks are delivered.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum WebhookTiming {
-    /// One, at once.
+    /// Once, immediately.
     #[default]
     AtOnce,
-    /// One, 8 seconds late.
+    /// Once, 8 seconds late.
     Late,
-    /// Two at once.
+    /// Twice, immediately.
     Twice,
-    /// One about its refunds first, and that of the payment 8 seconds later.
+    /// The refund webhook first, and the payment webhook 8 seconds later.
     OutOfOrder,
-    /// None.
+    /// No webhook is sent.
     Never,
 }
 
-/// What becomes of the first refund of a payment.
+/// The simulated outcome of a payment's first refund.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Refunds {
-    /// It is done at once.
+    /// It succeeds immediately.
     #[default]
     Arrive,
     /// It is pending for two minutes.
     Hang,
     /// It fails.
     Fail,
-    /// It is done, and comes back 20 seconds later.
+    /// It succeeds, then bounces 20 seconds later.
     Bounce,
 }
 
-/// What was chosen on the page of a payment.
+/// The options chosen on the sandbox checkout page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choice {
-    /// What the buyer does.
+    /// The buyer's action.
     pub deed: BuyerAction,
-    /// How notices come.
+    /// How webhooks are delivered.
     pub notices: WebhookTiming,
-    /// What becomes of a refund.
+    /// The outcome of the first refund.
     pub refunds: Refunds,
 }
 
 impl Choice {
-    /// From the names of its parts, as JSON has them. An error names the part that has no such value.
+    /// Parses the options from their JSON names. The error is the name of the invalid field.
     pub fn named(action: &str, notices: Option<&str>, refunds: Option<&str>) -> Result<Self, &'static str> {
         fn read<T: serde::de::DeserializeOwned>(part: &'static str, name: &str) -> Result<T, &'static str> {
             serde_json::from_value(name.into()).map_err(|_| part)
@@ -141,19 +141,20 @@ fn reference_of(order: OrderId, id: PaymentId) -> String {
     format!("{order}-{id}")
 }
 
-/// The order and the payment that a reference stands for.
+/// Parses a sandbox reference into its order and payment.
 pub fn parse_reference(reference: &str) -> Option<(OrderId, PaymentId)> {
     let (order, payment) = reference.split_once('-')?;
     Some((order.parse().ok()?, payment.parse().ok()?))
 }
 
 impl Sandbox {
-    /// A sandbox that keeps its state there.
+    /// Creates a sandbox that keeps its state in `store`.
     pub fn new(store: Arc<dyn SandboxStore>) -> Self {
         Self { store, cards: Direct(Arc::new(direct::Sandbox)) }
     }
 
-    /// The amount of a payment on the page, and how it stands. A choice is made first, unless the payment is decided.
+    /// Returns the amount and status of a hosted payment. Applies `choice` first, unless the payment is already
+    /// decided.
     pub async fn visit(
         &self,
         order: OrderId,
@@ -187,7 +188,7 @@ impl Sandbox {
             WebhookTiming::OutOfOrder => &[(!of_returns, Duration::ZERO), (of_returns, WEBHOOK_DELAY)],
             WebhookTiming::Never => &[],
         };
-        // The clock that ends the wait is not the one that times the notice.
+        // Add a margin, because the state change and the webhook are timed by different clocks.
         let wait = if wait.is_zero() { wait } else { wait + Duration::from_secs(1) };
         for &(of_returns, late) in plan {
             self.store.notify(WebhookEvent { reference: reference.clone(), of_returns }, wait + late);
@@ -270,7 +271,7 @@ impl Provider for Sandbox {
         })
     }
 
-    /// Its notices come through the shelf.
+    /// Sandbox webhooks arrive through the store, never over HTTP.
     fn notice(&self, _: &[(&str, &str)], _: &[u8], _: Timestamp) -> Result<Option<WebhookEvent>, InvalidWebhook> {
         Err(InvalidWebhook::Malformed)
     }

@@ -1,4 +1,5 @@
-//! The file with the accounts of a deployment. Its secrets stay in the gateway: no error, log or command has them.
+//! The payment accounts configuration file. Its secrets stay in the gateway and never appear in errors, logs or
+//! commands.
 //!
 //! ```toml
 //! gateways = 2
@@ -19,9 +20,9 @@ use std::sync::Arc;
 use vestibule_engine::{BY_TRANSFER, OrganisationId, WAY_LEN_MAX};
 use vestibule_outbound::Address;
 
-/// Ways that are no account's.
+/// Built-in payment method names, which no account may use.
 const RESERVED: [&str; 6] = [BY_TRANSFER, "cash", "offset", "card", "free", crate::sandbox::NAME];
-/// Mollie's methods that settle while the buyer is there. It shows those that the account has switched on.
+/// Mollie's payment methods with immediate confirmation. Mollie offers those that the account has enabled.
 const MOLLIE_METHODS: [&str; 6] = ["creditcard", "applepay", "ideal", "bancontact", "eps", "paypal"];
 
 /// Why a settings file cannot be used.
@@ -50,7 +51,7 @@ struct Entry {
     url: Option<String>,
 }
 
-/// The accounts that a settings file names. Their calls go through `transport`.
+/// Parses a settings file. The accounts send their requests through `transport`.
 pub fn read(text: &str, transport: &Arc<dyn Transport>) -> Result<Accounts, BadSettings> {
     let file: File = toml::from_str(text).map_err(|error| redact_parse_error(text, &error))?;
     let gateways = file.gateways.unwrap_or(1);
@@ -76,7 +77,7 @@ pub fn read(text: &str, transport: &Arc<dyn Transport>) -> Result<Accounts, BadS
     Ok(accounts)
 }
 
-/// The parser's own text quotes the line, and its message may quote a value. Either may be a secret.
+/// Redacts a TOML error. The original quotes the source line and may quote a value, and either may be a secret.
 fn redact_parse_error(text: &str, error: &toml::de::Error) -> BadSettings {
     let line = text.as_bytes()[..error.span().map_or(0, |span| span.start).min(text.len())]
         .split(|&byte| byte == b'\n')

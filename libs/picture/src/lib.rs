@@ -1,7 +1,8 @@
-//! Pictures of shows. A file is known by its content, decoded within limits, and written anew as JPEG in two sizes. So nothing
-//! of the file but its pixels is ever served: no script, no place where a photo was taken.
+//! Sanitises and resizes uploaded event images. The format is detected from the content, and the image is decoded
+//! within limits and re-encoded as JPEG in two sizes. Only the pixels are ever served, never scripts or metadata such
+//! as GPS location.
 //!
-//! [`posters`] draws the pictures of the demo.
+//! [`posters`] draws the demo's images.
 
 pub mod posters;
 mod compat;
@@ -13,17 +14,17 @@ use std::io::Cursor;
 #[doc(hidden)]
 pub use crate::compat::root::*;
 
-/// The longest file, in bytes.
+/// The maximum file size, in bytes.
 pub const FILE_LEN_MAX: usize = 5 << 20;
-/// The most pixels.
+/// The maximum number of pixels.
 pub const PIXELS_MAX: u64 = 25_000_000;
-/// The shortest side that a picture may have, in pixels.
+/// The minimum width and height, in pixels.
 pub const SIDE_MIN: u32 = 100;
 
-/// The longest side in pixels, and the most bytes.
+/// The maximum side length in pixels, and the maximum file size in bytes.
 const LARGE: (u32, usize) = (1_280, 128 << 10);
 const SMALL: (u32, usize) = (400, 24 << 10);
-/// The qualities that are tried, before the picture is made smaller.
+/// The JPEG qualities to try before scaling the image down further.
 const QUALITIES: [u8; 3] = [85, 72, 58];
 
 /// A picture as two JPEG files.
@@ -35,24 +36,24 @@ pub struct Prepared {
     pub large: Vec<u8>,
 }
 
-/// Why a file makes no picture.
+/// Why an image is rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum ImageError {
-    /// It is of another kind.
+    /// The format is not supported.
     #[error("it is no JPEG, PNG or WebP file")]
     Kind,
-    /// It has too many bytes or pixels.
+    /// The file size or pixel count exceeds the limit.
     #[error("it has more than 5 MiB, or more than 25 megapixels")]
     TooLarge,
-    /// It has too few pixels.
+    /// The width or height is below the minimum.
     #[error("a side of it has fewer than 100 pixels")]
     TooSmall,
-    /// It begins like a picture, and cannot be read.
+    /// The file has an image signature but cannot be decoded.
     #[error("it is damaged")]
     Damaged,
 }
 
-/// Makes both sizes from a file. It may take a second, and 300 MB for the largest pictures.
+/// Produces both sizes from a file. The largest images take up to a second and 300 MB of memory.
 pub fn prepare(file: &[u8]) -> Result<Prepared, ImageError> {
     let picture = decode(file)?;
     let large = on_white(shrink_to_fit(picture, LARGE.0));
@@ -78,19 +79,19 @@ fn decode(file: &[u8]) -> Result<DynamicImage, ImageError> {
     if width.min(height) < SIDE_MIN {
         return Err(ImageError::TooSmall);
     }
-    // Phones store photos as the sensor lay, and say how to turn them.
+    // Phones store photos in sensor orientation and record the rotation in Exif.
     let orientation = decoder.orientation().map_err(to_error)?;
     let mut picture = shrink_to_fit(DynamicImage::from_decoder(decoder).map_err(to_error)?, LARGE.0);
     picture.apply_orientation(orientation);
     Ok(picture)
 }
 
-/// The picture, made smaller if a side is longer than this.
+/// Scales the image down if a side is longer than `side`.
 fn shrink_to_fit(picture: DynamicImage, side: u32) -> DynamicImage {
     if picture.width().max(picture.height()) > side { picture.thumbnail(side, side) } else { picture }
 }
 
-/// JPEG has no transparency, and what lies under transparent pixels is mostly black.
+/// Flattens the image onto white. JPEG has no transparency, and transparent pixels are usually black underneath.
 fn on_white(picture: DynamicImage) -> DynamicImage {
     let picture = picture.into_rgba8();
     let flat = RgbImage::from_fn(picture.width(), picture.height(), |x, y| {
@@ -100,9 +101,9 @@ fn on_white(picture: DynamicImage) -> DynamicImage {
     flat.into()
 }
 
-/// The best JPEG that is not too long.
+/// Encodes the best-quality JPEG that fits in `len_max` bytes.
 fn encode_jpeg(mut picture: DynamicImage, (mut side, len_max): (u32, usize)) -> Result<Vec<u8>, ImageError> {
-    // Every round leaves about half of the pixels, so even noise soon fits.
+    // Each iteration roughly halves the pixel count, so even noise soon fits.
     loop {
         picture = shrink_to_fit(picture, side);
         for quality in QUALITIES {
@@ -154,7 +155,7 @@ mod tests {
     #[test]
     fn exif_orientation_is_applied_and_metadata_stripped() {
         let plain = file(RgbImage::new(200, 100), ImageFormat::Jpeg);
-        // Exif with one entry: turn by 90 degrees.
+        // Exif with one entry: rotate by 90 degrees.
         let exif = b"\xff\xe1\0\x22Exif\0\0MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0\0\0\0\0";
         let made = prepare(&[&plain[..2], exif, &plain[2..]].concat()).unwrap();
         assert_eq!(opened(&made.large).dimensions(), (100, 200));

@@ -1,4 +1,4 @@
-//! Three pictures for the shows of the demo, drawn here so that they belong to nobody else.
+//! Three posters for the demo's events, drawn procedurally so that they need no third-party licence.
 
 use image::codecs::jpeg::JpegEncoder;
 use image::{Rgb, RgbImage};
@@ -12,18 +12,18 @@ const INK: Colour = [21.0, 23.0, 28.0];
 const LIGHT: Colour = [255.0, 199.0, 44.0];
 const CREAM: Colour = [243.0, 238.0, 222.0];
 
-/// What a picture shows.
+/// A poster's subject.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Motif {
     /// The sun rises over hills.
     Sunrise,
     /// Beams of light cross above a crowd.
     Beams,
-    /// The moon stands over a town in which some windows are lit.
+    /// The moon above a town with some lit windows.
     Moon,
 }
 
-/// Draws one, as a JPEG file.
+/// Draws a poster as a JPEG file.
 pub fn draw(motif: Motif) -> Vec<u8> {
     let colour = match motif {
         Motif::Sunrise => sunrise,
@@ -36,18 +36,18 @@ pub fn draw(motif: Motif) -> Vec<u8> {
     file
 }
 
-/// `share` of the second colour over the first.
+/// Blends `over` onto `under` with opacity `share`.
 fn mix(under: Colour, over: Colour, share: f32) -> Colour {
     let share = share.clamp(0.0, 1.0);
     [0, 1, 2].map(|part| under[part] + (over[part] - under[part]) * share)
 }
 
-/// How far a point lies inside a circle, in pixels. As a share it gives the circle a soft edge.
+/// How far a point lies inside a circle, in pixels. Used as an opacity, this anti-aliases the edge.
 fn in_circle(x: f32, y: f32, (centre_x, centre_y): (f32, f32), radius: f32) -> f32 {
     radius - (x - centre_x).hypot(y - centre_y)
 }
 
-/// A number from 0 to 1 that looks random, and is always the same.
+/// A deterministic pseudo-random number from 0 to 1.
 fn scatter(seed: f32) -> f32 {
     let mixed = (seed as u32).wrapping_add(7).wrapping_mul(0x9e37_79b1).rotate_left(13).wrapping_mul(0x85eb_ca6b);
     (mixed >> 16) as f32 / 65_536.0

@@ -1,10 +1,10 @@
-//! Which column holds what, by the words above it.
+//! Detects the meaning of each column from its header.
 
 use crate::line::{Cell, Line};
 use unicode_normalization::UnicodeNormalization;
 use vestibule_engine::plan::{is_about_seats, words};
 
-/// What a column holds.
+/// The meaning of a column.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Field {
     /// A part of the venue that has sections.
@@ -12,7 +12,7 @@ pub(crate) enum Field {
     Section,
     Row,
     Seat,
-    /// How many can stand there.
+    /// The standing capacity.
     Capacity,
     Category,
     Price,
@@ -23,17 +23,17 @@ pub(crate) enum Field {
 pub(crate) struct Column {
     pub(crate) at: usize,
     pub(crate) title: String,
-    /// `None` for remarks, flags, and all that is not known.
+    /// `None` for remarks, flags and unrecognised columns.
     pub(crate) field: Option<Field>,
-    /// How well the title fits. Of several columns for one field the best one is read.
+    /// How well the title matches the field. Among several columns for one field, the highest score wins.
     score: u8,
 }
 
-/// The columns of a list, the best-fitting first.
+/// The columns of a list, best match first.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Columns(Vec<Column>);
 
-/// Titles that fit well, and those that may also mean something else. Spelled as [`words`] writes them.
+/// Strong and ambiguous header keywords for each field, in the form that [`words`] produces.
 const WORDS: [(Field, &str, &str); 7] = [
     (Field::Level, "level tier ebene floor stand tribune saalteil hausteil etage niveau planta", ""),
     (
@@ -66,16 +66,16 @@ const WORDS: [(Field, &str, &str); 7] = [
     ),
 ];
 
-/// Words in a title that say that the column has what people read.
+/// Header words that indicate human-readable labels.
 const NAMES: &str = "nr no num number numero nummer name label letter bezeichnung";
-/// Those that say that it has what programs read.
+/// Header words that indicate machine identifiers.
 const IDS: &str = "id code index";
-/// The beginnings of those that say that it has a reduced price.
+/// Prefixes of header words that indicate a reduced price.
 const REDUCED: &str = "ermaßig ermassig ermaessig reduziert reduced concession discount reduit";
-/// Those that say nothing.
+/// Header words that are ignored.
 const FILLERS: &str = "der the of in inkl incl brutto gross mwst vat eur euro chf usd gbp";
 
-/// The text in small Latin letters without accents, and digits. Everything else becomes a space.
+/// Lower-cases the text, strips accents, and replaces everything but letters and digits with spaces.
 pub(crate) fn normalise(text: &str) -> String {
     let letters = text.nfkd().flat_map(char::to_lowercase).filter(|letter| !('\u{300}'..='\u{36f}').contains(letter));
     letters.map(|letter| if letter.is_alphanumeric() { letter } else { ' ' }).collect()
@@ -85,7 +85,7 @@ fn is_in(word: &str, words: &str) -> bool {
     words.split_whitespace().any(|known| known == word)
 }
 
-/// The words of a title that say what the column holds. In `seat_row` and `rowSeat` that is the row.
+/// Returns the significant part of a title. For `seat_row` and `rowSeat`, that is `row`.
 fn title_keyword(title: &str) -> String {
     let mut words = words(title);
     words.retain(|word| ![NAMES, IDS, FILLERS].iter().any(|words| is_in(word, words)));
@@ -114,12 +114,14 @@ impl Column {
 }
 
 impl Columns {
-    /// The columns, if this line names them: that of the seats at least. `below` are the first lines after it.
+    /// Parses the line as a header, which needs at least a seat or standing capacity column. `below` holds the first
+    /// lines after it.
     pub(crate) fn find(line: &Line, below: &[Line]) -> Option<Self> {
         let titles =
             line.filled().filter_map(|(at, cell)| if let Cell::Text(title) = cell { Some((at, title)) } else { None });
         let mut columns = Self(titles.map(|(at, title)| Column::new(at, title)).collect());
-        // “Block” is a verb too. Then it has ticks, or has gaps beside a column of sections that has none.
+        // “Block” can also mean "block this seat". Such a column has tick marks, or has gaps while another section
+        // column has none.
         let cells =
             |at: usize| below.iter().filter(|line| line.filled().count() > 1).map(move |line| line.cell(at).text());
         let sections: Vec<usize> =
@@ -133,7 +135,7 @@ impl Columns {
             }
         }
         columns.0.sort_by_key(|column| std::cmp::Reverse(column.score));
-        // An area that has blocks is a level. Rang is a row in French, and a level in German.
+        // An area that contains blocks is a level. “Rang” means row in French, but level in German.
         let is_above = |column: &Column| {
             let (best, own) = (column.field.and_then(|field| columns.at(field)), title_keyword(&column.title));
             (column.field == Some(Field::Section) || own == "rang")
@@ -151,7 +153,7 @@ impl Columns {
         has_places.then_some(columns)
     }
 
-    /// How many of the titles are known.
+    /// The number of recognised titles.
     pub(crate) fn recognised_count(&self) -> usize {
         self.0.iter().filter(|column| column.field.is_some() || is_about_seats(&column.title)).count()
     }
@@ -179,7 +181,7 @@ impl Columns {
         self.0.iter().filter(move |column| column.field.is_none() && normalise(&column.title).split(' ').any(is_reduced))
     }
 
-    /// Columns for a field that another one fits better.
+    /// Columns that are unused because another column matches their field better.
     pub(crate) fn superseded(&self) -> impl Iterator<Item = &Column> {
         self.0.iter().filter(|column| column.field.is_some_and(|field| self.at(field) != Some(column)))
     }

@@ -1,4 +1,4 @@
-//! CSV and similar files: the encoding, and what separates the cells.
+//! Reads CSV and similar files, detecting the encoding and the delimiter.
 
 use crate::columns::Columns;
 use crate::line::{COLUMNS_MAX, Cell, Line};
@@ -6,21 +6,21 @@ use crate::parser::{HEADER_SEARCH_LINES, SeatListParser, SeatList};
 use csv::{ReaderBuilder, StringRecord};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 
-/// What may separate the cells, the likeliest first.
+/// Candidate delimiters, most likely first.
 const DELIMITERS: [u8; 4] = [b';', b',', b'\t', b'|'];
-/// A cell with more text than this has a quotation mark too many.
+/// A longer cell indicates an unbalanced quotation mark.
 const CELL_LEN_MAX: usize = 10_000;
 
 pub(crate) fn read(file: &[u8], mut parser: SeatListParser) -> Result<SeatList, String> {
     let encoding = encoding(file);
     let (text, _, _) = encoding.decode(file);
-    // All line ends become the same, because lines are counted by them.
+    // Normalise line endings, so that line numbers are correct.
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
     let header = |delimiter| {
         let lines = lines(&text, delimiter).take(HEADER_SEARCH_LINES).filter_map(Result::ok);
         lines.filter_map(|line| Columns::find(&line, &[])).map(|columns| columns.recognised_count()).max().unwrap_or_default()
     };
-    // If several find as many columns, the first of them wins.
+    // On a tie, the earliest delimiter in the list wins.
     let delimiter = DELIMITERS.into_iter().rev().max_by_key(|&delimiter| header(delimiter)).unwrap_or(b';');
     let foreign = text.split(|letter: char| !letter.is_alphanumeric()).find(|word| !word.is_ascii());
     if let Some(word) = foreign.filter(|_| encoding == WINDOWS_1252) {
@@ -32,8 +32,8 @@ pub(crate) fn read(file: &[u8], mut parser: SeatListParser) -> Result<SeatList, 
     parser.read(lines(&text, delimiter))
 }
 
-/// The encoding by its byte-order mark, or by where the zeros are. Without either it is UTF-8 if that is valid, and
-/// else what Western European Windows writes.
+/// Detects the encoding from the byte-order mark or the positions of zero bytes. Otherwise uses UTF-8 if valid, or else
+/// Windows-1252.
 fn encoding(file: &[u8]) -> &'static Encoding {
     if let Some((encoding, _)) = Encoding::for_bom(file) {
         return encoding;
@@ -57,7 +57,7 @@ fn lines(text: &str, delimiter: u8) -> impl Iterator<Item = Result<Line, String>
         Ok(false) => None,
         Ok(true) => {
             let number = record.position().map_or(0, |start| {
-                // The record begins with the empty lines above it.
+                // The record's reported position is before any blank lines that precede it.
                 let rest = text.as_bytes().iter().skip(start.byte() as usize);
                 start.line() + rest.take_while(|&&byte| byte == b'\n').count() as u64
             });

@@ -1,14 +1,14 @@
-//! Turns seat lists, as box offices keep them, into the plan of a venue.
+//! Imports a box office's seat list (CSV or XLSX) as a venue's seating plan.
 //!
 //! ```text
-//!   CSV ── text ──┐
-//!                 ├─ lines ─▶ columns ─▶ listing ─▶ a plan, prices, and all that is doubtful
-//!   XLSX ─ workbook ┘                    (places, prices: what stands in a cell)
+//!   CSV ── csv_file ──┐
+//!                     ├─ lines ─▶ columns ─▶ parser ─▶ plan, prices, problems and warnings
+//!   XLSX ─ workbook ──┘                      (seat_names and prices parse single cells)
 //! ```
 //!
-//! [`read`] takes the bytes of a file. People write the same thing in many ways, so each kind of cell has a file of its
-//! own that says what is understood. What can be read in two ways is never guessed: it becomes a problem that names the
-//! line and the column. `docs/operations/houses.md` tells organisers the rest.
+//! [`read`] takes a file's bytes. Notations vary widely, so each kind of cell has a module that defines the accepted
+//! forms. Ambiguous input is never guessed: it is reported with its line and column. The guide for organisers is
+//! `docs/operations/houses.md`.
 
 mod columns;
 mod compat;
@@ -28,21 +28,21 @@ pub use crate::compat::root::*;
 use parser::SeatListParser;
 use vestibule_engine::plan::Answers;
 
-/// Reads a seat list. Problems are part of the answer.
+/// Parses a seat list. Problems are reported in the result.
 pub fn read(file: &[u8]) -> SeatList {
     read_answered(file, &Answers::new())
 }
 
-/// The same with answers to its [questions](SeatList::questions).
+/// Like [`read`], with answers to the list's [questions](SeatList::questions).
 pub fn read_answered(file: &[u8], answers: &Answers) -> SeatList {
     let listing = SeatListParser::new(answers.clone());
     let read = if is_workbook(file) { workbook::read(file, listing) } else { csv_file::read(file, listing) };
     read.unwrap_or_else(|reason| SeatListParser::refused(&reason))
 }
 
-/// Whether these are the bytes of a workbook, or of another packed file.
+/// Whether the bytes are a workbook or another ZIP archive.
 pub fn is_workbook(file: &[u8]) -> bool {
-    // The second one begins old workbooks, and those with a password.
+    // The second signature is that of legacy and password-protected workbooks.
     file.starts_with(b"PK") || file.starts_with(&[0xd0, 0xcf, 0x11, 0xe0])
 }
 

@@ -1,4 +1,4 @@
-//! A line of a table, wherever it comes from.
+//! A table row, independent of the file format.
 
 use std::borrow::Cow;
 use unicode_normalization::UnicodeNormalization;
@@ -19,7 +19,7 @@ pub(crate) enum Cell {
     Formula,
 }
 
-/// A line with its number, as people see it in their program.
+/// A row with its line number as shown in an editor or spreadsheet.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub(crate) struct Line {
     pub(crate) number: u64,
@@ -27,8 +27,7 @@ pub(crate) struct Line {
 }
 
 impl Cell {
-    /// A text without needless white space, or an empty cell if nothing is left. An ü becomes one character, however it
-    /// was typed.
+    /// Creates a text cell with whitespace collapsed and Unicode normalised to NFC. Blank text gives an empty cell.
     pub(crate) fn of_text(text: &str) -> Self {
         let text: Cow<'_, str> = if text.is_ascii() { text.into() } else { text.nfc().collect::<String>().into() };
         let words: Vec<&str> = text.split(|letter: char| letter.is_whitespace() || letter == '\u{feff}').collect();

@@ -1,4 +1,4 @@
-//! From lines to seats. A line takes what it leaves out from the line above, as people write lists.
+//! Converts table lines to seats. Omitted values are inherited from the line above, as is common in such lists.
 
 use crate::columns::{Columns, Field, normalise};
 use crate::line::{Cell, Line};
@@ -11,16 +11,16 @@ use vestibule_engine::plan::{
 };
 use vestibule_engine::{AREA_CAPACITY_MAX, NAME_LEN_MAX, NUMBER_LEN_MAX, SEAT_BLOCKED, check_text};
 
-/// The most seats of a list.
+/// The maximum number of seats in a list.
 pub const SEATS_MAX: usize = 100_000;
-/// How many lines are searched for the one that names the columns.
+/// The number of lines searched for the header.
 pub(crate) const HEADER_SEARCH_LINES: usize = 50;
-/// The words that a line of sums begins with.
+/// Words that start a totals line.
 const SUMS: &str = "total totals sum subtotal summe gesamt gesamtsumme zwischensumme insgesamt anzahl totale suma";
 
 const WITH_I_AND_O: &str = "the span includes I or O: if the house has no such letter, write it like “A-H, J-N”";
 
-/// What was read from a seat list.
+/// A parsed seat list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct SeatList {
@@ -28,11 +28,11 @@ pub struct SeatList {
     pub plan: String,
     /// Prices by category, in the order of the list.
     pub prices: Vec<CategoryPrice>,
-    /// What has to be fixed before the list can become a venue.
+    /// Errors that must be fixed before the list can become a venue.
     pub problems: PlanProblems,
-    /// What was understood, and is worth a look.
+    /// Input that was accepted but should be reviewed.
     pub warnings: PlanProblems,
-    /// What the list says about seats that is not understood.
+    /// Unrecognised remarks about seats, for the organiser to clarify.
     pub questions: Vec<Question>,
 }
 
@@ -46,7 +46,7 @@ pub struct CategoryPrice {
     pub price: Option<Price>,
 }
 
-/// A seat list while it is being read.
+/// The state of parsing a seat list.
 #[derive(Default)]
 pub(crate) struct SeatListParser {
     problems: PlanProblems,
@@ -55,20 +55,19 @@ pub(crate) struct SeatListParser {
     /// The title above the list.
     title: Option<String>,
     seats: Vec<ListedSeat>,
-    /// Those of them that are areas for standing, by position, with their capacities.
+    /// The capacities of the entries in `seats` that are standing areas, by index.
     areas: BTreeMap<usize, u32>,
     remarks: Remarks,
     answers: Answers,
-    /// How many seats were named, those with problems too.
+    /// The number of seats listed so far, including invalid ones.
     listed_count: usize,
-    /// A line that has only words, until seats follow that take them for their section.
+    /// A text-only line that becomes a section heading if seats follow it.
     heading: Option<(u64, String)>,
-    /// The line of each seat, by section, row and number, whatever their spelling.
+    /// Each seat's line number, keyed by normalised section, row and number.
     lines: BTreeMap<[String; 3], u64>,
-    /// Names of sections, rows and categories without case, accents and signs, each with its first spelling and the
-    /// line of that.
+    /// Maps normalised section, row and category names to their first spelling and its line number.
     spellings: BTreeMap<(Field, String), (String, u64)>,
-    /// The values from the lines above.
+    /// This and the next fields hold the values inherited from earlier lines.
     level: String,
     block: String,
     /// Level and block together.
@@ -76,7 +75,7 @@ pub(crate) struct SeatListParser {
     rows: Vec<String>,
     category: String,
     prices: Vec<CategoryPrice>,
-    /// The index of each category's price, and the line that said it first.
+    /// Each category's index in `prices`, and the line where its price first appeared.
     priced: BTreeMap<String, (usize, u64)>,
 }
 
@@ -85,7 +84,7 @@ impl SeatListParser {
         Self { answers, ..Self::default() }
     }
 
-    /// A list that cannot be read at all.
+    /// The result for a file that cannot be parsed at all.
     pub(crate) fn refused(reason: &str) -> SeatList {
         let mut listing = Self::default();
         listing.problems.push("file".into(), "the file".into(), reason.to_owned());
@@ -98,7 +97,7 @@ impl SeatListParser {
 
     pub(crate) fn read(mut self, mut lines: impl Iterator<Item = Result<Line, String>>) -> Result<SeatList, String> {
         let mut first = lines.by_ref().take(HEADER_SEARCH_LINES).collect::<Result<Vec<Line>, String>>()?;
-        // “Seats” alone may be the title of the list, so a line that names more comes first.
+        // “Seats” alone may be the list's title, so prefer a line with more recognised columns.
         let headers =
             first.iter().enumerate().filter_map(|(at, line)| Some((at, Columns::find(line, &first[at + 1..])?)));
         let Some((header, columns)) = headers.min_by_key(|(_, columns)| columns.recognised_count() < 2) else {
@@ -180,7 +179,7 @@ impl SeatListParser {
         SeatList { plan, prices: self.prices, problems: self.problems, warnings: self.warnings, questions }
     }
 
-    /// Warns of a line with words that turned out to be no section: it may be a remark about seats.
+    /// Warns about a text-only line that was not used as a section heading. It may be a remark about seats.
     fn warn_unused_heading(&mut self) {
         if let Some((number, text)) = self.heading.take() {
             let message = format!("“{text}” is not read: a remark counts only in the line of its seats");
@@ -192,8 +191,7 @@ impl SeatListParser {
         self.columns.titled(at).map_or_else(|| (at + 1).to_string(), |column| column.title.clone())
     }
 
-    /// Warns of each number that is alone in its row, below a title such as “Plätze”: it may say how many seats there
-    /// are.
+    /// Warns about rows with a single number under a plural header such as “Plätze”. The number may be a seat count.
     fn warn_possible_counts(&mut self) {
         if !self.columns.at(Field::Seat).is_some_and(|column| is_plural(&column.title)) {
             return;
@@ -234,8 +232,8 @@ impl SeatListParser {
         self.warnings.push(format!("lines[{}]", line.number), self.location(line, field), message.into());
     }
 
-    /// Whether the line has no seats: it is empty, a sum, the header once more, or the name of the section that
-    /// follows.
+    /// Handles a line without seats: a blank line, totals, a repeated header or a section heading. Returns whether it
+    /// was one.
     fn handle_non_seat_line(&mut self, line: &Line) -> bool {
         let mut filled = line.filled();
         let Some((at, first)) = filled.next() else { return true };
@@ -260,7 +258,7 @@ impl SeatListParser {
         false
     }
 
-    /// Goes on with the section that level and block name.
+    /// Switches to the section named by the current level and block.
     fn enter_section(&mut self, line: &Line) {
         let level = if self.block.split(' ').next() == Some(&self.level) || self.block == self.level {
             ""
@@ -304,13 +302,13 @@ impl SeatListParser {
         self.record_remarks(line, first..self.seats.len());
     }
 
-    /// How many places for standing a line names, and in which column.
+    /// Returns the column and value of a line's standing capacity.
     fn standing_capacity(&self, line: &Line) -> Option<(Field, String)> {
         let [row, seat, capacity] = [Field::Row, Field::Seat, Field::Capacity].map(|field| self.text(line, field));
         if let Some(count) = seat_names::standing_capacity(&seat) {
             return Some((Field::Seat, count.to_owned()));
         }
-        // Without a row, `1-3000` of a category for standing says how many, not which.
+        // In a standing category without a row, `1-3000` is a capacity, not a range of seats.
         let is_called_standing =
             [Field::Category, Field::Section].iter().any(|&it| seat_names::is_standing(&self.text(line, it)));
         let last = seat.split_once(['-', '–']).filter(|(first, _)| first.trim() == "1").map(|(_, last)| last.trim());
@@ -340,7 +338,7 @@ impl SeatListParser {
         self.seats.push(ListedSeat { section, category, flags, ..ListedSeat::default() });
     }
 
-    /// Takes the rows that a line names. Without any, those above go on.
+    /// Parses a line's rows. If it has none, the previous rows still apply.
     fn read_rows(&mut self, line: &Line) -> Result<(), String> {
         let text = self.text(line, Field::Row);
         if self.columns.at(Field::Row).is_none() {
@@ -396,7 +394,8 @@ impl SeatListParser {
         }
     }
 
-    /// The category of a line, and the flag of seats that have none. `None` if its name is wrong.
+    /// Returns a line's category and seat flags. Seats without a category are blocked. Returns `None` if the category
+    /// name is invalid.
     fn category_and_flags(&mut self, line: &Line, is_named: bool) -> Option<(String, u8)> {
         let category = self.category_of(line, is_named);
         if category.is_empty() {
@@ -410,7 +409,7 @@ impl SeatListParser {
         Some((category, 0))
     }
 
-    /// Notes all that a line says about its seats, wherever it stands.
+    /// Collects remarks about a line's seats from all of its columns.
     fn record_remarks(&mut self, line: &Line, seats: Range<usize>) {
         let title = |field| self.columns.at(field).map(|column| column.title.as_str());
         self.remarks.note_name(title(Field::Section).unwrap_or("Section"), &self.section, seats.clone());
@@ -440,7 +439,7 @@ impl SeatListParser {
         }
     }
 
-    /// Warns of a name that is probably another one, spelled differently.
+    /// Warns about a name that is probably a different spelling of an earlier one.
     fn check_spelling(&mut self, line: &Line, field: Field, within: &str, name: &str) {
         let exactly = (field, format!("{within}\n={name}"));
         if self.spellings.insert(exactly, (name.to_owned(), line.number)).is_some() {
@@ -473,7 +472,7 @@ impl SeatListParser {
             return self.problem(line, Field::Seat, reason);
         }
         self.lines.insert(key, line.number);
-        // “12 (Miller)” may be no name.
+        // “12 (Miller)” may be a number with a remark rather than a name.
         let is_remark = seat_names::may_be_a_remark(number) || number.contains(['*', '(', '♿']);
         if let Some(column) = self.columns.at(Field::Seat).filter(|_| is_remark) {
             let words = number.trim_start_matches(|letter: char| letter.is_ascii_digit()).trim();
@@ -482,15 +481,15 @@ impl SeatListParser {
         self.seats.push(seat);
     }
 
-    /// The category of a line, with its price. Without a column for it, each price is a category or, without prices,
-    /// each section.
+    /// Returns a line's category and records its price. Without a category column, each price becomes a category.
+    /// Without prices either, each section does.
     fn category_of(&mut self, line: &Line, is_named: bool) -> String {
         let price = self.price(line);
         let mut category = self.text(line, Field::Category);
         match (self.columns.at(Field::Category), &price) {
             (None, Some(price)) => category = price.to_string(),
             (None, None) if self.columns.at(Field::Price).is_none() => category.clone_from(&self.section),
-            // A line that takes its section from above takes its category from there, too.
+            // A line that inherits its section also inherits its category.
             _ if category.is_empty() && !is_named => category.clone_from(&self.category),
             _ => {}
         }
@@ -533,13 +532,13 @@ impl SeatListParser {
     }
 }
 
-/// Whether a line begins like a sum.
+/// Whether the line is a totals line.
 fn is_sum(line: &Line) -> bool {
     let first = line.filled().next().map(|(_, cell)| normalise(&cell.text())).unwrap_or_default();
     first.split_whitespace().next().is_some_and(|word| SUMS.split(' ').any(|sum| sum == word))
 }
 
-/// Where a list has no rows and calls its seats A1, A2, B1, the letters are the rows.
+/// Infers rows from seat names such as A1, A2 and B1, for lists without a row column.
 fn infer_rows(seats: &mut [ListedSeat]) {
     let split = |seat: &ListedSeat| {
         let name = seat.number.replacen(['-', ' '], "", 1);
@@ -557,7 +556,7 @@ fn infer_rows(seats: &mut [ListedSeat]) {
     }
 }
 
-/// Whether the title of a column speaks of several seats.
+/// Whether a column title is a plural word for seats.
 fn is_plural(title: &str) -> bool {
     normalise(title).split_whitespace().any(|word| matches!(word, "seats" | "platze" | "sitze" | "sitzplatze"))
 }

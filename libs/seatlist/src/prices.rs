@@ -1,4 +1,4 @@
-//! Prices and other numbers as people write them, in lists and in forms.
+//! Parses prices and integers in local notations, for seat lists and forms.
 
 use std::fmt;
 use unicode_normalization::UnicodeNormalization;
@@ -27,7 +27,7 @@ impl fmt::Display for Price {
 /// The highest price, in thousandths.
 const PRICE_MAX: i64 = 1_000_000_000_000;
 
-/// Signs and names of currencies, in capitals and without dots. One sign can stand for several.
+/// Currency symbols and names, in upper case and without dots. One symbol can denote several currencies.
 const CURRENCY_SYMBOLS: [(&str, &str); 24] = [
     ("€ EURO EUROS", "EUR"),
     ("£", "GBP"),
@@ -55,24 +55,24 @@ const CURRENCY_SYMBOLS: [(&str, &str); 24] = [
     ("R", "ZAR"),
 ];
 
-/// Why a text is no price.
+/// Why a price cannot be parsed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PriceError {
-    /// It is no amount of money.
+    /// The text is not an amount of money.
     Unclear,
-    /// It can be read in two ways: `1.250`.
+    /// The separator could mark decimals or thousands: `1.250`.
     Ambiguous,
-    /// It names another currency.
+    /// The text specifies a different currency.
     Currency,
 }
 
 impl Price {
-    /// In minor units of a currency with so many decimals, rounded half up as spreadsheets show it.
+    /// Converts to the minor units of a currency with this many decimals, rounding half up as spreadsheets do.
     pub fn minor_units(&self, decimals: u32) -> i64 {
         self.thousandths.saturating_mul(10_i64.pow(decimals)).saturating_add(500) / 1_000
     }
 
-    /// Reads what somebody has typed as a price in the currency of this code, which has so many decimals. Gives minor units.
+    /// Parses user input as a price in the currency `code`, and returns minor units.
     pub fn typed(text: &str, code: &str, decimals: u32) -> Result<i64, PriceError> {
         let price = read(text, Some((code, decimals)))?;
         let is_exact = price.thousandths * 10_i64.pow(decimals) % 1_000 == 0;
@@ -80,7 +80,7 @@ impl Price {
     }
 }
 
-/// A whole number as people write it: `1204`, `1,204`, `1.204`, `1 204`.
+/// Parses an integer with optional thousands separators: `1204`, `1,204`, `1.204`, `1 204`.
 pub fn whole_number(text: &str) -> Option<u32> {
     strip_grouping(&to_ascii_digits(text))?.parse().ok()
 }
@@ -99,7 +99,7 @@ pub(crate) fn currency_of_title(title: &str) -> Option<&'static str> {
     title.split([' ', '(', ')', '[', ']', '/', '_', '.']).filter_map(currencies).find(|codes| codes.len() == 3)
 }
 
-/// The text in capitals, with the digits and separators of other scripts as those of ASCII.
+/// Upper-cases the text and converts the digits and separators of other scripts to ASCII.
 fn to_ascii_digits(text: &str) -> String {
     let usual = |letter: char| {
         // Arabic, Persian, Devanagari, Bengali and Thai.
@@ -115,7 +115,8 @@ fn to_ascii_digits(text: &str) -> String {
     text.trim().nfkc().map(usual).flat_map(char::to_uppercase).collect()
 }
 
-/// The digits of a whole number whose thousands may be set apart. India sets the higher ones apart in twos.
+/// Validates and removes an integer's thousands separators. Also accepts Indian grouping, where higher groups have two
+/// digits.
 fn strip_grouping(text: &str) -> Option<String> {
     let groups: Vec<&str> = text.split([',', '.', ' ']).collect();
     let are_groups = match &groups[..] {
@@ -128,7 +129,7 @@ fn strip_grouping(text: &str) -> Option<String> {
     Some(groups.concat()).filter(|digits| are_groups && digits.bytes().all(|digit| digit.is_ascii_digit()))
 }
 
-/// Reads a price. `known` are the code and the decimals of the currency in which it has to be.
+/// Parses a price. `known` is the required currency's code and number of decimals.
 fn read(text: &str, known: Option<(&str, u32)>) -> Result<Price, PriceError> {
     let text = to_ascii_digits(text);
     if matches!(text.as_str(), "FREI" | "FREE" | "GRATIS" | "KOSTENLOS") {
@@ -167,12 +168,12 @@ fn read(text: &str, known: Option<(&str, u32)>) -> Result<Price, PriceError> {
     Ok(Price { thousandths: thousandths.ok_or(PriceError::Unclear)?, currency })
 }
 
-/// Whether a cell has something else than a price.
+/// Whether a cell contains something other than a price.
 pub(crate) fn has_no_price(text: &str) -> bool {
     read(text, None) == Err(PriceError::Unclear)
 }
 
-/// The price in a cell. The error says what is doubtful about it.
+/// Parses the price in a cell. The error explains why it is invalid or ambiguous.
 pub(crate) fn price(text: &str) -> Result<Price, String> {
     read(text, None).map_err(|fault| {
         let digits: String = to_ascii_digits(text).chars().filter(char::is_ascii_digit).collect();
@@ -185,9 +186,9 @@ pub(crate) fn price(text: &str) -> Result<Price, String> {
     })
 }
 
-/// The price that a number is: a spreadsheet keeps no separators.
+/// Converts a numeric cell, which has no separators, to a price.
 pub(crate) fn of_number(number: f64) -> Result<Price, String> {
-    // Cut, not rounded: it is rounded once, when the currency is known.
+    // Truncate here. The price is rounded only once, when the currency is known.
     let thousandths = (number * 1_000.0 + 1e-4).floor();
     let is_price = (0.0..=PRICE_MAX as f64).contains(&thousandths);
     let price = is_price.then_some(Price { thousandths: thousandths as i64, currency: None });

@@ -1,24 +1,24 @@
-//! Names of rows and seats as people write them in cells.
+//! Parses row and seat names, including ranges and lists.
 
 use crate::columns::normalise;
 use vestibule_engine::plan::is_mark;
 
-/// The most seats that one cell may stand for.
+/// The maximum number of seats in a range.
 const RANGE_MAX: u64 = 1_000;
-/// Words that people write before a name, though the column says it.
+/// Redundant prefixes, as in "Row 5".
 const PREFIXES: [&str; 8] = ["reihe ", "row ", "platz ", "plätze ", "seat ", "seats ", "sitz ", "sitze "];
-/// What programs write for a missing value.
+/// Placeholders that software writes for a missing value.
 const MISSING_VALUES: [&str; 7] = ["nan", "inf", "infinity", "n/a", "null", "none", "undefined"];
-/// Words for places without a seat, as [`plain`] writes them, without spaces.
+/// Words for standing room, after [`normalise`] and with spaces removed.
 const STANDING: &str = "stehplatze stehplaetze stehplatz stehend standing standingplaces standingroom generaladmission \
     debout placesdebout staanplaatsen depie inpiedi postiinpiedi stojace miejscastojace";
-/// What stands between the ends of a span.
+/// Range separators.
 const RANGE_SEPARATORS: [&str; 11] = ["-", "\u{2010}", "\u{2011}", "–", "—", "−", "...", "..", "…", " bis ", " to "];
-/// How months begin, in English and German.
+/// Month abbreviations in English and German.
 const MONTHS: &str = "jan feb mar mrz apr mai may jun jul aug sep okt oct nov dez dec";
 
-/// The name of a row or seat, without what a spreadsheet or a careful writer added to it. The error says why it is not
-/// a name.
+/// Returns a row or seat name without redundant prefixes or spreadsheet formatting. The error explains why the text is
+/// not a name.
 pub(crate) fn name(text: &str) -> Result<&str, String> {
     let text = text.trim();
     if is_date(text) {
@@ -35,7 +35,7 @@ pub(crate) fn name(text: &str) -> Result<&str, String> {
     if text.contains("E+") && text.parse::<f64>().is_ok() {
         return Err(format!("“{text}” is a number that a spreadsheet shortened. Type it again in a cell of text"));
     }
-    // 1.0 was 1 before it went through a spreadsheet.
+    // Spreadsheets turn 1 into 1.0.
     let whole = text
         .split_once(['.', ','])
         .filter(|(whole, part)| is_number(whole) && !part.is_empty() && part.bytes().all(|digit| digit == b'0'));
@@ -48,7 +48,7 @@ pub(crate) struct Seats {
     pub(crate) numbers: Vec<String>,
     /// Whether one of these numbers may stand for several seats.
     pub(crate) are_ambiguous: bool,
-    /// Whether a span of letters has passed I or O, which many houses leave out.
+    /// Whether a letter range includes I or O, which many venues skip.
     pub(crate) have_i_or_o: bool,
 }
 
@@ -114,7 +114,7 @@ pub(crate) fn split_remark(text: &str) -> (&str, &str) {
     if !has_parity && (remark.starts_with('*') || is_mark(remark)) { (seats, remark) } else { (text, "") }
 }
 
-/// The rows that a cell names, written like seats. `1-1`, `2-1` and `Left, front` are names.
+/// Parses rows, using the same syntax as seats. `1-1`, `2-1` and `Left, front` are single names.
 pub(crate) fn rows(text: &str) -> Result<Seats, String> {
     let text = name(text)?;
     let is_name = range(text).is_some_and(|range| range.first >= range.last);
@@ -123,13 +123,13 @@ pub(crate) fn rows(text: &str) -> Result<Seats, String> {
     Ok(several.unwrap_or_else(one))
 }
 
-/// Whether these are words for standing.
+/// Whether the text means standing room.
 pub(crate) fn is_standing(text: &str) -> bool {
     let word: String = normalise(text).split_whitespace().collect();
     STANDING.split_whitespace().any(|known| known == word)
 }
 
-/// How many places for standing a cell names: `3000 Stehplätze`, `Standing: 1,200`.
+/// Extracts the standing capacity from a cell such as `3000 Stehplätze` or `Standing: 1,200`.
 pub(crate) fn standing_capacity(text: &str) -> Option<&str> {
     let is_digit = |letter: char| letter.is_ascii_digit();
     let (first, last) = (text.find(is_digit)?, text.rfind(is_digit)?);
@@ -139,7 +139,7 @@ pub(crate) fn standing_capacity(text: &str) -> Option<&str> {
     (is_standing(&words) && !is_one).then(|| &text[first..=last])
 }
 
-/// The numbers that dots stand for, between those before them and the last one.
+/// Expands an ellipsis into the numbers between `before` and `last`.
 fn expand_ellipsis(before: &[String], last: &str) -> Option<Vec<String>> {
     let number = |text: &str| text.parse::<u32>().ok().map(i64::from);
     let (latest, earlier) = before.split_last()?;
@@ -150,7 +150,7 @@ fn expand_ellipsis(before: &[String], last: &str) -> Option<Vec<String>> {
     (from + steps * step == last).then(|| (1..steps).map(|at| format!("{:0width$}", from + at * step)).collect())
 }
 
-/// The names of a span of letters, two at least: `A-F`, `AA-DD`, `BA-BD`.
+/// Expands a letter range into two or more names: `A-F`, `AA-DD`, `BA-BD`.
 fn letters(text: &str) -> Option<Vec<String>> {
     let (first, last) = RANGE_SEPARATORS.iter().find_map(|mark| text.split_once(mark))?;
     let (first, last) = (first.trim().as_bytes(), last.trim().as_bytes());
@@ -179,15 +179,15 @@ pub(crate) fn may_be_a_remark(name: &str) -> bool {
     !name.ends_with(|letter: char| letter.is_ascii_digit()) && last.is_some_and(|word| word.chars().count() > 2)
 }
 
-/// Seats that are named by the first and the last.
+/// A numeric range of seats.
 struct Range<'a> {
     /// The letters before each number.
     letters: &'a str,
     first: u64,
     last: u64,
-    /// The remainder of the numbers divided by two, if only the odd or the even ones are meant.
+    /// `Some(1)` for odd numbers only, `Some(0)` for even numbers only.
     parity: Option<u64>,
-    /// To how many digits zeros fill the numbers.
+    /// The zero-padded width of the numbers.
     width: usize,
 }
 

@@ -84,7 +84,7 @@ fn parses_typical_box_office_list() {
     );
 }
 
-/// What may mean two things is reported, never guessed.
+/// Ambiguous input is reported, never guessed.
 #[test]
 fn ambiguous_input_is_reported_with_its_location() {
     check(
@@ -142,8 +142,7 @@ fn ambiguous_input_is_reported_with_its_location() {
     );
 }
 
-/// Several seats in a cell are read as several only if that is certain. If it is read as one and may be more, there is
-/// a warning.
+/// A cell expands to several seats only if it is unambiguous. Otherwise it is read as one seat, with a warning.
 #[test]
 fn expands_seat_ranges_and_lists() {
     check(
@@ -200,7 +199,7 @@ fn unrecognised_remarks_are_reported() {
     );
 }
 
-/// Lines are counted as in editors: empty ones too, and those within quotation marks, whatever a line ends with.
+/// Line numbers match an editor's: they include blank lines and lines inside quotes, with any line ending.
 #[test]
 fn problems_name_the_line() {
     let list = "Block;Reihe;Platz\n\nP;1;\nP;\"1\n\";2\nP;1;\n";
@@ -217,7 +216,7 @@ fn problems_name_the_line() {
     }
 }
 
-/// Nothing is computed.
+/// Formulas are never evaluated.
 #[test]
 fn formula_like_text_is_not_evaluated() {
     check(
@@ -251,7 +250,7 @@ fn detects_common_encodings() {
     "#]].assert_eq(&transcript(&read(&western)).replace(&usual, ""));
 }
 
-/// A package of these parts.
+/// Builds a ZIP archive from these parts.
 fn package(parts: &[(&str, &[u8])]) -> Vec<u8> {
     let mut package = ZipWriter::new(Cursor::new(Vec::new()));
     for (name, content) in parts {
@@ -272,7 +271,7 @@ fn workbook(rows: &str, after: &str) -> Vec<u8> {
     let relations = format!(
         r#"<Relationships xmlns="{packages}"><Relationship Id="rId1" Type="{office}/worksheet" Target="worksheets/sheet1.xml"/><Relationship Id="rId2" Type="{office}/styles" Target="styles.xml"/></Relationships>"#
     );
-    // Style 1 is a day.
+    // Style 1 is a date format.
     let styles = format!(
         r#"<styleSheet xmlns="{main}"><cellXfs count="2"><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>"#
     );
@@ -327,7 +326,7 @@ fn parses_xlsx_workbook() {
     .assert_eq(&transcript(&read(&workbook(&rows.concat(), merged))));
 }
 
-/// A small file can unpack to any size. It is refused before anything of it is kept.
+/// A ZIP bomb is rejected before any of its content is kept in memory.
 #[test]
 fn zip_bomb_is_rejected() {
     let spaces = " ".repeat(65 << 20);
@@ -360,7 +359,7 @@ fn zip_bomb_is_rejected() {
     .assert_eq(&seen);
 }
 
-/// Neighbours stand at an even step, row 1 is at the front, and missing numbers leave room.
+/// Adjacent seats are evenly spaced, row 1 is at the front, and missing numbers leave gaps.
 #[test]
 fn seats_are_laid_out() {
     let list = read(b"Block;Reihe;Platz\nP;10;1-4\nP;9;1-2, 5-6\nP;9;10\nQ;1;5\nQ;1;3\nQ;1;1\nQ;1;2\nQ;1;4\nQ;1;6\n");

@@ -1,4 +1,4 @@
-//! XLSX, as spreadsheets save it.
+//! Reads XLSX workbooks.
 
 use crate::columns::Columns;
 use crate::line::{COLUMNS_MAX, Cell, Line};
@@ -9,13 +9,13 @@ use std::io::{Cursor, Read, copy, sink};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use zip::ZipArchive;
 
-/// How much the sheets may unpack to, in bytes: a list of 100,000 seats takes half of it.
+/// The maximum decompressed size of the sheets, in bytes. A list of 100,000 seats needs about half.
 const SHEETS_LEN_MAX: u64 = 64 << 20;
-/// The same for everything else that is read: its texts are kept in memory.
+/// The maximum decompressed size of the other parts, whose strings are kept in memory.
 const OTHERS_LEN_MAX: u64 = SHEETS_LEN_MAX / 4;
-/// The most files in the package.
+/// The maximum number of files in the archive.
 const FILES_MAX: usize = 1_000;
-/// The most sheets that are looked at.
+/// The maximum number of sheets examined.
 const SHEETS_MAX: usize = 100;
 const NO_WORKBOOK: &str = "is no XLSX workbook that can be read: save it as XLSX or CSV, without a password";
 
@@ -28,7 +28,7 @@ pub(crate) fn read(file: &[u8], parser: SeatListParser) -> Result<SeatList, Stri
         .unwrap_or_else(|_| Err("the workbook is broken".to_owned()))
 }
 
-/// Unpacks everything once and keeps nothing, because the size that a package states may be false.
+/// Guards against ZIP bombs by decompressing and discarding everything, because declared sizes may be false.
 fn check_size(file: &[u8]) -> Result<(), String> {
     let mut package = ZipArchive::new(Cursor::new(file)).map_err(|_| NO_WORKBOOK.to_owned())?;
     if package.len() > FILES_MAX {

@@ -1,4 +1,4 @@
-//! The changes on their way from a group's state to its checkpoint.
+//! Buffers changes between a group's state and its checkpoint.
 
 use crate::state::{Drained, GroupState};
 use crate::wal::WalGroup;
@@ -15,8 +15,7 @@ pub(super) struct Attached {
     pub(super) log: WalGroup,
     /// The index after the last entry whose changes were taken from the state.
     pub(super) taken: u64,
-    /// Newer changes than those in `waiting`. They are collected here, so that the state never has many to hand over at
-    /// once.
+    /// Changes newer than `waiting`. They accumulate here so that each drain of the state stays small.
     gathered: Option<Drained>,
     /// Changes that wait until their entries are on disk. A checkpoint must not be ahead of the log, or after a restart
     /// the log could contradict it. Nothing is added here: under load the newest entry is never on disk yet.

@@ -20,11 +20,11 @@ use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::Instant;
 use vestibule_engine::{CorruptRow, GroupId, LEVEL_MAX, Row, check_not_outdated, is_of_raised_groups, level_in};
 
-/// A pause is so many times as long as the checkpoint before it, and so many intervals at most.
+/// The pause after a checkpoint is this multiple of its duration, capped at `INTERVALS_MAX` intervals.
 const PAUSE_FACTOR: u32 = 30;
 const INTERVALS_MAX: u32 = 12;
 
-/// Work whose result somebody waits for.
+/// A job whose caller awaits the result.
 pub(super) type Job = Box<dyn for<'a> FnOnce(&'a mut Checkpointer) -> BoxFuture<'a, ()> + Send>;
 
 /// A request to the checkpointer.
@@ -44,7 +44,7 @@ pub(super) struct Checkpointer {
     pub(super) attached: BTreeMap<GroupId, Attached>,
     /// Set while the store cannot be used, because the disk was full or the store is damaged.
     pub(super) outage: Option<Outage>,
-    /// When the store was found damaged, each time that it was then replaced.
+    /// The times at which corruption forced a rebuild of the store.
     pub(super) repairs: Vec<Instant>,
     pub(super) all_attached: Arc<AtomicBool>,
     pub(super) dirt: Arc<DirtyBytes>,
@@ -194,7 +194,7 @@ impl Checkpointer {
                 found.add(&key, &sealed);
                 let row = unseal_row(group, key, sealed)?;
                 if let Some(level) = level_in(&row).filter(|level| *level > LEVEL_MAX) {
-                    // The checkpoint is good, so it must not be put aside.
+                    // The checkpoint is intact, so it must not be quarantined.
                     return Err(io::Error::other(format!(
                         "{group} follows level {level}, and this program up to {LEVEL_MAX}: start a newer version"
                     )));
@@ -202,7 +202,7 @@ impl Checkpointer {
                 if let Some(Err(reason)) = level_in(&row).map(check_not_outdated) {
                     return Err(io::Error::other(format!("{group} {reason}")));
                 }
-                // After a refusal the rest is still read: only the sum of all rows tells whether they are damaged.
+                // Keep reading after a loader error: only the digest of all rows shows whether they are corrupt.
                 loader = loader.and_then(|mut loader| catch_loader_panic(|| loader.take(row)).map(|()| loader));
             }
             self.pulse.note_step();
@@ -210,14 +210,14 @@ impl Checkpointer {
         if found != expected {
             return Err(damaged(group, &found.other_rows_than(&expected)));
         }
-        // These are the rows that were written. Every node has the same, so none may put them aside and ask the others.
+        // The rows are intact. Every node has the same rows, so quarantining them and fetching a peer's would not help.
         let mut machine = loader.and_then(|loader| catch_loader_panic(|| loader.finish())).map_err(|reason| {
             io::Error::other(format!(
                 "the checkpoint of {group} is as it was written, but this program refuses it: {reason}. Start the version \
                  that wrote it, and report this"
             ))
         })?;
-        // Groups are loaded one after the other, so only one at a time needs the memory of all that it ever sold.
+        // Groups are loaded and compressed one by one, so only one at a time has its whole sales history uncompressed.
         let before = crate::state::earlier(machine.now(), crate::state::PACK_AFTER);
         while machine.tidy(before) {
             self.pulse.note_step();
@@ -225,8 +225,8 @@ impl Checkpointer {
         Ok(Applied::new(machine, expected.last, expected.membership))
     }
 
-    /// Writes what the group has applied since the last time, as far as the log has the entries on disk. Does not
-    /// flush. Returns whether there was anything to write.
+    /// Writes the group's new changes whose log entries are on disk. Does not flush. Returns whether there was anything
+    /// to write.
     async fn write_dirty_rows(&mut self, group: GroupId) -> io::Result<bool> {
         let is_pinned = self.slot(group).await?.is_pinned();
         let Some(attached) = self.attached.get_mut(&group).filter(|attached| !attached.is_up_to_date()) else {
@@ -335,13 +335,14 @@ impl Checkpointer {
     }
 }
 
-/// The pause after a checkpoint that `took` so long. Each one writes the newest leaves of the store again, whole, so under
-/// load fewer checkpoints cost less. What a restart has to apply again is bounded by [`Dirt`] all the same.
+/// The pause after a checkpoint of duration `took`. Each checkpoint rewrites the store's newest leaves in full, so
+/// fewer checkpoints are cheaper under load. [`DirtyBytes`] still bounds the replay after a restart.
 fn pause_after(took: Duration, interval: Duration) -> Duration {
     took.saturating_mul(PAUSE_FACTOR).clamp(interval, interval.saturating_mul(INTERVALS_MAX))
 }
 
-/// Runs a step of a loader. A panic is a refusal too: it would end the checkpointer, which is taken for damage.
+/// Runs a loader step and converts a panic into an error. The panic would otherwise end the checkpointer, which is
+/// treated as corruption.
 fn catch_loader_panic<T>(step: impl FnOnce() -> Result<T, CorruptRow>) -> Result<T, String> {
     let done = std::panic::catch_unwind(std::panic::AssertUnwindSafe(step)).map_err(|_| "loading it panicked")?;
     done.map_err(|error| error.to_string())

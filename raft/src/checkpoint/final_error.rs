@@ -1,4 +1,4 @@
-//! Makes a store's first error final.
+//! A fail-stop wrapper for the checkpoint store: the first error is permanent.
 
 use super::outage::is_recoverable;
 use super::progress::Condition;

@@ -105,7 +105,7 @@ impl CheckpointMeta {
         })
     }
 
-    /// The same for a checkpoint without rows.
+    /// This metadata with the row count and digest reset.
     pub(super) fn without_rows(&self) -> Self {
         Self { row_count: 0, digest: 0, ..self.clone() }
     }

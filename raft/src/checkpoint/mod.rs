@@ -63,9 +63,9 @@ const PAGE_BYTES: usize = 256 << 10;
 const LOG_TIMEOUT: Duration = Duration::from_secs(30);
 /// How often that is checked.
 const LOG_PAUSE: Duration = Duration::from_millis(5);
-/// How long the checkpointer may take for one piece of work, such as a page, before it counts as hung: sled waits for
-/// ever after a flush that failed. That does not mean that the checkpoints are damaged, as a slow disk looks the same.
-/// Deleting a large checkpoint is one piece of work, and takes long.
+/// How long one job, such as a page, may take before the checkpointer counts as hung: sled blocks forever after a
+/// failed flush. A hang does not imply corruption, as a slow disk looks the same. The limit is generous because
+/// deleting a large checkpoint is a single job.
 const HUNG_AFTER: Duration = Duration::from_secs(300);
 /// How long writing the last changes may take when the node stops.
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(60);
@@ -73,7 +73,7 @@ const CLOSE_TIMEOUT: Duration = Duration::from_secs(60);
 const REQUESTS_MAX: usize = 256;
 const CATALOG: &str = "catalog";
 
-/// Not a `StorageFull` error: the store itself has not met the full disk, and can still be used.
+/// Not a `StorageFull` error: no write to the store has failed, so it is still usable.
 fn no_room(group: GroupId) -> io::Error {
     io::Error::other(format!("there is no room for a snapshot of {group}; nothing is kept of it"))
 }
@@ -105,7 +105,7 @@ pub struct Receiving {
 /// A handle to the node's checkpointer. Clones share it.
 #[derive(Clone)]
 pub struct Checkpoints {
-    /// Each with the time at which it was made.
+    /// Requests, with the time at which each was queued.
     requests: mpsc::Sender<(Instant, Request)>,
     progress: Arc<CheckpointerProgress>,
     condition: watch::Receiver<Condition>,
@@ -162,13 +162,13 @@ impl Checkpoints {
         )
     }
 
-    /// Notes that every group with a checkpoint here has its state attached, so that memory has everything that the
-    /// store has. Before that, the store is never replaced by a new one.
+    /// Records that every group with a local checkpoint is attached, so memory holds all of the store's content. Until
+    /// then the store is never rebuilt.
     pub fn note_all_attached(&self) {
         self.all_attached.store(true, Ordering::Relaxed);
     }
 
-    /// Has the checkpointer do this work, and returns its result.
+    /// Runs a job on the checkpointer and returns its result.
     async fn run_job<T, W>(&self, work: W) -> io::Result<T>
     where
         T: Send + 'static,
@@ -176,14 +176,14 @@ impl Checkpoints {
     {
         let (answer, answered) = oneshot::channel();
         let job: Job = Box::new(move |checkpointer| {
-            // Nobody may be waiting for the result any more.
+            // The caller may have stopped waiting.
             async move { drop(answer.send(work(checkpointer).await)) }.boxed()
         });
         self.send(Request::Work(job)).await?;
         answered.await.map_err(|_| io::Error::other(NoAnswer::Stopped))?
     }
 
-    /// The same for work that needs the store. It fails during an outage, and starts one if the store fails.
+    /// Runs a job that needs the store. Fails during an outage, and starts an outage if the store fails.
     async fn run_store_job<T, W>(&self, work: W) -> io::Result<T>
     where
         T: Send + 'static,
@@ -204,7 +204,7 @@ impl Checkpoints {
         self.requests.send((Instant::now(), request)).await.map_err(|_| io::Error::other(NoAnswer::Stopped))
     }
 
-    /// The same, but gives up if the checkpointer makes no progress, with this work or with what is queued before it.
+    /// Runs a job, but gives up if the checkpointer stalls on this job or an earlier one.
     async fn run_job_unless_stalled<T, W>(&self, work: W) -> io::Result<T>
     where
         T: Send + 'static,
@@ -224,12 +224,12 @@ impl Checkpoints {
         }
     }
 
-    /// Sets how many bytes of checkpoints the node may send a second, to all receivers together.
+    /// Sets the rate limit for sending checkpoints, shared by all receivers.
     pub fn limit_sending(&self, bytes_per_second: u64) {
         self.pace.set(bytes_per_second);
     }
 
-    /// Sets after how many bytes of applied log, over all groups, changes are written without waiting for the interval.
+    /// Sets how many bytes of applied log, summed over all groups, trigger an early checkpoint.
     pub fn limit_dirt(&self, bytes: u64) {
         self.dirt.set_max(bytes);
     }
@@ -285,8 +285,8 @@ impl Checkpoints {
         self.run_store_job(move |checkpointer| checkpointer.put_page(receiving, rows).boxed()).await
     }
 
-    /// Makes a received checkpoint durable. If the disk has no room, this fails now, when the checkpoint can still be
-    /// dropped. Later, openraft would take it for a disk failure if a complete checkpoint could not be installed.
+    /// Makes a received checkpoint durable. A full disk causes an error now, while the checkpoint can still be
+    /// discarded. During installation, openraft would treat the error as a fatal storage failure.
     pub async fn finish_receive(&self, receiving: Receiving) -> io::Result<Receiving> {
         self.run_store_job(move |checkpointer| checkpointer.finish_receive(receiving).boxed()).await
     }
@@ -351,7 +351,7 @@ impl Checkpoints {
                     _ => break,
                 },
                 Ok(Err(_)) => return "the checkpointer died".to_owned(),
-                // It takes a step at least once per interval.
+                // A healthy checkpointer makes progress at least once per interval.
                 Err(_) if self.progress.steps() == steps => return NoAnswer::Stalled(HUNG_AFTER).to_string(),
                 Err(_) => steps = self.progress.steps(),
             }
@@ -381,7 +381,7 @@ impl Checkpoints {
 }
 
 impl Receiving {
-    /// What has been received so far.
+    /// The metadata of the rows received so far.
     pub(crate) fn meta(&self) -> &CheckpointMeta {
         &self.meta
     }

@@ -1,10 +1,9 @@
-//! Continues without the store while the disk is full, or after a row was found damaged, and makes a new store from
+//! Store outages: the node runs without its checkpoint store after a full disk or corruption, then rebuilds it from
 //! memory.
 //!
-//! A store that has met a full disk cannot be used any more: nobody knows which writes succeeded, and sled waits for
-//! ever after a flush that failed. Memory has the whole state of every group, so nothing is lost. But the log cannot be
-//! purged beyond the last flush. The old store stays on disk until the new one is complete, so a crash finds one or the
-//! other.
+//! A store is unusable once it has hit a full disk: it is unknown which writes succeeded, and sled blocks forever after
+//! a failed flush. Memory holds every group's whole state, so nothing is lost, but the log cannot be purged beyond the
+//! last flush. The old store stays on disk until the new one is complete, so one of them survives a crash.
 
 use super::checkpointer::Checkpointer;
 use super::meta::{IDENTITY_KEY, META_KEY, damaged, identity, row_key, seal};
@@ -21,11 +20,11 @@ use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::GroupId;
 
-/// How long to wait after the disk was full before making a new store. Otherwise a disk that is almost full could cost
-/// a copy of everything again and again.
+/// The delay before rebuilding the store after a full disk. Without it, a nearly full disk could cause constant
+/// rebuilds.
 const PAUSE: Duration = Duration::from_secs(5);
 
-/// How many times within [`MENDS_SPAN`] the store may be found damaged. Beyond that the disk is not reliable.
+/// How many times within [`REPAIRS_WINDOW`] the store may be found damaged. Beyond that the disk is not reliable.
 const REPAIRS_MAX: usize = 3;
 const REPAIRS_WINDOW: Duration = Duration::from_secs(3_600);
 
@@ -50,8 +49,8 @@ fn without_store() -> io::Error {
 }
 
 impl Checkpointer {
-    /// Starts an outage if the disk is full, or if the store is damaged and memory has everything. Any other error is
-    /// final. So is damage in a store that is just being made, and damage that comes again and again.
+    /// Starts an outage if the disk is full, or if the store is corrupt and all groups are in memory. Any other error
+    /// is fatal, as is corruption that recurs too often or appears during a rebuild.
     pub(super) fn survive(&mut self, error: io::Error) -> io::Result<()> {
         let now = Instant::now();
         if is_damage(&error) {

@@ -13,7 +13,7 @@ pub(crate) async fn delete_group_data(
     checkpoints: &Checkpoints,
     applied: Option<LogPosition>,
 ) -> io::Result<bool> {
-    // Other nodes have the group, so readers can turn to them.
+    // Other nodes host the group, so readers can retry there.
     checkpoints.unpin(log.id()).await?;
     let saved = match checkpoints.save(log.id()).await {
         Ok(meta) => meta.last.as_ref().map(to_position),

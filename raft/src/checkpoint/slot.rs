@@ -1,4 +1,4 @@
-//! The place of one group's checkpoint.
+//! The storage slot of one group's checkpoint.
 
 use super::CheckpointMeta;
 use std::sync::Arc;

@@ -143,7 +143,7 @@ impl World {
 
     /// A world with twenty applied entries, which are on disk in the log but not in the checkpoint.
     async fn with_twenty_entries() -> Self {
-        // An interval so long that nothing is written by itself.
+        // The interval is so long that no periodic checkpoint runs.
         let world = Self::writing_every(Duration::from_secs(3_600), true).await;
         let entries = (0..20).map(|index| (position(index), EntryBody::Blank)).collect();
         let (flushed, is_flushed) = oneshot::channel();
@@ -218,7 +218,7 @@ async fn a_reader_that_is_too_slow_is_disconnected() {
     let header = snapshot::header(GROUP, None, &CheckpointMeta::default());
     let (chunks, mut taken) = mpsc::channel(1);
     let begun = Instant::now();
-    // It is slow, but never silent for longer than allowed.
+    // The reader is slow, but never exceeds the idle timeout.
     let reader = async {
         let mut count = 0;
         while taken.recv().await.is_some() {

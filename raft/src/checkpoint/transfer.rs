@@ -182,8 +182,7 @@ impl Checkpointer {
     pub(super) async fn set_aside(&mut self, group: GroupId, is_kept: bool) -> io::Result<()> {
         self.check_store()?;
         match self.exchange(group, is_kept).await {
-            // With a damaged catalog nobody knows which checkpoints there are. Then the caller puts the whole store
-            // aside.
+            // With a corrupt catalog the set of checkpoints is unknown, so the caller quarantines the whole store.
             Err(error) if is_damage(&error) => Err(error),
             exchanged => self.note_lost(exchanged),
         }

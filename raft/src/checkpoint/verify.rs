@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::io;
 use vestibule_engine::{GroupId, Row};
 
-/// The place that findings name. sled's files do not show which row is where.
+/// The location reported in findings. A row cannot be mapped to one of sled's files.
 const PLACE: &str = "checkpoint";
 
 fn finding(group: Option<GroupId>, key: Option<&[u8]>, reason: impl Into<String>) -> Finding {

@@ -99,7 +99,7 @@ pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
                     decision.obstacles.push(reason);
                     continue;
                 }
-                // It does not count as moving, so that other groups can move meanwhile.
+                // A blocked group does not count as moving, so other groups can move meanwhile.
                 Next::Blocked(reason) => {
                     decision.obstacles.push(reason);
                     continue;
@@ -108,7 +108,7 @@ pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
         }
         remove_strays(view, *id, group, led, &mut decision);
     }
-    // Removing a replica concerns no leader, and can keep failing for long.
+    // Removing a replica does not involve the leader, and can keep failing for a long time.
     if decision.steps.iter().all(|step| matches!(step, Step::Drop { .. })) {
         decision.steps.extend(next_transfer(view).map(|(group, leader, to)| Step::Transfer { group, leader, to }));
     }
@@ -138,8 +138,7 @@ fn place(view: &View, may_place: bool, decision: &mut Decision) {
     let mut changes = Voters::new();
     if may_place {
         for (id, group) in view.groups.iter().filter(|(_, group)| group.wanted.is_empty()) {
-            // A group that exists already, as the directory does at first, stays where it is, as far as those nodes are
-            // registered.
+            // An existing group, such as the new directory, stays on those of its nodes that are registered.
             let there = group.led.as_ref().map(|led| led.voters.clone());
             if there.is_none() && open.len() < placement::replicas(active.len()) {
                 decision.obstacles.push(format!("{id} waits for nodes that answer and whose disks have room"));
@@ -159,7 +158,7 @@ fn place(view: &View, may_place: bool, decision: &mut Decision) {
     if moved.is_empty() && changes.is_empty() && view.freeze.is_none() {
         moved = view.zones.spread(&wanted, &open);
     }
-    // A planned group is formed where it was placed first. Placed anew, it would wait for a node that may be lost for good.
+    // A planned group keeps its first placement. After a new placement it would wait for a node that may never return.
     moved.retain(|id, _| !view.is_planned(*id));
     changes.extend(moved);
     for (id, group) in &view.groups {
@@ -177,8 +176,8 @@ fn place(view: &View, may_place: bool, decision: &mut Decision) {
     );
 }
 
-/// Forms a new group, once all its voters are ready. A planned one does without those that give no answer, if they are a
-/// minority: forming it twice with the same voters does no harm.
+/// Forms a new group once all its voters are ready. A planned group tolerates an unreachable minority, because forming
+/// it twice with the same voters is harmless.
 fn form(view: &View, id: GroupId, group: &SeenGroup, decision: &mut Decision) {
     let is_pristine = group.hosts.values().all(|formed| !formed);
     let awaited: Vec<NodeId> =
@@ -219,7 +218,7 @@ enum Next {
 fn next_move(view: &View, id: GroupId, group: &SeenGroup, led: &LeaderView) -> Next {
     let mut members: BTreeSet<NodeId> = group.wanted.clone();
     if id == GroupId::DIRECTORY {
-        // Every node has a copy of the directory.
+        // Every node has a replica of the directory.
         members.extend(view.present());
     }
     let missing = members.iter().copied().filter(|node| !led.voters.contains(node) && !led.learners.contains(node));
@@ -252,8 +251,8 @@ fn change_members(
     if !led.is_agreed {
         return Next::Waits(format!("{id} waits until its new members are committed"));
     }
-    // Without a majority of working voters the group could never change its voters again. A node that lost its data
-    // still answers until it has noticed, but has nothing of the group.
+    // Without a quorum of working voters the group could never change its voters again. A node that lost its data still
+    // responds until it detects the loss, but has no replica.
     let can_vote = |node: &&NodeId| view.answers(**node) && group.hosts.get(node) == Some(&true);
     let set = |voters: BTreeSet<NodeId>| match voters.iter().filter(can_vote).count() {
         answering if answering > voters.len() / 2 => step(voters),
@@ -266,7 +265,7 @@ fn change_members(
         return Next::Step(Step::RemoveLearner { group: id, leader, node: *node, seen });
     }
     let arriving: Vec<NodeId> = group.wanted.difference(&led.voters).copied().collect();
-    // Remove silent voters first, and the leader last.
+    // Remove unreachable voters first, and the leader last.
     let mut leaving: Vec<NodeId> = led.voters.difference(&group.wanted).copied().collect();
     leaving.sort_by_key(|node| (*node == leader, view.answers(*node), *node));
     if arriving.is_empty() && leaving.is_empty() {
@@ -324,16 +323,16 @@ fn remove_strays(view: &View, id: GroupId, group: &SeenGroup, led: &LeaderView, 
     }
 }
 
-/// Whether a step has to wait because a sale opens about now. What keeps a group safe does not wait.
+/// Whether the rebalancing freeze around a sale's opening delays this step. Steps that keep a group safe are exempt.
 fn is_frozen(view: &View, id: GroupId, group: &SeenGroup, led: &LeaderView, step: &Step) -> bool {
     let is_lost = |node: &NodeId| view.is_unhealthy(*node) || group.hosts.get(node) != Some(&true);
     let is_needed = led.is_joint || led.voters.len() < group.wanted.len() || led.voters.iter().any(is_lost);
-    // A node that joins or leaves takes or gives up its copy of the directory.
+    // A joining node gains a replica of the directory, and a leaving node loses it.
     let is_joining = id == GroupId::DIRECTORY && matches!(step, Step::AddLearner { .. } | Step::RemoveLearner { .. });
     view.freeze.is_some() && !is_needed && !is_joining
 }
 
-/// Counts in the planned groups that are formed and follow the directory's rules, up to the first that is not.
+/// Activates planned groups in order, stopping at the first that is not formed or not at the directory's level.
 fn count_in(view: &View) -> Option<Step> {
     let level = view.groups.get(&GroupId::DIRECTORY)?.led.as_ref()?.level;
     let is_formed = |group: &SeenGroup| group.led.as_ref().is_some_and(|led| led.level >= level && led.has_history);
@@ -364,7 +363,7 @@ fn raise(view: &View, decision: &mut Decision) {
     let directory = led(GroupId::DIRECTORY).map_or(1, |directory| directory.level);
     for &group in view.groups.keys() {
         let to = match view.level_max() {
-            // Every node has shown that it follows the directory's level, also one that gives no answer now.
+            // Every node, even one that is unreachable now, has shown that it supports the directory's level.
             _ if view.is_planned(group) => directory,
             Some(level_max) if group == GroupId::DIRECTORY => level_max,
             Some(level_max) => level_max.min(directory),

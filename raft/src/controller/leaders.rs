@@ -1,44 +1,44 @@
-//! Decides which leadership to transfer next.
+//! Leader balancing: chooses the next leadership transfer.
 //!
-//! Busy groups are spread by what they cost. All others are spread by their number, since any of them may be the next
-//! to get a crowd. Neither undoes what the other has done.
+//! Busy groups are balanced by CPU cost. The others are balanced by count, since any of them may become busy next.
+//! Neither rule undoes the other's transfers.
 
 use super::view::{SeenGroup, View};
 use crate::types::NodeId;
 use std::collections::BTreeMap;
 use vestibule_engine::GroupId;
 
-/// From this cost on a group is busy, in microseconds a second: a twentieth of a core.
+/// The CPU cost at which a group counts as busy, in microseconds per second: 5 % of a core.
 const BUSY: u64 = 50_000;
-/// What a group that is kept for a hot sale is expected to cost. So two of them get different leaders before they open.
+/// The assumed cost of a group reserved for a high-demand sale, so that two such groups get different leaders before
+/// they open.
 const HOT: u64 = 1_000_000;
 
-/// A leadership to be transferred. Those that compare higher are more urgent.
+/// The benefit of a leadership transfer. Greater values are more urgent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Gain {
-    /// The other node leads so many groups fewer.
+    /// The target node leads this many fewer groups.
     Number(usize),
-    /// The group's company costs so much less there.
+    /// The other busy groups cost this much less on the target node.
     Cost(u64),
-    /// The leader should not lead.
+    /// The current leader is not eligible to lead.
     Relief(std::cmp::Reverse<LeaderLoad>),
 }
 
-/// What a node leads.
+/// The load of the groups that a node leads.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct LeaderLoad {
-    /// Of its busy groups, in microseconds a second.
+    /// The CPU cost of its busy groups, in microseconds per second.
     pub(super) cost: u64,
     pub(super) groups: usize,
 }
 
-/// What a group costs or is expected to, if that makes it busy.
+/// A group's measured or assumed cost, if the group counts as busy.
 pub(super) fn busy_cost(group: &SeenGroup) -> Option<u64> {
     let cost = group.led.as_ref()?.cost.max(if group.is_reserved { HOT } else { 0 });
     (cost >= BUSY).then_some(cost)
 }
 
-/// The burden of each node.
 pub(super) fn leader_loads(view: &View) -> BTreeMap<NodeId, LeaderLoad> {
     let mut burdens: BTreeMap<NodeId, LeaderLoad> = view.nodes.keys().map(|node| (*node, LeaderLoad::default())).collect();
     for group in view.groups.values() {
@@ -68,11 +68,11 @@ pub(super) fn next_transfer(view: &View) -> Option<(GroupId, NodeId, NodeId)> {
             Some((gain, (id, led.leader, *to)))
         })
     });
-    // Of several with the same gain take the first, so that the same view always gives the same step.
+    // Break ties by taking the first, so that the decision is deterministic.
     transfers.min_by_key(|(gain, _)| std::cmp::Reverse(*gain)).map(|(_, transfer)| transfer)
 }
 
-/// What is gained if a group goes from one node to another. Small gains are left alone: costs waver, and an operator's
+/// The benefit of moving a leadership between two nodes. Small gains are ignored: costs fluctuate, and an operator's
 /// transfer should not be undone.
 fn gain(group: &SeenGroup, from: LeaderLoad, to: LeaderLoad) -> Option<Gain> {
     match busy_cost(group) {

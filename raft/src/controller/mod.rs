@@ -1,8 +1,8 @@
-//! The controller: moves groups and nodes to the state that the directory asks for.
+//! The controller: reconciles groups and nodes with the desired state in the directory.
 //!
-//! It runs on every node, and acts on the one that leads the directory. In each round it asks all nodes for their
-//! status, compares that with the directory ([`view`]), decides on a few steps ([`decide`], [`leaders`]) and takes them. It keeps
-//! nothing important between rounds, so the next leader of the directory can continue.
+//! The controller runs on every node, but acts only on the directory's leader. Each round fetches all nodes' status,
+//! compares it with the directory ([`view`]), chooses a few steps ([`decide`], [`leaders`]) and executes them. No
+//! important state is kept between rounds, so the directory's next leader can continue.
 
 mod decide;
 mod leaders;
@@ -46,11 +46,11 @@ use view::View;
 
 /// How long to wait for the next round if there was nothing to do.
 const IDLE_INTERVAL: Duration = Duration::from_millis(500);
-/// After this many such rounds in a row, rounds become rarer to save work.
+/// After this many consecutive idle rounds, the controller polls less often.
 const IDLE_ROUNDS: u32 = 10;
-/// How much longer the wait then is, unless the directory changes.
+/// The extra pause after [`IDLE_ROUNDS`] idle rounds. A change of the directory ends it.
 const QUIET_PAUSE: Duration = Duration::from_millis(1_500);
-/// How long a node that does not lead the directory waits before it checks again, unless it hears that it leads.
+/// The polling interval on a node that does not lead the directory. A leadership change ends the wait.
 const FOLLOWER_PAUSE: Duration = Duration::from_secs(1);
 /// How long to wait for the next round if there was something to do, or something is in progress.
 const BUSY_INTERVAL: Duration = Duration::from_millis(50);
@@ -58,8 +58,8 @@ const BUSY_INTERVAL: Duration = Duration::from_millis(50);
 const FIRST_PLACEMENT_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long the directory or a group may take to answer.
 const TIMEOUT: Duration = Duration::from_secs(5);
-/// How long a group may take to create a showtime that is being finished. Short, because the controller does nothing
-/// else meanwhile, and a group without a majority may still have a leader. It tries again later.
+/// The timeout for creating an unfinished showtime in its group. Short, because the call blocks the controller, and a
+/// group without a quorum may still have a leader. The controller retries later.
 const FINISH_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The settings of a controller.
@@ -71,7 +71,7 @@ pub(crate) struct Settings {
     pub(crate) group_count: u32,
     /// How long a showtime may stay unfinished before the controller finishes it.
     pub(crate) showtime_timeout: Duration,
-    /// How long before and after an opening nothing moves.
+    /// The rebalancing freeze before and after a sale's opening.
     pub(crate) calm: Duration,
 }
 
@@ -96,7 +96,7 @@ const OBSTACLES_NAMED: usize = 8;
 const MOVES_KEPT: usize = 20;
 
 impl Controller {
-    /// A controller that calls groups through `cluster`, and the channel with what it tells operators.
+    /// Returns a controller that calls groups through `cluster`, and the channel with its status for operators.
     pub(crate) fn new(
         settings: Settings,
         groups: Arc<Groups>,
@@ -173,7 +173,7 @@ impl Controller {
         let everyone_answers = self.settings.founders.iter().all(|peer| view.answers(*peer));
         let may_place = everyone_answers || leading_since.elapsed() > FIRST_PLACEMENT_TIMEOUT;
         let Decision { steps, obstacles } = decide::decide(&view, may_place);
-        // Around an opening the nodes have better things to do than to be asked all the time.
+        // Poll less often around a sale's opening, when the nodes are busy.
         let is_idle = steps.is_empty() && (obstacles.is_empty() || view.freeze.is_some());
         self.notes.send_if_modified(|ControllerNotes { obstacles: known, .. }| {
             let is_news = *known != obstacles;

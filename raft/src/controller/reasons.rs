@@ -1,4 +1,4 @@
-//! Says for operators why a step moves something.
+//! Explains the controller's moves to operators.
 
 use super::decide::Step;
 use super::leaders::{leader_loads, busy_cost};
@@ -7,7 +7,7 @@ use crate::types::NodeId;
 use std::collections::BTreeSet;
 use vestibule_engine::{GroupId, NodeState};
 
-/// What a step moves, and why. `None` if it changes no leader and no voters.
+/// Describes a move and its reason. `None` if the step changes neither leader nor voters.
 pub(super) fn explain(view: &View, step: &Step) -> Option<(String, String)> {
     match step {
         &Step::Transfer { group, leader, to } => Some((
@@ -19,7 +19,7 @@ pub(super) fn explain(view: &View, step: &Step) -> Option<(String, String)> {
     }
 }
 
-/// Why a node has to give something up, if that is because of the node itself.
+/// The reason for a move, if the node is being drained or removed.
 fn of_node(view: &View, id: NodeId) -> Option<String> {
     let node = view.nodes.get(&id)?;
     match node.state {

@@ -1,4 +1,4 @@
-//! What the controller sees: the directory's placements, and the nodes' reports.
+//! The controller's view of the cluster: the directory's placements and the nodes' reports.
 
 use crate::host::desired_placement::DesiredPlacement;
 use crate::host::step_down::is_fit;
@@ -46,16 +46,16 @@ pub(crate) struct LeaderView {
     pub(crate) has_history: bool,
     /// The last entry that each other member is known to have. For members that answer, the last one applied.
     pub(crate) matched: BTreeMap<NodeId, u64>,
-    /// What its commands cost now, in microseconds of processor time a second.
+    /// The current CPU cost of its commands, in microseconds per second.
     pub(crate) cost: u64,
     /// The announced opening of a sale that is nearest to now.
     pub(crate) opening: Option<Timestamp>,
 }
 
-/// From this duration of a log sync on, in microseconds, a node can count as slow.
+/// The minimum log sync time at which a node can count as slow, in microseconds.
 const SLOW_SYNC_MICROS: u64 = 50_000;
-/// It must also take this many times as long as on the fastest node. If all disks are equally slow, no node is worse
-/// than the others.
+/// A slow node's syncs must also take this many times as long as the fastest node's. If all disks are equally slow, no
+/// node is worse than the others.
 const SLOW_SYNC_RATIO: u64 = 4;
 
 /// Nodes with disks so much slower than the others' that their groups suffer.
@@ -82,7 +82,7 @@ pub(crate) struct SeenGroup {
     pub(crate) led: Option<LeaderView>,
     /// The nodes with a replica, and whether the group is formed there.
     pub(crate) hosts: BTreeMap<NodeId, bool>,
-    /// Whether it is kept for a hot sale.
+    /// Whether it is reserved for a high-demand sale.
     pub(crate) is_reserved: bool,
 }
 
@@ -91,10 +91,10 @@ pub(crate) struct SeenGroup {
 pub(crate) struct View {
     pub(crate) nodes: BTreeMap<NodeId, SeenNode>,
     pub(crate) groups: BTreeMap<GroupId, SeenGroup>,
-    /// The number of shard groups that get showtimes. Those behind them are planned.
+    /// The number of shard groups that get showtimes. Groups with higher ids are only planned.
     pub(crate) group_count: u32,
     pub(crate) zones: Zones,
-    /// The group of a sale that opens about now, and for how much longer nothing moves because of it.
+    /// The group whose sale opening causes a rebalancing freeze, and the freeze's remaining time.
     pub(crate) freeze: Option<(GroupId, Duration)>,
     /// The last entry of the directory that this node has applied.
     pub(crate) directory_applied: u64,
@@ -147,7 +147,7 @@ impl View {
         for (node, report) in reports {
             for status in &report.groups {
                 let led = groups.get_mut(&GroupId(status.group)).and_then(|group| group.led.as_mut());
-                // After a restart a node has its whole log at once, but applies it again for a while.
+                // A restarted node has its whole log at once, but needs time to replay it.
                 if let Some(matched) = led.and_then(|led| led.matched.get_mut(node)) {
                     *matched = status.applied_index.min(*matched);
                 }
@@ -168,7 +168,7 @@ impl View {
         group.0 > self.group_count
     }
 
-    /// Whether a node is lost, or cannot do its work.
+    /// Whether a node is unreachable or unfit to serve.
     pub(crate) fn is_unhealthy(&self, node: NodeId) -> bool {
         !self.nodes.get(&node).is_some_and(|node| node.answers && node.is_fit)
     }

@@ -34,8 +34,8 @@ use std::sync::Arc;
 use std::time::Duration;
 use vestibule_engine::{LEVEL_MAX, Level};
 
-/// The format of a directory whose groups are all at level 1. Each level has the next one, so that older programs refuse
-/// the directory as a whole: see `docs/engine/levels.md`.
+/// The format of a data directory whose groups are all at level 1. Each level increments the format, so that older
+/// versions reject the whole directory: see `docs/engine/levels.md`.
 const FORMAT: u32 = format_of_level(1);
 /// The newest format that this program can read.
 const FORMAT_MAX: u32 = format_of_level(LEVEL_MAX);
@@ -83,7 +83,7 @@ pub enum DataDirError {
         /// Its format.
         found: u32,
     },
-    /// The identity file is damaged, or something else.
+    /// The identity file is corrupt, or is not an identity file.
     #[error("{0} is not an identity file, or is damaged")]
     BadIdentity(PathBuf),
     /// There is data, but no identity file that names its owner.
@@ -98,7 +98,7 @@ pub enum DataDirError {
     /// The checkpoints cannot be opened.
     #[error(transparent)]
     Checkpoints(#[from] SledOpenError),
-    /// The checkpoints were damaged again and again, and have not been rebuilt between.
+    /// Too many corrupt checkpoint stores were quarantined without a successful rebuild in between.
     #[error(
         "{ASIDE_MAX} checkpoints lie aside already as {0}.*, and no group has got another since: bring back a copy that is \
          good as `checkpoint`, or remove those that are not"
@@ -126,8 +126,8 @@ impl DataDir {
             Ok(text) => {
                 let incarnation = check_identity(path, &text, cluster, node)?;
                 let manifest_path = wal_path.join(MANIFEST_NAME);
-                // If the file cannot be checked, report that error instead: somebody who reads that the log is lost may
-                // delete it.
+                // If the file cannot be checked, report that error instead: an operator who reads that the log is lost
+                // may delete it.
                 if !manifest_path.try_exists().map_err(io(manifest_path))? {
                     return Err(DataDirError::LostLog(path.into()));
                 }
@@ -160,7 +160,7 @@ impl DataDir {
         self.owner.incarnation
     }
 
-    /// The owner that stands in every file of the log.
+    /// The owner recorded in every log file.
     pub fn owner(&self) -> Owner {
         self.owner
     }
@@ -180,8 +180,8 @@ impl DataDir {
         Ok(Arc::new(store))
     }
 
-    /// Puts a damaged checkpoint store aside and opens an empty one. The log stays as it is. The damaged store is kept,
-    /// because it may hold the only copy of what the log has purged.
+    /// Quarantines a corrupt checkpoint store and opens an empty one. The log is unchanged. The corrupt store is kept
+    /// because it may hold the only copy of purged data.
     pub fn replace_checkpoint_store(&self) -> Result<Arc<dyn CheckpointStore>, DataDirError> {
         let io = |source| DataDirError::Io { path: self.checkpoint_path(), source };
         let aside = self.aside();
@@ -195,7 +195,7 @@ impl DataDir {
         Ok(self.checkpoint_store()?)
     }
 
-    /// The checkpoint stores that were put aside.
+    /// The quarantined checkpoint stores.
     pub fn aside(&self) -> Aside {
         Aside { directory: self.path.clone() }
     }
@@ -205,7 +205,7 @@ impl DataDir {
     }
 }
 
-/// Damaged checkpoint stores that were put aside. They are kept until their content has been restored from elsewhere.
+/// Corrupt checkpoint stores in quarantine. They are kept until their content has been restored from elsewhere.
 #[derive(Debug, Clone)]
 pub struct Aside {
     directory: PathBuf,
@@ -299,12 +299,12 @@ fn format_of(text: &str) -> Option<u32> {
     text.lines().next()?.strip_prefix("vestibule-data ")?.parse().ok()
 }
 
-/// The format of a directory in which the highest level of a group is this one.
+/// The data format for a node whose highest group level is `level`.
 const fn format_of_level(level: Level) -> u32 {
     level + 1
 }
 
-/// Marks a directory so that programs that support only levels below this one refuse it.
+/// Marks a data directory so that versions without support for `level` reject it (downgrade protection).
 pub(crate) fn shut_out_below(path: &Path, level: Level) -> io::Result<()> {
     let text = std::fs::read_to_string(path.join("identity"))?;
     let format = format_of_level(level);
@@ -316,9 +316,8 @@ pub(crate) fn shut_out_below(path: &Path, level: Level) -> io::Result<()> {
     write_identity(path, &identity(format, cluster, node, incarnation))
 }
 
-/// Accepts the data of a stopped node as it is: removes the mark that the end of its log was cut off, and the record of
-/// how far other nodes' logs had got. Both protect against votes and entries that this node has forgotten. The caller
-/// takes that risk.
+/// Force-accepts a stopped node's data: removes the torn-tail marker and the record of the peers' log positions. Both
+/// guard against lost votes and entries, so the caller takes that risk.
 pub fn accept(path: &Path) -> Result<(), DataDirError> {
     if !path.join("identity").exists() {
         return Err(DataDirError::BadIdentity(path.join("identity")));
@@ -385,7 +384,7 @@ fn has_segments(wal_path: &Path) -> io::Result<bool> {
     Ok(false)
 }
 
-/// The owner that stands in every file of a node's log.
+/// The owner recorded in every log file of a node.
 fn owner(cluster: &str, node: NodeId, incarnation: u128) -> Owner {
     let digest = Sha256::digest(cluster.as_bytes());
     let cluster = u64::from_le_bytes(digest[..8].try_into().expect("a SHA-256 digest has 32 bytes"));
@@ -399,8 +398,8 @@ mod tests {
     use std::time::Duration;
     use tokio::time::Instant;
 
-    /// Opens a directory that no other test uses. The sled of another test may have just started the program `sync`.
-    /// Until that runs, it has inherited the lock.
+    /// Opens a directory that no other test uses, with retries. Another test's sled may have just forked `sync`, and
+    /// the child holds the inherited lock until it executes.
     fn open(path: &Path, cluster: &str, node: NodeId) -> Result<DataDir, DataDirError> {
         let deadline = Instant::now() + Duration::from_secs(10);
         loop {
@@ -518,7 +517,7 @@ mod tests {
         let path = dir.path().join("node1");
         drop(open(&path, "north", 1).expect("a new directory opens"));
         std::fs::remove_dir_all(path.join("wal")).expect("directories can be removed");
-        // Not even root can look through a link to itself.
+        // A symlink loop fails even for root.
         std::os::unix::fs::symlink(path.join("wal"), path.join("wal")).expect("links can be made");
         let refused = open(&path, "north", 1).err();
         assert!(

@@ -96,8 +96,8 @@ pub async fn verify_parts(
 
 /// Checks that the log and the checkpoints belong together.
 fn compare(report: &mut Report) {
-    // sled takes some damage for an unfinished write, and goes back to an older state. That is still a good checkpoint,
-    // as long as the log has all entries after it.
+    // sled treats some corruption as a torn write and reverts to an older state. That checkpoint is still valid if the
+    // log has all later entries.
     for (group, purged) in report.purged.clone() {
         let next = report.checkpoints.get(&group).copied().unwrap_or(0);
         let is_empty = report.log_ends.get(&group).is_none_or(|end| *end <= purged + 1);
@@ -163,7 +163,7 @@ pub(super) fn copy_files(from: &Path, to: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// What the reading thread reports to the waiting one.
+/// A message from the reader thread to the waiting thread.
 enum ReaderMessage {
     /// It has read another part.
     Progress,
@@ -201,7 +201,7 @@ impl CheckpointStore for Watched {
     ) -> BoxFuture<'a, io::Result<StoredRows>> {
         Box::pin(async move {
             let rows = self.store.scan(namespace, after, bytes_max).await?;
-            // Otherwise it could be read in a circle, which looks like progress.
+            // Otherwise the scan could loop forever and still look like progress.
             if rows.last().is_some_and(|(last, _)| after.is_some_and(|after| last.as_slice() <= after)) {
                 return Err(io::Error::new(io::ErrorKind::InvalidData, "its rows are not in order"));
             }

@@ -12,8 +12,8 @@ use crate::types::{LogId, Vote, to_position, to_vote};
 use crate::wal::{LogPosition, WalGroup};
 use openraft::raft::AppendEntriesRequest;
 
-/// Why a leader with this vote contradicts what is committed here, if its log has the entries `theirs`. Earlier leaders
-/// are ignored: openraft refuses them, and their entries may differ.
+/// Describes the conflict, if the entries `theirs` of the leader with this vote contradict locally committed entries.
+/// Stale leaders are ignored: openraft rejects them, and their entries may differ.
 pub(crate) fn find(
     log: &WalGroup,
     applied: Progress,
@@ -45,7 +45,7 @@ pub(crate) fn find(
     ))
 }
 
-/// The same for an append request.
+/// Like [`find`], for an append request.
 pub(crate) fn find_in(
     log: &WalGroup,
     applied: Progress,

@@ -1,5 +1,4 @@
-//! How fresh a replica is: when it last heard from a leader, and when it last had everything that its group had
-//! committed.
+//! Replica staleness: the last contact with a leader, and the last time the replica had applied all committed entries.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -8,7 +7,7 @@ use tokio::time::Instant;
 /// When the group's leader was last heard from.
 pub(super) struct LeaderContact {
     begun: Instant,
-    /// Milliseconds since `begun`; [`Heard::NEVER`] before the first time.
+    /// Milliseconds since `begun`; [`LeaderContact::NEVER`] before the first time.
     millis: AtomicU64,
 }
 
@@ -80,7 +79,7 @@ mod tests {
         let mut level = CaughtUp::default();
         let now = Instant::now();
         assert!(!level.is_within(now, span), "no leader has called yet");
-        // It was away, and takes long to catch up.
+        // The replica was offline and catches up slowly.
         for second in 0..60 {
             level.note_agreed(now + Duration::from_secs(second), 5_000 + second, 80 * second);
             assert!(!level.is_within(now + Duration::from_secs(second), span), "after {second} s");

@@ -41,11 +41,11 @@ use vestibule_sync::proposal_queue::{Asker, ProposalQueue};
 /// How long confirming the current leader may take when another node asks for a vote.
 const LEASE_TIMEOUT: Duration = Duration::from_millis(50);
 
-/// What the groups of a node share.
+/// Resources shared by all groups of a node.
 #[derive(Clone)]
 pub(crate) struct Shared {
     pub(crate) node: NodeId,
-    /// How much may wait for the proposer of each group.
+    /// The bounds of each group's proposal queue.
     pub(crate) proposals: Bounds,
     pub(crate) timing: Timing,
     pub(crate) roster: Arc<Roster>,
@@ -186,8 +186,8 @@ impl Group {
         metrics.last_log_index.is_some() || metrics.current_term > 0
     }
 
-    /// Notes that the group's leader was heard from. It may have reported the last committed entry, which it knows once
-    /// an entry of its own term is committed.
+    /// Records contact with the group's leader. `agreed` is the last committed entry, which the leader reports once an
+    /// entry of its own term is committed.
     pub(crate) fn note_heard(&self, agreed: Option<u64>) {
         self.heard.note();
         if let Some(agreed) = agreed {
@@ -199,8 +199,8 @@ impl Group {
         self.caught_up.lock().expect("no holder of this lock panics")
     }
 
-    /// The leader, if it is confirmed: within `span` this node must have heard from it or, if this node leads, from a
-    /// majority. Raft itself still names a leader that has gone silent.
+    /// The leader, if confirmed: within `span` this node must have had contact with it or, as the leader, with a
+    /// quorum. Raft itself still reports an unreachable leader.
     pub(crate) fn confirmed_leader(&self, span: Duration) -> Option<NodeId> {
         let (leader, is_alone, acked) = {
             let metrics = self.raft.metrics();
@@ -223,9 +223,8 @@ impl Group {
         self.confirmed_leader(span).is_some()
     }
 
-    /// Whether this replica had, within `span`, everything that the group had committed, as far as it can know. During
-    /// an election this stays true for a while. While the replica catches up it is false, however often it hears from a
-    /// leader.
+    /// Whether this replica had applied all known committed entries at some time within `span`. Stays true for a while
+    /// during an election. False while the replica catches up, even with regular leader contact.
     fn is_current(&self, span: Duration) -> bool {
         let progress = self.state.progress();
         let was_caught_up = {
@@ -251,13 +250,13 @@ impl Group {
         })
     }
 
-    /// Tells followers of the group that its replica here is removed. They must not hold the group itself, which would
-    /// keep it alive.
+    /// Notifies watchers that this replica is removed. Watchers must not hold the group itself, which would keep it
+    /// alive.
     pub(crate) fn announce_removal(&self) {
         self.removed.0.send_replace(true);
     }
 
-    /// Is set when the replica is removed.
+    /// A signal that fires when the replica is removed.
     pub(crate) fn removed(&self) -> Stop {
         self.removed.1.clone()
     }
@@ -307,8 +306,8 @@ impl Group {
         u32::try_from((place + self.id.0 as usize) % others.len().max(1)).unwrap_or(u32::MAX)
     }
 
-    /// The heartbeat for this group and the members to send it to, if this node leads the group and it is quiet. Notes
-    /// that they are asked.
+    /// The heartbeat and its recipients, if this node leads the group and the group is idle. Records that their
+    /// acknowledgements are pending.
     pub(crate) fn heartbeat(&self, now: Instant) -> Option<(v1::Beat, BTreeSet<NodeId>)> {
         let sight = self.raft_state();
         let last_index = self.quiescence.heartbeat(now, &sight)?;
@@ -344,8 +343,8 @@ impl Group {
         }
     }
 
-    /// Tells openraft that there is a leader, which it did not hear while the group was quiescent. Call this before
-    /// openraft decides about another node's vote.
+    /// Renews openraft's leader lease, which got no heartbeats while the group was quiescent. Call this before openraft
+    /// handles another node's vote request.
     pub(crate) async fn renew_lease(&self) {
         let sight = self.raft_state();
         if self.quiescence.recently_heard(Instant::now(), &sight) {

@@ -96,14 +96,14 @@ impl Peer {
         let mut client = self.call.client(Lane::Bulk).map_err(|error| Status::unavailable(error.to_string()))?;
         let outbound = tokio_stream::wrappers::ReceiverStream::new(outbound);
         let (fed, answer) = tokio::join!(feed, client.install_snapshot(self.call.request(outbound)));
-        // The receiver's answer explains more than the error that it has disconnected.
+        // The receiver's response is more informative than the disconnection error.
         let answer = answer?.into_inner();
         fed?;
         Ok(SnapshotResponse::new(convert::vote_in(answer.vote)?))
     }
 }
 
-/// What was sent on an append stream.
+/// The sending state of an append stream.
 #[derive(Default)]
 struct Sent {
     count: AtomicU64,

@@ -1,4 +1,4 @@
-//! The proposer of a group: all commands that arrive while earlier entries are being written share the next entry.
+//! A group's proposer: batches all commands that arrive during earlier writes into the next log entry.
 
 use crate::group::{Group, MachineStore};
 use crate::instruments::Instruments;
@@ -26,12 +26,11 @@ const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
 const TICK_TIMEOUT: Duration = Duration::from_secs(5);
 /// How many entries of a group may be under way at once. More would make entries smaller, not faster.
 const IN_FLIGHT_MAX: usize = 2;
-/// From so many commands on, an entry is a crowd's.
+/// An entry with at least this many commands marks its group as busy.
 const BUSY_BATCH_MIN: usize = 16;
-/// The longest that a crowd waits for its entry before the next is proposed. One that takes longer is held up by something
-/// else than the processors.
+/// How long a busy group waits for its entry before proposing the next. A slower entry is not CPU-bound.
 const BUSY_WAIT_MAX: Duration = Duration::from_millis(50);
-/// The longest that a crowd waits, so that those of other groups have their turn.
+/// The longest pause by which a busy group yields to other busy groups.
 const BUSY_PAUSE_MAX: Duration = Duration::from_millis(10);
 /// The shortest time between two ticks.
 const TICK_INTERVAL_MIN: Duration = Duration::from_millis(5);
@@ -72,7 +71,7 @@ impl Waiting for Proposal {
     }
 }
 
-/// The parts of the node that the proposer needs. Not the group, which would then never be dropped.
+/// The proposer's dependencies. They exclude the group, which a reference cycle would keep alive.
 pub(super) struct ProposerContext {
     pub(super) clock: Arc<dyn Clock>,
     pub(super) clock_watch: Arc<ClockWatch>,
@@ -80,14 +79,14 @@ pub(super) struct ProposerContext {
     pub(super) crowds: BusyGroups,
 }
 
-/// The groups of a node that are busy with a crowd. An entry costs as much as some fifty commands, so a crowd is served
-/// sooner by fewer and larger entries: one at a time, and on average one for the whole node.
+/// Counts and paces a node's busy groups. An entry costs as much as about fifty commands, so fewer, larger entries are
+/// faster under load: one in flight per busy group, and on average one for the whole node.
 #[derive(Clone, Default)]
 pub(crate) struct BusyGroups(Arc<AtomicU32>);
 
 impl BusyGroups {
-    /// Waits for a crowd's entry. Then waits as long again for each other crowd, unless `is_urgent` says not to. No
-    /// group waits for another, which may never finish.
+    /// Waits for a busy group's entry, then pauses equally long for each other busy group unless `is_urgent`. No group
+    /// waits for another group's entry, which may never complete.
     async fn serve(&self, entry: impl Future<Output = ()>, is_urgent: impl FnOnce() -> bool) {
         let begun = Instant::now();
         self.0.fetch_add(1, Ordering::Relaxed);

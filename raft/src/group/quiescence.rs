@@ -1,20 +1,19 @@
-//! Decides when a group is quiescent, so that it needs neither its own timer nor its own heartbeats.
+//! Quiescence: an idle group needs neither its own timer nor its own heartbeats.
 //!
-//! A group in which nothing happens needs no heartbeats of its own. Instead its leader's node sends one heartbeat to
-//! each other node for all such groups: "I lead this group in this term, and its log ends here".
-//! [`crate::host::heartbeats`] sends them. A member agrees only if it knows the same leader, and has applied its whole
-//! log, which ends at the same entry. At the leader the group is quiescent while all other members have agreed
-//! recently. As soon as one does not, openraft's own heartbeats resume and bring it up to date. So this heartbeat does
-//! less than openraft's: it carries no vote, moves no commit point and confirms no read.
+//! Instead, the leader's node sends each peer one coalesced heartbeat with the term and last log index of all idle
+//! groups ([`crate::host::heartbeats`]). A member agrees only if it has the same leader and last index, and has applied
+//! its whole log. On the leader, the group is quiescent while all other members have agreed recently. As soon as one
+//! does not, openraft's heartbeats resume and bring it up to date. Unlike openraft's, a coalesced heartbeat carries no
+//! vote, advances no commit point and confirms no read.
 //!
-//! A follower that agreed does not stand for election while heartbeats arrive, and for [`patience`] after the last one.
-//! Then its timer runs again, and its election timeout, long expired, fires immediately. So patience lasts as long as a
-//! lease. It also differs between members, because elections that start together fail together.
+//! A follower that agreed starts no election until [`heartbeat_timeout`] after the last heartbeat. Its timer then
+//! restarts, and its long-expired election timeout fires immediately. So the heartbeat timeout lasts as long as a
+//! lease. It also differs between members, to avoid split votes.
 //!
-//! Meanwhile openraft's leases expire. If one follower alone lost its connection to the leader, the others would then
-//! vote for it. So before a node answers a request for a vote, it tells openraft about the heartbeats:
-//! [`Quiescence::recently_heard`]. A leader with an expired lease may not write until a round of openraft's heartbeats
-//! has confirmed it; the proposer does that.
+//! Meanwhile openraft's leases expire, so a single follower that lost its connection to the leader would get the
+//! others' votes. To prevent this, a node reports the coalesced heartbeats to openraft before it handles a vote
+//! request: [`Quiescence::recently_heard`]. A leader with an expired lease may not write until a round of openraft's
+//! heartbeats has confirmed it; the proposer triggers that round.
 
 use crate::config::Timing;
 use crate::types::{LogId, NodeId, Vote, to_vote};
@@ -24,10 +23,10 @@ use std::sync::{Mutex, MutexGuard};
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// How long nothing must have happened in a group before it can be quiescent.
+/// How long a group must be idle before it can be quiescent.
 const QUIET: Duration = Duration::from_secs(1);
 
-/// The state of a group's Raft, as far as it matters here.
+/// The part of a group's Raft state that quiescence depends on.
 #[derive(Debug, Clone)]
 pub(crate) struct RaftView {
     pub(crate) vote: Vote,
@@ -46,7 +45,7 @@ impl RaftView {
     }
 }
 
-/// What one member knows about a group's quiescence.
+/// A group's quiescence state on one member.
 #[derive(Debug)]
 pub(crate) struct Quiescence {
     timing: Timing,
@@ -55,10 +54,10 @@ pub(crate) struct Quiescence {
 
 #[derive(Debug, Default)]
 struct Known {
-    /// The term and the end of the log at the last look, and since when both are unchanged.
+    /// The term and last index at the last check, and since when both are unchanged.
     still: Option<(u64, u64, Instant)>,
-    /// When this node last led the group and found it quiet, and all other members then. `None` once something has
-    /// happened.
+    /// When this node, as leader, last found the group idle, and the other members at that time. `None` after any
+    /// activity.
     asked: Option<(Instant, BTreeSet<NodeId>)>,
     /// For each member that agreed last time: when the heartbeat that it agreed to was sent.
     agreed: BTreeMap<NodeId, Instant>,
@@ -96,7 +95,7 @@ impl Quiescence {
         end
     }
 
-    /// Notes that these members, all others of the group, are being asked.
+    /// Records that a heartbeat is being sent to all other members.
     pub(crate) fn ask(&self, now: Instant, others: &BTreeSet<NodeId>) {
         let mut known = self.known();
         known.agreed.retain(|member, _| others.contains(member));
@@ -151,7 +150,7 @@ impl Quiescence {
         heard.is_some_and(|(_, heard)| now.duration_since(heard) < self.timing.election_max)
     }
 
-    /// How long ago the oldest heartbeat was sent that all other members have agreed to. `None` if one does not agree.
+    /// The age of the oldest heartbeat among the other members' latest agreements. `None` if a member has not agreed.
     pub(crate) fn agreed_ago(&self, now: Instant) -> Option<Duration> {
         self.known().agreed_ago(now)
     }
@@ -212,7 +211,7 @@ mod tests {
 
         for not_yet in [
             sight(false),
-            // No entry of its own term is committed, so it cannot know what is.
+            // No entry of the leader's own term is committed, so its commit point is unknown.
             RaftView { term: TERM + 1, ..sight(true) },
             RaftView { applied: None, ..sight(true) },
             RaftView { last_index: None, applied: None, ..sight(true) },

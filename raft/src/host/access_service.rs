@@ -1,4 +1,4 @@
-//! The calls that a node answers for gateways and tools.
+//! The gRPC service for gateways and tools.
 
 use crate::checkpoint::Checkpoints;
 use crate::checkpoint::Reading;
@@ -57,22 +57,22 @@ const EVENTS_MAX: usize = 512;
 /// How long the reader of a watch may block before it is disconnected.
 const READER_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// How long a replica may answer queries that need not be linearizable after it last had everything that its group had
-/// committed. So no answer is older than this.
+/// The staleness bound of non-linearizable reads: a replica serves them only this long after it last had all committed
+/// entries.
 pub(crate) const STALENESS_MAX: Duration = Duration::from_secs(5);
-/// Gateways of older levels do not know what [`Kind::ShortOfMemory`] is, and would repeat the command.
+/// Gateways below this level do not support [`Kind::ShortOfMemory`], and would retry the command.
 const SHORT_OF_MEMORY_LEVEL: Level = 3;
 /// How long preparing a backup of a group may take.
 const BACKUP_TIMEOUT: Duration = Duration::from_secs(30);
 /// How long to wait, while a checkpoint is being read, before trying again.
 const PINNED_PAUSE: Duration = Duration::from_millis(50);
 
-/// What the controller on this node tells operators.
+/// The local controller's status, for operators.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ControllerNotes {
-    /// What stops it.
+    /// The reasons why the controller is blocked.
     pub(crate) obstacles: Vec<String>,
-    /// What it has moved last, the oldest first.
+    /// Its latest moves, oldest first.
     pub(crate) moves: Vec<v1::Move>,
 }
 
@@ -94,7 +94,7 @@ pub(crate) struct AccessService {
     /// The number of sessions so far.
     pub(crate) sessions: AtomicU64,
     pub(crate) notes: watch::Receiver<ControllerNotes>,
-    /// The node's zone, or nothing.
+    /// The node's zone; empty if it has none.
     pub(crate) zone: String,
     pub(crate) clients: Arc<Clients>,
     pub(crate) forwarding: Arc<Forwarding>,
@@ -131,13 +131,13 @@ async fn propose(group: &Group, command: bytes::Bytes, asked: &RequestInfo, limi
     proposed.map(|(reply, log_id)| (codec::encode(&reply), position(&log_id)))
 }
 
-/// Why a client that supports only this level cannot use a group of that level, if it cannot.
+/// The error message, if the client's level is too old for the group's.
 fn outdated(client: Level, group: Level) -> Option<String> {
     let reason = || format!("the cluster follows level {group}, and this program up to {client}: take a newer version");
     (client < group).then(reason)
 }
 
-/// A refusal that is not the group's own: the command was not proposed.
+/// A refusal generated locally, without proposing the command.
 fn refused_by(group: &Group, refusal: Refusal) -> (Reply, LogId) {
     let Progress { term, next_index, .. } = group.state.progress();
     let position = LogPosition { term, node: group.node, index: next_index.saturating_sub(1) };
@@ -162,7 +162,7 @@ async fn try_propose(
     }
     let level = group.state.progress().level;
     if let Some(reason) = outdated(limits.asker_level, level) {
-        // An older node reports this kind of refusal to its operator, and no other that it could get here.
+        // Of the errors possible here, an older node reports only this kind of refusal to its operator.
         if checked.registers_node {
             if !group.is_leader() {
                 return Err(not_leader(group.leader()));
@@ -255,7 +255,7 @@ async fn query(group: &Group, query: v1::Query, timeout: Duration, limits: &Limi
         Some(_) => {}
         None => return Err(failure(Kind::Malformed, "a query must say how fresh its answer has to be")),
     }
-    // A wrong clock would take deadlines for overdue, and promise buyers time that they do not have.
+    // A skewed clock would treat deadlines as overdue, and promise buyers time that they do not have.
     let now = limits.clock_watch.trusted(&*limits.clock).unwrap_or_default();
     let answered = group.state.query_now(now, &query.query);
     let answered = tokio::time::timeout(timeout, answered).await;
@@ -264,10 +264,10 @@ async fn query(group: &Group, query: v1::Query, timeout: Duration, limits: &Limi
     Ok((answer, v1::Position { term: at.term, index: at.next_index.saturating_sub(1) }))
 }
 
-/// What every request carries.
+/// The fields common to all requests.
 struct RequestInfo {
     timeout: Duration,
-    /// The id of the HTTP request in the gateway's log, if it is fit for ours.
+    /// The gateway's HTTP request id, if it is safe to log.
     request_id: String,
 }
 
@@ -289,7 +289,7 @@ struct Limits {
 }
 
 impl Limits {
-    /// The same for a request that another node has sent on: its sender gets no more rights on the way.
+    /// The limits for a forwarded request. Forwarding never increases the original sender's permissions.
     fn of_sender(mut self, sender: Option<&v1::Sender>) -> Self {
         if let Some(sender) = sender {
             self.may_change_cluster &= sender.may_change_cluster;
@@ -298,7 +298,7 @@ impl Limits {
         self
     }
 
-    /// What the leader has to know of this session if a request is sent on.
+    /// The session details that the leader needs with a forwarded request.
     fn sender(&self) -> v1::Sender {
         v1::Sender { may_change_cluster: self.may_change_cluster, level_max: self.asker_level }
     }

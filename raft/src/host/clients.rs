@@ -9,7 +9,7 @@ use vestibule_engine::{Level, Timestamp};
 
 /// How long a certificate counts as in use after a call. Gateways call every five seconds.
 const CERTIFICATE_MEMORY: Duration = Duration::from_secs(12);
-/// The most certificates that are remembered: those that end first.
+/// The maximum number of tracked certificates. Those that expire first are kept.
 const CERTIFICATES_MAX: usize = 100;
 
 /// The clients of a node.
@@ -18,7 +18,7 @@ pub(crate) struct Clients {
     memory: Duration,
     /// By the level that they support.
     seen: Mutex<BTreeMap<Level, Seen>>,
-    /// When each certificate was last used, by its end and its bearer.
+    /// When each certificate was last used, by expiry and holder.
     certificates: Mutex<BTreeMap<(Timestamp, String), Instant>>,
 }
 
@@ -37,7 +37,7 @@ impl Clients {
         Self { memory, seen: Mutex::new(returning.into_iter().collect()), certificates: Mutex::default() }
     }
 
-    /// The ends and bearers of the certificates in use, with that of the present `caller`.
+    /// The expiry and holder of each certificate in use, including the current `caller`'s.
     pub(crate) fn certificates(&self, caller: Option<(Timestamp, String)>) -> Vec<(Timestamp, String)> {
         let mut certificates = self.certificates.lock().expect("no holder of this lock panics");
         certificates.retain(|_, used| used.elapsed() < CERTIFICATE_MEMORY);

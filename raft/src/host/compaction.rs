@@ -1,5 +1,4 @@
-//! Keeps the memory of the groups small: packs what is old, and has idle groups forget the replies and events that have
-//! expired.
+//! Memory compaction: compresses old data, and evicts expired replies and events from idle groups.
 
 use crate::group::Groups;
 use crate::seams::Clock;
@@ -8,16 +7,16 @@ use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::sleep;
 
-/// The pause between two rounds. What a query has unpacked stays until the next.
+/// The pause between rounds. Data that a query has decompressed stays so until the next round.
 const ROUND_PAUSE: Duration = Duration::from_secs(2);
 /// The pause between two steps, in which commands are applied.
 const STEP_PAUSE: Duration = Duration::from_millis(1);
-/// The most steps for one group in a round, so that each has its turn while there is much to pack.
+/// The maximum steps per group and round, so that a large backlog does not starve other groups.
 const STEPS_MAX: usize = 200;
-/// How long replies and events may be overdue. Without that, each of them would get a tick of its own.
+/// How long expired replies and events may remain. Without this slack, each would need its own tick.
 const OVERDUE_MAX: Duration = Duration::from_secs(60 * 60);
 
-/// Runs for ever. What has not changed for `pack_after` is packed.
+/// Runs forever, compressing data that is unchanged for `pack_after`.
 pub(crate) async fn run_compaction(groups: Arc<Groups>, clock: Arc<dyn Clock>, pack_after: Duration) {
     loop {
         sleep(ROUND_PAUSE).await;

@@ -1,4 +1,4 @@
-//! The calls that a node answers for other nodes.
+//! The gRPC service for other nodes: Raft RPCs and controller steps.
 
 use crate::group::contradiction;
 use crate::group::state_machine::{Snapshot, SnapshotHandle};
@@ -37,8 +37,8 @@ fn stopped(error: impl ToString) -> Status {
 }
 
 impl ConsensusService {
-    /// Refuses calls that are meant for another node or cluster, and callers whose data was lost or went back. Returns
-    /// the caller.
+    /// Rejects calls meant for another node or cluster, and callers whose data was lost or rolled back. Returns the
+    /// caller's id.
     fn check_caller_and_target<T>(&self, request: &Request<T>) -> Result<NodeId, Status> {
         let metadata = request.metadata();
         let value = |key: &str| metadata.get(key).and_then(|value| value.to_str().ok()).unwrap_or_default();
@@ -144,7 +144,8 @@ impl Consensus for ConsensusService {
                 .map(move |request: Result<v1::AppendRequest, Status>| {
                     let request = request.ok().filter(|request| request.group == id)?;
                     heard.note_heard(agreed(&request));
-                    // Refuse this here: openraft would take an entry that cannot be written for a failure of the disk.
+                    // Reject this here: openraft would treat an entry that cannot be written as a fatal storage
+                    // failure.
                     if heard.log.is_out_of_room() && !request.entries.is_empty() {
                         return None;
                     }
@@ -243,7 +244,7 @@ impl Consensus for ConsensusService {
         self.check_caller_and_target(&request)?;
         let group = self.replicas.groups.get(GroupId(request.into_inner().group))?;
         let failed = |error: std::io::Error| Status::internal(error.to_string());
-        // Make it as new as possible, because the caller's log must reach back to it.
+        // Save a fresh checkpoint, because it must reach the start of the caller's log.
         self.replicas.checkpoints.save(group.id).await.map_err(failed)?;
         let reading = self.replicas.checkpoints.begin_read(group.id).await.map_err(failed)?;
         let header = snapshot::header(group.id, None, reading.meta());

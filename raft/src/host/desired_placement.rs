@@ -33,7 +33,7 @@ pub(crate) fn read_desired_placement(state: &GroupState) -> DesiredPlacement {
     desired
 }
 
-/// Reads from the directory, as applied on this node, which groups there are.
+/// Reads the group plan from the local replica of the directory.
 pub(crate) fn read_group_plan(state: &GroupState) -> GroupPlan {
     match ask_directory(state, &DirectoryQuery::GroupPlan) {
         Some(DirectoryAnswer::GroupPlan(plan)) => plan,

@@ -1,8 +1,8 @@
-//! Sends on the requests of callers who cannot reach the leader of a group.
+//! Request forwarding, for callers that cannot reach a group's leader.
 //!
-//! A request is sent on once, and keeps the rights of its sender. The leader sees the certificate of this node, which
-//! may change the cluster. So this node has refused beforehand what the sender may not do, and tells the leader who
-//! asks.
+//! A request is forwarded at most once, and keeps its sender's permissions. The leader sees only this node's
+//! certificate, which may change the cluster. So this node first rejects anything that the sender may not do, and
+//! passes the sender's details to the leader.
 
 use crate::group::Group;
 use crate::instruments::Instruments;
@@ -19,18 +19,18 @@ use vestibule_engine::Level;
 use vestibule_proto::v1;
 use vestibule_proto::v1::failure::Kind;
 
-/// The first level whose programs send requests on.
+/// The first level that supports forwarding.
 const SINCE: Level = 3;
-/// The most requests that are sent on at once. The callers of others try another node.
+/// The maximum number of concurrently forwarded requests. Further callers try another node.
 const IN_FLIGHT_MAX: usize = 4_096;
 /// The leader gives up this much earlier than this node, so that its answer arrives in time.
 const HEAD_START: Duration = Duration::from_millis(50);
-/// How often to look whether the group has another leader by now.
+/// How often to check whether the leader has changed.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
-/// How long a node counts as one that callers do not reach, after the last request that was sent on to it.
+/// How long after the last forwarded request a node is still reported as unreachable for callers.
 const RECENT_WINDOW: Duration = Duration::from_secs(10);
 
-/// The way from this node to the leaders of groups.
+/// Forwards requests from this node to group leaders.
 pub(crate) struct Forwarding {
     program_level: Level,
     peers: Arc<Peers>,
@@ -55,13 +55,13 @@ impl Forwarding {
         self.links.lock().expect("no holder of this lock panics")
     }
 
-    /// Nodes to which requests were sent on lately.
+    /// The nodes to which requests were recently forwarded.
     pub(crate) fn recent_targets(&self) -> Vec<NodeId> {
         self.links().iter().filter(|(_, link)| link.used.elapsed() < RECENT_WINDOW).map(|(node, _)| *node).collect()
     }
 
-    /// Sends a request on to the leader of its group, and returns the answer. `None` if this node knows no other
-    /// leader, or has too many requests to send on.
+    /// Forwards a request to its group's leader and returns the response. `None` if no other leader is known, or too
+    /// many requests are being forwarded.
     pub(crate) async fn forward(
         &self,
         group: &Group,

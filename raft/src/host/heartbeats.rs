@@ -29,10 +29,10 @@ use tokio::time::{Instant, MissedTickBehavior, interval, timeout};
 use vestibule_engine::GroupId;
 use vestibule_proto::v1;
 
-/// Every this many rounds, nodes are called even if neither side leads a quiet group with the other.
+/// Once in this many rounds, a node is called even if neither side has a heartbeat for the other.
 const SPARE_ROUNDS: u64 = 5;
 
-/// The heartbeats that a node sends for all its quiescent groups, and answers.
+/// Sends and answers the coalesced heartbeats of a node's quiescent groups.
 pub(crate) struct Heartbeats {
     pub(crate) node: NodeId,
     pub(crate) interval: Duration,
@@ -92,7 +92,7 @@ impl Heartbeats {
         beats
     }
 
-    /// Of the groups that `from` leads, those where this node knows the same leader and the same end of the log.
+    /// The groups led by `from` for which this node has the same leader and last log index.
     fn agree(&self, from: NodeId, beats: &[v1::Beat]) -> Vec<u32> {
         let now = Instant::now();
         let agrees = |beat: &&v1::Beat| {
@@ -152,7 +152,7 @@ impl Heartbeats {
         let ahead_ms = if answer.now > 0 { reading.end(&*self.clock, answer.now) } else { None };
         self.clock_watch.note(node, ahead_ms);
         if let (Some(incarnation), Some(age)) = (self.peers.roster().registered(node), answer.age) {
-            // If that node's data went back, it was told in this call and stops itself.
+            // If the peer's data was rolled back, this call has informed it, and it stops itself.
             let _ = self.peers.ages().note(node, incarnation, age.into());
         }
         if let Some(known) = answer.known {
@@ -163,7 +163,8 @@ impl Heartbeats {
         Some(PeerResponse { answer: answer.answer, leads: !answer.beats.is_empty(), agreed, ahead_ms })
     }
 
-    /// A difference between two clocks, unless ours has leapt: then the two nodes do not mean the same time by it.
+    /// The clock offset, or `None` if our clock has jumped: the two nodes would then measure it against different
+    /// times.
     fn without_leap(&self, ahead_ms: Option<i64>) -> Option<i64> {
         ahead_ms.filter(|_| self.clock_watch.leap(&*self.clock).is_none())
     }

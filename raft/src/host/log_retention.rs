@@ -16,7 +16,7 @@ use vestibule_engine::GroupId;
 
 /// How often the length of the log is checked.
 const PURGE_INTERVAL: Duration = Duration::from_secs(2);
-/// At this many times `segments_max`, readers no longer keep a checkpoint that holds the oldest segment.
+/// At this multiple of `segments_max`, readers are disconnected from a checkpoint that pins the oldest segment.
 const SEGMENTS_READ_FACTOR: usize = 16;
 
 /// Makes groups with little traffic purge when their old entries keep the log long.
@@ -54,7 +54,7 @@ pub(crate) async fn keep_log_short(
                 );
             }
             let snapshot = group.raft.metrics().borrow_watched().snapshot;
-            // The snapshot that is made in this round is purged up to in the next.
+            // The next round purges up to the snapshot that this round triggers.
             let purged = match snapshot {
                 Some(snapshot) => group.raft.trigger().purge_log(snapshot.index).await,
                 None => Ok(()),
@@ -125,9 +125,8 @@ pub(crate) async fn watch_group(group: Arc<Group>, entries: u64, mut stop: Stop,
     fail.send_replace(Some(format!("{} stopped: {reason}", group.id)));
 }
 
-/// Up to where a log can be purged behind a snapshot that ends at entry `snapshot`. `entries` is the distance between
-/// snapshots. A fifth of that number is kept for members that are a little behind, and less than a twentieth is not
-/// worth a purge.
+/// The index up to which a log can be purged, given a snapshot at entry `snapshot`. `entries` is the distance between
+/// snapshots. A fifth of that is kept for slightly lagging members, and less than a twentieth is not worth a purge.
 fn purge_due(snapshot: Option<u64>, purged: Option<u64>, entries: u64) -> Option<u64> {
     let upto = snapshot?.checked_sub(entries / 5)?;
     let left = purged.map_or(0, |purged| purged + 1);

@@ -1,16 +1,16 @@
-//! Knows which nodes run short of memory, and refuses what would add to it for good.
+//! Memory pressure: tracks which nodes are low on memory, and rejects commands that add permanent state.
 //!
-//! All nodes hold the same state, so they run out of memory at about the same time, and the cluster with them. Before
-//! that, it takes in nothing new that stays for good. Everything that is on sale sells on.
+//! All nodes hold the same state, so they would run out of memory at about the same time. Before that happens, the
+//! cluster stops accepting new permanent state. Running sales continue.
 //!
 //! ```text
 //!  enough ──70 %──▶ scarce ──80 %──▶ short ────────────90 %──▶ spent
-//!                   the log warns    no new venues, drafts     nobody new
-//!                                    and shows                 in a line
+//!                   log warning      no new venues, drafts     nobody can
+//!                                    and showtimes             join a queue
 //! ```
 //!
-//! Nodes tell each other their state with their heartbeats. The catalogue is on every node, so the directory asks for
-//! all of them; another group only for those that keep it.
+//! Heartbeats carry each node's state. The catalogue is on every node, so the directory checks all nodes; a shard
+//! checks only its members.
 
 use crate::group::Group;
 use crate::seams::{MemoryMeter, MemoryUse};
@@ -23,14 +23,15 @@ use tokio::time::Instant;
 use vestibule_engine::Growth;
 use vestibule_proto::v1::MemoryState;
 
-/// From which share of its memory on, in percent, a node is in which state.
+/// The memory usage, in percent, at which each state begins.
 const THRESHOLDS: [(MemoryState, u64); 3] = [(MemoryState::Spent, 90), (MemoryState::Short, 80), (MemoryState::Scarce, 70)];
-/// By how much the share must be below a step to leave it. So a node does not change its mind all the time.
+/// How many percentage points usage must fall below a threshold to leave its state. This prevents flapping.
 const HYSTERESIS: u64 = 5;
-/// How long the last word of a silent node counts. A node that was killed for want of memory is mostly back by then.
+/// How long an unreachable node's last report stays valid. A node that was killed for lack of memory has usually
+/// restarted by then.
 const REPORT_TTL: Duration = Duration::from_secs(600);
 
-/// What a node knows of its own memory and of the others'.
+/// The memory state of this node and its peers.
 pub(crate) struct MemoryWatch {
     node: NodeId,
     meter: Arc<dyn MemoryMeter>,
@@ -62,7 +63,7 @@ impl MemoryWatch {
         *lock(&self.own)
     }
 
-    /// Notes what another node says of itself.
+    /// Records the state that a peer reports.
     pub(crate) fn note(&self, node: NodeId, state: MemoryState) {
         lock(&self.others).insert(node, (state, Instant::now()));
     }
@@ -83,7 +84,7 @@ impl MemoryWatch {
     /// commands usually add.
     pub(crate) fn refuses(&self, group: &Group, command: &[u8], growth: Growth) -> Option<NodeId> {
         if growth == Growth::Catalogue {
-            // Venues are large, and many may come within the second until the next look.
+            // Venues are large, and many may arrive in the second between two measurements.
             self.measure();
         }
         let lacking = self.lacking(growth);
@@ -99,13 +100,13 @@ impl MemoryWatch {
     }
 }
 
-/// From how many bytes on a node with this limit is in a state.
+/// The usage in bytes at which a node with this limit enters `state`.
 pub(crate) fn threshold_bytes(state: MemoryState, limit_bytes: u64) -> u64 {
     let percent = THRESHOLDS.iter().find(|(step, _)| *step == state).map_or(0, |(_, percent)| *percent);
     limit_bytes / 100 * percent
 }
 
-/// The state of a node that uses so much memory.
+/// The state for the measured usage.
 fn judge(measured: MemoryUse, before: MemoryState) -> MemoryState {
     let MemoryUse { used_bytes, limit_bytes } = measured;
     let reaches = |(state, percent): &&(MemoryState, u64)| {
@@ -165,7 +166,7 @@ mod tests {
         assert!(watch.lacking(Growth::Line).is_empty(), "lines are last");
         watch.note(3, MemoryState::Spent);
         assert_eq!(watch.lacking(Growth::Line), [3]);
-        // It was killed. When it is back, it has as little as before.
+        // The node was killed, and will be just as low on memory after its restart.
         tokio::time::advance(REPORT_TTL / 2).await;
         assert_eq!(watch.lacking(Growth::Catalogue), [3]);
         tokio::time::advance(REPORT_TTL).await;

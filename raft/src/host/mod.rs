@@ -1,16 +1,16 @@
-//! All groups on one node.
+//! Hosts all groups of one node.
 //!
-//! - [`desired_placement`]: the directory's nodes and placements. [`replicas`]: starts and removes replicas accordingly.
-//! - [`steps`]: changes to a group that the controller or an operator asks for. [`transitions`]: groups whose replica
-//!   is being started or removed.
-//! - [`access_service`], [`consensus_service`]: the calls from gateways and tools, and from other nodes, votes among them.
-//!   [`forwarding`]: sends on the requests of callers who cannot reach a leader.
-//! - [`heartbeats`]: one heartbeat between two nodes for all quiescent groups.
-//! - [`step_down`]: a node that cannot serve transfers its leaderships. [`unsettled`]: a node whose log was cut off
-//!   does not vote yet.
-//! - [`memory_watch`]: which nodes run short of memory, and what is refused then.
-//! - [`log_retention`]: how much of the log is kept. [`reporter`]: logs which nodes were lost and found, and who leads.
-//! - [`tidying`]: lets idle groups forget what has expired, and pack what is old.
+//! - [`desired_placement`]: the directory's nodes and placements. [`replicas`]: starts and removes replicas to match.
+//! - [`steps`]: group changes requested by the controller or an operator.
+//! - [`transitions`]: groups whose replica is being started or removed.
+//! - [`access_service`], [`consensus_service`]: the gRPC services for clients and for other nodes.
+//! - [`forwarding`]: forwards requests from callers that cannot reach a leader.
+//! - [`heartbeats`]: one coalesced heartbeat between two nodes for all quiescent groups.
+//! - [`step_down`]: a node that cannot serve transfers its leaderships.
+//! - [`vote_recovery`]: a node with a truncated log tail does not vote yet.
+//! - [`memory_watch`]: rejects growth while nodes are low on memory.
+//! - [`log_retention`]: limits the log's length. [`reporter`]: logs changes in reachability and leadership.
+//! - [`compaction`]: evicts expired data from idle groups, and compresses old data.
 
 pub(crate) mod access_service;
 pub(crate) mod clients;

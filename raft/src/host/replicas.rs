@@ -61,7 +61,7 @@ pub(crate) struct Replicas {
     pub(crate) groups: Arc<Groups>,
     /// Groups that wait for a checkpoint from another node, or are being removed.
     pub(crate) transitions: Arc<Transitions>,
-    /// What all groups share.
+    /// Resources shared by all groups.
     pub(crate) shared: Shared,
     pub(crate) memory: Arc<MemoryWatch>,
     pub(crate) stop: Stop,
@@ -138,9 +138,9 @@ impl Replicas {
         purged.is_some_and(|purged| state.progress().next_index <= purged.index)
     }
 
-    /// Whether the log has entries of a group. If its checkpoint is lost, such a group is started once more on another
-    /// node's checkpoint, even if it is not placed here. Only then can it be removed properly; until then its entries
-    /// keep segments of the log.
+    /// Whether the log has entries of a group. If such a group's checkpoint is lost, it is restarted from a peer's
+    /// checkpoint even if it is not placed here. Only then can it be removed properly; until then its entries pin log
+    /// segments.
     fn has_entries(&self, group: GroupId) -> bool {
         let log = self.wal.group(group);
         log.last() > log.purged()

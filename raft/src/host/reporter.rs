@@ -1,5 +1,5 @@
-//! Logs which nodes were lost and found, which leaders were elected, and how memory runs short. Each event is logged once,
-//! however many calls fail and however many groups there are.
+//! Logs changes in node reachability, leadership and memory pressure. Each change is logged once, however many calls
+//! fail and however many groups there are.
 
 use crate::group::Groups;
 use crate::host::memory_watch::{MemoryWatch, threshold_bytes};
@@ -20,36 +20,36 @@ use vestibule_proto::v1::MemoryState;
 
 /// How often to look for changes.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// How long a node must be silent before it counts as lost.
+/// How long a node must be silent before it counts as unreachable.
 pub(crate) const LOST_AFTER: Duration = Duration::from_secs(3);
 /// How long a node that has just started waits for the others and for leaders before it logs its first summary.
 const START_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long groups may be without a leader before it is logged. Elections take about a second.
 const LEADERLESS_MAX: Duration = Duration::from_secs(5);
-/// How long new leaders are collected for one line while more are elected.
+/// How long leader changes are batched into one log line while elections continue.
 const GATHER_MAX: Duration = Duration::from_secs(5);
 /// A disk is slow if a sync takes this long. Buyers wait for two of them.
 const SLOW_SYNC: Duration = Duration::from_millis(50);
-/// How many looks in a row a disk must be slow before it is logged, and then fast again.
+/// The number of consecutive checks after which a disk is logged as slow, or as recovered.
 const SLOW_CHECKS: u32 = 5;
-/// How long nothing more is logged of memory, unless less is left than before.
+/// The minimum interval between memory messages, unless the state gets worse.
 const MEMORY_PAUSE: Duration = Duration::from_secs(3_600);
 /// With more groups than this, only their number is logged.
 const NAMED_MAX: usize = 8;
 
-/// How a node comes to be part of a cluster.
+/// How a node enters a cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) enum JoinMode {
     /// It forms a new one, alone or with others.
     Founds,
-    /// It asks the nodes at these addresses.
+    /// It joins through the nodes at these addresses.
     Joins(String),
     /// An operator adds it.
     #[default]
     Waits,
 }
 
-/// The parts that show the other nodes and the groups.
+/// The sources of peer and group state.
 pub(crate) struct ReporterContext {
     pub(crate) node: NodeId,
     pub(crate) way_in: JoinMode,
@@ -107,7 +107,7 @@ struct Disk {
 #[derive(Debug, Clone)]
 struct Peer {
     address: String,
-    /// Why the node is not heard from, if it is not.
+    /// Why the node is unreachable, if it is.
     silence: Option<Unreached>,
 }
 
@@ -176,7 +176,7 @@ enum LogLine {
     Bad(String),
 }
 
-/// What was logged so far.
+/// The state that has been logged so far.
 struct Reporter {
     begun: Instant,
     way_in: JoinMode,
@@ -186,15 +186,15 @@ struct Reporter {
     peers: BTreeMap<NodeId, bool>,
     had_majority: bool,
     leaders: BTreeMap<GroupId, NodeId>,
-    /// New leaders that were not logged yet, and since when there are some.
+    /// New leaders that are not logged yet, and when the first was elected.
     elected: Option<(BTreeMap<GroupId, NodeId>, Instant)>,
     /// Since when groups have had no leader although a majority of nodes is present.
     leaderless: Option<Instant>,
     /// Whether that was logged.
     logged_leaderless: bool,
-    /// What was last logged of memory, and when.
+    /// The last logged memory state, and when it was logged.
     logged_memory: (MemoryState, Instant),
-    /// The syncs of the disk at the last look, whether it counts as slow, and how many looks in a row have said otherwise.
+    /// The sync totals at the last check, whether the disk counts as slow, and how many consecutive checks disagreed.
     disk: ((u64, Duration), bool, u32),
 }
 
@@ -215,7 +215,7 @@ impl Reporter {
         }
     }
 
-    /// Everything new since the last look.
+    /// The messages for all changes since the last check.
     fn note(&mut self, now: Instant, sight: &ClusterView) -> Vec<LogLine> {
         let own = self.note_memory(now, sight).into_iter().chain(self.note_disk(sight));
         let own: Vec<LogLine> = own.collect();
@@ -259,7 +259,7 @@ impl Reporter {
         })
     }
 
-    /// How much memory is left: at once if less than before, and otherwise rarely.
+    /// Reports memory pressure: at once if it got worse, and otherwise rarely.
     fn note_memory(&mut self, now: Instant, sight: &ClusterView) -> Option<LogLine> {
         let (MemoryUse { used_bytes, limit_bytes }, state) = sight.memory;
         let (told, at) = self.logged_memory;
@@ -504,7 +504,7 @@ mod tests {
             let news = told(&mut Reporter::new(now, way_in), &mut now, &ClusterView::default(), MINUTE);
             assert!(matches!(&news[..], [LogLine::Notable(text)] if text.contains(says)), "{news:?}");
         }
-        // It is let in, or has formed its cluster, a moment after the first look.
+        // The node joins or forms its cluster just after the first check.
         for way_in in [joins, JoinMode::Founds] {
             let mut now = Instant::now();
             let mut reporter = Reporter::new(now, way_in);
@@ -597,7 +597,7 @@ mod tests {
     fn slow_disk_is_logged_once() {
         let (mut reporter, mut now, _) = begun(&sight(3));
         let mut syncs = (0, Duration::ZERO);
-        // Looks for so many seconds, with ten syncs in each.
+        // Runs checks for this many seconds, with ten syncs per second.
         let mut told = |millis: u64, seconds: u64| {
             let mut news = Vec::new();
             for _ in 0..seconds {

@@ -30,7 +30,7 @@ pub(crate) fn is_fit(report: &v1::StatusResponse) -> bool {
     !report.disk_full && !report.clock_is_wild && !report.certificate_seconds_left.is_some_and(runs_out)
 }
 
-/// What is needed to notice the reasons, and to transfer leaderships.
+/// The dependencies of the step-down task.
 pub(crate) struct StepDown {
     pub(crate) wal: Wal,
     pub(crate) clock: Arc<dyn Clock>,

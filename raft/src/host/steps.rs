@@ -1,10 +1,9 @@
-//! The steps that the controller, or an operator, can ask a node to take with a group.
+//! Group changes that the controller or an operator can request from a node.
 //!
-//! Every step is safe, no matter who asks and how late it arrives. A change of members names the membership that it was
-//! made for, and openraft refuses it if there is a newer one. Forming a group names the placement, and is refused if
-//! the directory has another one. Only a leader can transfer its leadership. What the directory on this node does not
-//! know yet is covered by [`crate::controller`]: a group is formed only where it was first placed, or once all nodes
-//! know its new placement.
+//! Every step is safe, regardless of its sender or delay. A membership change names the expected membership, and
+//! openraft rejects it if there is a newer one. Forming a group names the expected placement, and is rejected if the
+//! directory has another. Only a leader can transfer its leadership. [`crate::controller`] covers a stale local
+//! directory: a group is formed only on its first placement, or once all nodes have applied the new one.
 
 use crate::group::Group;
 use crate::host::desired_placement::read_desired_placement;
@@ -26,7 +25,7 @@ use vestibule_proto::v1::change_group_request::Step;
 
 /// How many entries a member may be behind and still become a voter or the leader.
 pub(crate) const LAG_MAX: u64 = 200;
-/// How long a transfer waits for the successor to be heard from and to catch up. In a quiescent group the first takes a
+/// How long a transfer waits for the successor to respond and catch up. In a quiescent group, a response takes one
 /// heartbeat.
 const READY_TIMEOUT: Duration = Duration::from_secs(1);
 /// How often that is checked.
@@ -62,8 +61,8 @@ pub(crate) async fn take(replicas: &Replicas, id: GroupId, step: Step) -> Result
             let voters: BTreeMap<NodeId, BasicNode> =
                 form.voters.into_iter().map(|(node, address)| (node, BasicNode::new(address))).collect();
             let group = find()?;
-            // Do this before checking the placement: a controller that sees this node know a newer placement must also
-            // see that it may have formed the group.
+            // Set this before checking the placement: if the controller sees that this node has a newer placement, it
+            // must also see that the node may have formed the group.
             group.begin_forming();
             let formed = form_for(replicas, &group, form.placement, voters).await;
             if formed.is_err() {

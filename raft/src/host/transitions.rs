@@ -26,7 +26,7 @@ impl Transitions {
 
     /// Marks a group. Returns whether it was not marked before.
     pub(crate) fn begin(&self, group: GroupId) -> bool {
-        // Followers wait only for marks to be removed, not for new ones.
+        // Subscribers wait only for marks to be removed, not for new ones.
         let mut is_first = false;
         self.0.send_if_modified(|groups| {
             is_first = groups.insert(group);
@@ -43,12 +43,12 @@ impl Transitions {
         check().inspect_err(|_| self.end(group))
     }
 
-    /// Removes the mark, and wakes followers.
+    /// Removes the mark, and wakes subscribers.
     pub(crate) fn end(&self, group: GroupId) {
         self.0.send_if_modified(|groups| groups.remove(&group));
     }
 
-    /// Tells when a mark is removed.
+    /// Subscribes to the removal of marks.
     pub(crate) fn follow(&self) -> watch::Receiver<BTreeSet<GroupId>> {
         self.0.subscribe()
     }

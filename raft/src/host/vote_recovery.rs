@@ -1,6 +1,5 @@
-//! When the end of a node's log was cut off, the last frame may have held a vote, or entries that the node had
-//! acknowledged. Until this is settled for a group, the node takes part in no election of it: it neither votes nor
-//! stands.
+//! Election safety after a torn log tail. The truncated frame may have held a vote or acknowledged entries. Until the
+//! node has recovered them, a group is *unsettled*: the node neither votes nor stands for election in it.
 //!
 //! ```text
 //!   unsettled ── applies everything that a leader had committed when it first called ─────▶ caught up
@@ -8,15 +7,14 @@
 //!      └── all other voters have reported their votes and the ends of their logs ──▶ asked ─────┘
 //! ```
 //!
-//! The second way is for groups without a leader, because a power failure has cut off the logs of a majority at once. A
-//! node that got this node's vote had first written down its own. A leader to which this node acknowledged an entry has
-//! that entry. So asking *all* other voters reveals both. Then this node adopts the highest vote that was reported, so
-//! that it cannot vote differently in that term. It votes only for logs that reach as far as the longest one reported,
-//! and stands only if its own does.
+//! The second path is for groups that are leaderless because a power failure tore the logs of a majority at once. A
+//! candidate that got this node's vote had first persisted its own vote, and a leader has every entry that this node
+//! acknowledged. So querying *all* other voters reveals both. This node then adopts the highest reported vote, so that
+//! it cannot vote differently in that term. It votes only for logs that reach as far as the longest one reported, and
+//! stands only if its own does.
 //!
-//! The mark that the log was cut off ([`crate::wal`]) is removed once the node has caught up in all groups. A voter
-//! that is gone for good never answers. If there is no leader either, an operator has to decide (`vestibule ctl
-//! accept-data`).
+//! The torn-tail marker ([`crate::wal`]) is removed once the node has caught up in all groups. If a voter is
+//! permanently gone and there is no leader, an operator must intervene (`vestibule ctl accept-data`).
 
 use crate::group::Group;
 use crate::group::Groups;
@@ -42,17 +40,17 @@ const VOTE_TIMEOUT: Duration = Duration::from_secs(5);
 /// After this time the nodes that have not answered are logged.
 const SILENCE: Duration = Duration::from_secs(10);
 
-/// The groups where this node may have forgotten something.
+/// The groups in which this node may have lost a vote or entries.
 pub(crate) struct Unsettled {
     wal: Wal,
     cases: Mutex<BTreeMap<GroupId, GroupRecovery>>,
 }
 
-/// How far one group is settled.
+/// The recovery progress of one group.
 #[derive(Debug, Default)]
 struct GroupRecovery {
     is_caught_up: bool,
-    /// What the first leader that called in this run had committed, or believed this node to have.
+    /// The entry that the first leader to call in this run had committed, or assumed this node to have.
     heard: Option<LogId>,
     /// The answers of the other voters.
     answers: BTreeMap<NodeId, VoteResponse<TypeConfig>>,
@@ -75,8 +73,8 @@ impl Unsettled {
         self.wal.is_cut()
     }
 
-    /// Whether this node may vote for a candidate whose log ends at `last`. With its own end: whether it may stand
-    /// itself.
+    /// Whether this node may vote for a candidate whose log ends at `last`. Pass the node's own last entry to check
+    /// whether it may stand.
     pub(crate) fn may_vote(&self, group: GroupId, last: Option<LogId>) -> bool {
         let reaches = |case: &GroupRecovery| case.is_caught_up || case.farthest.is_some_and(|farthest| last >= farthest);
         !self.is_any() || self.cases().get(&group).is_some_and(reaches)
@@ -114,10 +112,10 @@ pub(crate) fn refusal(group: &Group) -> VoteResponse<TypeConfig> {
     VoteResponse { vote, vote_granted: false, last_log_id: group.log.last().map(to_log_id) }
 }
 
-/// What is needed to settle everything.
+/// The dependencies of the recovery task.
 pub(crate) struct RecoveryContext {
     pub(crate) node: NodeId,
-    /// The nodes that formed the cluster, as far as this one was told.
+    /// The cluster's founding nodes, according to this node's configuration.
     pub(crate) founders: BTreeSet<NodeId>,
     pub(crate) unsettled: Arc<Unsettled>,
     pub(crate) groups: Arc<Groups>,
@@ -125,7 +123,7 @@ pub(crate) struct RecoveryContext {
     pub(crate) peers: Arc<Peers>,
 }
 
-/// Settles everything that is unsettled, and then returns.
+/// Runs until all groups have recovered.
 pub(crate) async fn settle(settling: RecoveryContext) {
     if !settling.unsettled.is_any() {
         return;
@@ -239,7 +237,7 @@ fn others(settling: &RecoveryContext, group: &Group) -> Option<BTreeSet<NodeId>>
 async fn take_over_vote(group: &Group, answers: impl Iterator<Item = &VoteResponse<TypeConfig>>) -> bool {
     let highest = answers.map(|answer| answer.vote).reduce(|one, other| if other > one { other } else { one });
     let Some(highest) = highest else { return true };
-    // A vote that is not marked as elected is enough: its node is followed as leader just the same.
+    // An uncommitted vote is enough: its candidate is still accepted as leader.
     let vote = Vote::new(highest.leader_id().term, highest.leader_id().node_id);
     let last_log_id = group.log.last().map(to_log_id);
     let granted = group.raft.vote(VoteRequest { vote, last_log_id, leadership_transfer: true });

@@ -1,7 +1,7 @@
-//! The connections of a node, of whatever kind they are.
+//! Type-erased incoming connections.
 //!
-//! Their type is erased at the door. Otherwise all of the node, openraft included, would be compiled again in each program that
-//! starts one.
+//! With a generic connection type, the whole node, including openraft, would be recompiled in every binary that starts
+//! one.
 
 use futures::stream::{BoxStream, Stream, StreamExt, TryStreamExt};
 use std::any::Any;
@@ -32,7 +32,7 @@ impl<T: AsyncRead + AsyncWrite + Send> Io for T {}
 
 pub(super) struct Connection {
     io: Pin<Box<dyn Io>>,
-    /// Without addresses, unless it is one of TCP.
+    /// The socket addresses; empty unless this is a TCP connection.
     ends: TcpConnectInfo,
 }
 

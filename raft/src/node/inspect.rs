@@ -43,7 +43,7 @@ impl Node {
         self.replicas.transitions.is_busy()
     }
 
-    /// Whether the end of the log was cut off, and what it may have held is not settled yet.
+    /// Whether the log tail was truncated and the node has not recovered yet.
     pub fn is_in_doubt(&self) -> bool {
         self.replicas.unsettled.is_any()
     }

@@ -95,7 +95,7 @@ impl NodeMetrics {
         groups.iter().find_map(|group| group.staleness(STALENESS_MAX))
     }
 
-    /// What this node should have but has neither in its log nor in its checkpoints, if anything.
+    /// Describes data that this node should have but that is in neither its log nor its checkpoints, if any.
     pub fn missing(&self) -> Option<String> {
         self.not_ready().or_else(|| self.parts.missing())
     }

@@ -77,7 +77,7 @@ pub struct Node {
     failed: watch::Receiver<Option<String>>,
     /// `None` once the node stops.
     server: Mutex<Option<Server>>,
-    /// What opening the log found.
+    /// The result of log recovery at startup.
     pub recovery: RecoveryReport,
 }
 
@@ -92,7 +92,7 @@ impl Node {
         Self::start_as(Version::default(), config, seams, incoming).await
     }
 
-    /// The same, but behaves like a program of another version. For simulated upgrades.
+    /// Like [`Self::start`], but emulates another version. For simulated upgrades.
     pub async fn start_as<I, S>(
         version: Version,
         config: NodeConfig,
@@ -106,7 +106,7 @@ impl Node {
         Self::start_with(NodeOptions { version, ..NodeOptions::default() }, config, seams, incoming).await
     }
 
-    /// The same with more settings.
+    /// Like [`Self::start`], with additional options.
     pub async fn start_with<I, S>(
         options: NodeOptions,
         config: NodeConfig,
@@ -120,7 +120,7 @@ impl Node {
         Self::boxed(options, config, seams, erased(incoming)).await
     }
 
-    /// An `async fn` is compiled in the crate that awaits it. Behind this box that is this crate, once.
+    /// An `async fn` is compiled in the crate that awaits it. Boxing the future compiles it once, in this crate.
     fn boxed(
         options: NodeOptions,
         config: NodeConfig,
@@ -187,7 +187,7 @@ impl Node {
             fail,
         };
         let begun = async {
-            // Before any other node hears from this one, its log must be ahead of every copy of it.
+            // For rollback detection, the log must be ahead of every copy of it before this node contacts a peer.
             replicas.wal.write_empty_frame().await?;
             replicas.start_all().await
         };
@@ -275,7 +275,7 @@ impl Node {
     }
 }
 
-/// Starts everything that runs beside the groups. Returns the task that serves calls.
+/// Starts the background tasks. Returns the gRPC server's task.
 fn start_parts(
     config: &NodeConfig,
     replicas: &Replicas,
@@ -408,7 +408,7 @@ fn serve(
         .initial_stream_window_size(STREAM_WINDOW_LEN)
         .http2_keepalive_interval(Some(Duration::from_secs(2)))
         .http2_keepalive_timeout(Some(Duration::from_secs(2)))
-        // Callers are members of the cluster. They cancel calls when this node is late, which is no attack.
+        // Callers are cluster members. They cancel calls when this node is slow, which is not a rapid-reset attack.
         .http2_max_pending_accept_reset_streams(Some(CALLS_GIVEN_UP_MAX))
         .http2_max_local_error_reset_streams(None)
         .add_service(InterceptedService::new(consensus, guard.nodes()))

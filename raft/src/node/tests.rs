@@ -25,7 +25,7 @@ pub(crate) async fn lone_node(directory: &Path) -> (Node, DataDir) {
     lone_node_with(directory, |_| {}).await
 }
 
-/// The same, with changed settings.
+/// Like [`lone_node`], with custom settings.
 pub(crate) async fn lone_node_with(directory: &Path, tune: impl FnOnce(&mut NodeConfig)) -> (Node, DataDir) {
     let data = DataDir::open(directory, "test", 1, &SystemIds).expect("a data directory");
     let seams = NodeSeams {

@@ -1,23 +1,23 @@
-//! Compares this node's clock with those of the other nodes.
+//! Clock skew detection: compares this node's clock with its peers' clocks.
 //!
-//! Leaders stamp commands with log time, by which everything expires. A clock that is far ahead could expire every
-//! hold. So nodes ask each other for the time. A node whose clock differs from the median by more than [`WILD_MS`]
-//! stamps no commands and steps down, until the difference is below [`TAME_MS`] again.
+//! Leaders timestamp commands with log time, which drives all expiry, so a clock that is far ahead could expire every
+//! hold. A node whose clock differs from the median by more than [`SKEW_MAX_MS`] stops timestamping commands and steps
+//! down, until the skew is below [`SKEW_RECOVERED_MS`].
 //!
-//! With only one other clock nobody can tell which of the two is wrong. Then the slower one counts as right: a log time
-//! that is too late can never be taken back, but one that is too early expires nothing.
+//! With only two clocks, the earlier one counts as correct: log time can never be moved back, while a time that is too
+//! early expires nothing.
 //!
-//! Between two checks, the clock is compared with the monotonic clock. If it has stepped by more than [`WILD_MS`] since
-//! the last check, the node stamps nothing until the others have confirmed the new time. The same holds for a node that
-//! has just started. Only if nobody answers for [`SAMPLE_AGE_MAX`] does it trust its clock unchecked.
+//! Between checks, the clock is compared with the monotonic clock. After a step of more than [`SKEW_MAX_MS`], and after
+//! startup, the node timestamps nothing until peers have confirmed its time. It trusts its clock unchecked only if no
+//! peer responds for [`SAMPLE_AGE_MAX`].
 //!
-//! One wrong time server moves all clocks at once, and then they agree. So a node whose clock has leapt by more than
-//! [`LEAP_MS`] goes on telling the others the time that it would show without the leap. It trusts its clock again when
-//! that comes back, or most of the others tell its new time. If all leapt to the right time, the operator says so by
-//! restarting the nodes.
+//! A faulty time server moves all clocks at once, so they still agree. Therefore a node whose clock jumps by more than
+//! [`LEAP_MS`] keeps reporting the time without the jump. It trusts its clock again when the jump is reverted, or most
+//! peers report the new time. If all clocks jumped to the correct time, the operator confirms that by restarting the
+//! nodes.
 //!
-//! Answers to node heartbeats carry the time too ([`crate::host::heartbeats`]). So only nodes without a recent answer
-//! are asked.
+//! Heartbeat responses carry the time too ([`crate::host::heartbeats`]), so only nodes without a recent sample are
+//! polled.
 
 use crate::peers::Peers;
 use crate::seams::Clock;
@@ -82,7 +82,7 @@ struct Seen {
     lost: Instant,
     /// Whether there were no other nodes at the last check.
     was_alone: bool,
-    /// Our clock when it was last found right. Outlasts steps.
+    /// Our clock when it was last verified. Kept across clock steps.
     trusted: Option<Judged>,
 }
 
@@ -92,7 +92,7 @@ impl Seen {
         *self = Self { trusted: self.trusted, ..Self::default() };
     }
 
-    /// By how many milliseconds the clock, which shows `now`, has leapt ahead since it was last found right.
+    /// How many milliseconds the clock, which shows `now`, has jumped ahead since it was last verified.
     fn leap(&self, now: Timestamp) -> Option<i64> {
         let step = self.trusted.map(|trusted| step(trusted.said, trusted.at, now));
         step.filter(|step| step.saturating_abs() > LEAP_MS)
@@ -129,7 +129,7 @@ fn has_stepped(said: Timestamp, at: Instant, now: Timestamp) -> bool {
     step(said, at, now).saturating_abs() > SKEW_MAX_MS
 }
 
-/// How many milliseconds more than the monotonic clock a clock has moved, which `said` a time `at` some moment.
+/// How many milliseconds the wall clock has gained on the monotonic clock since it showed `said` at the instant `at`.
 fn step(said: Timestamp, at: Instant, now: Timestamp) -> i64 {
     let gone_by = i64::try_from(at.elapsed().as_millis()).unwrap_or(i64::MAX);
     let gone = now.0.cast_signed().saturating_sub(said.0.cast_signed());
@@ -151,7 +151,7 @@ impl ClockWatch {
         now
     }
 
-    /// The same for a read, which does not hurry the next check.
+    /// Like [`Self::stamp`], for reads: it does not trigger an early check.
     pub(crate) fn trusted(&self, clock: &dyn Clock) -> Result<Timestamp, Distrust> {
         let now = clock.now();
         let is_judged = self.lock().judged.is_some_and(|judged| !judged.has_stepped(now));
@@ -166,7 +166,7 @@ impl ClockWatch {
         self.lock().leap(clock.now())
     }
 
-    /// The time to tell others: that of the clock, without a leap that nobody has confirmed.
+    /// The time to report to peers, which excludes any unconfirmed jump.
     pub(crate) fn reported_time(&self, clock: &dyn Clock) -> Timestamp {
         let now = clock.now();
         Timestamp(now.0.saturating_add_signed(self.lock().leap(now).unwrap_or(0).saturating_neg()))
@@ -180,7 +180,7 @@ impl ClockWatch {
         *self.verdict.borrow()
     }
 
-    /// Follows the result of the checks.
+    /// Subscribes to the results of the checks.
     pub(crate) fn follow(&self) -> watch::Receiver<Verdict> {
         self.verdict.subscribe()
     }
@@ -192,7 +192,7 @@ impl ClockWatch {
         }
     }
 
-    /// The same, measured by the other node some time ago. Ignored if our clock may have stepped since.
+    /// Records an offset that the peer measured earlier. Ignored if our clock may have stepped since.
     pub(crate) fn record_peer_sample(&self, node: NodeId, ahead: Option<i64>) {
         if self.lock().lost.elapsed() > SAMPLE_AGE_MAX {
             self.note(node, ahead);
@@ -249,12 +249,13 @@ impl ClockWatch {
         seen.was_alone = is_alone;
         seen.samples.retain(|_, (_, at)| at.elapsed() < SAMPLE_AGE_MAX);
         let is_told = is_alone || !seen.samples.is_empty();
-        // If nobody answers fast enough for that long, for example over a very slow line, trust the clock.
+        // Trust the clock if no usable sample arrives for this long, for example on a very slow link.
         let is_given_up = !is_told && seen.judged.is_none() && seen.lost.elapsed() > SAMPLE_AGE_MAX;
         // Set the verdict first, so that nobody sees the clock as checked with the old verdict.
         if is_told || is_given_up {
             let others: Vec<i64> = seen.samples.values().map(|(ahead, _)| *ahead).collect();
-            // One node that a supervisor has restarted has forgotten the leap, and confirms nothing alone.
+            // A node that its supervisor restarted has lost its record of the jump, so one node alone is no
+            // confirmation.
             let is_confirmed =
                 others.iter().filter(|ahead| ahead.saturating_abs() <= SKEW_MAX_MS).count() * 2 > others.len();
             self.judge(&others, seen.leap(now).filter(|_| !is_confirmed));

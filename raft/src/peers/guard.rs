@@ -9,7 +9,7 @@ use vestibule_cluster::tls::{GATEWAY, NODE, OPERATOR, Tls, bears, node_name};
 /// Checks the certificates of callers.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Guard {
-    /// Whether connections use TLS. In plain text callers are not known, and everything is allowed.
+    /// Whether connections use TLS. Without TLS, callers are unauthenticated and everything is allowed.
     certified: bool,
 }
 
@@ -44,7 +44,7 @@ impl Guard {
         self.check(request, &[OPERATOR, NODE]).is_ok()
     }
 
-    /// Who a caller is, in words, if it is a gateway or an operator with a certificate.
+    /// Describes the caller, if it has a gateway or operator certificate.
     pub(crate) fn bearer<T>(self, request: &Request<T>) -> Option<String> {
         let roles = [(GATEWAY, "gateway"), (OPERATOR, "operator")];
         let (_, role) = roles.into_iter().find(|(name, _)| self.certified && self.check(request, &[name]).is_ok())?;

@@ -1,10 +1,9 @@
-//! Calls from one node to the others, including openraft's network over gRPC.
+//! RPCs between nodes, including openraft's network over gRPC.
 //!
-//! Each node has two connections to each other node: one for the appends, votes and heartbeats of all groups, another
-//! for snapshots, so that bulk transfers never delay a heartbeat. A third one is made when requests of clients are sent
-//! on. The appends of a group are pipelined on a stream of
-//! their own. Every call has a deadline. An append stream is closed when an answer is overdue by several deadlines. A
-//! dead node is usually noticed earlier, by keep-alive probes.
+//! Each node has two connections to each peer: one for the appends, votes and heartbeats of all groups, and one for
+//! snapshots, so that bulk transfers never delay a heartbeat. A third is opened to forward client requests. Each group
+//! pipelines its appends on its own stream. Every call has a deadline, and an append stream is closed when a response
+//! is several deadlines late. Keep-alive probes usually detect a dead node sooner.
 
 pub(crate) mod rollback;
 pub(crate) mod clock_watch;
@@ -75,7 +74,7 @@ pub(crate) enum Lane {
     Appends,
     /// For long transfers and calls that can wait: snapshots, and the controller's calls.
     Bulk,
-    /// For requests of clients that are sent on.
+    /// For forwarded client requests.
     Clients,
 }
 
@@ -156,7 +155,7 @@ impl Peers {
         Ok(channel)
     }
 
-    /// The connection on which requests of clients are sent on to a node.
+    /// The connection for forwarding client requests to a node.
     pub(crate) fn channel_for_clients(&self, to: NodeId, address: &str) -> Result<Channel, String> {
         self.channel(to, address, Lane::Clients)
     }

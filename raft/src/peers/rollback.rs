@@ -68,8 +68,8 @@ pub(crate) struct Ages {
     roster: Arc<Roster>,
     wal: Wal,
     run: u64,
-    /// The last frame on disk when the node started. 0 if its data was found to be too old before, which later frames
-    /// do not repair.
+    /// The last frame on disk at startup. 0 if a rollback was detected earlier, since writing more frames does not undo
+    /// it.
     opened: u64,
 }
 
@@ -108,8 +108,8 @@ impl Ages {
         }
     }
 
-    /// Checks what a caller reports about both nodes' data. `Err` says whose data went back, and is returned to the
-    /// caller. Nodes of earlier versions report nothing.
+    /// Checks the ages that a caller reports for both nodes. `Err` identifies the rolled-back node, and is returned to
+    /// the caller. Older versions report nothing.
     pub(crate) fn check_metadata(&self, from: NodeId, incarnation: u128, metadata: &MetadataMap) -> Result<(), RolledBack> {
         if from == self.roster.own() {
             return Ok(());
@@ -126,13 +126,13 @@ impl Ages {
         }
     }
 
-    /// What is known about a node that has just called.
+    /// The last recorded age of a node that has just called.
     pub(crate) fn known_of(&self, node: NodeId) -> Option<v1::Age> {
         let seen = self.wal.seen().borrow();
         seen.get(&node).map(|&Sighting { run, frames, .. }| v1::Age { run, opened: 0, frames })
     }
 
-    /// Checks what a node that was called knows about this one. If this node's data went back, it leaves the cluster.
+    /// Checks the age that a callee has recorded for this node. If this node was rolled back, it leaves the cluster.
     pub(crate) fn check_known(&self, known: v1::Age) {
         let _ = self.check_own(self.roster.incarnation(), known.run, known.frames);
     }
@@ -151,14 +151,14 @@ impl Ages {
         Err(reason)
     }
 
-    /// Saves on disk that the data here is too old, as an entry about this node itself. Otherwise a node that is
-    /// restarted again and again would at some time have as many frames as the others know of.
+    /// Persists that this node was rolled back, as a record about itself. Otherwise repeated restarts would eventually
+    /// raise its frame count enough to hide the rollback.
     fn note_older(&self) {
         let own = Sighting { incarnation: self.roster.incarnation(), run: self.run, frames: self.wal.frames() };
         self.wal.seen().send_if_modified(|seen| seen.insert(self.roster.own(), own).is_none());
     }
 
-    /// Notes the age of a node's data. `Err` says that its data went back.
+    /// Records the age of a node's data. Fails if the data was rolled back.
     pub(crate) fn note(&self, node: NodeId, incarnation: u128, age: Age) -> Result<(), String> {
         let mut noted = Ok(());
         self.wal.seen().send_if_modified(|seen| {
@@ -205,7 +205,7 @@ impl Ages {
     }
 }
 
-/// Whose data went back, and how that is known.
+/// Which node was rolled back, with the evidence.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum RolledBack {
     /// The callee's data.

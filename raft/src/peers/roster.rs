@@ -1,10 +1,9 @@
-//! The nodes that this one knows: their addresses, the incarnations of their data, and whether they still belong to the
-//! cluster.
+//! The known nodes: their addresses, data incarnations and membership state.
 //!
-//! A node that lost its data has forgotten its votes and the entries that it acknowledged. Back under its old number,
-//! it could help to decide something differently a second time. So every data directory has a random incarnation, drawn
-//! when it is made. The directory (group 0) stores the incarnation that each node was registered with, and nodes refuse
-//! calls from any other. Before a node is registered, the others insist on the first incarnation that they met.
+//! A node that lost its data has lost its votes and acknowledged entries. If it rejoined under its old id, it could
+//! help to overturn a committed decision. So every data directory gets a random incarnation when it is created. The
+//! directory (group 0) stores each node's registered incarnation, and nodes reject calls from any other. Until a node
+//! is registered, its peers pin the first incarnation that they see.
 
 use crate::peers::metadata::SHUT_OUT_KEY;
 use crate::types::NodeId;
@@ -15,7 +14,7 @@ use tonic::Status;
 use tonic::metadata::MetadataValue;
 use vestibule_engine::{NodeRecord, NodeState};
 
-/// What is known about a node.
+/// One node's entry in the roster.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Known {
     /// Host and port.
@@ -26,7 +25,7 @@ pub(crate) struct Known {
     pub(crate) state: Option<NodeState>,
 }
 
-/// What a node knows about all nodes, itself included.
+/// The list of all known nodes, including this one.
 pub(crate) struct Roster {
     own: NodeId,
     incarnation: u128,

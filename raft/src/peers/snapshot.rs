@@ -14,8 +14,8 @@ use vestibule_proto::v1;
 
 /// How long a sender and a receiver may wait for each other.
 const IDLE_MAX: Duration = Duration::from_secs(30);
-/// The least that a receiver must accept, in bytes a second, after its first [`IDLE_MAX`]. The sender keeps the
-/// checkpoint unchanged meanwhile, and its log grows.
+/// The minimum throughput of a receiver after its first [`IDLE_MAX`], in bytes per second. During a transfer the
+/// sender's checkpoint is pinned, so its log grows.
 const TAKEN_A_SECOND_MIN: u64 = 256 << 10;
 
 /// The header of a snapshot.
@@ -85,8 +85,7 @@ pub(crate) async fn receive(
     mut chunks: impl Stream<Item = Result<v1::SnapshotChunk, Status>> + Unpin,
     is_wanted: impl FnOnce(GroupId, Option<LogId>) -> Result<(), Status>,
 ) -> Result<Received, Status> {
-    // Call it unavailable, whatever the error is: a store that fails ends the node anyway, and a full disk may have
-    // room again later.
+    // Report every error as unavailable: a failed store stops the node anyway, and a full disk may recover.
     let failed = |error: io::Error| Status::unavailable(error.to_string());
     let mut chunk = next(&mut chunks).await?;
     let header = chunk.header.take().ok_or_else(|| Status::invalid_argument("the snapshot has no header"))?;

@@ -40,22 +40,22 @@ impl Spawner for ThreadSpawner {
     }
 }
 
-/// Tells how much memory a node uses, and how much it may use.
+/// Measures a node's memory usage and limit.
 pub trait MemoryMeter: Send + Sync + 'static {
-    /// Both as of now. It is asked every second, so it must not take long.
+    /// The current usage and limit. Called every second, so it must be fast.
     fn read(&self) -> MemoryUse;
 }
 
 /// The memory of a node, in bytes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct MemoryUse {
-    /// What it uses.
+    /// Memory in use.
     pub used_bytes: u64,
-    /// What it may use; 0 where there is no limit, or none is known.
+    /// The limit; 0 if there is none or it is unknown.
     pub limit_bytes: u64,
 }
 
-/// Measures nothing: the node never runs short.
+/// A meter that measures nothing, so memory never counts as low.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Unmeasured;
 
@@ -85,7 +85,7 @@ pub trait Disk: Send + Sync + 'static {
     fn sync_directory(&self) -> BoxFuture<'_, io::Result<()>>;
     /// Bytes free for new files.
     fn free_bytes(&self) -> BoxFuture<'_, io::Result<u64>>;
-    /// What operators call it, such as the path of the directory.
+    /// The name shown to operators, such as the directory's path.
     fn name(&self) -> String {
         "the log's disk".to_owned()
     }
@@ -138,15 +138,16 @@ pub trait CheckpointStore: Send + Sync + 'static {
     fn begin_anew(&self) -> BoxFuture<'_, io::Result<()>>;
     /// Deletes the new store, so that it takes no space. Until another one is started there is no store.
     fn abandon_anew(&self) -> BoxFuture<'_, io::Result<()>>;
-    /// Replaces the old store by the new one, as far as that was flushed.
+    /// Replaces the old store with the flushed content of the new one.
     fn commit_anew(&self) -> BoxFuture<'_, io::Result<()>>;
-    /// Called before rows of a group at `level` are written, which older programs could take for damage. After it
-    /// returns, programs that support only lower levels refuse the whole data directory instead of trying to repair it.
+    /// Downgrade protection, called before writing rows of a group at `level`, which older versions could mistake for
+    /// corruption. Afterwards, versions that support only lower levels reject the whole data directory instead of
+    /// trying to repair it.
     fn shut_out_below(&self, _level: Level) -> io::Result<()> {
         self.shut_out_first_level()
     }
-    /// The same for level 2 alone. It is called only by [`CheckpointStore::shut_out_below`], for stores that do not
-    /// have that.
+    /// Downgrade protection for level 2 only. Called only by the default implementation of
+    /// [`CheckpointStore::shut_out_below`].
     fn shut_out_first_level(&self) -> io::Result<()> {
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! The real [`MemoryMeter`]: what Linux says of this process and of its container.
+//! The real [`MemoryMeter`], which reads Linux's `/proc` and cgroup files.
 
 use crate::seams::{MemoryMeter, MemoryUse};
 use std::path::{Path, PathBuf};
@@ -13,15 +13,15 @@ pub struct ProcessMemory {
 }
 
 impl ProcessMemory {
-    /// With the limit in bytes that the operator has set. A lower one of the container or of the machine counts instead.
+    /// Creates a meter with the operator's limit in bytes. A lower container or machine limit takes precedence.
     pub fn new(given: Option<u64>) -> Self {
         Self { given, root: PathBuf::from("/") }
     }
 
-    /// What the container may use or, without a limit of its own, what the machine has. `None` if neither is known.
+    /// The container's memory limit, or else the machine's total memory. `None` if neither is known.
     pub fn available_bytes(&self) -> Option<u64> {
         let machine = self.kib("proc/meminfo", "MemTotal:");
-        // Without a limit, version 1 of cgroups names one that no machine reaches.
+        // cgroups v1 reports "unlimited" as a huge number.
         self.container_limits().into_iter().chain(machine).min()
     }
 
@@ -44,7 +44,7 @@ impl ProcessMemory {
             let mut parts = line.splitn(3, ':').skip(1);
             let (Some(controllers), Some(path)) = (parts.next(), parts.next()) else { continue };
             let (mount, names): (_, &[&str]) = match controllers {
-                // From `memory.high` on, the process is slowed down until it hardly moves.
+                // Above `memory.high`, the kernel throttles the process almost to a halt.
                 "" => ("sys/fs/cgroup", &["memory.max", "memory.high"]),
                 _ if controllers.split(',').any(|controller| controller == "memory") => {
                     ("sys/fs/cgroup/memory", &["memory.limit_in_bytes"])
@@ -61,8 +61,7 @@ impl ProcessMemory {
 }
 
 impl MemoryMeter for ProcessMemory {
-    /// Files that the kernel keeps in memory are not counted, though containers count them: it gives them up when memory
-    /// is needed.
+    /// Excludes the page cache, although containers count it, because the kernel reclaims it when memory is needed.
     fn read(&self) -> MemoryUse {
         let status = "proc/self/status";
         let used = self.kib(status, "RssAnon:").or_else(|| self.kib(status, "VmRSS:"));

@@ -260,7 +260,7 @@ fn read_slot(file: &File, slot_len: u64, slot: u64) -> io::Result<Option<Vec<u8>
     if (crc32fast::hash(content) ^ SUM_MASK).to_le_bytes() != *sum {
         return Ok(None);
     }
-    // Before the checksum stands the length of the leaf, in as few bytes as this size of slot needs.
+    // The leaf's length precedes the checksum, in as few bytes as the slot size needs.
     let len_len = match slot_len {
         0..=0xFF => 1,
         0x100..=0xFFFF => 2,

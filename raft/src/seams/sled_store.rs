@@ -21,8 +21,8 @@ use vestibule_engine::Level;
 const LEAF_FANOUT: usize = 128;
 /// Bytes of memory for sled's cache. Small, because the store is mostly written and rarely read.
 const CACHE_BYTES: usize = 32 << 20;
-/// sled compresses every leaf that it writes. This level of zstd only drops what plainly repeats: level 1 takes several
-/// times as long, to save about a quarter of the disk.
+/// sled compresses every leaf that it writes. This zstd level removes only obvious repetition: level 1 takes several
+/// times as long to save about a quarter of the space.
 const COMPRESSION_LEVEL: i32 = -20;
 /// How often to log that sled is still opening its database.
 const NOTICE_INTERVAL: Duration = Duration::from_secs(10);
@@ -140,7 +140,7 @@ impl SledStore {
         Ok(Self { directory: directory.into(), shut_out: None, timeout, database })
     }
 
-    /// Makes the store part of a node's data directory. `shut_out` marks that so that older programs refuse it.
+    /// Attaches the store to a node's data directory. `shut_out` marks the directory so that older versions reject it.
     pub(crate) fn with_shut_out(self, shut_out: ShutOut) -> Self {
         Self { shut_out: Some(shut_out), ..self }
     }

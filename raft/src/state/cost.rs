@@ -1,5 +1,5 @@
-//! What the commands of a group have cost lately. It is counted by log time, so every replica has the same figure, and a
-//! new leader has it at once.
+//! Estimates the recent CPU cost of a group's commands. The estimate uses log time, so all replicas agree and a new
+//! leader has it at once.
 
 use vestibule_engine::Timestamp;
 
@@ -7,10 +7,10 @@ use vestibule_engine::Timestamp;
 /// `docs/performance.md`.
 const ENTRY_MICROS: f64 = 1_000.0;
 const COMMAND_MICROS: f64 = 14.0;
-/// After so many seconds, an entry counts about a third.
+/// The decay time constant: after this many seconds an entry's weight is about a third.
 const DECAY_SECS: f64 = 10.0;
 
-/// A mean in which old entries fade.
+/// An exponentially weighted moving average.
 #[derive(Debug, Default)]
 pub(super) struct Cost {
     micros_a_second: f64,

@@ -13,11 +13,12 @@ use vestibule_engine::{
 pub(crate) trait Machine: Send + Sync {
     /// Applies a batch. If a command does not decode or needs a newer program, fails and changes nothing.
     fn apply(&mut self, at: Timestamp, commands: &[Bytes]) -> Result<Vec<Reply>, DecodeError>;
-    /// What a command would add to the state for good, if anything.
+    /// The kind of permanent state that a command would add, if any.
     fn growth(&self, command: &[u8]) -> Result<Option<Growth>, DecodeError>;
-    /// Begins to answer a query: see [`StateMachine::look`]. With a time the answer is [as of](StateMachine::as_of) that.
+    /// Runs the first step of a query: see [`StateMachine::look`]. Given a time, the answer is
+    /// [adjusted](StateMachine::as_of) to it.
     fn look(&self, at: Option<Timestamp>, query: &[u8]) -> Result<QueryProgress, DecodeError>;
-    /// Takes the next look for a query.
+    /// Runs the next step of a query.
     fn look_on(&self, at: Option<Timestamp>, rest: Unfinished) -> QueryProgress;
     fn now(&self) -> Timestamp;
     fn next_due(&self) -> Option<Timestamp>;
@@ -48,13 +49,13 @@ impl<T> Unencoded<T> {
     }
 }
 
-/// What one look at a machine gave for a query.
+/// The result of one query step.
 pub(crate) enum QueryProgress {
     Answer(Unencoded<Vec<u8>>),
     More(Unfinished),
 }
 
-/// A query that needs another look: the [`Rest`] for a machine of this kind.
+/// A query that needs another step: the type-erased [`QueryContinuation`].
 pub(crate) struct Unfinished(Box<dyn Any + Send>);
 
 struct Typed<M> {
@@ -222,7 +223,7 @@ fn check_program(needs: Needs, program_level: Level) -> Result<(), DecodeError> 
     )))
 }
 
-/// What is known about a command before it is proposed.
+/// The properties of a command, determined before it is proposed.
 pub(crate) struct Checked {
     /// Whether it changes the cluster itself, which only operators and nodes may do.
     pub(crate) is_for_operators: bool,
@@ -230,7 +231,7 @@ pub(crate) struct Checked {
     pub(crate) registers_node: bool,
     /// The level that the group must have to apply it.
     pub(crate) level: Level,
-    /// What it adds to the state for good, unless that is there already.
+    /// The kind of permanent state that it adds, unless that state already exists.
     pub(crate) growth: Option<Growth>,
 }
 
@@ -254,7 +255,7 @@ pub(crate) fn is_for_operators(group: GroupId, query: &[u8]) -> bool {
         && codec::decode(query).is_ok_and(|query: vestibule_engine::DirectoryQuery| query.is_for_operators())
 }
 
-/// A command without content, by which a leader tells the machine the time when something is due.
+/// An empty command by which a leader advances log time when something is due.
 pub(crate) fn tick(group: GroupId) -> Bytes {
     let bytes = if group == GroupId::DIRECTORY {
         codec::encode(&Envelope { request: None, command: Directory::tick() })

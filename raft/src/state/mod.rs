@@ -20,10 +20,10 @@ const COMMANDS_PER_SLICE: usize = 512;
 /// The most events copied at once. Applying waits meanwhile.
 const EVENTS_PER_READ: usize = 64;
 
-/// What has not changed for so long is packed, unless a node is told otherwise.
+/// By default, data that is unchanged for this long is compressed.
 pub(crate) const PACK_AFTER: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 
-/// The time that was so long before `now`.
+/// Subtracts a duration from `now`.
 pub(crate) fn earlier(now: Timestamp, by: Duration) -> Timestamp {
     Timestamp(now.0.saturating_sub(u64::try_from(by.as_millis()).unwrap_or(u64::MAX)))
 }
@@ -50,7 +50,7 @@ pub struct GroupState {
     group: GroupId,
     applied: RwLock<Applied>,
     progress: watch::Sender<Progress>,
-    /// Queries that need more than one look take turns. So however many there are, they use one processor.
+    /// Serialises multi-step queries, so that together they use at most one core.
     turns: Semaphore,
     /// Counts the changes, once the group is written to checkpoints.
     dirt: OnceLock<Arc<DirtyBytes>>,
@@ -117,7 +117,7 @@ impl Applied {
         Self { machine, last, membership, backlog: Backlog::default(), cost: cost::Cost::default() }
     }
 
-    /// Counts the commands, and takes the changes from the machine once there were [`COMMANDS_A_SLICE`].
+    /// Counts the commands, and takes the changes from the machine once there were [`COMMANDS_PER_SLICE`].
     fn note_changes(&mut self, commands: usize) {
         self.backlog.commands += commands;
         if self.backlog.commands >= COMMANDS_PER_SLICE {
@@ -177,7 +177,7 @@ impl GroupState {
         self.applied.write().expect("a machine that panicked has stopped the node")
     }
 
-    /// Tells how far the group's log has been applied.
+    /// Subscribes to the group's apply progress.
     pub fn watch(&self) -> watch::Receiver<Progress> {
         self.progress.subscribe()
     }
@@ -187,8 +187,8 @@ impl GroupState {
         *self.progress.borrow()
     }
 
-    /// Answers an encoded query, in as many looks at the state as it needs. Entries are applied between two looks.
-    /// Returns the position of the state at the first one: the answer has everything up to there.
+    /// Answers an encoded query in as many steps as it needs. Entries may be applied between steps. Returns the
+    /// position at the first step: the answer includes everything up to there.
     pub fn query(&self, query: &[u8]) -> Result<(Vec<u8>, Progress), String> {
         let (mut looked, progress) = self.look(None, query)?;
         loop {
@@ -199,8 +199,8 @@ impl GroupState {
         }
     }
 
-    /// The same as of now, for callers who wait: between two looks, other tasks and other queries have their turn. While
-    /// nothing can be applied, the answer says of what is overdue that it ends later.
+    /// Like [`Self::query`], but evaluated at `now` and yielding to other tasks and queries between steps. While
+    /// nothing can be applied, overdue deadlines are reported as extended.
     pub(crate) async fn query_now(&self, now: Timestamp, query: &[u8]) -> Result<(Vec<u8>, Progress), String> {
         let (mut looked, progress) = self.look(Some(now), query)?;
         loop {
@@ -224,7 +224,7 @@ impl GroupState {
         self.read().machine.look_on(at, rest)
     }
 
-    /// What an encoded command would add to the state for good, if anything.
+    /// The kind of permanent state that an encoded command would add, if any.
     pub(crate) fn growth(&self, command: &[u8]) -> Option<Growth> {
         self.read().machine.growth(command).ok()?
     }
@@ -239,7 +239,7 @@ impl GroupState {
             let looked = self.read().machine.events(next, wanted);
             let found = match looked {
                 Ok(found) => found.encode(),
-                // These events were dropped since the last look. The next call reports it.
+                // These events were evicted since the previous batch was copied. The next call reports the gap.
                 Err(_) if !events.is_empty() => return Ok(events),
                 Err(oldest) => return Err(oldest),
             };
@@ -268,7 +268,7 @@ impl GroupState {
         self.read().machine.now()
     }
 
-    /// The processor time that the commands of the last seconds take on all nodes, in microseconds a second.
+    /// The recent CPU cost of the group's commands on all nodes, in microseconds per second.
     pub(crate) fn cost_micros(&self, now: Timestamp) -> u64 {
         self.read().cost.micros_a_second(now)
     }
@@ -278,12 +278,12 @@ impl GroupState {
         self.read().machine.opening_near(now)
     }
 
-    /// Whether a tick at this time would forget replies or events.
+    /// Whether a tick at this time would evict replies or events.
     pub(crate) fn has_expired(&self, at: Timestamp) -> bool {
         self.read().machine.has_expired(at)
     }
 
-    /// Takes a short step in packing what has not changed since `before`. Returns whether there is another.
+    /// Compresses a small amount of the data that is unchanged since `before`. Returns whether more remains.
     pub(crate) fn tidy(&self, before: Timestamp) -> bool {
         self.write().machine.tidy(before)
     }
@@ -449,7 +449,7 @@ mod tests {
         let DirectoryAnswer::Organisations(found) = codec::decode(&answer).expect("it is an answer") else {
             panic!("another answer")
         };
-        // Each is there once, the new ones too.
+        // Each organisation appears once, including the new ones.
         assert!(found.is_sorted_by(|one, other| one.organisation < other.organisation));
         assert_eq!(found.len() as u64, 100 * (60 + looks - 1));
     }

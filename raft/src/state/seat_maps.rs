@@ -1,19 +1,19 @@
-//! One copy of each seat map for all groups of a process. The dates of a house are spread over the groups, and a map takes
-//! more than a hundred bytes a seat.
+//! Interns seat maps, so that all groups of a process share one copy. A venue's showtimes are spread over the groups,
+//! and a map takes more than a hundred bytes per seat.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, Weak};
 use vestibule_engine::SeatMap;
 
-/// Maps never change, so nothing that a group does depends on what is here.
+/// Maps are immutable, so this cache cannot affect a group's behaviour.
 static KNOWN: Mutex<Known> = Mutex::new(Known { maps: BTreeMap::new(), sweep_at: SWEEP_MIN });
 
-/// With fewer maps than this, nobody looks for those that are gone.
+/// Dead entries are not swept while there are fewer maps than this.
 const SWEEP_MIN: usize = 64;
 
 struct Known {
     maps: BTreeMap<[u8; 32], Weak<SeatMap>>,
-    /// With so many entries, those of maps that no group has any more are removed.
+    /// The size at which unused maps are next swept.
     sweep_at: usize,
 }
 

@@ -8,7 +8,7 @@ use tokio::sync::{mpsc, oneshot};
 /// The most reads that may wait.
 const JOBS_MAX: usize = 64;
 
-/// A place in a segment.
+/// A byte range in a segment.
 pub(super) struct SegmentRange {
     pub(super) segment: Segment,
     pub(super) offset: u64,
@@ -20,7 +20,7 @@ struct Job {
     answer: oneshot::Sender<Vec<io::Result<Vec<u8>>>>,
 }
 
-/// Reads the spots in order, until `is_wanted` returns false.
+/// Reads the ranges in order, until `is_wanted` returns false.
 pub(super) async fn read_all(spots: Vec<SegmentRange>, is_wanted: impl Fn() -> bool) -> Vec<io::Result<Vec<u8>>> {
     let mut found = Vec::with_capacity(spots.len());
     for SegmentRange { segment, offset, len } in spots {
@@ -49,7 +49,7 @@ impl ColdReader {
         (Self(jobs), task)
     }
 
-    /// Reads the spots.
+    /// Reads the ranges.
     pub(super) async fn read(&self, spots: Vec<SegmentRange>) -> io::Result<Vec<io::Result<Vec<u8>>>> {
         let ended = || io::Error::other("the reader of the log has ended");
         let (answer, answered) = oneshot::channel();

@@ -16,7 +16,7 @@ pub(crate) struct Place {
 #[derive(Debug, Clone)]
 struct Slot {
     position: LogPosition,
-    /// Grows with every entry of any group of the node. Tells which entries are oldest.
+    /// A counter over the entries of all groups, which orders them by age.
     stamp: u64,
     body: Option<EntryBody>,
     place: Option<Place>,
@@ -54,7 +54,7 @@ impl GroupLog {
         self.slots.front().map(|slot| slot.position.index)
     }
 
-    /// Adds an entry. Fails with the expected index if this is another one.
+    /// Appends an entry. Fails with the expected index if the entry's index differs.
     pub(crate) fn append(
         &mut self,
         stamp: u64,

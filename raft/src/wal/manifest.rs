@@ -66,8 +66,8 @@ impl Slots {
         Self([slot(0), slot(1)])
     }
 
-    /// The newer valid slot. An invalid one beside it was being written, or is the older one. Anything that it alone
-    /// knew shows in the segments, which are checked anyway.
+    /// The newer valid slot. An invalid second slot is either a torn write or the older one. Any information that only
+    /// it held is also in the segments, which are checked anyway.
     pub(crate) fn newest(&self) -> Result<(u64, Extent), BadStamp> {
         match (self.0[0], self.0[1]) {
             (Ok(first), Ok(second)) => Ok(if first.0 > second.0 { first } else { second }),

@@ -79,7 +79,7 @@ impl Default for WalConfig {
     fn default() -> Self {
         Self {
             // An idle node has two segments and the ballast: 64 MiB. The largest entry is then 8 MiB; a venue of
-            // 100,000 seats needs 3 of them. Starting a segment costs four syncs, about 2 ms here: 1 % of the time when
+            // 100,000 seats needs 3 MiB. Starting a segment costs four syncs, about 2 ms here: 1 % of the time when
             // writing 100 MB/s.
             segment_len: 16 << 20,
             resident_bytes_max: 64 << 20,
@@ -113,7 +113,7 @@ struct Item {
     bytes: usize,
     /// Whether it must not be split over several frames. It fits into one.
     is_whole: bool,
-    /// `None` for a commit point: nobody waits for it, so it is no reason for a sync.
+    /// `None` for a commit point, which has no waiter and does not trigger a sync.
     on_flushed: Option<OnFlushed>,
     space: Option<OwnedSemaphorePermit>,
 }
@@ -161,7 +161,7 @@ struct Shared {
     instruments: WalInstruments,
 }
 
-/// What the syncer measures.
+/// The syncer's metrics.
 #[derive(Debug, Default)]
 pub(crate) struct WalInstruments {
     /// The durations of syncs.
@@ -186,7 +186,7 @@ pub struct WalStats {
     pub frames: u64,
     /// Records in them.
     pub records: u64,
-    /// Bytes of them.
+    /// Their size in bytes.
     pub bytes: u64,
     /// Time spent in syncs, in nanoseconds.
     pub sync_nanos: u64,
@@ -286,7 +286,7 @@ impl Wal {
         *lock(&self.shared.stats)
     }
 
-    /// What operators call the log's disk.
+    /// The disk's name, as shown to operators.
     pub(crate) fn disk_name(&self) -> String {
         self.shared.disk.name()
     }
@@ -305,7 +305,7 @@ impl Wal {
         self.shared.is_out_of_room()
     }
 
-    /// Tells whether the disk is full. While it is, the node must not write anything new that it can refuse.
+    /// Subscribes to the disk-full state. While the disk is full, the node must reject every write that it can.
     pub fn watch_full(&self) -> watch::Receiver<bool> {
         self.shared.full.subscribe()
     }
@@ -359,7 +359,7 @@ impl Shared {
         Ok(())
     }
 
-    /// Why the log accepts nothing any more.
+    /// The error returned once the log has failed or is closed.
     fn ended(&self) -> io::Error {
         self.check_open().err().unwrap_or_else(closed)
     }
@@ -428,7 +428,7 @@ impl WalGroup {
         lock(&self.log).is_pending(index)
     }
 
-    /// Whether the disk is full. While it is, the node must not write anything new that it can refuse.
+    /// Whether the disk is full. While it is, the node must reject every write that it can.
     pub fn is_disk_full(&self) -> bool {
         *self.shared.full.borrow()
     }
@@ -557,7 +557,7 @@ impl WalGroup {
         self.read_by(Some(&self.shared.cold_reader), start, end, bytes_max).await
     }
 
-    /// The same, but may block the calling thread. For tools that read a node from outside.
+    /// Like [`Self::read`], but may block the calling thread. For tools that inspect a node from outside.
     pub async fn read_here(&self, start: u64, end: u64, bytes_max: usize) -> io::Result<Vec<(LogPosition, EntryBody)>> {
         self.read_by(None, start, end, bytes_max).await
     }
@@ -609,7 +609,7 @@ impl WalGroup {
         Ok(SegmentRange { segment, offset: u64::from(place.offset), len: place.len as usize })
     }
 
-    /// Reads the spots. A spot whose segment is gone gives an error in its place.
+    /// Reads the ranges. A range whose segment was dropped yields an error.
     async fn read_spots(
         &self,
         reader: Option<&ColdReader>,

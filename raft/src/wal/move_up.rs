@@ -130,7 +130,7 @@ mod tests {
         let log = wal.group(GROUP);
         let found = read_all(&log).await;
         assert_eq!((&found[..8], found.len(), log.vote(), log.committed()), (&before[..], 9, vote, committed));
-        // The same after a purge.
+        // Repeat after a purge.
         log.purge(at(5)).await.expect("purges are saved");
         assert_eq!(log.move_up().await.expect("the disk works"), MovedUp::Done);
         wal.close().await;

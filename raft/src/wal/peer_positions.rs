@@ -1,7 +1,7 @@
-//! A small file that records how far the logs of other nodes had got, for [`crate::peers::ages`].
+//! Persists the last known log position of each peer, for [`crate::peers::rollback`].
 //!
-//! It has two slots, written in turn, so that one is always valid. It is written when something changes, at most once a
-//! second. If it is damaged or missing the node starts anyway, without that knowledge.
+//! The file has two slots, written alternately so that one is always valid. It is written on change, at most once a
+//! second. If it is corrupt or missing, the node starts without these positions.
 
 use super::manifest::SLOT_LEN as PAGE_LEN;
 use super::record::RecordBody;
@@ -28,7 +28,7 @@ const NODE_WORDS: usize = 5;
 /// The shortest time between two writes.
 const INTERVAL: Duration = Duration::from_secs(1);
 
-/// How far a node's log had got when it was last heard from.
+/// A peer's log position at the last contact.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Sighting {
     /// The incarnation of its data.
@@ -145,7 +145,7 @@ impl Wal {
         self.shared.frames.load(Ordering::SeqCst)
     }
 
-    /// How far the logs of other nodes had got. Changes made here are written to disk.
+    /// The peers' last known log positions. Changes are persisted.
     pub(crate) fn seen(&self) -> &watch::Sender<Seen> {
         &self.shared.seen
     }

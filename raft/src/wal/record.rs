@@ -57,7 +57,7 @@ impl EntryBody {
     }
 }
 
-/// What a record says about its group.
+/// The content of a record.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum RecordBody {
     /// An entry of the Raft log.
@@ -97,7 +97,7 @@ pub(crate) const FRAME_HEADER_LEN: usize = 32;
 pub(crate) const RECORD_HEADER_LEN: usize = 48;
 const FRAME_MAGIC: u32 = 0x4c57_5356;
 
-/// Why bytes are no frame or record.
+/// A decoding error of a frame or record.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Malformed(pub(crate) String);
 

@@ -97,7 +97,7 @@ impl OpenError {
     }
 }
 
-/// What opening the log found.
+/// The result of log recovery.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct RecoveryReport {
     /// Segments read.

@@ -8,8 +8,8 @@ use std::collections::BinaryHeap;
 use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex};
 
-/// Entries are evicted whenever this part of the budget has been added, until that much is free. Not more often,
-/// because it looks at all groups.
+/// Eviction runs each time `1 / PART` of the budget has been appended, and frees that much. It scans all groups, so it
+/// should not run more often.
 const PART: usize = 8;
 
 impl Shared {

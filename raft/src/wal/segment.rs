@@ -13,7 +13,8 @@ const NAME_SUFFIX: &str = ".wal";
 pub(crate) const SPARE_NAME: &str = "spare";
 /// The suffix of a segment that was dropped, and waits to become the spare.
 const USED_SUFFIX: &str = ".used";
-/// The most such files. Segments are dropped several at a time, and each that is deleted has to be zeroed again.
+/// The maximum number of recycled files. Segments are dropped several at a time, and replacing a deleted file means
+/// zeroing a new one.
 const USED_MAX: usize = 8;
 /// A segment that is being made without a spare. It is renamed when it has its full length.
 const SEGMENT_DRAFT_NAME: &str = "segment.draft";

@@ -32,7 +32,7 @@ const PLENTY_INTERVAL: Duration = Duration::from_secs(2);
 /// More than a fast disk can write in [`PLENTY_INTERVAL`].
 const PLENTY: u64 = 16 << 30;
 
-/// A disk with less free space than so many ballasts or segments keeps no segments that were dropped.
+/// Dropped segments are kept for reuse only while free space is at least this multiple of the ballast or segment size.
 const ROOMY_FACTOR: u64 = 32;
 
 impl Shared {
@@ -40,7 +40,7 @@ impl Shared {
         self.full.send_if_modified(|now| std::mem::replace(now, is_full) != is_full);
     }
 
-    /// Whether the disk had so much room at the last look that files may be kept which are not needed now.
+    /// Whether the last check found enough free space to keep unused files.
     pub(crate) fn is_roomy(&self) -> bool {
         let WalConfig { segment_len, ballast_len, .. } = self.config;
         self.free_bytes.load(Ordering::Relaxed) >= segment_len.max(ballast_len).saturating_mul(ROOMY_FACTOR)
@@ -55,8 +55,8 @@ impl Shared {
         self.config.queue_bytes_max.saturating_sub(self.queue_space.available_permits()) as u64
     }
 
-    /// Whether the rest of the last segment is kept for votes: once less than a quarter of it will be left after
-    /// writing what is queued.
+    /// Whether the rest of the last segment is reserved for votes. This is the case once the queued writes leave less
+    /// than a quarter of it.
     pub(crate) fn is_out_of_room(&self) -> bool {
         let reserve = self.config.segment_len / 4 + self.queued_bytes();
         self.is_last_segment.load(Ordering::Relaxed) && self.head_left.load(Ordering::Relaxed) < reserve

@@ -14,8 +14,8 @@ const MAGIC_LEN: usize = 8;
 /// Length of a stamp without its words.
 const BASE_LEN: usize = 48;
 
-/// The node that a log belongs to. It stands in every file, so that a file from another node, another cluster, or an
-/// earlier data directory of this node is never mistaken for its own.
+/// The node that a log belongs to. Every file records its owner, so that files from another node, another cluster, or
+/// an earlier data directory of this node are rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Owner {
     /// A hash of the cluster's name.
@@ -84,7 +84,7 @@ pub(crate) fn decode<const WORDS: usize>(
     Ok(std::array::from_fn(|at| words[at]))
 }
 
-/// The same for a number of words that is known only at run time.
+/// Like [`decode`], for a word count that is known only at run time.
 pub(crate) fn decode_words(
     magic: [u8; MAGIC_LEN],
     owner: Owner,

@@ -21,7 +21,7 @@ pub(crate) struct Head {
     pub(crate) offset: u64,
     /// The number of the next frame.
     pub(crate) next_sequence: u64,
-    /// What the log on disk says about each group.
+    /// Each group's durable metadata.
     pub(crate) written: BTreeMap<GroupId, Written>,
     /// The last entry of each group in each segment.
     pub(crate) extents: Extents,
@@ -70,8 +70,8 @@ impl Extents {
     }
 }
 
-/// What the log on disk says about a group, apart from its entries. Every new segment repeats it, so that older
-/// segments can be dropped. It is behind the group's memory by what is still queued.
+/// A group's durable metadata. Every new segment repeats it, so that older segments can be dropped. It lags the
+/// in-memory state by the queued writes.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct Written {
     /// The chain value for the group's next record.
@@ -137,8 +137,8 @@ fn refuse(waiting: Vec<Waiting>, error: &io::Error) {
     }
 }
 
-/// Takes the items for the next frames. Commit points alone cause no write: they wait for another item, or for the end
-/// of the log.
+/// Takes the items for the next frames. Commit points alone cause no write: they wait for another item, or until the
+/// log is closed.
 fn pick(queue: &mut VecDeque<Item>, is_last: bool, bytes_max: usize) -> Option<Vec<Item>> {
     if queue.iter().all(|item| item.on_flushed.is_none()) && !is_last {
         return None;
@@ -268,7 +268,7 @@ impl Syncer {
         self.head.segment = Some(segment);
         self.head.offset = SEGMENT_HEADER_LEN;
         self.shared.note_head(&self.head);
-        // Assume so until the next check of the disk.
+        // On a full disk, assume that this is the last segment until the next disk check.
         self.shared.is_last_segment.store(*self.shared.full.borrow(), Ordering::Relaxed);
         lock(&self.shared.stats).segments += 1;
         self.shared.spare_taken.notify_one();

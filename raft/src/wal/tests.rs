@@ -1,5 +1,4 @@
-//! The log on the real file system: writes are read back, an unfinished write is cut off, damage is reported with its
-//! place.
+//! WAL tests on the real file system: writes are read back, torn writes are truncated, and corruption is located.
 
 use super::record::{FRAME_HEADER_LEN, RecordBody};
 use super::*;
@@ -341,7 +340,7 @@ async fn dropped_segments_are_recycled() {
     let dir = tempfile::tempdir().expect("a temporary directory");
     let (wal, _) = open(dir.path()).await.expect("it opens");
     let log = wal.group(GROUP);
-    // Open files keep their numbers from being given to new ones.
+    // Keep the files open so that their inode numbers are not reused.
     let (mut files, mut next, mut counts) = (BTreeMap::new(), 0, Vec::new());
     for _ in 0..3 {
         while segment_files(dir.path()).len() < 5 {

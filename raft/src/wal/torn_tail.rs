@@ -1,9 +1,9 @@
-//! The mark that the end of the log was cut off, so that the node may have forgotten what it held: see
-//! [`crate::host::unsettled`].
+//! The torn-tail marker: records that the log's last frame was truncated, so its content may be lost. See
+//! [`crate::host::vote_recovery`].
 //!
-//! An incomplete last frame was either being written when the power failed, or was durable and is damaged now. Nothing
-//! tells which. So the mark is written durably before the frame is cut off. It stands in a sector of the manifest that
-//! neither slot uses, because a full disk may have no room for another file.
+//! An incomplete last frame is either a torn write or a durable frame that was corrupted later, and the two are
+//! indistinguishable. So the marker is made durable before the frame is truncated. It is stored in an unused sector of
+//! the manifest, because a full disk may have no room for another file.
 
 use super::manifest::{MANIFEST_NAME, SLOT_LEN};
 use super::peer_positions::SEEN_NAME;
@@ -34,9 +34,8 @@ pub(super) async fn mark(manifest: &dyn DiskFile, owner: Owner, frame: u64) -> i
     manifest.sync_data().await
 }
 
-/// Accepts the log of a stopped node as it is: removes the mark that its end was cut off, and the record of how far
-/// other nodes' logs had got. Both protect against votes and entries that this node has forgotten. The caller takes
-/// that risk.
+/// Force-accepts a stopped node's log: removes the torn-tail marker and the record of the peers' log positions. Both
+/// guard against lost votes and entries, so the caller takes that risk.
 pub async fn accept(disk: &dyn Disk) -> io::Result<()> {
     clear(disk).await?;
     match disk.remove(SEEN_NAME).await {
@@ -53,7 +52,7 @@ async fn clear(disk: &dyn Disk) -> io::Result<()> {
     manifest.sync_data().await
 }
 
-/// Removes the mark once nothing is unsettled any more, unless the log is closed before.
+/// Removes the marker once all groups have recovered, unless the log is closed first.
 pub(super) async fn keep(shared: Arc<Shared>) {
     let (mut is_cut, mut stopping) = (shared.is_cut.subscribe(), shared.stopping.subscribe());
     let is_settled = async { is_cut.wait_for(|is_cut| !is_cut).await.is_ok() };
@@ -68,12 +67,12 @@ pub(super) async fn keep(shared: Arc<Shared>) {
 }
 
 impl Wal {
-    /// Whether the end of the log was cut off, and what it may have held is not settled yet.
+    /// Whether the log tail was truncated and the node has not recovered yet.
     pub(crate) fn is_cut(&self) -> bool {
         *self.shared.is_cut.borrow()
     }
 
-    /// Everything that the part cut off may have held is settled.
+    /// Records that all groups have recovered from the truncation.
     pub(crate) fn note_settled(&self) {
         self.shared.is_cut.send_replace(false);
     }

@@ -17,7 +17,7 @@ use std::io;
 use std::path::Path;
 use vestibule_engine::GroupId;
 
-/// What the records of a group imply for its next one.
+/// The values expected of a group's next record.
 #[derive(Default)]
 struct Known {
     /// The chain value of the next record. `None` after damage, and at the start of a log whose first segments were

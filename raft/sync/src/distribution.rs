@@ -6,7 +6,7 @@ use std::time::Duration;
 /// Buckets: up to 1, up to 2, up to 4 and so on; the last takes the rest.
 const BUCKETS: usize = 25;
 
-/// How often which sizes occurred, by powers of two.
+/// A histogram with power-of-two buckets.
 #[derive(Debug)]
 pub struct Distribution {
     counts: [AtomicU64; BUCKETS],
@@ -19,10 +19,10 @@ impl Default for Distribution {
     }
 }
 
-/// A histogram as it was at some moment.
+/// A snapshot of a histogram.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Observed {
-    /// For each bucket, how many values fell into it and no smaller one.
+    /// The non-cumulative count of each bucket.
     pub counts: [u64; BUCKETS],
     /// The sum of all values.
     pub sum: u64,

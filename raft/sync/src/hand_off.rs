@@ -31,7 +31,7 @@ impl<T> Default for HandOff<T> {
 }
 
 impl<T> HandOff<T> {
-    /// Queues `item` and wakes the worker. Gives it back once the end has begun.
+    /// Queues `item` and wakes the worker. Returns the item if the queue is finishing or closed.
     pub fn push(&self, item: T) -> Result<(), T> {
         self.state.change(|state| {
             if state.is_finishing {
@@ -42,14 +42,14 @@ impl<T> HandOff<T> {
         })
     }
 
-    /// Changes the queued work, without waking the worker. `None` once the end has begun.
+    /// Changes the queued work without waking the worker. `None` if the queue is finishing or closed.
     pub fn amend<R>(&self, amend: impl FnOnce(&mut VecDeque<T>) -> R) -> Option<R> {
         self.state.look(|state| (!state.is_finishing).then(|| amend(&mut state.items)))
     }
 
-    /// For the worker: waits until `pick` takes something from the queue, and gives that. `pick` is told whether the
-    /// end has begun, and then has to take something while anything is left. `None` once the end has begun and `pick`
-    /// took nothing.
+    /// For the worker: waits until `pick` takes something from the queue, and returns it. `pick`'s second argument is
+    /// whether the queue is finishing; it must then take something while any work is left. Returns `None` once the
+    /// queue is finishing and `pick` took nothing.
     pub async fn take<R>(&self, mut pick: impl FnMut(&mut VecDeque<T>, bool) -> Option<R>) -> Option<R> {
         self.state
             .wait_for(|state| match pick(&mut state.items, state.is_finishing) {

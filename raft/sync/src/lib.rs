@@ -1,17 +1,17 @@
-//! What the threads of a node share. Each part is small enough that a test can try every interleaving of its users.
+//! A node's synchronisation primitives. Each is small enough to be tested in every thread interleaving.
 //!
-//! - [`monitor`]: a value behind a lock, and the one task that waits for it. The rest is built on it.
-//! - [`hand_off`]: a queue of work for one worker, whose end loses nothing. It feeds the log's syncer.
-//! - [`proposal_queue`]: commands on their way to a group's proposer, fair between callers.
-//! - [`distribution`]: histograms that any number of threads add to.
+//! - [`monitor`]: a value behind a lock, with one waiting task. The queues are built on it.
+//! - [`hand_off`]: a single-consumer work queue that loses nothing on shutdown. It feeds the log's syncer.
+//! - [`proposal_queue`]: a fair queue of commands for a group's proposer.
+//! - [`distribution`]: lock-free histograms.
 //!
-//! `just loom` tries the interleavings: it builds this crate with `--cfg loom`, which puts loom's lock and atomics in
-//! place of the standard library's, and runs `tests/loom.rs`.
+//! `just loom` explores the interleavings: it builds this crate with `--cfg loom`, which substitutes loom's lock and
+//! atomics for the standard library's, and runs `tests/loom.rs`.
 //!
-//! Everything else that threads share is a value behind one lock, or a channel of tokio, which tokio tests itself. That
-//! includes the feed of events: events are part of the applied state behind its lock, a `watch` channel gives the last
-//! sequence number, and each reader asks for the events after its own. A reader that is too slow gets the oldest number
-//! that is kept.
+//! All other shared state is behind one lock or in a tokio channel, which tokio tests itself. That includes the event
+//! feed: events are part of the locked applied state, a `watch` channel publishes the last sequence number, and each
+//! reader requests the events after its own position. A reader that falls too far behind gets the oldest retained
+//! sequence number.
 
 #![cfg_attr(not(test), warn(clippy::disallowed_methods, clippy::disallowed_types))]
 

@@ -5,9 +5,9 @@ use std::fmt;
 use std::future::poll_fn;
 use std::task::{Poll, Waker};
 
-/// A value behind a lock. Any thread may look at it and change it; one task at a time may wait.
+/// A value behind a lock. Any thread may read and change it; one task at a time may wait.
 ///
-/// The waiter looks at the value and leaves its waker under the same lock, so no change falls between the two.
+/// The waiter checks the value and registers its waker under the same lock, so no wake-up is lost.
 pub struct Monitor<S> {
     inner: Mutex<Inner<S>>,
 }
@@ -27,7 +27,7 @@ impl<S> Monitor<S> {
         self.inner.lock().expect("no holder of this lock panics")
     }
 
-    /// Looks at the value, or changes something that nobody waits for. `look` runs under the lock.
+    /// Accesses the value without waking the waiter. `look` runs under the lock.
     pub fn look<R>(&self, look: impl FnOnce(&mut S) -> R) -> R {
         look(&mut self.lock().value)
     }
@@ -44,8 +44,8 @@ impl<S> Monitor<S> {
         result
     }
 
-    /// Waits until `pick` returns something, and gives that. `pick` runs under the lock, at once and after every
-    /// change. Dropping the future before it is done takes nothing.
+    /// Waits until `pick` returns a value. `pick` runs under the lock, immediately and after every change. Cancel-safe:
+    /// dropping the future early takes nothing.
     pub async fn wait_for<R>(&self, mut pick: impl FnMut(&mut S) -> Option<R>) -> R {
         poll_fn(|context| {
             let mut inner = self.lock();

@@ -1,15 +1,14 @@
-//! Commands that wait for a group's proposer: bounded, and fair between callers.
+//! A bounded, fair queue of commands for a group's proposer.
 //!
-//! Each asker (a session) has a lane of its own, and the proposer takes from the lanes in turn. So a session with few
-//! commands waits for one round, not for everything that others have queued. If there is no room, the longest lane
-//! gives way: its newest command, which was not started, is refused. So a session that floods the queue is refused, and
-//! nobody else.
+//! Each session has its own lane, and the proposer serves the lanes round-robin. So a session with few commands waits
+//! for one round, not for the whole backlog. When the queue is full, the newest command of the longest lane is rejected
+//! before it starts. Load shedding therefore affects only the session that floods the queue.
 
 use crate::monitor::Monitor;
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
 
-/// Who queues a command: a session or, as [`Asker::NODE`], the node itself.
+/// The source of a command: a session or, as [`Asker::NODE`], the node itself.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Asker(pub u64);
 
@@ -18,24 +17,24 @@ impl Asker {
     pub const NODE: Self = Self(0);
 }
 
-/// Something that waits for its turn.
+/// A queued item.
 pub trait Waiting {
     /// Its length in bytes.
     fn bytes(&self) -> usize;
-    /// Whether nobody waits for its answer any more.
+    /// Whether its caller has stopped waiting.
     fn is_abandoned(&self) -> bool;
 }
 
-/// Bounds of a queue and of what is taken from it at a time.
+/// Limits of a queue and of its batches.
 #[derive(Debug, Clone, Copy)]
 pub struct Bounds {
-    /// How many may wait.
+    /// The maximum number of queued items.
     pub len_max: usize,
-    /// How many bytes of them may wait.
+    /// The maximum total size of queued items.
     pub bytes_max: usize,
-    /// How many are taken at a time.
+    /// The maximum number of items per batch.
     pub batch_len_max: usize,
-    /// How many bytes are taken at a time. A single one may be longer.
+    /// The maximum size of a batch. A single item may exceed it.
     pub batch_bytes_max: usize,
 }
 
@@ -52,7 +51,7 @@ impl<T> fmt::Debug for ProposalQueue<T> {
 }
 
 struct Lanes<T> {
-    /// None of them is empty.
+    /// No lane is empty.
     lanes: BTreeMap<Asker, Lane<T>>,
     /// Every asker that has a lane, once, in the order in which they are served.
     turns: VecDeque<Asker>,
@@ -83,19 +82,19 @@ impl<T: Waiting> ProposalQueue<T> {
         self.len() == 0
     }
 
-    /// Whether as much waits as is taken at a time.
+    /// Whether a full batch is queued.
     pub fn has_full_batch(&self) -> bool {
         self.lanes.look(|lanes| lanes.len >= self.bounds.batch_len_max || lanes.bytes >= self.bounds.batch_bytes_max)
     }
 
-    /// Queues `item`. Gives those for which there is no room: `item` itself, or some of a longer lane.
+    /// Queues `item`. Returns the items rejected for lack of room: `item` itself, or items of a longer lane.
     #[must_use = "refused commands need an answer"]
     pub fn push(&self, asker: Asker, item: T) -> Vec<T> {
         self.lanes.change(|lanes| lanes.push(self.bounds, asker, item))
     }
 
-    /// The next batch to propose, as soon as there is one: the lanes in turn, without commands whose answer nobody
-    /// waits for any more. `None` once the queue is closed. Only one task may call this.
+    /// Waits for the next batch, taken round-robin from the lanes and skipping abandoned commands. `None` once the
+    /// queue is closed. Only one task may call this.
     pub async fn next_batch(&self) -> Option<Vec<T>> {
         self.lanes
             .wait_for(|lanes| {
@@ -108,7 +107,7 @@ impl<T: Waiting> ProposalQueue<T> {
             .await
     }
 
-    /// Refuses everything from now on. Gives the commands that were still waiting.
+    /// Closes the queue, and returns the commands that were still queued.
     pub fn close(&self) -> Vec<T> {
         self.lanes.change(|lanes| {
             lanes.is_closed = true;
@@ -294,7 +293,7 @@ mod tests {
         assert_eq!(push(&queue, long(1, 3)), [(1, 3)]);
         assert_eq!(push(&queue, long(2, 0)), [(1, 2)]);
         assert_eq!(push(&queue, Item { bytes: 10_001, ..item(3, 0) }), [(3, 0)], "longer than the queue");
-        // Longer than a batch: it goes alone, and the short one behind it does not wait for ever.
+        // An oversized item forms its own batch, and does not starve the short one behind it.
         assert_eq!(push(&queue, item(3, 1)), []);
         assert_eq!(batch(&queue), [(1, 0)]);
         assert_eq!(batch(&queue), [(2, 0)]);

@@ -70,7 +70,7 @@ fn close_returns_untaken_work() {
         let worker = thread::spawn({
             let desk = desk.clone();
             move || {
-                // It fails at the first item, or ends before there is one.
+                // The worker fails at the first item, or ends before one arrives.
                 let first = block_on(desk.take(|items, _| items.pop_front()));
                 first.into_iter().chain(desk.close()).collect::<Vec<usize>>()
             }

@@ -61,7 +61,7 @@ fn fill(directory: &Path, log: &Path) -> BTreeMap<u64, [u8; 32]> {
     })
 }
 
-/// Loads what a node would start with. `Err` says why it would put the database aside.
+/// Loads the state as a starting node would. `Err` is the reason for quarantining the database.
 fn load(directory: PathBuf) -> Result<Loaded, String> {
     let store = SledStore::open(&directory, TIMEOUT).map_err(|error| error.to_string())?;
     let (tell, told) = std::sync::mpsc::channel();
@@ -134,7 +134,7 @@ fn flipped_bytes_are_never_served() {
         std::fs::write(&target, bytes).expect("files can be written");
         match load(copied) {
             Ok(loaded) if loaded == last => exact += 1,
-            // sled may take damage for an unfinished write. The node gets the rest from its log, or from another node.
+            // sled may treat corruption as a torn write. The node gets the rest from its log, or from another node.
             Ok((next, digest)) => {
                 assert_eq!(digests.get(&next), Some(&digest), "flip {flip}, byte {at} of {}: served", file.display());
                 older += 1;

@@ -1,4 +1,4 @@
-//! A client that does not reach the leader of a group goes through the other nodes.
+//! Other nodes forward the requests of a client that cannot reach the leader.
 
 use crate::support::{World, create, eventually, metric_value};
 use std::io;
@@ -43,7 +43,7 @@ async fn a_client_that_does_not_reach_the_leader_goes_through_another_node() {
     let unreached = || client.nodes().into_iter().filter(|node| node.unreached.is_some()).map(|node| node.node);
     eventually("it knows whom it does not reach", || async { unreached().eq([leader]).then_some(()) }).await;
 
-    // Once it reaches the leader again, it asks it directly.
+    // Once the leader is reachable again, the client calls it directly.
     blind.0.lock().expect("nobody panics").clear();
     eventually("it reaches all", || async { (unreached().count() == 0).then_some(()) }).await;
     assert!(create(&*client, 21).await.result.is_ok());

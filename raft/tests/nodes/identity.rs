@@ -1,4 +1,4 @@
-//! Checkpoints know their owner: those of another node are refused and not changed.
+//! Checkpoints record their owner: another node's checkpoints are rejected and left unchanged.
 
 use std::path::Path;
 use std::sync::Arc;

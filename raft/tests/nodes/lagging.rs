@@ -1,4 +1,4 @@
-//! A follower that was away for long catches up from the log, as long as it has the entries.
+//! A follower that was offline catches up from the log, as long as the log still has the entries.
 
 use crate::support::{TIMEOUT, World, create, eventually, metric_value};
 use futures::FutureExt;
@@ -48,7 +48,7 @@ async fn replica_reads_are_not_older_than_leader_reads() {
     assert!(create(&*writer, 1).await.result.is_ok());
     let leader = world.leader(GroupId::DIRECTORY).await;
     let late = (1..=3).find(|id| *id != leader).expect("two others");
-    // It asks the slow replica first.
+    // The client queries the slow replica first.
     let addresses = [late, leader].map(|id| world.addresses[&id].clone()).into();
     let reader: Arc<dyn Cluster> = GrpcCluster::new(addresses, Arc::new(TcpConnector));
     let query = DirectoryQuery::Groups;
@@ -107,7 +107,7 @@ async fn long_a_replica_that_catches_up_is_neither_read_from_nor_ready() {
     }
     let next = |id: u64| world.nodes[&id].node.state(GroupId::DIRECTORY).map_or(0, |state| state.progress().next_index);
     let agreed = next(leader);
-    // It hears from the leader at once, but gets the entries much later.
+    // The replica has leader contact at once, but gets the entries much later.
     world.delays[&away].store(1_000, Ordering::SeqCst);
     world.start_again(away).await;
     let next = |id: u64| world.nodes[&id].node.state(GroupId::DIRECTORY).map_or(0, |state| state.progress().next_index);

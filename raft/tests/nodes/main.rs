@@ -1,4 +1,4 @@
-//! Whole nodes in one process. One program, since each takes long to build.
+//! Integration tests with whole nodes in one process. They share one binary, since each binary is slow to build.
 
 mod support;
 

@@ -168,7 +168,7 @@ async fn a_dead_node_is_replaced_under_a_new_number_and_cannot_come_back_without
     world.stop(3).await;
     std::fs::remove_dir_all(world.directory_of(3)).expect("it can be removed");
 
-    // Under its old number it is refused, because it has forgotten its votes.
+    // The node is rejected under its old id, because it has lost its votes.
     world.start_again(3).await;
     let reason = tokio::time::timeout(TIMEOUT, world.nodes[&3].node.failed()).await.expect("it is told");
     assert!(reason.contains("new id"), "{reason}");
@@ -236,7 +236,7 @@ async fn a_node_of_another_cluster_is_not_let_in() {
     world.wait_to_be_added(4).await;
     let refused = world.admin().add_node(4, &world.addresses[&4]).await.expect_err("it is of another cluster");
     assert!(refused.to_string().contains(r#"started for the cluster "other", and this is "test""#), "{refused}");
-    // Nor can one join by itself. A later one of this cluster can.
+    // A foreign node cannot join by itself either. A later node of this cluster can.
     world.addresses.remove(&4);
     world.join(5).await;
     world.addresses.remove(&5);

@@ -1,4 +1,4 @@
-//! Nodes that run short of memory: nothing new is taken in that stays for good, and what is on sale sells on.
+//! Nodes that are low on memory reject new permanent state, while running sales continue.
 
 use crate::support::{TIMEOUT, World, eventually, metric_value};
 use std::sync::atomic::Ordering;
@@ -32,7 +32,7 @@ async fn tell(cluster: &GrpcCluster, request: u128, command: DirectoryCommand) -
     Ok((cluster as &dyn Cluster).propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await?.0)
 }
 
-/// Makes a house with a venue, and schedules a show there. Nobody finishes it but the cluster itself.
+/// Creates an organisation with a venue, and schedules a showtime there. Only the controller finishes the showtime.
 async fn schedule(cluster: &GrpcCluster) -> ShowtimeRecord {
     let found = CreateOrganisation { by: BY, name: "House".to_owned() };
     let details = EventDetails { title: "Play".to_owned(), ..EventDetails::default() };
@@ -90,7 +90,7 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
     })
     .await;
 
-    // What was accepted before is finished.
+    // A showtime that was accepted earlier is still finished.
     eventually("the showtime is active", || async {
         let query = DirectoryQuery::Showtime(accepted.showtime);
         let cluster: &dyn Cluster = &*cluster;
@@ -119,7 +119,7 @@ async fn low_memory_node_blocks_growth_but_not_sales() {
     let small = DirectoryCommand::CreateOrganisation(CreateOrganisation { by: BY, name: "Other".to_owned() });
     assert!(tell(&cluster, 5, small).await.is_ok_and(|reply| reply.result.is_ok()));
 
-    // Lines are last.
+    // Queue joins are the last to be rejected.
     let (showtime, shard) = (accepted.showtime, accepted.showtime.group());
     let open = Envelope { request: None, command: ShardCommand::OpenQueue(OpenQueue { showtime }) };
     let opened = (&*cluster as &dyn Cluster).propose::<Shard>(shard, &open, TIMEOUT).await;

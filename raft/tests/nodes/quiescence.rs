@@ -51,7 +51,7 @@ async fn groups_quiesce_wake_for_a_command_and_outlive_their_leaders() {
     // A command is applied by the same leader, although its lease has expired. Then the groups quiesce again.
     assert!(create(&*cluster, 2).await.result.is_ok());
     eventually("all groups at rest on all nodes again", || async { all_quiescent(&world) }).await;
-    // The same holds for a read.
+    // A read wakes the group in the same way.
     let cluster_of_all: &dyn Cluster = &*cluster;
     let (question, now) = (DirectoryQuery::Groups, Consistency::Linearizable);
     let groups = cluster_of_all.query::<Directory>(GroupId::DIRECTORY, &question, now, TIMEOUT);

@@ -11,8 +11,8 @@ async fn end_of(world: &World, id: u64) -> String {
     tokio::time::timeout(support::TIMEOUT, failed).await.expect("it ends")
 }
 
-/// A stopped cluster of three. Node 3 has data from before the last houses were created, and node 2 does not know of
-/// them. Returns the node that led when they were created, too.
+/// A stopped three-node cluster. Node 3 is rolled back to before the last organisations were created, and node 2 never
+/// received them. Also returns the node that led when they were created.
 async fn with_an_old_copy(organisations: std::ops::Range<u128>) -> (World, Option<u64>) {
     let mut world = World::of(3).await;
     let cluster = world.client_of_all();

@@ -1,5 +1,5 @@
-//! The last frame of a log is incomplete: it was either being written when the node died, or is damaged. It is cut off,
-//! and the node takes part in no election until it is settled what the frame may have held.
+//! A log's last frame is torn or corrupt. The node truncates it, and stays out of elections until it has recovered any
+//! vote or entries that the frame held.
 
 use crate::support::{World, create, eventually};
 use std::path::{Path, PathBuf};

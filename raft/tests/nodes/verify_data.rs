@@ -16,7 +16,7 @@ use vestibule_raft::wal::{LogPosition, Wal, WalConfig};
 
 const TIMEOUT: Duration = Duration::from_secs(20);
 
-/// Opens a directory that no node uses, with retries like [`look`].
+/// Opens a directory that no node uses, with retries like [`verify_with_retry`].
 fn open(path: &Path) -> DataDir {
     let deadline = Instant::now() + TIMEOUT;
     loop {
@@ -56,7 +56,7 @@ async fn fill(path: &Path, snapshot_entries: u64, commands: u128) {
         let reply = cluster.propose::<Directory>(GroupId::DIRECTORY, &envelope, TIMEOUT).await.expect("a reply");
         assert!(reply.0.result.is_ok(), "{reply:?}");
     }
-    // The shards are formed beside all that, and may take longer.
+    // The shards are formed concurrently, and may take longer.
     let deadline = Instant::now() + TIMEOUT;
     while ![1, 2].iter().all(|&shard| node.state(GroupId(shard)).is_some_and(|state| state.progress().next_index > 0)) {
         assert!(Instant::now() < deadline, "the shards are not formed");
@@ -69,8 +69,8 @@ fn verify_with_retry(path: &Path) -> Result<Report, VerifyError> {
     let deadline = Instant::now() + TIMEOUT;
     loop {
         match verify_once(path) {
-            // The sled of another test may have just started the program `sync`. Until that runs, it has inherited the
-            // lock.
+            // Another test's sled may have just forked `sync`, and the child holds the inherited lock until it
+            // executes.
             Err(VerifyError::InUse(_)) if Instant::now() < deadline => std::thread::yield_now(),
             looked => return looked,
         }

@@ -1,26 +1,26 @@
-//! The one door to every kind of broker.
+//! The common entry point for all kinds of broker.
 
 use crate::message::{Message, Unpublished};
 use crate::pool::{Pool, Publish};
 use crate::settings::BrokerSettings;
 use tokio_rustls::rustls::crypto::aws_lc_rs;
 
-/// Publishes to one broker. It connects when it has something to publish, and again after any trouble.
+/// Publishes to one broker. It connects lazily and reconnects after errors.
 pub struct Broker(Box<dyn Publish>);
 
-/// Why settings cannot be used. It repeats no value, since a secret may have been put in the wrong place.
+/// Why broker settings are invalid. Messages never quote values, because a secret may be under the wrong key.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum BrokerError {
     /// The program was built without this kind of broker.
     #[error("this program was built without {0}: build it with `--features {0}`")]
     NotBuiltIn(&'static str),
-    /// A key has a value that cannot work.
+    /// A setting has an invalid value.
     #[error("`{key}` {why}")]
     BadSetting {
         /// The key in the table.
         key: &'static str,
-        /// The rest of the sentence.
+        /// The problem, worded to follow the key.
         why: String,
     },
 }
@@ -30,7 +30,8 @@ impl Broker {
     ///
     /// Makes aws-lc the default provider of rustls in this process, unless there is one already.
     pub fn new(settings: &BrokerSettings) -> Result<Self, BrokerError> {
-        // `async-nats` needs a default when a server demands TLS of a `nats://` address. With `ring` built in there is none.
+        // `async-nats` needs a default crypto provider when a server requires TLS on a `nats://` URL. With `ring` also
+        // compiled in, rustls selects none.
         let _ = aws_lc_rs::default_provider().install_default();
         match settings {
             #[cfg(feature = "nats")]
@@ -48,9 +49,10 @@ impl Broker {
         }
     }
 
-    /// Publishes up to 256 messages of one key in order, within [`PATIENCE`](crate::PATIENCE).
+    /// Publishes up to 256 messages of one key in order, within [`PUBLISH_TIMEOUT`](crate::PUBLISH_TIMEOUT).
     ///
-    /// Calls with different keys can run at once. The future may be dropped at any moment: then send them all again.
+    /// Calls with different keys may run concurrently. The future may be dropped at any time; the caller must then
+    /// resend all the messages.
     pub async fn publish(&self, messages: &[Message]) -> Result<(), Unpublished> {
         self.0.publish(messages).await
     }

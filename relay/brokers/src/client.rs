@@ -1,17 +1,17 @@
-//! What each kind of broker must be able to do. Deadlines and reuse of connections are the pool's work.
+//! The trait that each broker protocol implements. The pool handles timeouts and connection reuse.
 
 use crate::message::Message;
 use crate::pool::PUBLISH_TIMEOUT;
 
-/// Speaks one broker's protocol.
+/// A client for one broker protocol.
 pub(crate) trait Client: Send + Sync + 'static {
-    /// A connection that is logged in. One call has it at a time, and dropping it closes it.
+    /// An authenticated connection. It serves one call at a time and closes when dropped.
     type Link: Send;
 
     fn connect(&self) -> impl Future<Output = Result<Self::Link, Failure>> + Send;
 
-    /// Sends `first`, and as many of `rest` as the broker stores with it in one step. Waits for the confirmation, and
-    /// says how many that were in all.
+    /// Sends `first` and as many of `rest` as the broker can store atomically with it. Waits for the confirmation and
+    /// returns the number of messages sent.
     fn send(
         &self,
         link: &mut Self::Link,
@@ -20,14 +20,14 @@ pub(crate) trait Client: Send + Sync + 'static {
     ) -> impl Future<Output = Result<usize, Failure>> + Send;
 }
 
-/// Why a step is not confirmed, in words for operators.
+/// Why a send was not confirmed, with a message for operators.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Failure {
-    /// The link is of no more use.
+    /// The connection is unusable.
     Broken(String),
-    /// The broker says no for now. The link may be tried again.
+    /// The broker rejected the send for now. The connection can be reused.
     Refused(String),
-    /// The first message can never go.
+    /// The first message is permanently rejected.
     Final(String),
 }
 

@@ -1,4 +1,4 @@
-//! Where a server is, and whom to trust.
+//! Broker addresses and TLS configuration.
 
 use crate::broker::BrokerError;
 use std::fmt;
@@ -33,7 +33,8 @@ impl Endpoint {
         Some(Self { host: host.to_owned(), port })
     }
 
-    /// Reads the key `url`, given the scheme and usual port without TLS and with it. Says whether it asks for TLS.
+    /// Parses the `url` setting. `plain` and `secure` are the scheme and default port without and with TLS. Also
+    /// returns whether the URL selects TLS.
     pub(crate) fn from_url(url: &str, plain: (&str, u16), secure: (&str, u16)) -> Result<(Self, bool), BrokerError> {
         if url.contains('@') {
             return Err(BrokerError::bad("url", "must hold no login: use the keys `user` and `password`"));
@@ -56,7 +57,7 @@ impl fmt::Display for Endpoint {
     }
 }
 
-/// Trusts the authorities in `ca_file`, or else those that browsers trust.
+/// Builds a TLS configuration that trusts the CAs in `ca_file`, or else the public root CAs.
 pub(crate) fn tls(is_on: bool, ca_file: Option<&Path>) -> Result<Tls, BrokerError> {
     let roots = match (is_on, ca_file) {
         (false, None) => return Ok(None),

@@ -1,4 +1,4 @@
-//! The partition of a key, as Java's client chooses it. Consumers that join topics by key rely on that.
+//! Maps keys to partitions exactly as Kafka's Java client does. Consumers that join topics by key rely on this.
 
 use std::num::NonZeroU32;
 

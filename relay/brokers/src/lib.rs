@@ -1,27 +1,26 @@
 //! Publishes events to NATS JetStream, Kafka and RabbitMQ.
 //!
-//! A [`Broker`] takes the [`Message`]s of one key, and says how many of them are stored for good. The caller sends the
-//! rest again. So a message can arrive twice, but its first arrival is in order.
+//! A [`Broker`] takes the [`Message`]s of one key and reports how many were durably stored. The caller resends the
+//! rest. Delivery is therefore at least once, and first arrivals are in order.
 //!
-//! *Invariant: nothing is sent before all that comes before it is confirmed.* A broker that is full for a moment refuses
-//! one message and takes the next, so pipelining would break the order. A key therefore pays a round trip for each step:
+//! *Invariant: nothing is sent until all earlier messages of its key are confirmed.* A briefly full broker may reject
+//! one message and accept the next, so pipelining would break the order. Each step therefore costs a round trip:
 //!
-//! | Broker | Feature | A step | Confirmed by | Repeats |
+//! | Broker | Feature | One step | Confirmed by | Duplicates |
 //! |---|---|---|---|---|
 //! | NATS | `nats` | one message | the stream | dropped by `Nats-Msg-Id`, within the stream's window |
-//! | Kafka | `kafka` | one batch, stored whole or not at all | all replicas that are in sync | stay |
-//! | RabbitMQ | `rabbitmq` | one message | every queue that it is routed to, at least one | stay |
+//! | Kafka | `kafka` | one atomic batch | all in-sync replicas | kept |
+//! | RabbitMQ | `rabbitmq` | one message | every queue that it is routed to, at least one | kept |
 //!
-//! No stream, topic or exchange is created: how long events are kept, and on how many machines, is the operator's choice.
+//! The crate never creates streams, topics or exchanges: retention and replication are the operator's choice.
 //!
-//! The protocols are spoken by `async-nats`, `rskafka` and `amqprs`. `rskafka` brings `ring`, so with the feature `kafka`
-//! rustls has two providers of cryptography and chooses none by itself. Every TLS configuration here names aws-lc.
+//! The client libraries are `async-nats`, `rskafka` and `amqprs`. `rskafka` pulls in `ring`, so with the `kafka`
+//! feature rustls has two crypto providers and no default. Every TLS configuration here selects aws-lc explicitly.
 //!
-//! `settings`: what an operator writes. `message`: what goes in and comes back. `broker`: the door. `pool`: connections
-//! and the deadline. `client`: what each kind must do. `nats`, `kafka`, `rabbitmq`: the kinds. `endpoint`: addresses and
-//! TLS.
+//! Modules: `broker` (entry point), `settings`, `message`, `pool` (connections and timeout), `endpoint` (addresses and
+//! TLS), and `client` (the trait that `nats`, `kafka` and `rabbitmq` implement).
 
-// Each kind uses only a part of what they share.
+// Each broker uses only part of the shared code.
 #![cfg_attr(not(all(feature = "nats", feature = "kafka", feature = "rabbitmq")), allow(dead_code, unused_imports))]
 
 mod broker;

@@ -1,17 +1,17 @@
-//! What is published, and what comes back when it is not.
+//! Broker messages and publish errors.
 
-/// The longest body that is offered to a broker, in bytes. Most brokers take less.
+/// The maximum body size, in bytes. Most brokers have a lower limit.
 pub const BODY_LEN_MAX: usize = 8 << 20;
-/// The longest id, name or key, in bytes. AMQP has no room for more.
+/// The maximum length of an id, name or key, in bytes. This is AMQP's limit.
 pub(crate) const NAME_LEN_MAX: usize = 255;
 pub(crate) const CONTENT_TYPE: &str = "application/cloudevents+json";
 
 /// One event.
 #[derive(Debug, Clone)]
 pub struct Message {
-    /// The same each time that the event is sent, and no other event's.
+    /// The event's unique id, stable across retries.
     pub id: String,
-    /// Such as `orders.completed`: the end of the subject, or the routing key.
+    /// The event type, such as `orders.completed`. Used as the subject suffix or routing key.
     pub name: String,
     /// The showtime's id. Messages of one key keep their order.
     pub key: String,
@@ -19,20 +19,20 @@ pub struct Message {
     pub body: Vec<u8>,
 }
 
-/// Not all messages are confirmed. Those that are not may have arrived all the same.
+/// Some messages were not confirmed. They may still have arrived.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{why}")]
 pub struct Unpublished {
-    /// The first so many are stored for good.
+    /// The number of leading messages that were durably stored.
     pub published: usize,
-    /// What happened to the next one, for operators.
+    /// Why the next message failed, for operators.
     pub why: String,
-    /// Whether the next one itself can never go, for example because it is too large.
+    /// Whether that message is permanently rejected, for example because it is too large.
     pub is_final: bool,
 }
 
 impl Message {
-    /// Why no broker could take it.
+    /// Returns why the message is invalid for every broker, if it is.
     pub(crate) fn validation_error(&self) -> Option<&'static str> {
         if self.body.len() > BODY_LEN_MAX {
             Some("the message is too large for any broker")
@@ -48,7 +48,7 @@ impl Message {
     }
 }
 
-/// Whether this is words with dots between them, and so has no space or wildcard that a broker would act on.
+/// Whether the name consists of dot-separated words, without spaces or wildcards that a broker would interpret.
 pub(crate) fn is_dotted_name(name: &str) -> bool {
     let is_word =
         |word: &str| !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));

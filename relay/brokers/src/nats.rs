@@ -41,7 +41,8 @@ impl Client for Nats {
     type Link = async_nats::Client;
 
     async fn connect(&self) -> Result<Self::Link, Failure> {
-        // The pool connects again. Left alone, the client would try for ever, even after it is dropped. To it, 0 means no limit.
+        // The pool handles reconnection. By default the client would retry forever, even after being dropped. The limit
+        // is 1 because 0 means unlimited.
         let mut options = ConnectOptions::new().name("vestibule").max_reconnects(1).ignore_discovered_servers();
         if let (Some(user), Some(password)) = (&self.settings.user, &self.settings.password) {
             options = options.user_and_password(user.clone(), password.0.clone());
@@ -62,7 +63,7 @@ impl Client for Nats {
         for (name, value) in [("Nats-Msg-Id", &*message.id), ("Content-Type", CONTENT_TYPE)] {
             headers.insert(name, value.parse::<HeaderValue>().map_err(|error| Failure::Final(error.to_string()))?);
         }
-        // Half, so that a link that died unnoticed leaves time for a new one.
+        // Use half the timeout, which leaves time to reconnect if the connection has died silently.
         let request = Request::new().headers(headers).payload(message.body.clone().into()).timeout(Some(PUBLISH_TIMEOUT / 2));
         let reply = link.send_request(subject.clone(), request).await.map_err(|error| failure(&error, &subject))?;
         match serde_json::from_slice(&reply.payload) {
@@ -72,7 +73,7 @@ impl Client for Nats {
             Ok(PublishReply::Error { error: ApiError { err_code, description } }) => {
                 Err(Failure::Refused(format!("the stream refuses the message: {description} (error code {err_code})")))
             }
-            // A cluster can call a message a duplicate while the first copy is still on its way to the stream.
+            // A NATS cluster can report a duplicate before the original has reached the stream.
             Ok(PublishReply::Ack { seq: 0 }) => {
                 Err(Failure::Refused("the stream has not stored the message yet".to_owned()))
             }

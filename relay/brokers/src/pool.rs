@@ -1,7 +1,7 @@
-//! Lends each call a connection of its own, and holds it to the deadline.
+//! The connection pool. Each publish call gets an exclusive connection and a timeout.
 //!
-//! A call puts its link back only when no answer is half read. A call that is dropped or late closes its link, so an old
-//! confirmation is never taken for that of another message.
+//! A connection returns to the pool only when no response is outstanding. A cancelled or timed-out call closes its
+//! connection, so a stale confirmation is never attributed to another message.
 
 use crate::client::{Client, Failure};
 use crate::message::{Message, Unpublished};
@@ -13,14 +13,14 @@ use tokio::time::{Instant, timeout};
 
 /// How long a call may take, from waiting for a connection to the last confirmation.
 pub const PUBLISH_TIMEOUT: Duration = Duration::from_secs(10);
-/// The most calls that talk to the broker at once. Others wait.
+/// The maximum number of concurrent calls to the broker. Others wait.
 const CONNECTIONS_MAX: usize = 16;
-/// A link that has carried nothing for so long is not used again: routers forget quiet connections and tell nobody.
+/// Connections idle for longer are discarded, because routers drop idle connections silently.
 const IDLE_MAX: Duration = Duration::from_secs(180);
-/// The longest reason, in characters. A part of it may be the broker's own words.
+/// The maximum length of an error message, in characters. It may include text from the broker.
 const REASON_LEN_MAX: usize = 400;
 
-/// A pool, whatever its kind of broker.
+/// A type-erased pool.
 pub(crate) trait Publish: Send + Sync {
     fn publish<'a>(&'a self, messages: &'a [Message]) -> BoxFuture<'a, Result<(), Unpublished>>;
 }
@@ -28,7 +28,7 @@ pub(crate) trait Publish: Send + Sync {
 pub(crate) struct Pool<C: Client> {
     client: C,
     permits: Semaphore,
-    /// Each with the time of its last confirmation.
+    /// Idle connections, each with the time of its last confirmation.
     idle: Mutex<Vec<(C::Link, Instant)>>,
 }
 
@@ -62,7 +62,7 @@ impl<C: Client> Pool<C> {
                 None => None,
             };
             match sent {
-                // The broker may have closed a link while it was idle. That is no trouble to report yet.
+                // The broker may have closed the idle connection, so retry on a new one before reporting an error.
                 None | Some(Err(Failure::Broken(_))) => {
                     self.send_on(self.client.connect().await?, Instant::now(), valid, published).await?;
                 }

@@ -1,4 +1,4 @@
-//! What an operator writes about a broker: one table of a TOML file.
+//! Broker configuration: one TOML table per broker.
 
 use serde::Deserialize;
 use serde::de::{Deserializer, Error};
@@ -11,7 +11,7 @@ use std::path::PathBuf;
 pub enum BrokerSettings {
     /// NATS with JetStream.
     Nats(NatsSettings),
-    /// Kafka, or whatever speaks its protocol.
+    /// Kafka or a compatible broker.
     Kafka(KafkaSettings),
     /// RabbitMQ.
     Rabbitmq(RabbitmqSettings),
@@ -23,16 +23,16 @@ pub enum BrokerSettings {
 pub struct NatsSettings {
     /// `nats://host:4222`, or `tls://host:4222`.
     pub url: String,
-    /// What every subject begins with: `vestibule`, unless told. A stream must take `vestibule.>`.
+    /// The subject prefix, `vestibule` by default. A stream must capture the subjects under it (`vestibule.>`).
     #[serde(default = "default_subject")]
     pub subject: String,
-    /// Goes with `password`.
+    /// The user name. Requires `password`.
     pub user: Option<String>,
-    /// Goes with `user`.
+    /// The password. Requires `user`.
     pub password: Option<Secret>,
     /// Instead of `user` and `password`.
     pub token: Option<Secret>,
-    /// A PEM file with the authorities to trust, instead of the public ones.
+    /// A PEM file with the CAs to trust instead of the public root CAs.
     pub ca_file: Option<PathBuf>,
 }
 
@@ -40,32 +40,32 @@ pub struct NatsSettings {
 #[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct KafkaSettings {
-    /// Some servers of the cluster, each as `host:9092`. They name the others.
+    /// The bootstrap servers, each as `host:9092`.
     pub servers: Vec<String>,
     /// The topic of all events.
     pub topic: String,
-    /// Whether to speak TLS.
+    /// Whether to use TLS.
     #[serde(default)]
     pub tls: bool,
-    /// A PEM file with the authorities to trust, instead of the public ones.
+    /// A PEM file with the CAs to trust instead of the public root CAs.
     pub ca_file: Option<PathBuf>,
-    /// How to log in, if the cluster asks for it.
+    /// SASL credentials, if the cluster requires them.
     pub sasl: Option<Sasl>,
 }
 
-/// A login to Kafka.
+/// SASL credentials for Kafka.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Sasl {
-    /// How the password is proved.
+    /// The SASL mechanism.
     pub mechanism: Mechanism,
-    /// Who logs in.
+    /// The user name.
     pub user: String,
-    /// Their password.
+    /// The password.
     pub password: Secret,
 }
 
-/// How a password is proved to Kafka.
+/// A SASL mechanism.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 pub enum Mechanism {
     /// `plain`: the password itself is sent, so use it with TLS.
@@ -85,16 +85,16 @@ pub enum Mechanism {
 pub struct RabbitmqSettings {
     /// `amqp://host:5672`, or `amqps://host:5671`.
     pub url: String,
-    /// `/`, unless told.
+    /// The virtual host, `/` by default.
     #[serde(default = "default_virtual_host")]
     pub virtual_host: String,
     /// The exchange of all events. It must route each of them to a queue.
     pub exchange: String,
-    /// Who logs in.
+    /// The user name.
     pub user: String,
-    /// Their password.
+    /// The password.
     pub password: Secret,
-    /// A PEM file with the authorities to trust, instead of the public ones.
+    /// A PEM file with the CAs to trust instead of the public root CAs.
     pub ca_file: Option<PathBuf>,
 }
 
@@ -110,7 +110,7 @@ impl fmt::Debug for Secret {
 
 impl<'de> Deserialize<'de> for Secret {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        // The usual error would repeat the value.
+        // Serde's default error would quote the value.
         String::deserialize(deserializer).map(Self).map_err(|_| Error::custom("a password or token needs quotes"))
     }
 }

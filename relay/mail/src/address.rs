@@ -1,8 +1,8 @@
-//! Which addresses can be written into an SMTP command and into a header.
+//! Validates email addresses for use in SMTP commands and headers.
 
 use lettre::Address;
 
-/// RFC 5321 allows a path 256 bytes, with its two angle brackets.
+/// RFC 5321 limits a path to 256 bytes, including its two angle brackets.
 const ADDRESS_LEN_MAX: usize = 254;
 
 /// The address with its domain in ASCII.

@@ -1,7 +1,7 @@
-//! Tells a bounce from other mail, and finds out whose it is.
+//! Detects bounce messages and identifies the email that bounced.
 //!
-//! Three forms are known: the report of RFC 3464, Exim's header `X-Failed-Recipients`, and qmail's letter. A warning about a
-//! delay is no bounce, and neither is an automatic reply.
+//! Three formats are supported: RFC 3464 delivery status notifications, Exim's `X-Failed-Recipients` header, and
+//! qmail's plain-text report. Delay warnings and auto-replies are not bounces.
 
 use crate::address;
 use crate::header::one_line;
@@ -9,28 +9,29 @@ use crate::mail::{TAG_HEADER, is_tag};
 use crate::send_error::REASON_CHARS_MAX;
 use mail_parser::{Message, MessageParser, MimeHeaders};
 
-/// Anybody can write to the mailbox, and thousands of messages inside each other would overflow the stack.
+/// The maximum number of MIME parts parsed. Anyone can write to the mailbox, and deeply nested messages would overflow
+/// the stack.
 const PARTS_MAX: usize = 50;
 
-/// A report that a mail of ours will never arrive. Nothing proves who wrote it.
+/// A report that a sent email has permanently failed. Its sender is not authenticated.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Bounce {
-    /// The [`tag`](crate::Mail::tag) of that mail.
+    /// The [`tag`](crate::Mail::tag) of the email that bounced.
     pub tag: String,
     /// The address that failed, with its domain in punycode. After forwarding, it may not be the one that we wrote to.
     pub address: Option<String>,
-    /// The server's words: one line of up to 200 characters.
+    /// The server's diagnostic: one line of up to 200 characters.
     pub why: String,
 }
 
-/// What a report says, in its own words.
+/// The raw fields of a bounce report.
 struct Failure {
     address: Option<String>,
     why: Option<String>,
 }
 
 impl Bounce {
-    /// `None` for other mail, and for a bounce without a tag. The end of `raw` may be missing.
+    /// Returns `None` unless the message is a bounce with a tag. `raw` may be truncated.
     pub(crate) fn parse(raw: &[u8]) -> Option<Self> {
         let message = MessageParser::default().parse(first_parts(raw))?;
         let failure = match delivery_status(&message) {
@@ -40,7 +41,7 @@ impl Bounce {
         let address = failure.address.and_then(|text| address::parse(text.trim().trim_matches(['<', '>'])));
         let why = failure.why.map(|why| one_line(&why, REASON_CHARS_MAX)).filter(|why| !why.is_empty());
         Some(Self {
-            // The quoted header comes first: the mailbox may have a plus sign of its own.
+            // Prefer the quoted header, because the mailbox's own address may contain a plus sign.
             tag: quoted_tag(&message).or_else(|| recipient_tag(&message))?,
             address: address.map(|address| address.to_string()),
             why: why.unwrap_or_else(|| "the mail could not be delivered".to_owned()),
@@ -54,7 +55,7 @@ fn first_parts(raw: &[u8]) -> &[u8] {
     starts.nth(PARTS_MAX).and_then(|(start, _)| raw.get(..start)).unwrap_or(raw)
 }
 
-/// The part of a report that is meant for programs, with each field on one line.
+/// Returns the machine-readable part of a report, with its fields unfolded.
 fn delivery_status(message: &Message<'_>) -> Option<String> {
     let part = message.parts.iter().find(|part| {
         part.is_content_type("message", "delivery-status") || part.is_content_type("message", "global-delivery-status")
@@ -111,7 +112,7 @@ fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
     fields.find(|(key, _)| key.eq_ignore_ascii_case(name)).map(|(_, value)| value.trim())
 }
 
-/// The lines after the one that is `heading`, up to an empty one.
+/// Returns the lines after `heading`, up to the next empty line.
 fn paragraph_after(text: &str, heading: &str) -> String {
     let after = text.lines().map(str::trim).skip_while(|&line| line != heading).skip(1);
     after.take_while(|line| !line.is_empty()).collect::<Vec<_>>().join(" ")

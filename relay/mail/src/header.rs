@@ -1,7 +1,7 @@
-//! Puts text that buyers and organisers have typed into headers.
+//! Encodes user input for email headers, preventing header injection.
 //!
-//! mail-builder is not trusted with such text. It lets a line break through in a subject, and a quotation mark in a name that
-//! is not ASCII. The first makes a new header, and the second a new recipient.
+//! mail-builder is unsafe for such input. It passes through line breaks in a subject, which adds a header, and
+//! quotation marks in a non-ASCII name, which adds a recipient.
 
 use lettre::Address;
 use mail_builder::encoders::base64::base64_encode;
@@ -9,10 +9,10 @@ use mail_builder::encoders::base64::base64_encode;
 /// These keep a line below 998 bytes, even if every character has to be escaped.
 const SUBJECT_CHARS_MAX: usize = 300;
 const NAME_CHARS_MAX: usize = 100;
-/// So many bytes make an encoded word that fits into 76 columns after `Subject: `.
+/// The maximum input bytes per encoded word, so that it fits in 76 columns after `Subject: `.
 const WORD_LEN_MAX: usize = 39;
 
-/// The start of `text`, with one space for each run of line breaks, spaces and control characters.
+/// Truncates `text` and collapses each run of line breaks, spaces and control characters into one space.
 pub(crate) fn one_line(text: &str, chars_max: usize) -> String {
     let words = text.split(|c: char| c.is_control() || matches!(c, ' ' | '\u{2028}' | '\u{2029}'));
     let spaced = words.filter(|word| !word.is_empty()).flat_map(|word| " ".chars().chain(word.chars()));
@@ -39,7 +39,7 @@ pub(crate) fn mailbox(name: &str, address: &Address) -> String {
 
 /// The parameter of `Content-Disposition` that names a file (RFC 2231).
 pub(crate) fn filename(name: &str) -> String {
-    // A character may take twelve bytes here.
+    // One character can take up to twelve bytes when percent-encoded.
     let name = one_line(name, 75).replace(['/', '\\'], "_");
     if name.bytes().all(is_unreserved) {
         return format!("filename=\"{name}\"");
@@ -53,7 +53,8 @@ pub(crate) fn is_unreserved(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'_')
 }
 
-/// Text that looks like an encoded word is encoded too. Else the reader would decode it, perhaps into a line break.
+/// Whether the text needs no encoding. Text that resembles an encoded word must be encoded, or the email client would
+/// decode it, possibly into a line break.
 fn is_plain(text: &str) -> bool {
     text.is_ascii() && !text.contains("=?")
 }

@@ -1,8 +1,8 @@
-//! Reads the mailbox that bounces arrive in.
+//! Reads the bounce mailbox over IMAP.
 //!
-//! People may read the same mailbox. So nothing is deleted, and only a bounce that was noted is marked as seen. Every message
-//! that was dealt with gets a keyword, and is not fetched again. A server without keywords is asked for unseen messages instead;
-//! there, only the [`Cursor`] remembers the other mail, which is fetched once more after a restart.
+//! People may share the mailbox, so nothing is deleted and only recorded bounces are marked as seen. Every processed
+//! message gets an IMAP keyword and is not fetched again. On a server without keywords, unseen messages are searched
+//! instead. Only the in-memory [`Cursor`] then tracks non-bounces, so they are fetched again after a restart.
 
 use crate::bounce::Bounce;
 use crate::header::one_line;
@@ -20,29 +20,30 @@ use std::time::Duration;
 use tokio::sync::Mutex;
 use tokio::time::{Instant, timeout};
 
-/// The most messages that one [`Inbox::read`] looks at.
+/// The maximum number of messages per [`Inbox::read`].
 pub const MESSAGES_PER_READ_MAX: usize = 200;
-/// How much of a message is fetched. A report comes first, and the returned mail after it.
+/// How much of a message is fetched. The report precedes the returned email.
 const FETCH_LEN_MAX: usize = 256 << 10;
-/// After this long, a read starts on no further message.
+/// A read stops fetching further messages after this long.
 const READ_TIME_MAX: Duration = Duration::from_secs(60);
 const KEYWORD: &str = "$VestibuleRead";
 
 type Session = async_imap::Session<Box<dyn AsyncTokioStream>>;
 
-/// The mailbox that bounces arrive in. Each read has a connection of its own.
+/// The bounce mailbox. Each read opens a new connection.
 pub struct Inbox {
     server: Server,
     settings: ImapSettings,
     cursor: Mutex<Cursor>,
 }
 
-/// Walks to the end of the folder, and then returns to the first message that was left. So no message can block later ones.
+/// Scans to the end of the folder, then returns to the first unprocessed message, so that no message can block later
+/// ones.
 #[derive(Default)]
 struct Cursor {
-    /// The server changes this when it numbers the messages anew.
+    /// The server changes this when it renumbers the messages.
     uid_validity: Option<u32>,
-    /// The lowest UID that this walk has not looked at.
+    /// The lowest UID that the current scan has not visited.
     next: u32,
     first_unprocessed: Option<u32>,
     is_at_end: bool,
@@ -64,10 +65,10 @@ impl Inbox {
         Ok(Self { server, settings: settings.clone(), cursor: Mutex::default() })
     }
 
-    /// Reads up to 200 new messages, oldest first, and returns how many it has dealt with.
+    /// Reads up to 200 new messages, oldest first, and returns how many were processed.
     ///
-    /// A bounce is dealt with when `note` has returned true within [`PATIENCE`]. Otherwise a later read offers it again. It may
-    /// also come again if the connection breaks just after `note`. The future may be dropped at any moment.
+    /// A bounce counts as processed if `record` returns true within [`MAIL_TIMEOUT`]. Otherwise a later read retries
+    /// it. A bounce may also be repeated if the connection drops just after `record`. The future is cancel-safe.
     pub async fn read<F: Future<Output = bool> + Send>(
         &self,
         record: impl Fn(Bounce) -> F + Send + Sync,
@@ -83,7 +84,7 @@ impl Inbox {
 
         let mut processed = 0;
         for &uid in uids.iter().take(MESSAGES_PER_READ_MAX).take_while(|_| started_at.elapsed() < READ_TIME_MAX) {
-            // The message counts as left until it is dealt with, since any wait below may be the last.
+            // Mark the message as unprocessed first, because the future may be dropped at any await below.
             let unprocessed_before = cursor.first_unprocessed;
             cursor.first_unprocessed = unprocessed_before.or(Some(uid));
             cursor.next = uid.saturating_add(1);
@@ -104,7 +105,7 @@ impl Inbox {
             cursor.first_unprocessed = unprocessed_before;
             processed += 1;
         }
-        // The work is done, whether or not the server says goodbye.
+        // The work is done, so a failed logout does not matter.
         let _ = timeout(Duration::from_secs(2), session.logout()).await;
         Ok(processed)
     }
@@ -116,7 +117,7 @@ impl Inbox {
             client.read_response().await?;
             let agreed = client.run_command_and_check_ok("STARTTLS", None).await;
             agreed.map_err(|error| format!("STARTTLS failed: {error}"))?;
-            // This drops whatever else has arrived without TLS.
+            // This discards any plaintext that was buffered before the TLS handshake.
             stream = client.into_inner();
         }
         let stream: Box<dyn AsyncTokioStream> = match self.server.security {
@@ -127,7 +128,7 @@ impl Inbox {
         if self.server.security != Security::StartTls {
             client.read_response().await?;
         }
-        // The server's words are left out, since it may quote what it was sent.
+        // Omit the server's message, which might echo the credentials.
         client.login(&self.settings.user, &self.settings.password).await.map_err(|(error, _)| match error {
             ImapError::No(_) | ImapError::Bad(_) => "the server refused the user and password".into(),
             _ => "the connection broke while logging in".into(),
@@ -146,9 +147,9 @@ impl Cursor {
     }
 }
 
-/// The UIDs from `first` on that are worth a look, in order.
+/// Returns the sorted UIDs of candidate messages, starting at `first`.
 async fn search(session: &mut Session, first: u32, has_keywords: bool) -> Result<Vec<u32>, ImapError> {
-    // A bounce still counts if a person has opened it first. Other mail that people have read is not fetched.
+    // Include bounces that a person has already opened, but no other read messages.
     let with_keywords = format!("UNKEYWORD {KEYWORD} OR UNSEEN OR FROM \"mailer-daemon\" FROM \"postmaster\"");
     let wanted = if has_keywords { &with_keywords } else { "UNSEEN" };
     let found = session.uid_search(format!("UID {}:* {wanted}", first.max(1))).await?;
@@ -158,7 +159,7 @@ async fn search(session: &mut Session, first: u32, has_keywords: bool) -> Result
     Ok(uids)
 }
 
-/// The start of a message, unless somebody has just deleted it. `PEEK` leaves it unseen.
+/// Fetches the start of a message, or `None` if it was just deleted. `PEEK` leaves it unseen.
 async fn fetch(session: &mut Session, uid: u32) -> Result<Option<Vec<u8>>, ImapError> {
     let mut replies = session.uid_fetch(uid.to_string(), format!("BODY.PEEK[]<0.{FETCH_LEN_MAX}>")).await?;
     let mut message = None;

@@ -1,14 +1,15 @@
-//! Sends mail by SMTP, and reads bounces by IMAP.
+//! Sends email over SMTP and reads bounces over IMAP.
 //!
-//! [`Smtp`] hands a [`Mail`] to the operator's mail server. If that fails, [`Unsent`] says what to do next: try again, give up
-//! the recipient, or give up the mail. Nothing is queued or repeated here; that is the caller's job.
+//! [`Smtp`] submits a [`Mail`] to the operator's mail server. On failure, [`Unsent`] indicates whether to retry, or
+//! whether the recipient or the message is permanently rejected. Queueing and retries are the caller's responsibility.
 //!
-//! A server that has taken a mail may learn later that it cannot deliver it, and then it sends a report back. [`Inbox`] reads
-//! those reports. The [`tag`](Mail::tag) of the mail returns in the [`Bounce`], and tells whose mail it was.
+//! A server may accept an email and later report that delivery failed. [`Inbox`] reads those reports. Each [`Bounce`]
+//! carries the original email's [`tag`](Mail::tag).
 //!
-//! `settings`: what an operator writes. `server`: TCP and TLS. `address`: which addresses can be written. `header`: text in
-//! headers. `mail`: a mail, and its MIME form. `smtp`: sending. `unsent`: what a refusal means. `inbox`: reading. `bounce`: what
-//! a report says.
+//! - Connections: `settings`, `server` (TCP and TLS).
+//! - Messages: `address` (validation), `header` (encoding), `mail` (MIME).
+//! - Sending: `smtp`, `send_error` (classification of SMTP errors).
+//! - Bounces: `inbox` (IMAP), `bounce` (parsing).
 
 mod address;
 mod compat;

@@ -1,4 +1,4 @@
-//! A mail, and its form on the wire.
+//! An email and its MIME encoding.
 //!
 //! ```text
 //! mixed ─┬─ alternative ─┬─ text
@@ -6,7 +6,7 @@
 //!        └─ attachments              └─ inline parts
 //! ```
 //!
-//! `mixed` and `related` are left out where they would have one child.
+//! `mixed` and `related` are omitted if they would have only one child.
 
 use crate::{address, header};
 use lettre::Address;
@@ -24,24 +24,25 @@ pub(crate) const TAG_HEADER: &str = "X-Vestibule-Tag";
 /// The last second of the year 9999.
 const DATE_SECS_MAX: u64 = 253_402_300_799;
 
-/// One mail to one recipient.
+/// One email to one recipient.
 ///
-/// In names and in the subject, line breaks and control characters become spaces. Names are cut at 100 characters, and the
-/// subject at 300.
+/// In names and the subject, line breaks and control characters become spaces. Names are truncated to 100 characters
+/// and the subject to 300.
 #[derive(Debug, Clone)]
 pub struct Mail {
-    /// The part of `Message-ID` before the `@`: up to 200 of `A-Z a-z 0-9 . -`. The same mail sent again has the same id, so
-    /// that the reader's provider shows it once.
+    /// The part of `Message-ID` before the `@`: up to 200 of `A-Z a-z 0-9 . -`. Retries use the same id, so that the
+    /// recipient's provider can deduplicate them.
     pub id: String,
-    /// Tells whose mail bounced: up to 40 of `a-z 0-9 -`. Anybody can write a bounce, so a tag should be hard to guess.
+    /// Identifies the email in a bounce: up to 40 of `a-z 0-9 -`. Anyone can forge a bounce, so the tag should be hard
+    /// to guess.
     pub tag: Option<String>,
-    /// When it was written, in seconds since 1970.
+    /// The `Date` header, in Unix seconds.
     pub date_secs: u64,
     /// Its language, such as `de` or `pt-BR`.
     pub language: String,
-    /// The name beside the address `from` of the settings.
+    /// The display name for the configured `from` address.
     pub from_name: String,
-    /// Where answers go. If the address cannot be written in ASCII, the mail goes without it.
+    /// The `Reply-To` address. Omitted if it cannot be represented in ASCII.
     pub reply_to: Option<String>,
     /// The recipient's name.
     pub to_name: Option<String>,
@@ -55,11 +56,11 @@ pub struct Mail {
     pub html: String,
     /// Pictures that the HTML shows as `cid:NAME`. A name is up to 75 of `A-Z a-z 0-9 . - _ @`.
     pub inline: Vec<Part>,
-    /// Files that go with it.
+    /// The attached files.
     pub attachments: Vec<Part>,
 }
 
-/// A picture or a file in a mail.
+/// An inline image or an attachment.
 #[derive(Debug, Clone)]
 pub struct Part {
     /// The name of the file.
@@ -71,7 +72,7 @@ pub struct Part {
 }
 
 impl Mail {
-    /// The message, in lines of at most 998 bytes. It is ASCII, unless `to` is not.
+    /// Encodes the message in lines of at most 998 bytes. The result is ASCII if `to` is ASCII.
     pub(crate) fn to_mime(&self, from: &Address, to: &Address) -> io::Result<Vec<u8>> {
         self.check().map_err(io::Error::other)?;
         let mut out = Vec::new();
@@ -95,7 +96,7 @@ impl Mail {
         Ok(out)
     }
 
-    /// Checks the fields that go into headers as they are.
+    /// Validates the fields that are written to headers without escaping.
     fn check(&self) -> Result<(), &'static str> {
         let is_media_type = |part: &Part| is_made_of(part.media_type, 200, b"/+.-_;= ");
         let rules = [
@@ -130,7 +131,7 @@ impl Mail {
 }
 
 impl Part {
-    /// Always in base64. Left to itself, mail-builder sends a `text/*` file as it is, with any control characters.
+    /// Always uses base64. By default, mail-builder sends `text/*` files unencoded, including control characters.
     fn to_mime(&self, disposition: &str) -> io::Result<MimePart<'static>> {
         let mut encoded = Vec::new();
         base64_encode_mime(&self.bytes, &mut encoded, false)?;
@@ -151,7 +152,8 @@ fn is_made_of(text: &str, len_max: usize, others: &[u8]) -> bool {
         && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || others.contains(&byte))
 }
 
-/// Servers disagree on whether a lone carriage return ends a line, and so on where a mail ends. mail-builder would pass it on.
+/// Normalises line endings to prevent SMTP smuggling. mail-builder passes on a bare carriage return, and servers
+/// disagree on whether it ends a line, and thus on where a message ends.
 fn clean_lines(text: &str) -> String {
     text.replace("\r\n", "\n").replace('\r', "\n").replace(|c: char| c.is_control() && c != '\n' && c != '\t', " ")
 }

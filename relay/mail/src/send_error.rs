@@ -1,17 +1,18 @@
-//! What a server's refusal means for the mail.
+//! Classifies SMTP errors as retryable, bounced or permanently rejected.
 //!
-//! SMTP calls every 5xx reply permanent. But many are about us: a wrong password, a sender that is not verified, a blocked IP
-//! address. An operator can mend those, and no buyer should lose a ticket over them. So in doubt the answer is `Later`.
+//! SMTP defines every 5xx reply as permanent, but many concern the sender: a wrong password, an unverified sender or a
+//! blocked IP address. An operator can fix those, and they should not cost a buyer a ticket. Unclear errors are
+//! therefore classified as `Later`.
 
 use crate::header::one_line;
 use lettre::transport::smtp::Error as SmtpError;
 use std::error::Error;
 use std::fmt::Display;
 
-/// The longest reason that is handed on.
+/// The maximum length of an error message, in characters.
 pub(crate) const REASON_CHARS_MAX: usize = 200;
 
-/// Parts of words that show that a refusal is about our account, our address or our machine.
+/// Substrings indicating that a rejection concerns the sender's account, address or host.
 const SENDER_KEYWORDS: &[&str] = &[
     "relay",
     "auth",
@@ -43,19 +44,20 @@ const SENDER_KEYWORDS: &[&str] = &[
     "too many",
     "submissionquota",
 ];
-/// These are about us when the server has not yet seen the message. Afterwards they are about its content.
+/// Substrings that concern the sender before the server has seen the message, and the content afterwards.
 const POLICY_KEYWORDS: &[&str] = &["spam", "blocked", "banned", "policy", "denied", "prohibit", "not permitted", "listed"];
 
-/// Why a mail was not sent. The reason is one line of up to 200 characters.
+/// Why an email was not sent. The reason is one line of up to 200 characters.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Unsent {
-    /// Time or an operator can mend it. If the connection broke at the very end, the server may have the mail all the same.
+    /// A retryable failure, which is transient or which an operator can fix. If the connection dropped at the very end,
+    /// the server may still have accepted the email.
     #[error("it cannot be sent now: {0}")]
     Later(String),
-    /// This recipient can never get it.
+    /// The recipient is permanently undeliverable.
     #[error("the recipient cannot get it: {0}")]
     Bounced(String),
-    /// This message will never be taken: for its size, its content, or a field of the [`Mail`](crate::Mail) that is not valid.
+    /// The message is permanently rejected because of its size, its content or an invalid [`Mail`](crate::Mail) field.
     #[error("it was refused: {0}")]
     Refused(String),
 }
@@ -65,7 +67,7 @@ impl Unsent {
         Self::Later(one_line(&why.to_string(), REASON_CHARS_MAX))
     }
 
-    /// A failure before the recipient was named, or one that says nothing about this mail.
+    /// A failure before `RCPT`, or one that is unrelated to this email.
     pub(crate) fn of_server(error: SmtpError) -> Self {
         Self::classify(&error, |_| Self::Later)
     }
@@ -96,7 +98,7 @@ impl Reply<'_> {
     fn blames_recipient(&self) -> bool {
         match self.status() {
             _ if self.code < 500 => false,
-            // Whatever the words: Postfix says "User unknown in relay recipient table".
+            // Ignore the text here: Postfix says "User unknown in relay recipient table".
             Some((1, 1..=3 | 10)) => true,
             // These two are about the sender's address.
             Some((1, 7 | 8)) => false,
@@ -124,7 +126,8 @@ impl Reply<'_> {
         Some((subject.parse().ok()?, detail.parse().ok()?))
     }
 
-    /// Addresses do not count: the recipient may be `author@relay.example`.
+    /// Whether the reply contains any of `parts`. Addresses are skipped, because the recipient may be
+    /// `author@relay.example`.
     fn mentions(&self, parts: &[&str]) -> bool {
         let words: Vec<_> = self.text.split_whitespace().filter(|word| !word.contains('@')).collect();
         let text = words.join(" ").to_ascii_lowercase();

@@ -1,4 +1,4 @@
-//! The way to a mail server: TCP, and TLS on top of it.
+//! TCP and TLS connections to a mail server.
 
 use crate::settings::{MailError, Security};
 use lettre::transport::smtp::client::{AsyncTokioStream, Certificate, CertificateStore, TlsParameters};
@@ -16,18 +16,18 @@ use tokio_rustls::rustls::pki_types::pem::PemObject;
 use tokio_rustls::rustls::pki_types::{CertificateDer, ServerName};
 use tokio_rustls::rustls::{ClientConfig, RootCertStore, crypto};
 
-/// Where a server is, and whom we trust to vouch for it. The caller sets the deadlines.
+/// A server's address and trusted CAs. The caller applies timeouts.
 pub(crate) struct Server {
     host: String,
     port: u16,
     pub(crate) security: Security,
     name: ServerName<'static>,
-    /// The operator's own. If there are none, those that browsers trust count.
+    /// The operator's CAs. If empty, the public root CAs are trusted.
     ca_certs: Vec<CertificateDer<'static>>,
     connector: TlsConnector,
 }
 
-/// A connection with TLS, in the form that lettre takes.
+/// A TLS stream adapted for lettre.
 #[derive(Debug)]
 pub(crate) struct TlsConnection(TlsStream<TcpStream>);
 
@@ -67,7 +67,7 @@ impl Server {
 
     pub(crate) async fn connect(&self) -> io::Result<TcpStream> {
         let stream = TcpStream::connect((self.host.as_str(), self.port)).await?;
-        // The dot that ends a mail is written on its own. Nagle's algorithm would hold it back for 40 ms.
+        // The dot that ends a message is a separate write, which Nagle's algorithm would delay by 40 ms.
         stream.set_nodelay(true)?;
         Ok(stream)
     }
@@ -76,7 +76,7 @@ impl Server {
         self.connector.connect(self.name.clone(), stream).await.map(TlsConnection)
     }
 
-    /// The same trust for lettre, which does the handshake after STARTTLS itself.
+    /// Returns the TLS configuration for lettre, which performs the STARTTLS handshake itself.
     pub(crate) fn tls_parameters(&self) -> Result<TlsParameters, MailError> {
         let store = if self.ca_certs.is_empty() { CertificateStore::WebpkiRoots } else { CertificateStore::None };
         let mut builder = TlsParameters::builder(self.host.clone()).certificate_store(store);

@@ -1,10 +1,10 @@
-//! What an operator writes about the mail servers, and what can be wrong with it.
+//! SMTP and IMAP configuration, and its errors.
 
 use serde::Deserialize;
 use std::fmt;
 use std::path::PathBuf;
 
-/// The server that takes our mail.
+/// The outgoing SMTP server.
 #[derive(Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SmtpSettings {
@@ -15,19 +15,20 @@ pub struct SmtpSettings {
     /// How the connection is protected.
     #[serde(default)]
     pub security: Security,
-    /// Who logs in. It is set together with `password`.
+    /// The user name. Requires `password`.
     pub user: Option<String>,
     /// The password of `user`.
     pub password: Option<String>,
-    /// A PEM file of authorities. They are trusted instead of those that browsers trust.
+    /// A PEM file with the CAs to trust instead of the public root CAs.
     pub ca_file: Option<PathBuf>,
-    /// The name that we greet the server with. By default the domain of `from`.
+    /// The EHLO name. Defaults to the domain of `from`.
     pub hello: Option<String>,
-    /// The address that readers see, such as `tickets@house.example`.
+    /// The `From` address, such as `tickets@theatre.example`.
     pub from: String,
-    /// Where bounces go; by default to `from`. Its mailbox must also get the mail for `local+anything@domain`.
+    /// The address that receives bounces; `from` by default. Its mailbox must support plus addressing
+    /// (`local+anything@domain`).
     pub bounces_to: Option<String>,
-    /// How many mails are sent at a time: 1 to 64, and 4 by default.
+    /// The number of concurrent sends: 1 to 64, and 4 by default.
     #[serde(default = "default_connections")]
     pub connections: usize,
 }
@@ -43,11 +44,11 @@ pub struct ImapSettings {
     /// How the connection is protected.
     #[serde(default)]
     pub security: Security,
-    /// Who logs in.
+    /// The user name.
     pub user: String,
     /// The password of `user`.
     pub password: String,
-    /// A PEM file of authorities. They are trusted instead of those that browsers trust.
+    /// A PEM file with the CAs to trust instead of the public root CAs.
     pub ca_file: Option<PathBuf>,
     /// The folder that is read. By default `INBOX`.
     #[serde(default = "default_folder")]
@@ -60,26 +61,26 @@ pub struct ImapSettings {
 pub enum Security {
     /// TLS from the first byte.
     Tls,
-    /// TLS after the greeting. A server that does not offer it gets no password and no mail.
+    /// Mandatory STARTTLS. If the server does not offer it, no password or email is sent.
     #[default]
     StartTls,
-    /// No TLS. Only on this machine, or without a password.
+    /// No TLS. Allowed only for loopback, or without a password.
     None,
 }
 
-/// Why the settings are of no use, or the mailbox was not read. It never holds a password.
+/// Invalid settings, or a failure to read the mailbox. Never contains a password.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[non_exhaustive]
 pub enum MailError {
-    /// An operator has to change a setting.
+    /// A setting is invalid.
     #[error("`{key}` {problem}")]
     Setting {
         /// The key in the table.
         key: &'static str,
-        /// The rest of the sentence.
+        /// The problem, worded to follow the key.
         problem: String,
     },
-    /// The IMAP server is down or slow, or it refuses us.
+    /// The IMAP server is unreachable, timed out or rejected the request.
     #[error("the mailbox cannot be read: {0}")]
     Unreadable(String),
 }

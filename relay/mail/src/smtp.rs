@@ -1,7 +1,8 @@
-//! Sends mail, one at a time on each connection.
+//! The SMTP client. Each connection sends one email at a time.
 //!
-//! A send owns its connection, and puts it back only after the server has taken the mail. So a send that fails or is dropped
-//! closes its connection, and no later mail can read a reply that was meant for this one. lettre's own pool does not promise that.
+//! A send owns its connection and returns it to the pool only after the server has accepted the email. A failed or
+//! cancelled send closes its connection, so a later send never reads a stale reply. lettre's pool does not guarantee
+//! this.
 
 use crate::address;
 use crate::mail::{Mail, TAG_LEN_MAX, is_tag};
@@ -18,17 +19,17 @@ use parking_lot::Mutex;
 use std::time::Duration;
 use tokio::time::{Instant, timeout};
 
-/// How long a send may take, and each step of reading the mailbox.
+/// The timeout for one send, and for each step of reading the mailbox.
 pub const MAIL_TIMEOUT: Duration = Duration::from_secs(30);
-/// A connection that has been idle for longer is not tried: servers and firewalls forget them.
+/// Connections idle for longer are discarded, because servers and firewalls drop them.
 const IDLE_MAX: Duration = Duration::from_secs(30);
-/// How long an idle connection has to show that it is alive. The rest of the time is for a new one.
+/// How long a reused connection has to respond. The remaining time is left for a new connection.
 const REUSE_TIMEOUT: Duration = Duration::from_secs(5);
 const CONNECTIONS_MAX: usize = 64;
 /// A local part has at most 64 bytes, with the plus sign and the tag.
 const BOUNCES_LOCAL_LEN_MAX: usize = 64 - 1 - TAG_LEN_MAX;
 
-/// Hands mail to the operator's server. It connects when there is something to send.
+/// Submits email to the operator's SMTP server. Connects lazily.
 pub struct Smtp {
     server: Server,
     starttls: Option<TlsParameters>,
@@ -37,7 +38,7 @@ pub struct Smtp {
     from: Address,
     bounces_to: Option<Address>,
     connections: usize,
-    /// With the time of their last use, the latest last.
+    /// Idle connections with their time of last use, oldest first.
     idle: Mutex<Vec<(AsyncSmtpConnection, Instant)>>,
 }
 
@@ -79,15 +80,16 @@ impl Smtp {
         self.connections
     }
 
-    /// Returns when the server has taken the mail, or within [`PATIENCE`]. The future may be dropped at any moment.
+    /// Sends an email and waits up to [`MAIL_TIMEOUT`] for the server to accept it. The future may be dropped at any
+    /// time.
     pub async fn send(&self, mail: &Mail) -> Result<(), Unsent> {
         let to = recipient(&mail.to)?;
         let message = self.message(mail, &to)?;
         self.submit(&to, mail.tag.as_deref(), async { Ok(message) }).await
     }
 
-    /// The same for a mail that is costly to make. It is made only once the server has accepted its recipient, so tries cost
-    /// little while the server is down or full. `to` and `tag` are those of the mail.
+    /// Sends an email that is expensive to build. `make` runs only after the server has accepted the recipient, so
+    /// retries are cheap while the server is down or full. `to` and `tag` must match the email.
     pub async fn make_and_send(
         &self,
         to: &str,
@@ -112,7 +114,7 @@ impl Smtp {
         message: impl Future<Output = Result<Vec<u8>, Unsent>>,
     ) -> Result<(), Unsent> {
         let sender = match (&self.bounces_to, tag) {
-            // Both halves have been checked, and so has their length.
+            // The base address, the tag and their lengths are already validated.
             (Some(base), Some(tag)) => Address::new_dangerous(format!("{}+{tag}", base.user()), base.domain()),
             (Some(base), None) => base.clone(),
             (None, _) => self.from.clone(),
@@ -144,7 +146,7 @@ impl Smtp {
 
     /// A connection on which the server has accepted the sender.
     async fn begin(&self, sender: &Address, to: &Address) -> Result<AsyncSmtpConnection, Unsent> {
-        // The server may have closed an idle connection. Nothing of the mail has gone yet, so starting again is safe.
+        // The server may have closed the idle connection. No content has been sent yet, so retrying is safe.
         if let Some(mut connection) = self.take_idle()
             && let Ok(Ok(())) = timeout(REUSE_TIMEOUT, send_mail_from(&mut connection, sender, to)).await
         {
@@ -178,7 +180,7 @@ impl Smtp {
         }
         if let Some(credentials) = &self.credentials {
             let reply = connection.auth(&[Mechanism::Plain, Mechanism::Login], credentials).await;
-            // Only the code is kept, since a server may quote what it was sent.
+            // Keep only the status code, because the message might echo the credentials.
             reply.map_err(|error| match error.status() {
                 Some(code) => Unsent::later(format_args!("the server answered {code} to the user and password")),
                 None => Unsent::later(format_args!("logging in failed: {error}")),
@@ -206,7 +208,8 @@ async fn send_mail_from(connection: &mut AsyncSmtpConnection, sender: &Address, 
     require_code(connection.command(command).await.map_err(Unsent::of_server)?, &[250])
 }
 
-/// lettre takes any 2xx or 3xx for a yes. The wrong one means that the two sides are out of step.
+/// Checks the exact reply code. lettre treats any 2xx or 3xx as success, but an unexpected one means that the session
+/// is out of sync.
 fn require_code(reply: Response, codes: &[u16]) -> Result<(), Unsent> {
     if codes.iter().any(|&code| reply.has_code(code)) {
         return Ok(());

@@ -1,4 +1,4 @@
-//! Sends to aiosmtpd and to a fake in trouble, and reads from Dovecot.
+//! Sends to aiosmtpd and to a fake server with injected faults, and reads from Dovecot.
 #![cfg(test)]
 
 use futures::FutureExt;
@@ -53,7 +53,7 @@ fn assert_safe_lines(raw: &[u8]) {
     }
 }
 
-/// How many messages were dealt with, and the bounces that were offered.
+/// Returns the number of processed messages and the bounces passed to the callback.
 async fn read(inbox: &Inbox, is_noted: bool) -> (usize, Vec<Bounce>) {
     let offered = Mutex::new(Vec::new());
     let note = |bounce| {

@@ -1,55 +1,55 @@
-//! What a shift has read and neither delivered nor parked, and which lane is sent next. It does no I/O.
+//! The in-memory backlog: messages that a worker has read but not yet delivered or parked (dead-lettered). It schedules
+//! lanes and does no I/O.
 //!
 //! ```text
-//!   live ── fails for a minute, or holds up others ──▶ parked
-//!    ▲                                                   │
-//!    └────────── the group has nothing more for it ──────┘
+//!   live ── fails for a minute, or delays other lanes ──▶ parked
+//!    ▲                                                      │
+//!    └─────────── its dead-letter queue is empty ───────────┘
 //! ```
 //!
-//! New parcels of a parked lane are parked behind the others, so order holds.
+//! New messages for a parked lane are parked behind the earlier ones, which preserves their order.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::time::Duration;
 use tokio::time::Instant;
 use vestibule_engine::{Lane, MESSAGES_PER_COMMAND_MAX, OutboxMessage, ParkDelivery, Sequence, DeliveryFailure};
 
-/// With so many parcels here, no more events are read: they wait in the log.
+/// The backpressure limit: with this many buffered messages, further events stay in the log.
 const LEN_MAX: usize = 20_000;
-/// The most parcels that one job takes along.
+/// The maximum number of messages per job.
 pub(super) const JOB_LEN_MAX: usize = 256;
-/// No more parcels are added to a command that has so many bytes.
+/// No more messages are added to a command once it reaches this size in bytes.
 const COMMAND_LEN: usize = 256 << 10;
 
 #[derive(Default)]
 pub(super) struct Backlog {
     lanes: BTreeMap<Lane, LaneState>,
     receivers: BTreeMap<u64, Receiver>,
-    /// How many parcels of each event are here.
+    /// The number of buffered messages per event.
     open: BTreeMap<Sequence, usize>,
     len: usize,
-    /// Parked lanes that have parcels here.
+    /// Parked lanes that have buffered messages.
     to_park: BTreeSet<Lane>,
 }
 
-/// The state of a lane.
 #[derive(Default)]
 struct LaneState {
-    /// With the times at which they came.
+    /// The buffered messages with their arrival times.
     waiting: VecDeque<(OutboxMessage, Instant)>,
-    /// Set while it is parked.
+    /// Set while the lane is parked.
     failure: Option<DeliveryFailure>,
-    /// Since when it fails while it is live, and how often it has.
+    /// For a failing live lane, the time of the first failure and the failure count.
     failing: Option<(Instant, u32)>,
-    /// When it is to be sent.
+    /// When the next send is due.
     due: Option<Instant>,
     job: Option<InFlight>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum InFlight {
-    /// Some of the parcels here.
+    /// Sending buffered messages.
     Live,
-    /// Parked ones. `has_more`: some were parked since the job has begun.
+    /// Sending parked messages. `has_more` is set if more were parked after the job started.
     Parked { has_more: bool },
 }
 
@@ -57,14 +57,14 @@ enum InFlight {
 struct Receiver {
     due: BTreeSet<(Instant, Lane)>,
     jobs: usize,
-    /// Its parcels here.
+    /// The receiver's number of buffered messages.
     len: usize,
 }
 
-/// What to send.
+/// A batch to send on one lane.
 pub(super) struct Job {
     pub(super) lane: Lane,
-    /// `None`: those that are parked.
+    /// `None` means the lane's parked messages, which the job fetches from the group.
     pub(super) messages: Option<Vec<OutboxMessage>>,
 }
 
@@ -77,7 +77,7 @@ impl Backlog {
         self.len == 0
     }
 
-    /// The first event of which a parcel is here.
+    /// The earliest event that still has a buffered message.
     pub(super) fn first_open(&self) -> Option<Sequence> {
         self.open.keys().next().copied()
     }
@@ -99,7 +99,7 @@ impl Backlog {
         }
     }
 
-    /// Sets when a lane is sent, unless it is being sent. A live lane without parcels is forgotten.
+    /// Schedules a lane, unless a send is in flight. Removes a live lane that has no messages.
     fn schedule(&mut self, lane: Lane, due: Option<Instant>) {
         let Some(state) = self.lanes.get_mut(&lane).filter(|state| state.job.is_none()) else { return };
         let receiver = self.receivers.entry(lane.receiver).or_default();
@@ -115,7 +115,7 @@ impl Backlog {
         }
     }
 
-    /// The next job of a receiver that has fewer than `at_once`.
+    /// Returns the next due job of a receiver with fewer than `concurrency` running jobs.
     pub(super) fn next_job(&mut self, now: Instant, concurrency: usize) -> Option<Job> {
         let is_ready = |it: &&mut Receiver| it.jobs < concurrency && it.due.first().is_some_and(|(due, _)| *due <= now);
         let receiver = self.receivers.values_mut().find(is_ready)?;
@@ -129,18 +129,18 @@ impl Backlog {
         Some(Job { lane, messages: is_live.then(|| messages.collect()) })
     }
 
-    /// When there is a job next, unless one ends before.
+    /// When the next job is due, ignoring receivers that are at their concurrency limit.
     pub(super) fn next_due(&self, concurrency: usize) -> Option<Instant> {
         let free = self.receivers.values().filter(|receiver| receiver.jobs < concurrency);
         free.filter_map(|receiver| receiver.due.first().map(|(due, _)| *due)).min()
     }
 
-    /// Lets the receiver of a job that has ended have another.
+    /// Releases the receiver's concurrency slot after a job has ended.
     pub(super) fn release_slot(&mut self, lane: Lane) {
         self.receivers.entry(lane.receiver).and_modify(|receiver| receiver.jobs -= 1);
     }
 
-    /// The first parcels of a lane are delivered or parked.
+    /// Removes a lane's first `count` messages, which have been delivered or parked.
     pub(super) fn remove_completed(&mut self, lane: Lane, count: usize) {
         let Some(state) = self.lanes.get_mut(&lane).filter(|_| count > 0) else { return };
         state.failing = None;
@@ -156,7 +156,7 @@ impl Backlog {
         }
     }
 
-    /// Counts a failure of a live lane. Gives for how long it fails, and how often it has before.
+    /// Records a failure of a live lane. Returns how long the lane has been failing and the number of earlier failures.
     pub(super) fn count_failure(&mut self, lane: Lane, now: Instant) -> (Duration, u32) {
         let Some(state) = self.lanes.get_mut(&lane) else { return (Duration::ZERO, 0) };
         let (since, before) = state.failing.unwrap_or((now, 0));
@@ -164,20 +164,20 @@ impl Backlog {
         (now - since, before)
     }
 
-    /// Whether a lane is so far behind, or its receiver takes so much of the room, that others would have to wait.
+    /// Whether a lane lags so far, or its receiver uses so much of the backlog, that it would delay other receivers.
     pub(super) fn blocks_others(&self, lane: Lane, now: Instant, age_max: Duration) -> bool {
         let Some((_, came_at)) = self.lanes.get(&lane).and_then(|state| state.waiting.front()) else { return false };
         let own = self.receivers.get(&lane.receiver).map_or(0, |receiver| receiver.len);
         now - *came_at >= age_max || self.len >= LEN_MAX / 2 && own * self.receivers.len() >= self.len
     }
 
-    /// Ends the job of a lane, which stays live or parked.
+    /// Ends a lane's job and reschedules the lane, which stays live or parked.
     pub(super) fn finish_job(&mut self, lane: Lane, due: Option<Instant>) {
         self.lanes.entry(lane).and_modify(|state| state.job = None);
         self.schedule(lane, due);
     }
 
-    /// Notes that a lane is parked, or is to be. Its job goes on, if it has one.
+    /// Marks a lane as parked or about to be parked. A running job continues.
     pub(super) fn park(&mut self, lane: Lane, failure: DeliveryFailure, due: Option<Instant>) {
         let state = self.lanes.entry(lane).or_default();
         state.failure = Some(failure);
@@ -190,7 +190,7 @@ impl Backlog {
         self.schedule(lane, due);
     }
 
-    /// Ends a job that has found nothing parked. The lane is live again, unless more was parked meanwhile.
+    /// Ends a job that found no parked messages. The lane becomes live again, unless more were parked meanwhile.
     pub(super) fn finish_drained(&mut self, lane: Lane, now: Instant) {
         if let Some(state) = self.lanes.get_mut(&lane).filter(|it| it.job == Some(InFlight::Parked { has_more: false }))
         {
@@ -210,7 +210,7 @@ impl Backlog {
         self.schedule(lane, Some(now));
     }
 
-    /// What one command is to park. It stays here until it is [settled](Self::settle).
+    /// Returns the messages to park with one command. They stay buffered until [`Self::remove_completed`] is called.
     pub(super) fn begin_parking(&mut self) -> Vec<ParkDelivery> {
         let (mut all, mut count, mut len) = (Vec::new(), 0, 0);
         for lane in &self.to_park {

@@ -1,7 +1,7 @@
-//! Makes up for events that a sink has missed, from the orders that may have changed meanwhile.
+//! Recovers from a gap in a sink's events by synthesising events from the orders that may have changed during it.
 //!
-//! Each such order gives the events that say how it stands now. They have the sequence of the first missed event and a part
-//! of their own, so their ids are the same whichever relay makes them. They are in no chain.
+//! Each such order yields events that describe its current state. They use the sequence of the first missed event and a
+//! unique part number, so every relay generates the same ids. They are not part of the hash chain.
 
 use super::GroupSink;
 use super::reader::{ReadBatch, route};
@@ -12,7 +12,7 @@ use vestibule_engine::{
     ShardAnswer, ShardQuery, Timestamp,
 };
 
-/// An order gives fewer events than this.
+/// The maximum number of synthetic events per order.
 const PARTS: u64 = 4;
 
 pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatch>) -> Result<(), CallError> {
@@ -54,8 +54,8 @@ pub(super) async fn catch_up(target: &GroupSink, gap: Gap, out: &Sender<ReadBatc
     Ok(())
 }
 
-/// How an order has ended, that money was to go back, that it has, and that the show is off: each with its time, as near
-/// as the order tells it.
+/// Synthesises an order's events: final state, refund due, refund paid and showtime cancelled. Timestamps are
+/// approximated from the order.
 fn synthesise_events(view: &OrderView, cancellation: Option<&Cancellation>) -> [Option<(Timestamp, Event)>; PARTS as usize] {
     let (order, user, places, total) = (view.order, view.user, view.places.clone(), view.total);
     let mut succeeded = view.payments.iter().filter(|payment| payment.outcome == PaymentOutcome::Succeeded);

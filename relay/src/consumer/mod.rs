@@ -1,14 +1,14 @@
-//! Follows one sink of one group.
+//! The outbox consumer for one sink of one group.
 //!
 //! ```text
-//!   log ─▶ reader ─▶ backlog ─▶ sending ─▶ courier       all within one `shift`, while it has the lease
+//!   log ─▶ reader ─▶ backlog ─▶ sending ─▶ deliverer     run by one `worker` while it holds the lease
 //!                       │  ▲
 //!                  park ▼  │ due
-//!                     the group
+//!           the group's dead-letter queue
 //! ```
 //!
-//! `standby` takes the lease when there is something to do. So an idle group has no lease to renew, and stays quiescent.
-//! `catch_up` makes up for events that were dropped before the sink had them.
+//! `standby` acquires the lease only when there is work, so an idle group has no lease to renew and stays quiescent.
+//! `catch_up` compensates for events that left the log before the sink read them.
 
 mod backlog;
 mod catch_up;

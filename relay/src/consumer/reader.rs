@@ -1,4 +1,4 @@
-//! Reads the log, and asks the courier where each event goes.
+//! Reads the event log and routes each event to lanes through the deliverer.
 
 use super::GroupSink;
 use super::catch_up::catch_up;
@@ -10,22 +10,23 @@ use tokio::time::{sleep, timeout};
 use vestibule_cluster::WatchError;
 use vestibule_engine::{Event, EventRecord, Gap, Lane, OutboxMessage, Sequence};
 
-/// A watch that is silent for so long is begun anew: its node may be cut off.
+/// A watch that is idle for this long is restarted, because its node may be partitioned.
 const WATCH_IDLE_TIMEOUT: Duration = Duration::from_secs(5);
-/// The most events that are handed on together.
+/// The maximum number of events per batch.
 const CHUNK_LEN: usize = 256;
 
-/// What the reader has found.
+/// A batch of routed messages.
 #[derive(Default)]
 pub(super) struct ReadBatch {
     pub(super) messages: Vec<(Lane, OutboxMessage)>,
-    /// The last event that was looked at; `None` for what stands for a gap.
+    /// The last event examined; `None` for synthetic catch-up events.
     pub(super) through: Option<Sequence>,
-    /// Whether somebody has changed the parked lanes.
+    /// Whether dead-lettered lanes were manually retried or dropped.
     pub(super) dead_letters_changed: bool,
 }
 
-/// Reads what stands for the gap, and then the events after `acknowledged`. It ends when those are gone from the log.
+/// Emits catch-up events for the gap, then follows the log after `acknowledged`. Returns if the next event is no longer
+/// in the log.
 pub(super) async fn read(target: GroupSink, gap: Option<Gap>, acknowledged: Sequence, out: Sender<ReadBatch>) {
     if let Some(gap) = gap {
         tracing::warn!(group = %target.group, sink = target.deliverer.sink(), from = %gap.from, "a sink has missed events: it gets the state of the orders instead");
@@ -62,7 +63,7 @@ pub(super) async fn read(target: GroupSink, gap: Option<Gap>, acknowledged: Sequ
     }
 }
 
-/// No event is passed over, so this asks until the courier knows.
+/// Retries until routing succeeds, because no event may be skipped.
 pub(super) async fn route(target: &GroupSink, record: &EventRecord) -> Vec<(Lane, u64)> {
     loop {
         match target.deliverer.route(record).await {

@@ -1,4 +1,4 @@
-//! One job: hands the parcels of a lane to the courier, while the lease lasts.
+//! Runs one send job: passes a lane's messages to the deliverer while the lease is valid.
 
 use super::GroupSink;
 use super::backlog::{JOB_LEN_MAX, Job};
@@ -13,30 +13,31 @@ use tokio::time::Instant;
 use vestibule_api::since::Since;
 use vestibule_engine::{Lane, OutboxMessage, OutboxMessageId, Sequence, DeliveryAttempt};
 
-/// A job that has taken so long calls the courier no more, so that what it has done is acknowledged soon.
+/// A job starts no further batch after this long, so that its progress is acknowledged promptly.
 const JOB_TIME: Duration = Duration::from_millis(500);
 
-/// What the jobs of a shift know of its lease.
+/// The lease state shared with a worker's jobs.
 pub(super) struct LeaseState {
-    /// Until when no other relay can have the sink.
+    /// Until this instant, no other relay can hold the lease.
     pub(super) until: Mutex<Instant>,
-    /// The first event and the name of each history, the oldest first.
+    /// The first sequence and the id of each log history, oldest first.
     pub(super) histories: Vec<(Sequence, u64)>,
 }
 
-/// What a job has done.
+/// The result of a job.
 pub(super) struct JobReport {
     pub(super) lane: Lane,
-    /// Of a parked lane: how often it has failed there.
+    /// For a parked lane, the number of failures since it was parked.
     pub(super) parked: Option<u32>,
-    /// The first parcels of the lane.
+    /// The lane's leading messages that were delivered.
     pub(super) delivered: Vec<OutboxMessageId>,
-    /// Why the next one has not arrived.
+    /// Why the next message failed.
     pub(super) failure: Option<Failure>,
     pub(super) tries: Vec<DeliveryAttempt>,
 }
 
-/// Does a job. `None` if the lease is over: a relay that was frozen must not go on where another has taken over.
+/// Runs a job. Returns `None` if the lease has expired: a relay that was paused must not continue after another has
+/// taken over.
 pub(super) async fn send(target: GroupSink, lease_state: Arc<LeaseState>, job: Job) -> Option<JobReport> {
     let mut work = pin!(work(&target, &lease_state, job));
     poll_fn(
@@ -51,7 +52,7 @@ async fn work(target: &GroupSink, lease_state: &LeaseState, Job { lane, messages
     let messages = match messages {
         Some(messages) => messages,
         None => loop {
-            // That the cluster gives no answer is no failure of the receiver. If it lasts, the lease ends.
+            // A cluster error does not count against the receiver. If it persists, the lease expires.
             match context.cluster.parked(target.group, deliverer.sink(), lane, JOB_LEN_MAX as u32).await {
                 Ok(view) => {
                     report.parked = Some(view.failures);

@@ -1,4 +1,4 @@
-//! Waits until a sink has work that no other relay does, and takes its lease.
+//! Waits until a sink has work and no other relay is serving it, then acquires its lease.
 
 use super::GroupSink;
 use super::worker::SinkWorker;
@@ -10,9 +10,9 @@ use tokio::time::{Instant, sleep, timeout_at};
 use vestibule_cluster::{CallError, Consistency};
 use vestibule_engine::{LeaseSink, Outcome, ShardCommand, Timestamp};
 
-/// How often an idle sink is looked at. Events wake it at once, but a watch can hang.
+/// How often an idle sink is polled. Events wake it immediately, but a watch can hang.
 const POLL_INTERVAL: Duration = Duration::from_secs(30);
-/// A relay waits so long for each lease that it has before it asks for another. So the least busy one gets it.
+/// The delay, per lease already held, before requesting another, so that the least loaded relay wins.
 const DELAY_PER_LEASE: Duration = Duration::from_millis(50);
 const ACQUIRE_DELAY_MAX: Duration = Duration::from_secs(1);
 
@@ -41,7 +41,8 @@ pub(crate) async fn serve_sink(target: GroupSink) {
 
 async fn acquire_lease(target: &GroupSink) -> Result<SinkWorker, CallError> {
     let context = &target.context;
-    // The lease of another, and since when it has not changed. This relay's clock may be behind.
+    // The expiry of another relay's lease and when it last changed. This detects expiry even if the local clock is
+    // behind.
     let mut seen = (Timestamp::default(), Instant::now());
     loop {
         let view = context.cluster.sinks(target.group, Some(target.deliverer.sink()), Consistency::AppliedMin(0)).await?;
@@ -78,7 +79,7 @@ async fn lease(target: &GroupSink, length: Duration) -> Result<Option<SinkWorker
     let (owner, asked_at) = (target.context.ids.draw(), Instant::now());
     let ask = LeaseSink { sink: target.sink(), owner, seconds: length.as_secs() as u32 };
     Ok(match target.context.cluster.tell_shard(target.group, ShardCommand::LeaseSink(ask)).await?.outcome()? {
-        // A group that was restored has no name for its history until it is raised again, and ids need that name.
+        // A restored group has no history id until its level is raised again, and delivery ids need that id.
         Outcome::Leased { lease }
             if !length.is_zero() && lease.histories.last().is_some_and(|(_, name)| *name != 0) =>
         {

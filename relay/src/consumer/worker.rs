@@ -1,6 +1,6 @@
-//! The time for which a relay has the lease of a sink: it sends, parks, and acknowledges what is done.
+//! The worker that runs while a relay holds a sink's lease. It sends, parks (dead-letters) and acknowledges messages.
 //!
-//! *Invariant:* an event is acknowledged only when each of its parcels has arrived or is parked in the group.
+//! *Invariant:* an event is acknowledged only after each of its messages has been delivered or parked in the group.
 
 use super::GroupSink;
 use super::backlog::Backlog;
@@ -22,19 +22,20 @@ use vestibule_engine::{
     PARKED_PER_ANSWER_MAX, ParkDeliveries, Refusal, Sequence, DeliveryFailure, ShardCommand, DeliveryAttempt, codec,
 };
 
-/// The least time between two acknowledgements. What was sent in it is sent again after a crash.
+/// The minimum interval between acknowledgements. Messages sent since the last one are redelivered after a crash.
 const ACK_INTERVAL: Duration = Duration::from_millis(200);
-/// The most time between two of them: each renews the lease.
+/// The maximum interval between acknowledgements. Each one renews the lease.
 const RENEWAL_INTERVAL: Duration = Duration::from_secs(4);
-/// A relay stops sending so long before its lease ends, since clocks run at different speeds.
+/// Sending stops this long before the lease expires, to allow for clock drift.
 const CLOCK_DRIFT_MARGIN: Duration = Duration::from_secs(2);
-/// The lease is given back after so long without work.
+/// The lease is released after this long without work.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(10);
-/// How long jobs may go on when the relay stops.
+/// The grace period for running jobs at shutdown.
 const SHUTDOWN_GRACE: Duration = Duration::from_secs(3);
-/// The longest pause of a live lane that fails.
+/// The maximum backoff of a failing live lane.
 const BACKOFF_MAX: Duration = Duration::from_secs(15);
-/// The most tries that one acknowledgement logs, and their bytes. A log keeps only its last ones anyway.
+/// Limits on the number and size of delivery attempts logged per acknowledgement. The delivery log keeps only recent
+/// attempts anyway.
 const ATTEMPTS_MAX: usize = 500;
 const ATTEMPTS_LEN_MAX: usize = 256 << 10;
 
@@ -43,22 +44,22 @@ pub(super) struct SinkWorker {
     owner: u128,
     lease_state: Arc<LeaseState>,
     backlog: Backlog,
-    /// Sends that are under way, and calls to the courier whose end nobody waits for.
+    /// The sends in flight. `background_tasks` holds tasks whose results are not awaited.
     jobs: JoinSet<Option<JobReport>>,
     background_tasks: JoinSet<()>,
     gap: Option<Gap>,
-    /// The last event that was read; `None` until all that stands for the gap is.
+    /// The last event read; `None` until all catch-up events for the gap have been read.
     read: Option<Sequence>,
     acknowledged: Sequence,
-    /// What the group has yet to hear. These lanes have no other job until it has.
+    /// Progress not yet reported to the group. These lanes get no new job until it is reported.
     progress: VecDeque<LaneProgress>,
     tries: VecDeque<DeliveryAttempt>,
-    /// Whether the parked lanes have to be read.
+    /// Whether the list of parked lanes must be reloaded.
     is_stale: bool,
-    /// When the lease was last asked for with success, and when the group was last asked anything.
+    /// When the last successful lease request was sent. `flushed_at` is the time of the last flush, successful or not.
     renewed_at: Instant,
     flushed_at: Instant,
-    /// Parking is not tried before this.
+    /// The dead-letter queue was full, so parking is suspended until this instant.
     full_until: Instant,
 }
 
@@ -111,7 +112,8 @@ impl SinkWorker {
                     active_at = Instant::now();
                 }
                 found = reads.recv(), if self.backlog.has_room() => {
-                    // The reader ends when the sink has lapsed. The next lease tells of the gap.
+                    // The reader ends when the sink has fallen behind the log's retention. The next lease reports the
+                    // gap.
                     let Some(found) = found else { break };
                     if self.read != found.through {
                         active_at = Instant::now();
@@ -135,7 +137,7 @@ impl SinkWorker {
         is_done && self.backlog.next_due(concurrency).is_none_or(is_far)
     }
 
-    /// Up to this event everything has arrived or is parked.
+    /// The sequence up to which all messages have been delivered or parked.
     fn done_through(&self) -> Sequence {
         let read = self.read.unwrap_or_default();
         self.backlog.first_open().map_or(read, |first| read.min(first - 1)).max(self.acknowledged)
@@ -167,7 +169,7 @@ impl SinkWorker {
             if delivered.is_empty() && failure.is_none() {
                 return self.backlog.finish_drained(lane, now);
             }
-            // A receiver that has taken some is asked for the next at once.
+            // After partial progress, retry immediately instead of backing off.
             let retry = failure.filter(|_| delivered.is_empty()).map(|it| self.schedule_retry(lane, &it, failures + 1));
             return self.progress.push_back(LaneProgress { lane, delivered, setback: retry });
         }
@@ -190,13 +192,13 @@ impl SinkWorker {
             }
             Some(failure) => self.schedule_retry(lane, failure, 0),
         };
-        // Parking may take a moment, and until then the lane would be found empty.
+        // Allow time for parking to finish. An earlier job would find the lane empty.
         let due = retry.next_at.map(|at| context.instant_of(at).max(now + 2 * ACK_INTERVAL));
         self.backlog.park(lane, retry, None);
         self.backlog.finish_job(lane, due);
     }
 
-    /// When a lane is tried again that has failed so often while it was parked.
+    /// Computes the next retry of a parked lane after this many failures, or gives up.
     fn schedule_retry(&mut self, lane: Lane, failure: &Failure, failures: u32) -> DeliveryFailure {
         let pause = (self.target.deliverer.manner().pause)(failures).filter(|_| matches!(failure, Failure::Later(_)));
         if pause.is_none() {
@@ -215,7 +217,7 @@ impl SinkWorker {
         self.background_tasks.spawn(async move { target.deliverer.give_up(target.group, lane).await });
     }
 
-    /// Tells the group what is new. If it gives no answer, that is tried again while the lease lasts.
+    /// Reports progress to the group. If the group is unavailable, later flushes retry until the lease expires.
     async fn flush(&mut self) -> Result<(), CallError> {
         let mut result = self.park().await;
         if result.is_ok() {
@@ -277,14 +279,14 @@ impl SinkWorker {
             fits
         });
         let tries: Vec<_> = tries.cloned().collect();
-        // A log is not worth a second command, which could write it twice.
+        // The delivery log is best effort. Resending these attempts could log them twice.
         self.tries.drain(..tries.len());
         let (asked_at, sequence, closes_gap, reported) =
             (Instant::now(), self.done_through(), self.closes_gap(), progress.len());
         let (sink, owner, seconds) = (self.target.sink(), self.owner, lease.as_secs() as u32);
         let ask = AcknowledgeLeased { sink, owner, seconds, sequence, closes_gap, progress, tries };
         match self.submit(ShardCommand::AcknowledgeLeased(ask)).await {
-            // A sink that has lapsed cannot give its lease back. It runs out.
+            // A lapsed sink cannot release its lease, so let it expire.
             Err(CallError::Refused { refusal: Refusal::SinkLapsed { .. }, .. }) if lease.is_zero() => return Ok(()),
             result => result?,
         };
@@ -315,7 +317,7 @@ impl SinkWorker {
                 break;
             }
         }
-        // Their next jobs find that they were dropped.
+        // Each lane's next job discovers that its parked messages were dropped.
         missing.into_iter().for_each(|lane| self.backlog.schedule_now(lane, Instant::now()));
         self.is_stale = false;
         Ok(())

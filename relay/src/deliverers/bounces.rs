@@ -1,6 +1,6 @@
-//! Reads the mailbox to which mail comes back, and notes each bounce beside its order.
+//! Polls the bounce mailbox and records each bounce on its order.
 //!
-//! Every relay does it, without a lease: a group does not make the same note twice.
+//! Every relay does this without a lease, because recording a bounce is idempotent.
 
 use crate::deliverer::truncate_response;
 use std::sync::Arc;
@@ -9,7 +9,7 @@ use vestibule_engine::{NoteMailBounce, ShardCommand};
 use vestibule_notifications::{ComposeError, Composer};
 use vestibule_mail::{Bounce, Inbox, MESSAGES_PER_READ_MAX};
 
-/// The reader of a mailbox for bounces.
+/// The bounce mailbox poller.
 pub struct Bounces {
     pub(crate) inbox: Inbox,
     pub(crate) composer: Arc<Composer>,
@@ -17,7 +17,7 @@ pub struct Bounces {
 }
 
 impl Bounces {
-    /// Never ends.
+    /// Polls forever.
     pub async fn run(&self) {
         let mut is_failing = false;
         loop {
@@ -33,7 +33,7 @@ impl Bounces {
     }
 
     async fn record(&self, Bounce { tag, address, why }: Bounce) -> Result<(), ComposeError> {
-        // Anybody can write to the mailbox. Only who had the mail knows its tag.
+        // Anyone can write to the mailbox, but only those who handled the original email know its tag.
         if let Some(order) = self.composer.order_of_tag(&tag).await? {
             let address = address.filter(|address| (1..=254).contains(&address.len()));
             let note = ShardCommand::NoteMailBounce(NoteMailBounce { order, address, why: truncate_response(&why) });

@@ -1,4 +1,4 @@
-//! Events for a broker of the operator's, as CloudEvents in structured mode. It gets those of all houses.
+//! Publishes the events of all organisations to an operator's broker, as CloudEvents in structured mode.
 
 use crate::deliverer::{Deliverer, Delivery, Failure, DeliveryOptions, Sent};
 use futures::future::BoxFuture;
@@ -12,7 +12,7 @@ use vestibule_notifications::Composer;
 pub(crate) struct BrokerDeliverer {
     pub(crate) sink: String,
     pub(crate) broker: Broker,
-    /// What the type of each event begins with: a domain, reversed.
+    /// The reverse-DNS prefix of event types.
     pub(crate) type_prefix: String,
     pub(crate) composer: Arc<Composer>,
 }

@@ -1,5 +1,5 @@
-//! Mail to buyers and to houses. It has four sinks with connections of their own, so that neither tickets nor a turn in
-//! the queue wait behind a message to thirty thousand people, or behind a storm of registrations.
+//! Delivers email to buyers and organisations. There are four sinks with separate connections, so that tickets and
+//! "your turn" emails never wait behind a bulk message or a burst of registrations.
 
 use super::quota::Quota;
 use super::turns;
@@ -15,23 +15,23 @@ use vestibule_notifications::{Email, ComposeError, Mailbox, Composer, sinks};
 use vestibule_mail::{Mail, Part, Smtp, Unsent};
 
 const RESENT_PER_HOUR: usize = 300;
-/// For each house: it can invite any address.
+/// A per-organisation rate limit, because an organisation can invite any address.
 const INVITED_PER_HOUR: usize = 50;
 
-/// Where mail goes.
+/// The destination of outgoing email.
 #[derive(Clone)]
 pub enum EmailTransport {
-    /// To a mail server.
+    /// An SMTP server.
     Server(Arc<Smtp>),
-    /// Nowhere: it is kept to be looked at.
+    /// An in-memory mailbox. Nothing is sent.
     Mailbox(Arc<Mailbox>),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Stream {
-    /// What somebody waits for: tickets, refunds, trials.
+    /// Transactional email: tickets, refunds and test emails.
     Orders,
-    /// What all who have tickets are told.
+    /// Bulk email to all ticket holders.
     Announcements,
     Turns,
     /// Links for accounts, and invitations.
@@ -45,9 +45,9 @@ pub(crate) struct MailDeliverer {
     concurrency: usize,
     /// Shared by all groups.
     slots: Semaphore,
-    /// For addresses that are not those of orders.
+    /// The rate limit for emails that do not go to an order's address.
     quota: Quota,
-    /// For each showtime: a box office can give an order any address.
+    /// The per-showtime rate limit for resent tickets, because a box office can give an order any address.
     resent: Quota,
 }
 
@@ -70,7 +70,7 @@ impl MailDeliverer {
         )
     }
 
-    /// The key of the lane of an event, if this stream tells of it.
+    /// Returns an event's lane key, if this stream handles the event.
     fn lane_key(&self, event: &Event) -> Option<u64> {
         match (self.stream, event) {
             (Stream::Announcements, Event::BuyerInformed { order, .. }) => Some(order.counter()),
@@ -85,7 +85,7 @@ impl MailDeliverer {
             ) => Some(order.counter()),
             (stream, Event::ErrandAsked { organisation, errand: job }) => match (stream, &**job) {
                 (Stream::Orders, RelayJob::TrialMail { .. } | RelayJob::EndpointOff(_)) => Some(organisation.0),
-                // These bits of its id are random.
+                // These bits of the user id are random.
                 (Stream::Accounts, RelayJob::AccountMail(user, _)) => Some(user.0 as u64),
                 (Stream::Accounts, RelayJob::Invitation(id)) => Some(id ^ organisation.0.rotate_left(32)),
                 _ => None,
@@ -94,7 +94,7 @@ impl MailDeliverer {
         }
     }
 
-    /// The letter, as things stand now. `None` if there is nothing to say any more.
+    /// Composes the email from the current state. Returns `None` if it is no longer needed.
     async fn compose(&self, group: GroupId, lane: Lane, delivery: &Delivery) -> Result<Option<Email>, Failure> {
         let (record, id) = (&delivery.parcel.record, &delivery.id);
         Ok(match (&record.event, turns::ticket_of(lane).filter(|_| self.stream == Stream::Turns)) {
@@ -149,7 +149,7 @@ impl MailDeliverer {
             Ok(()) => Ok(Sent::All(String::new())),
             Err(Unsent::Later(why)) => Err(Failure::Later(why)),
             Err(Unsent::Refused(why)) => Err(Failure::Final(why)),
-            // That is no dead letter: only the box office can mend it, with another address.
+            // Do not dead-letter a bounce: only the box office can fix it, by changing the address.
             Err(Unsent::Bounced(why)) => {
                 if let Some(order) = order {
                     let note = NoteMailBounce { order, address: Some(to), why: truncate_response(&why) };
@@ -161,7 +161,7 @@ impl MailDeliverer {
     }
 }
 
-/// Makes the files of a letter, which takes some milliseconds.
+/// Renders an email's images and attachments, which takes a few milliseconds.
 fn build_mail(id: String, email: Email) -> Result<Mail, ComposeError> {
     let parts = |files: Vec<vestibule_notifications::File>| {
         files.into_iter().map(|file| Part { name: file.name, media_type: file.media_type, bytes: file.bytes }).collect()

@@ -1,14 +1,14 @@
-//! The couriers that there are.
+//! The built-in deliverers.
 //!
-//! | Module | Sinks | A lane is |
+//! | Module | Sinks | One lane per |
 //! |---|---|---|
-//! | `mail`, with `bounces` | `mail`, `mail:news`, `mail:turns` | an order, or a ticket in line |
-//! | `mail` | `mail:accounts` | an account, or an invitation |
-//! | `texts` | `sms`, `push` | a ticket in line |
-//! | `webhooks` | `webhooks` | an endpoint and a showtime |
-//! | `brokers` | `broker:NAME` | a showtime |
+//! | `mail`, with `bounces` | `mail`, `mail:news`, `mail:turns` | order or queue ticket |
+//! | `mail` | `mail:accounts` | account or invitation |
+//! | `sms_push` | `sms`, `push` | queue ticket |
+//! | `webhooks` | `webhooks` | endpoint and showtime |
+//! | `brokers` | `broker:NAME` | showtime |
 //!
-//! `turns`: finds those whose turn has come. `quota`: how often one address is written to.
+//! `turns` routes "your turn" notifications, and `quota` rate-limits messages per recipient.
 
 mod bounces;
 mod brokers;

@@ -1,4 +1,4 @@
-//! How often an address is written to that nobody has confirmed. Anybody in a queue can name somebody else's.
+//! A per-recipient rate limit for unverified addresses. A buyer in a queue can enter someone else's address.
 
 use lru::LruCache;
 use parking_lot::Mutex;
@@ -20,9 +20,9 @@ impl Quota {
         Self { per_hour, sent: Mutex::new(LruCache::sparse(ADDRESSES_MAX)) }
     }
 
-    /// Whether the delivery with this id may go. Another try of the same one counts once.
+    /// Whether this delivery is within the limit. Retries with the same id count once.
     pub(super) fn allows(&self, address: &str, id: &str) -> bool {
-        // What follows a plus reaches the same inbox.
+        // Strip plus addressing, which reaches the same inbox.
         let plain =
             address.rsplit_once('@').map(|(name, host)| format!("{}@{host}", name.split('+').next().unwrap_or(name)));
         let mut all = self.sent.lock();

@@ -1,4 +1,4 @@
-//! SMS and push: one call by HTTP for each, to whichever service the settings describe.
+//! Delivers SMS and push notifications, with one HTTP request each to the configured service.
 
 use super::quota::Quota;
 use super::turns;
@@ -15,10 +15,10 @@ use vestibule_engine::{EventRecord, GroupId, Lane};
 use vestibule_notifications::{Composer, fill, sinks, unknown_placeholder};
 use vestibule_outbound::{Address, Outbound};
 
-/// What the texts of a body may name.
+/// The placeholders allowed in the request body.
 const PLACEHOLDERS: [&str; 6] = ["to", "text", "title", "link", "language", "id"];
 
-/// A service, and the call that it wants.
+/// The HTTP request template for an SMS or push service.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct TextSettings {
@@ -27,9 +27,9 @@ pub(crate) struct TextSettings {
     headers: BTreeMap<String, String>,
     #[serde(default)]
     format: Format,
-    /// Its texts have placeholders. They are filled before it is encoded, so no value can break it.
+    /// Placeholders in its strings are filled before encoding, so values cannot alter the structure.
     body: Map<String, Value>,
-    /// How the numbers begin to which an SMS may go. Others may cost much, and fraud lives on that.
+    /// The dialling prefixes that SMS may be sent to. Other destinations can be expensive and attract toll fraud.
     countries: Option<Vec<String>>,
 }
 
@@ -57,7 +57,7 @@ pub(crate) struct TextDeliverer {
     quota: Quota,
 }
 
-/// A value with each of its texts changed.
+/// Applies `change` to every string in a JSON value.
 fn map_strings(value: &Value, change: &mut impl FnMut(&str) -> String) -> Value {
     match value {
         Value::String(text) => change(text).into(),
@@ -137,7 +137,8 @@ impl TextDeliverer {
         let answer = self.outbound.send(Method::POST, &self.address, headers, body.into()).await;
         match answer.map_err(|error| Failure::Later(error.to_string()))?.status {
             200..300 => Ok(Sent::All(String::new())),
-            // It is tried until the turn is over. Then it is moot, so no such failure is left as a dead letter for long.
+            // Retried until the buyer's turn ends. The message is then obsolete, so it never stays dead-lettered for
+            // long.
             status => Err(Failure::Later(format!("it answered {status}"))),
         }
     }

@@ -1,9 +1,9 @@
-//! Finds those in line whose turn has come, and who want to hear of it.
+//! Routes "your turn" notifications to called buyers who asked to be notified.
 
 use vestibule_cluster::{CallError, ClusterCalls};
 use vestibule_engine::{Event, EventRecord, Lane, TicketId, TicketNumber};
 
-/// A lane for each ticket that an event calls. Its part is the number of the ticket.
+/// Returns a lane for each queue ticket that the event calls. The part number is the ticket number.
 pub(super) async fn route(cluster: &ClusterCalls, record: &EventRecord) -> Result<Vec<(Lane, u64)>, CallError> {
     let Some(showtime) = record.showtime else { return Ok(Vec::new()) };
     let mut called = Vec::new();
@@ -25,7 +25,7 @@ pub(super) async fn route(cluster: &ClusterCalls, record: &EventRecord) -> Resul
         .collect())
 }
 
-/// The ticket of such a lane.
+/// Returns the queue ticket of a lane created by [`route`].
 pub(super) fn ticket_of(lane: Lane) -> Option<TicketId> {
     Some(TicketId { showtime: lane.showtime?, number: TicketNumber(lane.key) })
 }

@@ -1,4 +1,4 @@
-//! Webhooks to the endpoints of houses, signed as Standard Webhooks says.
+//! Delivers webhooks to organisations' endpoints, signed according to Standard Webhooks.
 
 use crate::deliverer::{Deliverer, Delivery, Failure, DeliveryOptions, Sent};
 use aws_lc_rs::hmac;
@@ -15,7 +15,7 @@ use vestibule_engine::{AskErrand, RelayJob, Event, EventRecord, GroupId, Lane, O
 use vestibule_notifications::{Endpoint, DisabledReason, PrivateHostAllowlist, Composer, endpoint_name, sinks};
 use vestibule_outbound::{Outbound, OutboundError};
 
-/// The pauses of a parked lane, in minutes: three days in all.
+/// The backoff schedule of a dead-lettered lane, in minutes: three days in total.
 const BACKOFF_MINUTES: [u64; 8] = [5, 30, 2 * 60, 5 * 60, 10 * 60, 14 * 60, 20 * 60, 24 * 60];
 
 pub(crate) struct WebhookDeliverer {
@@ -32,7 +32,7 @@ fn signature<'a>(secrets: impl Iterator<Item = &'a str>, id: &str, seconds: u64,
     tags.map(|tag| format!("v1,{}", BASE64_STANDARD.encode(tag))).collect::<Vec<_>>().join(" ")
 }
 
-/// The house and the endpoint for which an event is a trial.
+/// Returns the organisation and endpoint if the event requests a test webhook.
 fn test_webhook_target(event: &Event) -> Option<(OrganisationId, u64)> {
     let Event::ErrandAsked { organisation, errand: job } = event else { return None };
     if let RelayJob::TrialWebhook(endpoint) = **job { Some((*organisation, endpoint)) } else { None }
@@ -54,7 +54,7 @@ impl WebhookDeliverer {
                     return Ok(Sent::Moot);
                 };
                 let mut organisation = reader.organisation(seating.house).await?;
-                // It may have been switched on a moment ago.
+                // Bypass the cache: the endpoint may have just been enabled.
                 if organisation.endpoint(lane.receiver).is_none_or(|endpoint| endpoint.off.is_some()) {
                     organisation = reader.organisation_uncached(seating.house).await?;
                 }
@@ -69,7 +69,7 @@ impl WebhookDeliverer {
         }
         match self.call(endpoint, id, body).await {
             Ok(status @ 200..300) => Ok(Sent::All(format!("it answered {status}"))),
-            // Somebody waits for the result of a trial, and nobody wants it tomorrow.
+            // Test webhooks are not retried, because a user is waiting for the result now.
             Ok(status) if trial.is_some() => Ok(Sent::Lost(format!("it answered {status}"))),
             Err(why) if trial.is_some() => Ok(Sent::Lost(why)),
             Ok(410) => {
@@ -81,7 +81,7 @@ impl WebhookDeliverer {
         }
     }
 
-    /// Gives the status of the answer. Its body is nobody's business.
+    /// Sends the request and returns the response status. The response body must not be exposed.
     async fn call(&self, endpoint: &Endpoint, id: &str, body: Vec<u8>) -> Result<u16, String> {
         let address = self.own_hosts.address(&endpoint.url).map_err(|error| error.to_string())?;
         let now = self.composer.now();
@@ -101,7 +101,7 @@ impl WebhookDeliverer {
         }
     }
 
-    /// Switches an endpoint off, and has its house told.
+    /// Disables an endpoint and notifies its organisation.
     async fn disable_endpoint(&self, group: GroupId, organisation: OrganisationId, id: u64, why: DisabledReason) -> Result<(), CallError> {
         let (cluster, found) = (self.composer.cluster(), self.composer.reader().organisation_uncached(organisation).await?);
         let Some(endpoint) = found.endpoint(id).filter(|endpoint| endpoint.off.is_none()) else { return Ok(()) };
@@ -133,7 +133,8 @@ impl Deliverer for WebhookDeliverer {
                 return Ok(test_webhook_target(&record.event).map(|(_, endpoint)| lane(endpoint)).into_iter().collect());
             };
             let organisation = match reader.organisation(reader.organisation_of(showtime).await?).await {
-                // A restored directory may lack a house. It has no endpoints then, and must not hold up the others.
+                // A restored directory may lack the organisation. Treat it as having no endpoints, so that it does not
+                // block the others.
                 Err(CallError::Bug(_)) => return Ok(Vec::new()),
                 organisation => organisation?,
             };

@@ -1,23 +1,23 @@
-//! Planted bugs show what the tests are worth: one that nobody notices means that a test is missing.
+//! Mutation testing with planted bugs: an undetected bug means that a test is missing.
 //!
-//! No bug is in the product's code. `bugs/` lists them as replacements of pieces of code, and the program of this crate applies
-//! all of them to one copy of the workspace. There each new piece stands behind a switch, so that the copy is built once and
-//! does what the original does until a bug is switched on.
+//! The product's code contains none of these bugs. `bugs/` lists them as code replacements, and this crate's binary
+//! applies them all to one copy of the workspace. Each replacement is behind a runtime switch, so the copy is built
+//! once and behaves like the original until a bug is enabled.
 //!
-//! A bug in a list:
+//! An example entry:
 //!
 //! ```text
-//! refund-twice: What goes back of an order is due twice.
+//! refund-twice: An order's refund is due twice.
 //! engine/src/shard/commands/refund_order.rs in fn refund_part
 //! - order.refund_due.amount += amount.amount;
 //! + order.refund_due.amount += 2 * amount.amount;
 //! ```
 //!
-//! - The first line names the bug. What goes wrong may follow.
-//! - The second line names the file. After ` in ` it may name an item of it, where the piece is elsewhere in the file too.
-//! - The piece is an expression, or whole statements without a `let` that others need. White space does not count. It must be there
-//!   exactly once, so that a refactoring which breaks a bug is told by a test of this crate.
-//! - More pieces may follow, in the same file or in others. An empty line ends the bug.
+//! - The first line names the bug, with an optional description.
+//! - The second line names the file. If the snippet is not unique there, ` in ` adds the enclosing item.
+//! - The snippet is an expression, or whole statements without a `let` that later code needs. White space is ignored.
+//!   It must match exactly once, so that a test of this crate detects a refactoring that breaks the entry.
+//! - More snippets may follow, in any file. An empty line ends the entry.
 
 pub mod patch;
 
@@ -101,14 +101,14 @@ fn read(watcher: Watcher, block: &'static str) -> Option<Bug> {
 /// The variable that names the bug to be switched on.
 pub const VARIABLE: &str = "VESTIBULE_PLANTED";
 
-/// Whether this is the copy: elsewhere nothing asks for a bug.
+/// Whether this build is the mutated copy. Other builds never check the switch.
 pub const IS_COPY: bool = cfg!(feature = "copied");
 
-/// What to tell whoever wants a bug elsewhere.
+/// The error for requesting a bug in a build without planted bugs.
 pub const NO_COPY: &str = "this build has no planted bugs. `just mutants` makes a copy that has them, in target/planted: \
                            its simulator is target/planted/target/release/vestibule-sim";
 
-/// For bugs that carry a number from one piece to another.
+/// Shared state for bugs that pass a number between snippets.
 pub static NOTE: AtomicU64 = AtomicU64::new(0);
 
 static PLANTED: OnceLock<String> = OnceLock::new();
@@ -145,7 +145,7 @@ mod tests {
     use std::collections::BTreeSet;
     use std::path::Path;
 
-    /// No build is needed to see that a refactoring has taken the ground from under a bug.
+    /// Detects, without a build, a bug that no longer applies after a refactoring.
     #[test]
     fn every_bug_still_applies() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");

@@ -51,7 +51,7 @@ fn run_tests(words: &str) -> io::Result<bool> {
     if healthy != Judged::Passed {
         return Err(io::Error::other(format!("without a bug the tests fail: {healthy:?}")));
     }
-    // Tests that go on for much longer than without a bug do not end: nobody would see them fail.
+    // Treat a run that takes much longer than the unmutated one as hung.
     let timeout = 3 * begun.elapsed() + Duration::from_secs(60);
     println!("| Planted | Noticed by | Seconds |\n|---|---|---|");
     let (mut noticed, mut unnoticed) = (0, 0);
@@ -138,7 +138,7 @@ impl Copy {
         Ok(copy)
     }
 
-    /// A call of cargo. Only what it makes in the end lies in the copy.
+    /// Builds a cargo command. Only final artefacts are stored in the copy.
     fn cargo(&self, arguments: &[&str]) -> Command {
         let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
         cargo.args(arguments).current_dir(&self.root).stdin(Stdio::null());
@@ -184,8 +184,8 @@ impl Copy {
     }
 }
 
-/// A manifest of the copy. Crates with bugs know the switch, and all have a version of their own: what is built of them is never
-/// taken for the original, which is built in the same place.
+/// Rewrites a manifest for the copy. Mutated crates depend on the switch. All crates get a distinct version, so their
+/// artefacts are never confused with the originals in the shared build directory.
 fn manifest(file: &str, text: &str, bent: &BTreeMap<&str, String>) -> Vec<u8> {
     // The package in `unit-tests/` compiles the sources of its parent.
     let member = file.trim_end_matches("Cargo.toml").trim_end_matches("unit-tests/");

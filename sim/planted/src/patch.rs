@@ -99,7 +99,7 @@ fn only(mut ranges: impl Iterator<Item = Range<usize>>) -> Result<Range<usize>, 
     }
 }
 
-/// Whether no word begins before the range or goes on behind it.
+/// Whether the range starts and ends at word boundaries.
 fn is_apart(text: &str, range: &Range<usize>) -> bool {
     let is_word = |sign: Option<char>| sign.is_some_and(|sign| sign.is_alphanumeric() || sign == '_');
     let piece = &text[range.clone()];

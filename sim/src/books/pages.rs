@@ -17,7 +17,7 @@ use vestibule_payments::{BeginRequest, Cancel, WebhookEvent, Status};
 pub(crate) enum Choice {
     /// Pays, or is declined.
     Now(PaymentOutcome),
-    /// The bank answers so, this much later.
+    /// The bank returns this outcome after this delay.
     Later(PaymentOutcome, Duration),
     /// Pays just before a gateway ends the payment.
     LastMoment,
@@ -39,7 +39,7 @@ impl Page {
     }
 }
 
-/// What the provider calls the money that a page took.
+/// The provider's charge id for a hosted payment.
 pub(super) fn charge_of(reference: &str) -> String {
     format!("charge-of-{reference}")
 }

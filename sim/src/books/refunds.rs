@@ -1,4 +1,4 @@
-//! The provider's refunds. It pays whatever it is asked for, so that checkers see a refund too many.
+//! Simulated refunds. The provider does not limit the total, so checkers can detect excess refunds.
 
 use super::pages::charge_of;
 use super::{Books, Inner};
@@ -13,7 +13,7 @@ use vestibule_payments::{Cause, WebhookEvent, ProviderRefundRequest, Return, Ret
 pub(crate) enum Course {
     Arrives,
     Fails,
-    /// It is pending for so long, and then ends so.
+    /// Stays pending for this duration, then ends with this outcome.
     Hangs(Duration, PaymentOutcome),
     /// It arrives, and comes back this much later.
     Bounces(Duration),
@@ -23,7 +23,7 @@ pub(crate) enum Course {
 
 pub(super) struct Refund {
     asked: Refunded,
-    /// The page whose money goes back. Empty for a card that was charged by its token.
+    /// The hosted payment being refunded. Empty for a token charge.
     page: String,
     made_at: Duration,
     state: ReturnState,

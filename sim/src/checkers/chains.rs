@@ -13,7 +13,7 @@ pub struct Chains {
     told: BTreeMap<GroupId, BTreeMap<Sequence, EventRecord>>,
     /// The last link of each chain; events without a showtime have one of their own.
     links: BTreeMap<(GroupId, Option<ShowtimeId>), [u8; 32]>,
-    /// For each replica the node's life, and the last event that was compared.
+    /// For each replica, the node's start count and the last event compared.
     read: BTreeMap<(NodeId, GroupId), (u64, Sequence)>,
     /// Events that sinks were sent before the entry that made them was played.
     sent: Vec<Sent>,

@@ -1,4 +1,4 @@
-//! What every checker does, and what several of them need.
+//! The `Checker` trait and shared helpers.
 
 use super::look::Look;
 use crate::history::Ask;
@@ -13,7 +13,7 @@ pub trait Checker {
     /// Checks the world after a step. `Err` is the violation.
     fn observe(&mut self, look: &Look) -> Result<(), String>;
 
-    /// The moments that it has seen since it was asked last.
+    /// Takes the coverage probes hit since the last call.
     fn take_moments(&mut self) -> Vec<Moment> {
         Vec::new()
     }
@@ -25,7 +25,7 @@ pub trait Checker {
     }
 }
 
-/// The holds that ended in this step because the organiser took an early opening back. No buyer is told of that.
+/// The holds that ended in this step because the organiser undid an early opening. Buyers are not notified.
 pub(super) fn undone(look: &Look) -> impl Iterator<Item = HoldId> {
     let commands = look.played.iter().flat_map(|played| &played.commands);
     let undoing =

@@ -29,7 +29,7 @@ struct Group {
     missed: Vec<RangeInclusive<Sequence>>,
     /// The first event of each gap.
     gaps: BTreeSet<Sequence>,
-    /// The first arrival of each parcel in each lane.
+    /// The first arrival of each message in each lane.
     first: BTreeMap<(Lane, OutboxMessageId), Arrival>,
     /// The latest event that has arrived in each lane.
     latest: BTreeMap<Lane, Sequence>,

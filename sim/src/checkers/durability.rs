@@ -48,7 +48,7 @@ pub struct Durability {
     ended_waiting: BTreeSet<OfferId>,
     /// Orders with refunded seats, by the log.
     refunded: BTreeSet<OrderId>,
-    /// Showtimes that were called off, by the log: the engine refunds their orders.
+    /// Showtimes cancelled according to the log. The engine refunds their orders.
     called_off: BTreeSet<ShowtimeId>,
 }
 
@@ -212,7 +212,7 @@ impl Checker for Durability {
                 ShardCommand::CancelShowtime(ask) if told.reply.result.is_ok() => {
                     self.called_off.insert(ask.showtime);
                 }
-                // A late attempt, done again because the first was forgotten. It undoes what happened in between.
+                // A late retry, applied again because its request id was evicted. It overwrites intervening changes.
                 ShardCommand::UnblockSeats(ask) if told.is_anew => {
                     self.blocked.retain(|(showtime, seat)| *showtime != ask.showtime || !ask.seats.contains(seat));
                 }

@@ -1,7 +1,7 @@
-//! In a sale by invitation, an account and its former selves get no second place in line, and together no more seats than one
-//! buyer may have. Nobody joins without a code, and no code lets two people in.
+//! In a sale by invitation, an account and its merged guests get no second queue position and share one seat limit.
+//! Joining requires a code, and no code admits two people.
 //!
-//! Such a sale of the simulator has no orders, and its limit stays as it is.
+//! In the simulator, such a sale has no orders and its limit never changes.
 
 use super::sessions::of_people;
 use super::{Checker, Look};
@@ -21,7 +21,7 @@ pub struct Families {
 
 #[derive(Default)]
 struct Sale {
-    /// The account of each former self.
+    /// The account of each merged guest.
     heirs: BTreeMap<UserId, UserId>,
     /// Who has come in with each code.
     codes: BTreeMap<u128, UserId>,
@@ -158,7 +158,7 @@ mod tests {
         stage.run(ShardCommand::People(Box::new(command)))
     }
 
-    /// The engine stands for a faulty one: its gate asks for nothing, and it is not told of the adoption.
+    /// Imitates a faulty engine: the gate requires nothing, and the merge is not applied.
     fn check(mut stage: Stage, is_adopted: bool, code: u128, act: fn(&mut Stage, u128) -> Look) -> Result<(), String> {
         let showtime = stage.showtime();
         let mut looks = vec![stage.open(), people(&mut stage, PeopleCommand::SetGate(showtime, Gate::default()))];

@@ -47,7 +47,7 @@ struct Area {
 struct Venue {
     seats: Vec<Seat>,
     areas: Vec<Area>,
-    /// Then the group itself ends orders and takes seats back.
+    /// If cancelled, the group itself ends orders and releases seats.
     is_called_off: bool,
 }
 

@@ -1,5 +1,5 @@
-//! What buyers are told over HTTP stays true. Every hold, order and payment that a buyer was told of is found unchanged
-//! on all replicas at the end, or the log says how it ended. How a gateway got there does not matter.
+//! Durability as seen over HTTP: every acknowledged hold, order and payment is unchanged on all replicas at the end, or
+//! the log records how it ended. Gateway internals are not checked.
 
 use super::{Checker, Look, taken_back};
 use crate::history::Ask;

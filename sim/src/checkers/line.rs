@@ -1,10 +1,10 @@
-//! The waiting line, recounted from the events of the log. The cursor never goes back and skips nobody. Admissions
-//! never exceed the rate over any interval, nor the number of buyers allowed inside. Tickets change state only in the
-//! allowed ways, and nobody shops without one. Nobody has two at once. A user whose ticket has ended gets a new one by
-//! joining again from level 2 on, and none before.
+//! Queue invariants, recomputed from the log's events. The cursor never moves back or skips a buyer. Admissions never
+//! exceed the rate over any interval, or the concurrency limit. Tickets make only valid state transitions, shopping
+//! requires a ticket, and no user has two at once. Rejoining after a ticket has ended issues a new one only from level
+//! 2.
 //!
-//! From level 3 on also: who missed the call keeps the place by joining again, and nobody is called before them. Nobody
-//! is called while nothing is free, and no outage ends anybody's turn. See [`room`] for those who are silent.
+//! From level 3, a buyer who missed the call keeps their position by rejoining, and is called first. No buyer is called
+//! while nothing is free, and an outage never ends a turn. See [`room`] for idle buyers.
 
 mod moments;
 mod room;
@@ -23,7 +23,7 @@ use vestibule_engine::{
     ShardCommand, ShardQuery, ShowtimeId, TicketNumber, TicketState, Timestamp, UserId,
 };
 
-/// From this level on a missed call costs no place, silence takes no room, and a sold-out line stands still.
+/// From this level, a missed call keeps its position, idle buyers use no capacity, and a sold-out queue pauses.
 const LEVEL_OF_PRESENCE: Level = 3;
 
 struct Ticket {
@@ -338,7 +338,7 @@ impl Lines {
         self.stock.live_holds(showtime).filter_map(|hold| self.tickets.get(&hold).copied().flatten()).collect()
     }
 
-    /// The seats that a line may call buyers to. `None` if it calls them without asking for seats.
+    /// The free seats that limit admission. `None` if admission ignores availability.
     fn free(&self, showtime: ShowtimeId) -> Option<u64> {
         (self.stock.level(showtime.group()) >= LEVEL_OF_PRESENCE).then(|| self.stock.free_places(showtime))
     }
@@ -365,7 +365,7 @@ impl Lines {
         Ok(())
     }
 
-    /// Takes the report of a gateway. Whom the line calls because of it comes after it.
+    /// Applies a gateway's presence report, before the admissions that it causes.
     fn report(&mut self, now: Timestamp, told: &Told) {
         if let (Ask::Shard(command), Ok(_), false) = (&told.ask, &told.reply.result, told.reply.replayed)
             && let ShardCommand::ReportPresence(ask) = &**command
@@ -614,7 +614,7 @@ pub(super) mod tests {
         checker.finish(&last).expect_err("it knows nothing");
     }
 
-    /// An evening by the newest rules, or by those before, which the checker is to take for the newest.
+    /// Runs a sale under the newest rules, or under older rules presented to the checker as the newest.
     pub(super) fn run_sale(is_new: bool, admission: Admission, script: impl Fn(&mut Stage) -> Vec<Look>) -> Look {
         let sale = Sale { admission, seats_per_hold_max: 12, seats_per_buyer_max: 200, ..Sale::default() };
         let mut stage = Stage::new(sale);

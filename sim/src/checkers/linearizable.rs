@@ -52,7 +52,7 @@ enum Effect {
     Unblock,
 }
 
-/// One operation. Its times are numbers of happenings.
+/// One operation. Its times are indexes into the history.
 #[derive(Debug, Clone, Copy)]
 struct Operation {
     effect: Effect,
@@ -160,7 +160,7 @@ fn search(operations: &[Operation], strangers: &[usize], states_max: usize) -> R
 /// Hashes the same way in every process, so that every run of a seed searches in the same order.
 type BuildFixed = std::hash::BuildHasherDefault<std::hash::DefaultHasher>;
 
-/// A call with the happening at which it began, and its first reply with the happening at which that came.
+/// A call and its first reply, each with its history index.
 type Asked = (Arc<Call>, usize, Option<(Reply, usize)>);
 
 /// See the module's documentation.
@@ -188,7 +188,7 @@ struct Hold {
     showtime: ShowtimeId,
     user: UserId,
     seats: BTreeSet<SeatId>,
-    /// The happening from which on it may have expired.
+    /// The earliest history index at which the hold may have expired.
     over_from: usize,
     is_granted: bool,
     /// It may have given some of its seats back.

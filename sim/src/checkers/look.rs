@@ -1,4 +1,4 @@
-//! What checkers are shown after every step of the simulation.
+//! The snapshot passed to checkers after every simulation step.
 
 use super::replica::Replica;
 use crate::history::{Happening, Sent};
@@ -52,7 +52,7 @@ pub struct Look {
     pub digests: Vec<StateDigest>,
     /// What clients asked and were answered in this step, in order.
     pub happenings: Vec<Happening>,
-    /// The same for clients over HTTP, with what the payment provider charged and refunded, in order.
+    /// This step's HTTP requests and responses, and the provider's charges and refunds, in order.
     pub visits: Vec<visits::Event>,
     /// Events that sinks were sent in this step, in order for each.
     pub sent: Vec<Sent>,
@@ -60,6 +60,6 @@ pub struct Look {
     pub arrivals: Vec<Arrival>,
     /// The groups on running nodes, for queries.
     pub replicas: BTreeMap<(NodeId, GroupId), Rc<dyn Replica>>,
-    /// What the entries did that no node had applied before, in the order of each group's log.
+    /// The replay results of entries first applied in this step, in each group's log order.
     pub played: Vec<Played>,
 }

@@ -1,13 +1,12 @@
-//! What must hold, whatever happens: one invariant a file, each with a test that its checker notices a violation.
+//! Invariant checkers: one per file, each with a test that it detects a violation.
 //!
-//! A checker is shown a [`Look`] after every step of the simulation, and makes its final checks when all replicas are
-//! equal. To add one, write a file with a type that implements [`Checker`], name it in [`all`], and test there, with
-//! looks from `stage`, that it notices.
+//! A checker receives a [`Look`] after every step, and runs its final checks once all replicas are equal. To add one,
+//! implement [`Checker`] in a new file, register it in [`all`], and test it with snapshots from `stage`.
 //!
-//! The checkers in `timely` are also told since when all has been well.
+//! The liveness checkers in `timely` also receive how long the cluster has been healthy.
 //!
-//! A checker that trusts what it checks finds nothing. Take facts from clients or from several replicas, not from the
-//! one that claims them. A call that is `Unknown` may have been done, and one gateway may be behind another.
+//! Take facts from clients or from several replicas, never from the component being checked. An `Unknown` call may have
+//! been applied, and one gateway may lag behind another.
 
 pub mod acknowledged;
 pub mod admitted;

@@ -26,7 +26,7 @@ struct Account {
 
 struct Order {
     showtime: ShowtimeId,
-    /// Those of its hold.
+    /// The prices of the order's hold.
     prices: Vec<Money>,
     /// Its seats when it was placed.
     places: Places,
@@ -39,7 +39,7 @@ struct Order {
 #[derive(Default)]
 pub struct MoneyAtRest {
     venues: BTreeMap<ShowtimeId, (Arc<SeatMap>, Vec<Money>)>,
-    /// The prices of when each hold was made.
+    /// The prices in effect when each hold was created.
     holds: BTreeMap<HoldId, Vec<Money>>,
     called_off: BTreeSet<ShowtimeId>,
     orders: BTreeMap<OrderId, Order>,

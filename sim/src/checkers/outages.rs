@@ -1,5 +1,5 @@
-//! While a group has no leader, time stands still for its buyers: nothing ends for them that they could not use. The
-//! checkers that recount the log ask here when something may end.
+//! Buyers' deadlines are suspended while a group has no leader. Checkers that replay the log use this module to
+//! validate expiry times.
 
 use vestibule_engine::{Event, EventRecord, GroupId, Level, Millis, ShowtimeId, Timestamp};
 

@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use vestibule_engine::{Event, GroupId, Millis, Outcome, Refusal, RequestId, Timestamp};
 
-/// How much a group may forget of requests.
+/// A group's retention of request ids.
 #[derive(Debug, Default)]
 struct Memory {
     /// Log time.

@@ -1,6 +1,5 @@
-//! No buyer is charged twice for one order, however often they click and whatever breaks. Orders that were placed while
-//! their group was at level 1 are exempt, since its rules allowed that. A wrong sum pays for nothing and goes back, so the
-//! buyer may pay once more.
+//! No buyer is charged twice for one order, despite repeated clicks and faults. Orders placed at level 1 are exempt,
+//! because its rules allowed double charges. A charge of the wrong amount is refunded, so the buyer may pay again.
 
 use super::{Checker, Look};
 use crate::history::Ask;

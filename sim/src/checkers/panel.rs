@@ -30,7 +30,7 @@ pub struct Panel {
 }
 
 impl Panel {
-    /// Adds checkers, which look after those that it has.
+    /// Adds checkers, which run after the existing ones.
     pub(crate) fn add(&mut self, checkers: Vec<Box<dyn Checker>>) {
         self.checkers.extend(checkers);
     }
@@ -40,7 +40,7 @@ impl Panel {
         self.player.due()
     }
 
-    /// The moments that its checkers have seen since they were asked last.
+    /// Takes the coverage probes hit since the last call.
     pub fn take_moments(&mut self) -> impl Iterator<Item = Moment> {
         self.checkers.iter_mut().flat_map(|checker| checker.take_moments())
     }

@@ -27,7 +27,7 @@ pub struct Provider {
     returned: BTreeMap<PaymentId, (OrderId, Money)>,
     /// Payments that buyers without a gateway record themselves. No provider charged them.
     others: BTreeSet<PaymentId>,
-    /// Requests that the provider's notices made to the cluster.
+    /// Cluster requests caused by provider webhooks.
     notices: BTreeSet<RequestId>,
     /// What was captured, by the log.
     captured: BTreeMap<PaymentId, (OrderId, Money)>,

@@ -1,9 +1,9 @@
-//! A linearizable read is at least as new as every reply that any client had got when the read began. Any other read is
-//! at least as new as it asked for, and as all that its own client had heard: clients note the higher of both.
+//! Read consistency. A linearizable read is at least as new as every reply received by any client before the read
+//! began. Any other read is at least as new as its requested position and its client's earlier replies; clients record
+//! the higher of the two.
 //!
-//! Every read, of a shard or of the directory, shows what a replay of the log gives at
-//! the position that the read names. If something was long overdue there, no leader had kept it, and the read shows that it
-//! goes on.
+//! Every read of a shard or the directory matches a log replay at the position that it reports. A deadline long overdue
+//! at that position implies an outage, so the read shows the item as still active.
 
 use super::{Checker, Look};
 use crate::clock::{EPOCH, LOG_TIME_AHEAD_MAX};

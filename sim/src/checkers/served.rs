@@ -1,4 +1,4 @@
-//! A gateway gets rid of slow clients and of too many clients in time, and serves everybody else afterwards.
+//! A gateway disconnects slow clients and sheds excess load in time, then serves other clients normally.
 
 use super::{Checker, Look};
 use crate::visits::{Event, Said};

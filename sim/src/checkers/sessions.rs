@@ -1,5 +1,5 @@
-//! No session that a client was told of is lost or doubled, and one that has ended never returns. Each has one refresh token
-//! that counts. A retry of the last refresh is granted, and any older token ends the session.
+//! An acknowledged session is never lost or duplicated, and an ended session never returns. Each has one valid refresh
+//! token. Retrying the last refresh succeeds; reusing any older token ends the session.
 
 use super::{Checker, Look};
 use crate::history::{Answer, Ask, Happening};

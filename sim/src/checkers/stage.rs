@@ -1,4 +1,4 @@
-//! For tests of checkers: one showtime on the real engine, and puppets that stand for faulty replicas.
+//! Fixtures for checker tests: one showtime on the real engine, and stubs for faulty replicas.
 
 use super::replica::Replica;
 use super::{AppliedEntry, Look};

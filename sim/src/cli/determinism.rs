@@ -1,4 +1,4 @@
-//! `vestibule-sim meta`: is a run decided by its seed alone?
+//! `vestibule-sim meta`: the determinism check.
 
 use super::process;
 use std::process::ExitCode;
@@ -6,10 +6,10 @@ use std::time::Duration;
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Args {
-    /// How many seeds to play twice.
+    /// Number of seeds to run twice.
     #[arg(long, default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..))]
     seeds: u64,
-    /// The first of them.
+    /// The first seed.
     #[arg(long, default_value_t = 1)]
     first: u64,
     /// A run that takes longer than this many seconds has failed.

@@ -13,7 +13,7 @@ use std::process::ExitCode;
 pub(crate) struct Args {
     #[command(flatten)]
     which: Which,
-    /// Writes a page instead, which needs nothing but a browser.
+    /// Writes a self-contained HTML report instead.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["host", "with", "story", "verbatim"])]
     html: Option<PathBuf>,
     /// Shows only hosts whose names begin with this, and the faults that concern them. Can be given several times.
@@ -22,7 +22,7 @@ pub(crate) struct Args {
     /// Shows only lines that contain this text, as printed.
     #[arg(long)]
     with: Option<String>,
-    /// Shows only the story of an order, a hold or a ticket, such as 'Order(g1.4)'.
+    /// Shows only the history of one order, hold or ticket, such as 'Order(g1.4)'.
     #[arg(long, value_name = "ID")]
     story: Option<String>,
     /// Cuts lines after this many characters; 0 for never.
@@ -47,7 +47,7 @@ pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
             replay: typed(&run.command("run")),
         };
         let cannot = move |error: &dyn std::error::Error, file: &PathBuf| format!("{}: {error}", file.display());
-        // Before the run, so that nobody waits for it in vain.
+        // Check that the file is writable before the run, to fail early.
         std::fs::write(&file, "").map_err(|error| cannot(&error, &file))?;
         program.play(run, move |trace, failure| {
             let page = page::of_run(&heading, trace, failure).map_err(|error| cannot(&error, &file))?;

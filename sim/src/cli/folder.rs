@@ -66,7 +66,7 @@ pub(super) struct Failure {
     what: String,
     way: String,
     pub(super) folder: String,
-    /// Those that are there, and those that are still to be made.
+    /// Existing report files. `todo` lists those still to be generated.
     pub(super) files: Vec<String>,
     pub(super) todo: Vec<String>,
 }
@@ -122,7 +122,7 @@ impl Folder {
         (commit.passed, commit.simulated_ms) = (commit.passed + 1, commit.simulated_ms + simulated_ms);
     }
 
-    /// Notes a seed that failed. Without a `way` it is no finding that could be shrunk.
+    /// Records a failed seed. Without a failure signature (`way`), it cannot be shrunk.
     pub(super) fn note_failed(&mut self, seed: u64, what: &str, way: Option<&str>, output: &str) -> io::Result<()> {
         self.close(seed).failed += 1;
         self.records.streak = Streak { commit: self.commit.clone(), passed: 0 };
@@ -178,7 +178,7 @@ impl Folder {
     }
 }
 
-/// The real one: `std::time` stands still in this program.
+/// The wall-clock time. `std::time` is frozen in this program.
 fn time_of_day() -> String {
     let now = jiff::Timestamp::from_second(clock_gettime(ClockId::Realtime).tv_sec).unwrap_or_default();
     now.strftime("%Y-%m-%d %H:%M UTC").to_string()

@@ -1,4 +1,4 @@
-//! `vestibule-sim sweep --into FOLDER`: plays on where the folder stopped, and shrinks what fails.
+//! `vestibule-sim sweep --into FOLDER`: resumes a saved sweep and shrinks its failures.
 
 use super::folder::{Folder, PAGE, SMALLEST};
 use super::process::{self, PAUSE, Playing, now};

@@ -1,4 +1,4 @@
-//! The program: its commands, and what one's own program adds to them.
+//! The simulator's command line and its extension API.
 
 /// Prints a line. A closed pipe, as behind `head`, is ignored.
 macro_rules! say {
@@ -80,7 +80,7 @@ impl Simulation {
         self
     }
 
-    /// The same for a function that is shown the world after every step. `Err` is what is wrong.
+    /// Adds a closure as a checker that runs after every step. `Err` describes the violation.
     pub fn check_each_step(self, name: &'static str, check: impl FnMut(&Look) -> Result<(), String> + 'static) -> Self {
         self.check(EachStep(name, check))
     }
@@ -121,7 +121,7 @@ impl Simulation {
     }
 }
 
-/// Plays a Vestibule cluster, its buyers and its bad days, all from one seed.
+/// Deterministic simulation of a Vestibule cluster, its buyers and injected faults, from one seed.
 #[derive(Debug, Parser)]
 #[command(version, about)]
 struct Cli {
@@ -131,18 +131,19 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Plays one seed or scenario.
+    /// Runs one seed or scenario.
     Run(run::Args),
-    /// Plays one and tells what happened: a line an event, or a page.
+    /// Runs one seed or scenario and shows its trace, as text or HTML.
     Explain(explain::Args),
-    /// Makes a run that fails as small as it gets, and prints it as a scenario.
+    /// Minimises a failing run and prints it as a scenario.
     Shrink(shrink::Args),
-    /// Plays many seeds, each in a process of its own, and counts what happened in them.
+    /// Runs many seeds, each in its own process, and reports coverage.
     Sweep(sweep::Args),
-    /// Lists all that a scenario can say.
+    /// Prints the scenario syntax.
     Words,
-    /// Plays each seed in two processes, and compares the traces byte for byte.
+    /// Checks determinism: runs each seed in two processes and compares the traces byte for byte.
     Meta(determinism::Args),
-    /// Plants one bug after another, and plays seeds until it is caught. Only the copy that `just mutants` makes has bugs.
+    /// Mutation testing: enables each planted bug and runs seeds until it is caught. Needs the build from `just
+    /// mutants`.
     Mutants(mutants::Args),
 }

@@ -7,7 +7,7 @@ use std::process::ExitCode;
 use std::time::Duration;
 use vestibule_planted::{Bug, Watcher, bugs};
 
-/// Bugs that show in what never comes to pass. Of all others that is no sign: they have to be called by their name.
+/// Liveness bugs, for which a timeout counts as detection. For other bugs it does not.
 const STALLING: [&str; 1] = ["ignore-age"];
 
 #[derive(Debug, clap::Args)]
@@ -15,13 +15,13 @@ pub(crate) struct Args {
     /// Seeds to try for each bug before giving up.
     #[arg(long, default_value_t = 92, value_parser = clap::value_parser!(u64).range(1..))]
     seeds: u64,
-    /// The first of them.
+    /// The first seed.
     #[arg(long, default_value_t = 1)]
     first: u64,
     /// Only bugs whose names contain this.
     #[arg(long, default_value = "")]
     only: String,
-    /// A run that takes longer than this many seconds is ended, and shows nothing.
+    /// Timeout per run, in seconds. A run that times out is inconclusive.
     #[arg(long, default_value_t = 300)]
     seed_seconds: u64,
 }
@@ -69,7 +69,7 @@ pub(crate) fn main(args: &Args) -> ExitCode {
     if uncaught == 0 && !lines.is_empty() { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-/// What seeds come to when nothing is planted.
+/// The results of seeds without a planted bug.
 struct Baseline {
     timeout: Duration,
     verdicts: BTreeMap<u64, bool>,

@@ -1,4 +1,4 @@
-//! The calls of clients that a sweep must see done: every command of the engine, and every way to read.
+//! Required coverage of a sweep: every engine command and every kind of read.
 
 use serde::de::value::Error;
 use serde::de::{Deserialize, Deserializer, Error as _, Visitor};
@@ -10,7 +10,7 @@ const READS: [&str; 4] = ["LookUpAnywhere", "LookUpLinearizable", "ReadAnywhere"
 
 /// Commands that are not made by clients whose calls are counted.
 const BY_OTHERS: &[&str] = &[
-    // By gateways, about those whom they hear.
+    // Sent by gateways to report active buyers.
     "ReportPresence",
     // By nodes, as time goes by.
     "Tick",
@@ -18,7 +18,7 @@ const BY_OTHERS: &[&str] = &[
     "PutTokenKeys",
     // By gateways, when somebody wants to see a pass.
     "PutPassKeys",
-    // By operators, and by whoever follows their link.
+    // Sent by operators, and when their sign-in link is used.
     "PutSignIn",
     "TakeSignIn",
     // By operators; what it comes to is counted under `faults`.

@@ -33,19 +33,19 @@ pub(super) struct Program {
 /// A run, as a command line names it.
 #[derive(Debug, clap::Args)]
 pub(super) struct Which {
-    /// The seed, which decides everything in the run. With a scenario it decides the luck.
+    /// The seed, which determines the whole run. With a scenario, it determines the remaining random choices.
     #[arg(required_unless_present_any = ["scenario", "named_seed"])]
     seed: Option<u64>,
-    /// The same.
+    /// The seed, as an alternative to the positional argument.
     #[arg(long = "seed", value_name = "SEED", conflicts_with = "seed")]
     named_seed: Option<u64>,
-    /// Plays a scenario: a file, or one that is built in. `run --scenario list` lists those.
+    /// Runs a scenario file or a built-in scenario. `run --scenario list` lists the built-in ones.
     #[arg(long, value_name = "FILE OR NAME")]
     pub(super) scenario: Option<String>,
 }
 
 impl Which {
-    /// A scenario with the luck that it says itself.
+    /// Selects a scenario with its own seed.
     pub(super) fn scenario(name: &str) -> Self {
         Self { seed: None, named_seed: None, scenario: Some(name.to_owned()) }
     }
@@ -171,7 +171,7 @@ fn tell_failure(run: &Run, trace: &Trace, failure: &str) {
 /// A bug to be planted before a run.
 #[derive(Debug, Default, clap::Args)]
 pub(super) struct Planting {
-    /// Switches a bug on, which is to be caught. Only the copy that `just mutants` makes has bugs.
+    /// Enables a planted bug. Needs the build from `just mutants`.
     #[arg(long, value_name = "BUG")]
     plant: Option<String>,
 }

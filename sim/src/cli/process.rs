@@ -21,7 +21,7 @@ pub(super) fn commit() -> &'static str {
     env!("VESTIBULE_COMMIT")
 }
 
-/// This program once more, with the bug that is planted here.
+/// A command that re-executes this binary with the same planted bug.
 pub(super) fn again<A: AsRef<OsStr>>(args: impl IntoIterator<Item = A>) -> io::Result<Command> {
     // This stays the same program even if a new one is built meanwhile.
     let own = Some(PathBuf::from("/proc/self/exe")).filter(|own| own.exists());
@@ -36,7 +36,7 @@ pub(super) fn elsewhere(seed: u64) -> io::Result<Command> {
     again(["run", "--seed", &seed.to_string()])
 }
 
-/// What somebody types to call this program with these arguments.
+/// The shell command that runs this program with these arguments.
 pub(super) fn typed(args: &str) -> String {
     let called = std::env::args_os().next().unwrap_or_default();
     let is_ours = Path::new(&called).ends_with("vestibule-sim") && !vestibule_planted::IS_COPY;

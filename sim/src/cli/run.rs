@@ -18,7 +18,7 @@ pub(crate) struct Args {
     /// Writes the trace to this file.
     #[arg(long, value_name = "FILE")]
     trace: Option<PathBuf>,
-    /// Writes a scenario that plays the same run, with every fault as a step.
+    /// Writes a scenario that reproduces this run, with every fault as a step.
     #[arg(long, value_name = "FILE")]
     as_scenario: Option<PathBuf>,
     #[command(flatten)]
@@ -42,7 +42,7 @@ pub(super) fn main(args: &Args, program: Program) -> Result<ExitCode, String> {
         let lines = trace.lines();
         trace_file.iter().try_for_each(|file| write(file, lines.iter().map(|line| format!("{line}\n")).collect()))?;
         scenario_file.iter().try_for_each(|file| write(file, written_down(&script, lull, trace).to_string()))?;
-        // What a scenario expects, and what went otherwise than it says.
+        // Print met expectations and deviations from the scenario.
         let is_news = |what: &str| ["TRUE", "WAITS", "GIVES UP"].iter().any(|word| what.starts_with(word));
         lines.iter().filter(|line| is_news(&line.what)).for_each(|line| say!("{line}"));
         say!("trace {}: {} lines, {} bytes read from the network", trace.digest(), lines.len(), trace.wire_bytes());

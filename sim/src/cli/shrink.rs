@@ -1,7 +1,7 @@
-//! `vestibule-sim shrink`: drops faults, buyers and time as long as a run fails in the same way.
+//! `vestibule-sim shrink`: removes faults, buyers and time while the run still fails in the same way.
 //!
-//! Any change makes all that follows another run, so a failure that needs luck is easily lost. When nothing smaller
-//! fails any more, everything is tried again with other luck.
+//! Any change alters the rest of the run, so a timing-dependent failure is easily lost. When no smaller candidate
+//! fails, all candidates are retried with other seeds.
 
 use super::play::{Planting, Program, Run, Which};
 use super::process::{self, Playing, now, quoted, typed};
@@ -23,13 +23,13 @@ pub(crate) struct Args {
     /// Writes the smallest scenario to this file too, each time that a smaller one is found.
     #[arg(long, value_name = "FILE")]
     into: Option<PathBuf>,
-    /// Ends after this many minutes, with what it has then.
+    /// Stops after this many minutes with the smallest scenario so far.
     #[arg(long, default_value_t = 10)]
     minutes: u64,
-    /// With how many other seeds of luck each smaller scenario is tried before it is given up.
+    /// Number of other seeds to try before discarding a smaller scenario.
     #[arg(long, default_value_t = 2)]
     tries: u64,
-    /// How many are played at once.
+    /// Number of parallel runs.
     #[arg(long, default_value_t = 2)]
     jobs: usize,
     #[command(flatten)]
@@ -116,7 +116,7 @@ impl<'a> Shrinking<'a> {
     fn try_some(&mut self, some: &[Candidate]) -> io::Result<Option<usize>> {
         let mut playing = Vec::new();
         for (index, Candidate { script, .. }) in some.iter().enumerate() {
-            // It may name a node that is gone, or an `it` that nothing stands for any more.
+            // The candidate may refer to a removed node, or use `it` without an antecedent.
             let plan = Script::read(&script.to_string()).and_then(|script| script.plan(&self.added));
             if let Some(plan) = plan.ok().filter(|_| !self.played.contains(&script.to_string())) {
                 playing.push((index, plan, start(script, &self.folder.join(format!("{index}.txt")), None)?));

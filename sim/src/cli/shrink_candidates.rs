@@ -1,7 +1,7 @@
-//! Scenarios that are a little smaller than a given one.
+//! Generates shrink candidates: slightly smaller variants of a scenario.
 //!
-//! What buyers with a name do and what is expected always stays, and so do the times of a scenario that has either:
-//! without her payment Ann has no tickets, and that would be no finding.
+//! Named buyers' actions and expectations are always kept, as is the timing of a scenario that has either. Removing a
+//! payment, for example, would fail an expectation without revealing a bug.
 
 use crate::plan::{Plan, Step, When};
 use crate::scenario::Script;
@@ -21,7 +21,7 @@ fn is_fault(step: &Step) -> bool {
     matches!(step.sentence.meaning, Meaning::Fault(_))
 }
 
-/// All of them, those that take most away first.
+/// All candidates, largest reduction first.
 pub(super) fn candidates(script: &Script, plan: &Plan) -> Vec<Candidate> {
     let faults: Vec<usize> = (0..script.steps.len()).filter(|index| is_fault(&script.steps[*index])).collect();
     let without = |gone: &[usize]| {
@@ -106,7 +106,7 @@ fn shorter(script: &Script, plan: &Plan) -> Vec<Candidate> {
     all
 }
 
-/// The same without what comes after the moment of the failure.
+/// Truncates the script at the time of the failure.
 pub(super) fn cut(script: &Script, plan: &Plan, failure: Duration) -> Script {
     let mut cut = script.clone();
     cut.steps.retain(|step| !is_fault(step) || step.when.time().is_none_or(|time| time <= failure));

@@ -21,31 +21,31 @@ pub(crate) struct Args {
     /// How many seeds.
     #[arg(long, default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..))]
     seeds: u64,
-    /// Plays further seeds, up to this many in all, until every kind of fault and call has occurred.
+    /// Runs more seeds, up to this total, until every kind of fault and call is covered.
     #[arg(long, conflicts_with_all = ["into", "scenario"])]
     seeds_max: Option<u64>,
-    /// The first seed. A folder that has been played into goes on with its own next one.
+    /// The first seed. An existing results folder resumes from its own next seed.
     #[arg(long, default_value_t = 1)]
     first: u64,
-    /// How many are played at once.
+    /// Number of parallel runs.
     #[arg(long, default_value_t = 2)]
     jobs: usize,
-    /// Starts no more seeds after this many minutes, and lists those that were not played. That is no failure.
+    /// Starts no more seeds after this many minutes. Skipped seeds are listed and do not count as failures.
     #[arg(long)]
     minutes: Option<u64>,
     /// A seed that takes longer than this many seconds of real time has failed.
     #[arg(long, default_value_t = 300)]
     seed_seconds: u64,
-    /// Plays this scenario with the luck of each seed.
+    /// Runs this scenario with each seed.
     #[arg(long, value_name = "FILE OR NAME", conflicts_with = "into")]
     scenario: Option<String>,
-    /// Plays on until it is stopped, whatever --seeds says.
+    /// Runs until interrupted, ignoring --seeds.
     #[arg(long, requires = "into")]
     forever: bool,
-    /// Keeps the results in this folder, shrinks what fails, and shows all of it in its index.html.
+    /// Saves results in this folder, shrinks failures, and writes a report to its index.html.
     #[arg(long, value_name = "FOLDER")]
     into: Option<PathBuf>,
-    /// With --into: how many minutes a seed that fails is shrunk.
+    /// With --into: minutes to spend shrinking each failing seed.
     #[arg(long, default_value_t = 10, requires = "into")]
     shrink_minutes: u64,
     #[command(flatten)]
@@ -54,7 +54,7 @@ pub(crate) struct Args {
 
 /// From this many seeds on, a sweep fails if a kind of fault or call never came.
 const COMPLETE_MIN: u64 = 60;
-/// This many seeds in a row target every edge twice.
+/// This many consecutive seeds target every crash point twice.
 const EDGES_MIN: u64 = 2 * EDGE_EVERY * EDGES.len() as u64;
 /// With `--seeds-max`, seeds are added this many at a time.
 const SEEDS_ADDED: u64 = 10;
@@ -108,7 +108,7 @@ const COUNTED: [&str; 13] = [
     "moments",
 ];
 
-/// What groups must forget at least once.
+/// Evictions that must occur at least once.
 const FORGOTTEN: &[&str] = &["events", "requests-asked-again"];
 
 /// What must happen with payments at least once: see `Webhooks::counts` and `Books::counts`.

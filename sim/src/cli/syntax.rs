@@ -1,4 +1,4 @@
-//! `vestibule-sim words`: all that a scenario can say.
+//! `vestibule-sim words`: prints the scenario syntax.
 
 use crate::power::EDGES;
 use crate::scenario::settings::SETTINGS;

@@ -40,18 +40,18 @@ impl Verdict {
     }
 }
 
-/// What a run that failed has printed about it.
+/// A failure parsed from a run's output.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct FailureReport {
     /// The failure in full.
     pub(super) what: String,
-    /// The same without what differs from run to run. Two runs with the same `way` fail in the same way.
+    /// The failure without run-specific details. Equal signatures mean the same failure.
     pub(super) signature: String,
     /// How long after the beginning of the sale; nothing if that had not begun.
     pub(super) into_sale: Duration,
 }
 
-/// How many words of a checker tell one of its findings from another.
+/// Number of words of a checker's message in the failure signature.
 const WAY_WORDS: usize = 4;
 
 impl FailureReport {

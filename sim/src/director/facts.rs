@@ -1,4 +1,4 @@
-//! Whether what a scenario expects is so. The log and the payment provider say it, not what buyers were told.
+//! Evaluates a scenario's expectations against the log and the payment provider, not against buyers' responses.
 
 use crate::checkers::Look;
 use crate::plant::Plant;
@@ -55,7 +55,7 @@ impl Facts {
         }
     }
 
-    /// Whether a fact is so, and how things stand. `user` is the buyer whom it names.
+    /// Returns whether a fact holds, and a description of the actual state. `user` is the buyer that the fact names.
     pub(super) fn judge(&self, fact: &Sentence, user: Option<UserId>, plant: &Plant) -> (bool, String) {
         let Meaning::Fact(meant) = fact.meaning else { return (true, String::new()) };
         let is_theirs = |order: &OrderId| user.is_some() && self.buyers.get(order) == user.as_ref();

@@ -1,5 +1,5 @@
-//! Plays the steps of a scenario, one after the other. A fault that cannot come yet, as one of a leader while there is
-//! none, waits and holds up the steps behind it.
+//! Runs a scenario's steps in order. A fault that cannot be injected yet, such as killing the leader during an
+//! election, waits and blocks later steps.
 
 mod facts;
 
@@ -24,7 +24,7 @@ const RETRY: Duration = Duration::from_millis(20);
 
 /// Why a scenario cannot go on.
 pub(crate) enum Halt {
-    /// What it expects is not so.
+    /// An expectation failed.
     Wrong(Violation),
     /// A fault could not come, or came too late for what is expected behind it.
     Stuck(String),
@@ -37,7 +37,7 @@ pub(crate) struct Director {
     awaited: Vec<(Step, Sentence)>,
     people: BTreeMap<String, Rc<Person>>,
     facts: Facts,
-    /// Whom the last fault struck.
+    /// The target of the last fault.
     it: Option<Who>,
     /// When the next step was first tried, and when last.
     tried: Option<(Duration, Duration)>,

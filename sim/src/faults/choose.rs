@@ -1,4 +1,4 @@
-//! Fills the blanks of a fault: whom it strikes, how hard and for how long.
+//! Chooses a fault's unspecified parameters: target, severity and duration.
 
 use crate::dice::Dice;
 use crate::disk::STALL;
@@ -15,8 +15,8 @@ use vestibule_raft::types::NodeId;
 /// How far the clock of a gateway may be off. Two of them can differ by twice as much, and tokens allow a minute.
 const GATEWAY_CLOCK_MS: RangeInclusive<u64> = 2_000..=20_000;
 
-/// The luck of one fault. It follows from the seed, the kind and the moment alone, and each blank has its own. So a
-/// fault that is written down strikes as it did when it was drawn, whatever else is left out.
+/// The randomness of one fault. It depends only on the seed, the kind and the time, with one stream per parameter. A
+/// fault saved in a scenario therefore replays identically when other steps are removed.
 #[derive(Clone, Copy)]
 pub(super) struct FaultRandomness {
     pub(super) seed: u64,
@@ -30,7 +30,7 @@ impl FaultRandomness {
     }
 }
 
-/// The fault with certain machines and numbers; `None` if there is nobody whom it could strike now.
+/// Resolves a fault to specific machines and values. `None` if no target is available.
 pub(super) fn choose(fault: &Sentence, luck: FaultRandomness, plant: &Plant) -> Option<Sentence> {
     let (mut fault, kind) = (fault.clone(), luck.kind);
     let dice = &mut luck.of("machines");
@@ -44,7 +44,7 @@ pub(super) fn choose(fault: &Sentence, luck: FaultRandomness, plant: &Plant) -> 
         fault.group = Some(pick(&shards, dice)?);
     }
     let (who, other) = usual(&fault, kind, plant, dice);
-    // The one who is named for certain is not drawn for the other side too.
+    // Do not pick an explicitly named host for the other side too.
     let taken = other.as_ref().and_then(Who::host);
     fault.who = who.map_or(Some(None), |who| find(who, taken, plant, dice).map(Some))?;
     let taken = fault.who.as_ref().and_then(Who::host);
@@ -62,14 +62,14 @@ pub(super) fn choose(fault: &Sentence, luck: FaultRandomness, plant: &Plant) -> 
     Some(fault)
 }
 
-/// Whom a fault strikes where it does not say so.
+/// The default targets of a fault.
 fn usual(fault: &Sentence, kind: Kind, plant: &Plant, dice: &mut Dice) -> (Option<Who>, Option<Who>) {
     let (who, other) = (fault.who.clone(), fault.other.clone());
     let leader = if leaders(plant).is_empty() { Who::AnyNode } else { Who::AnyLeader };
     let named = |names: &[String], dice: &mut Dice| pick(names, dice).map(Who::Named);
     match kind {
         Kind::GatewayCut => (who.or(Some(Who::AnyGateway)), other.or(Some(leader))),
-        // What is written with one side only is meant of all links.
+        // A link fault that names one side affects all links of that host.
         _ if who.is_some() && is_of_a_link(kind) => (who, other.or(Some(Who::Others))),
         _ if who.is_some() => (who, other),
         Kind::GatewayDeath | Kind::GatewayStop | Kind::GatewayClock | Kind::SlowClients | Kind::GatewayRush => {
@@ -165,7 +165,7 @@ pub(super) fn stall(dice: &mut Dice) -> Duration {
     dice.millis(stall..=3 * stall)
 }
 
-/// A kill that is all that is left of a fault which found nothing to damage.
+/// The plain kill that replaces a fault with nothing to damage.
 pub(super) fn mere_kill(node: NodeId, span: Duration) -> Sentence {
     Sentence { who: Some(Who::Node(node)), span: Some(span), ..Sentence::open(Meaning::Fault(Kind::Kill)) }
 }

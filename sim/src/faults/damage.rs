@@ -1,4 +1,4 @@
-//! Faults that take away what was durable. They come only while the other nodes still have all of it.
+//! Faults that destroy durable data. They are injected only while the other nodes still have that data.
 
 use super::choose::mere_kill;
 use super::old_copy::OldCopy;
@@ -60,7 +60,7 @@ impl Faults {
         };
         sign.set(true);
         machine.is_marred.set(true);
-        // A rotten log counts when the node has named it.
+        // Log corruption counts once the node reports it.
         if kind != Kind::LogRot {
             plant.tally.happened(kind);
         }

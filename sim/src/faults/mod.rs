@@ -34,8 +34,8 @@ use std::rc::Rc;
 use std::time::Duration;
 use vestibule_raft::types::NodeId;
 
-/// How long to wait until something ends at the edge that a run targets. The run counts without it too: that edge may
-/// never be passed.
+/// How long to wait for a crash at the targeted crash point. The run is valid without one, because that point may never
+/// be reached.
 const EDGE_MAX: Duration = Duration::from_secs(40);
 /// How long a fault may take to take effect before it is tried again.
 const COMING_TIMEOUT: Duration = Duration::from_secs(3);
@@ -73,7 +73,7 @@ struct Pending {
 /// The faults of a run.
 pub struct Faults {
     mix: Mix,
-    /// How long all faults come. After that, only kinds come that have not come yet.
+    /// How long all kinds of fault are injected. Afterwards only kinds that have not yet occurred are.
     chaos: Duration,
     /// Decides when faults come, and which. Nothing else is drawn from it, so that faults which are written down play
     /// the same run.

@@ -1,4 +1,4 @@
-//! Old disks: somebody put back a copy of a node's disks, or rolled its machine back while it ran.
+//! Disk rollback faults: an old copy of a node's disks is restored, or its running machine is rolled back.
 
 use crate::names::host_name;
 use crate::store::Rows;

@@ -1,4 +1,4 @@
-//! How each kind of fault begins.
+//! Injects each kind of fault.
 
 use super::choose::{FaultRandomness, choose, pick, stall};
 use super::{Faults, Heal, Rolling};
@@ -25,8 +25,8 @@ const OVERDUE: Duration = Duration::from_secs(40);
 const NODES_MIN: usize = 3;
 
 impl Faults {
-    /// Strikes, and returns the fault as it came; `None` if there was nothing to strike. It is counted where it takes
-    /// effect. Where it found nothing to damage, it came as a kill.
+    /// Injects a fault and returns its resolved form, or `None` without a target. The fault is counted where it takes
+    /// effect. With nothing to damage, it becomes a kill.
     pub(crate) fn strike(&mut self, fault: &Sentence, plant: &mut Plant) -> Option<Sentence> {
         let kind = fault.kind()?;
         let luck = FaultRandomness { seed: self.seed, kind, at: plant.elapsed() - *self.begun.get_or_insert(plant.elapsed()) };
@@ -258,7 +258,8 @@ impl Faults {
         Some(format!("node {spare} comes"))
     }
 
-    /// Decides where an end in mid-write comes: at a certain edge of any node, or at any edge of a certain node.
+    /// Chooses where a mid-write crash occurs: at a given crash point on any node, or at any crash point on a given
+    /// node.
     fn choose_edge(&self, fault: &mut Sentence, kind: Kind, dice: &mut Dice, plant: &Plant) -> Option<()> {
         let share = if self.misses_edge(plant) { 85 } else { 20 };
         // The run has waited long enough for an edge that is hardly ever passed.

@@ -1,4 +1,4 @@
-//! How the showtimes of a run are sold: by line or without, how fast, to how many at once.
+//! Sale options of a run: queue method, admission rate and concurrency limit.
 
 use crate::dice::Dice;
 use std::fmt;
@@ -29,7 +29,7 @@ pub struct Market {
     pub openings: Vec<Opening>,
     /// Whether seats that come free are offered to those who wait for them.
     pub waitlist: bool,
-    /// The rate of the lines, and the room inside, to begin with.
+    /// The queues' initial admission rate and concurrency limit.
     pub admission: Admission,
     /// Whether most buyers want the same few seats.
     pub storm: bool,

@@ -17,14 +17,14 @@ pub struct Mix {
     pub gap_max: Duration,
     /// Scripted faults that come in addition: when, which, and on which node (`None` for any).
     pub script: Vec<(Duration, Kind, Option<NodeId>)>,
-    /// The edge that the run targets: kills and power cuts in mid-write mostly come there.
+    /// The crash point that the run targets with most mid-write kills and power cuts.
     pub edge: Option<Edge>,
 }
 
-/// One seed in this many targets an edge. The edges take turns, so that many seeds in a row target all of them.
+/// One seed in this many targets a crash point. Targets rotate, so consecutive seeds cover all of them.
 pub const EDGE_EVERY: u64 = 2;
 
-/// Faults that make nodes pass an edge which is rare without them.
+/// Faults that make nodes reach an otherwise rare crash point.
 pub(crate) fn leads_past(edge: Edge) -> &'static [Kind] {
     match edge {
         Edge::TruncateWrite => &[Kind::Partition, Kind::PartitionOneWay, Kind::Stall, Kind::Transfer],

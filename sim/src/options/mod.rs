@@ -135,7 +135,7 @@ pub(crate) const GROUPS_ADDED_MAX: u32 = 4;
 /// The fewest requests that must be under way when gateways are stopped, in total, for a run to prove anything.
 const DRAINED_MIN: u64 = 5;
 
-/// What has to hold in a run beside the invariants.
+/// A run's expectations, in addition to the invariants.
 #[derive(Debug, Clone, Default)]
 pub struct Demands {
     /// Everything asked during the sale is answered.
@@ -146,7 +146,7 @@ pub struct Demands {
     pub calm_after: Option<Duration>,
     /// Something is refused because a node runs short of memory.
     pub short_of_memory: bool,
-    /// The sale goes on until these have come.
+    /// The sale continues until these coverage probes are hit.
     pub moments: &'static [Moment],
 }
 
@@ -198,7 +198,8 @@ pub struct Options {
     pub groups: u32,
     /// The zones that the founding nodes are in by turns. The first spare machine brings one more. With 0, no node names a zone.
     pub zones: u64,
-    /// Whether more shows come and go, groups are kept for them, and every other node packs at once what has not changed.
+    /// Whether extra showtimes are added and removed, groups are reserved for them, and every second node compresses
+    /// unchanged state immediately.
     pub grows: bool,
     /// Showtimes on sale.
     pub showtimes: usize,

@@ -14,13 +14,13 @@ pub struct WebOptions {
     pub hosts: usize,
     /// Visitors at each.
     pub visitors: usize,
-    /// How long visitors are away who walk away without a word.
+    /// How long idle visitors stay away.
     pub away: Duration,
     /// How gateways are set up.
     pub gateway: GatewayConfig,
     /// How far a gateway's clock may be off, in milliseconds. Well within what tokens allow.
     pub skew_max_ms: u64,
-    /// How patient clients are.
+    /// Client timeouts and retries.
     pub client: Settings,
     /// How many commands in a hundred are sent again under their key after they were answered.
     pub again: u64,
@@ -124,26 +124,26 @@ pub struct ProviderOptions {
     pub slow: u64,
     /// The most milliseconds that a slow one takes each way. May be more than gateways and clients wait.
     pub slow_max: u64,
-    /// The most milliseconds from a charge to its notice.
+    /// Maximum delay from a charge to its webhook, in milliseconds.
     pub notice_max: u64,
-    /// How many notices in a hundred it sends again.
+    /// Percentage of webhooks sent again.
     pub again: u64,
     /// Of how many orders in a hundred the first refund fails.
     pub bounced: u64,
-    /// What happens on its page, and what else goes wrong with it.
+    /// Options for hosted payments and further provider faults.
     pub pages: PageOptions,
 }
 
-/// What happens on the provider's page. By default nobody goes there. All but `down` count cases in a hundred.
+/// Options for the provider's hosted payment page, unused by default. All fields except `down` are percentages.
 #[derive(Debug, Clone, Default)]
 pub struct PageOptions {
     /// Orders that are paid there.
     pub used: u64,
     /// Pages that take another amount or currency.
     pub wrong: u64,
-    /// Changes of a payment of which no notice tells.
+    /// Payment changes without a webhook.
     pub never: u64,
-    /// Changes of which a forged notice tells too.
+    /// Payment changes with an additional forged webhook.
     pub forged: u64,
     /// Keys under which an error is stored.
     pub spoiled: u64,

@@ -1,4 +1,4 @@
-//! Whether a node had a good reason to end, or to go on.
+//! Checks that a node exits only for a valid reason, and does exit after a device error.
 
 use super::Plant;
 use crate::host::{Ended, Machine, Standing};

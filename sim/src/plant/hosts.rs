@@ -15,7 +15,7 @@ impl Plant {
             let running = software();
             async move {
                 running.await;
-                // What it has started beside itself runs only as long as this does.
+                // The host's spawned tasks run only while this future is pending.
                 std::future::pending().await
             }
         });

@@ -1,4 +1,4 @@
-//! The courier of a simulated relay, and the receivers that it calls.
+//! The deliverer of a simulated relay, and its receivers.
 
 use crate::dice::Dice;
 use crate::post::{Arrival, SINK, lanes_of};
@@ -25,7 +25,7 @@ pub(super) enum ReceiverBehaviour {
     Down,
     /// It takes long, and some of its answers are lost.
     Slow,
-    /// It says that nothing is to be sent again.
+    /// Rejects deliveries permanently.
     Refusing,
 }
 
@@ -44,7 +44,7 @@ pub(super) enum RelayFault {
     Stop,
 }
 
-/// What all couriers of a run share with whoever plays the faults.
+/// State shared by all deliverers and the fault injector.
 #[derive(Default)]
 pub(super) struct Outside {
     /// By receiver.
@@ -59,12 +59,12 @@ pub(super) struct Outside {
     pub(super) arrivals: Vec<Arrival>,
 }
 
-/// Locks what a run has only one thread for.
+/// Locks shared state. A run is single-threaded, so the lock is uncontended.
 pub(super) fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
     shared.lock().expect("no holder of this lock panics")
 }
 
-/// The courier of one relay, from its start to its end.
+/// The deliverer of one relay, for that relay's lifetime.
 pub(super) struct SimDeliverer {
     pub(super) host: &'static str,
     pub(super) outside: Arc<Mutex<Outside>>,

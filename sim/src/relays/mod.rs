@@ -1,7 +1,7 @@
-//! Machines with real relays on them, and what goes wrong with them and their receivers.
+//! Simulated hosts that run real relays, with fault injection for relays and receivers.
 //!
-//! Faults of the run kill relays and cut them off like other hosts. Those that matter most come in the middle of a send, so
-//! they are drawn here and strike in the `courier`.
+//! General faults kill and partition relays like other hosts. The most important faults occur during a send, so they
+//! are chosen here and injected in the deliverer.
 
 mod deliverer;
 
@@ -32,7 +32,7 @@ use vestibule_relay::Relay;
 const PARK_AFTER: Duration = Duration::from_secs(1);
 /// Longer than the lease of a relay.
 const PAST_LEASE: Duration = Duration::from_secs(17);
-/// Mishaps come in turn. A run has time for few, so each seed with relays begins one further on.
+/// Relay faults, in rotation. A run has time for only a few, so each seed with relays starts at the next one.
 const MISHAPS: [RelayFault; 7] = [
     RelayFault::CrashAfter,
     RelayFault::CrashBefore,
@@ -86,7 +86,7 @@ impl Relays {
         Self { count, outside, dice, trace, turn, mishap_at, moods_until, heals, leased, arrived, counts }
     }
 
-    /// Changes the moods of receivers, and prepares the next mishap.
+    /// Changes the receivers' behaviour and schedules the next relay fault.
     pub(crate) fn trouble(&mut self, now: Duration) {
         if self.count == 0 {
             return;

@@ -24,7 +24,7 @@ pub(crate) struct Added {
 }
 
 impl Script {
-    /// What it plays. `Err` names the setting or the step that cannot be.
+    /// Builds the run's plan. `Err` names the invalid setting or step.
     pub(crate) fn plan(&self, added: &Added) -> Result<Plan, String> {
         let mut plan = plain();
         for setting in SETTINGS {

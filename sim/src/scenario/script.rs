@@ -1,4 +1,4 @@
-//! The text of a scenario, read and written.
+//! Parses and formats scenario files.
 
 use super::settings::SETTINGS;
 use crate::plan::{Step, When};

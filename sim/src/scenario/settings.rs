@@ -1,4 +1,4 @@
-//! What a scenario can set, and the plain world in which it plays otherwise.
+//! Scenario settings and their defaults.
 
 use crate::options::market::{Market, Opening};
 use crate::options::mix::Mix;
@@ -15,7 +15,7 @@ use vestibule_gateway::GatewayConfig;
 /// A line `name = value`.
 pub(crate) struct Setting {
     pub(crate) name: &'static str,
-    /// Its value in the plain world.
+    /// The default value.
     pub(crate) plain: &'static str,
     pub(crate) about: &'static str,
     pub(super) apply: fn(&mut Plan, &str) -> Result<(), String>,

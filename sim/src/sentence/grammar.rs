@@ -16,7 +16,7 @@ const NAME_LEN_MAX: usize = 24;
 const SUGGESTED: usize = 3;
 
 impl Sentence {
-    /// Reads a sentence whose meaning is wanted. `it` is whom the last fault named.
+    /// Parses a sentence whose meaning passes `is_wanted`. `it` is the target of the last fault.
     pub(crate) fn read(text: &str, it: Option<&Who>, is_wanted: fn(Meaning) -> bool) -> Result<Self, String> {
         let mut words = split(text);
         // "Its disk" is "the disk of it".
@@ -133,7 +133,7 @@ fn fill(mut sentence: Sentence, form: &[&str], mut words: &[&str], it: Option<&W
     words.is_empty().then_some(sentence)
 }
 
-/// Whom the first words name, and how many these are.
+/// Parses a target from the leading words. Also returns the number of words consumed.
 fn who(words: &[&str]) -> Option<(Who, usize)> {
     Some(match words {
         ["node", number, ..] => (Who::Node(number.parse().ok()?), 2),
@@ -165,7 +165,7 @@ fn group(word: &str) -> Option<GroupId> {
     word.strip_prefix('g')?.parse().ok().map(GroupId)
 }
 
-/// Whether somebody may stand in a blank.
+/// Whether a target is valid for a placeholder.
 fn fits(blank: &str, who: &Who) -> bool {
     match blank {
         "NODE" => who.is_node(),

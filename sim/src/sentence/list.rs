@@ -1,4 +1,4 @@
-//! The patterns of all sentences. Words in capitals are blanks, and what stands in brackets may be left out.
+//! The patterns of all sentences. Words in capitals are placeholders, and parts in brackets are optional.
 
 use super::{Act, Demand, Fact, Meaning};
 use crate::kind::Kind;

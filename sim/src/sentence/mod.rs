@@ -1,5 +1,5 @@
-//! What a scenario can say: a fault, a buyer's deed, or a fact. One [`list`] of patterns serves to read sentences,
-//! to write them, and as their manual.
+//! Scenario statements: a fault, a buyer's action or an expectation. One [`list`] of patterns drives parsing,
+//! formatting and the syntax help.
 
 mod grammar;
 pub(crate) mod list;

@@ -1,4 +1,4 @@
-//! A run for people to read: its lines in one spelling, the story of each order, hold and ticket, and its pages.
+//! Readable traces: normalised lines, the history of each order, hold and ticket, and HTML reports.
 
 pub(crate) mod page;
 mod spelling;
@@ -8,7 +8,7 @@ pub(crate) use spelling::brief;
 use crate::trace::Line;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What has a story, as its id begins.
+/// Id prefixes of the objects that have a history.
 const SORTS: [&str; 3] = ["Order(g", "Hold(g", "Ticket(g"];
 
 /// The lines of a run, and which of them belong together.
@@ -49,8 +49,8 @@ impl Telling {
         Self { lines, stories }
     }
 
-    /// The line at which a checker's word belongs: the last one of the call or visit that it names, or of the story of
-    /// the first id. Otherwise the last of all.
+    /// The trace line for a checker's message: the last line of the call or HTTP request that it names, or of its first
+    /// id's history. Defaults to the final line.
     pub(crate) fn place_of(&self, word: &str) -> usize {
         let named = word.split([' ', '(']).find_map(exchange);
         let of_call = named.and_then(|named| self.lines.iter().rposition(|line| exchange(&line.what) == Some(named)));

@@ -1,4 +1,4 @@
-//! Pages that need nothing from outside: that of a run, and that of a folder of runs.
+//! Self-contained HTML reports for a run and for a sweep folder.
 
 use super::{Telling, brief};
 use crate::trace::{Mark, Trace};
@@ -14,7 +14,7 @@ const TEMPLATES: [(&str, &str); 3] = [
 const SCRIPT: &str = include_str!("../../page/run.js");
 const STYLE: &str = include_str!("../../page/page.css");
 
-/// Those who work for the house or for the simulator. They share one lane.
+/// The organisation's and the simulator's background clients, which share one lane.
 const STAFF: [&str; 12] = [
     "accounts",
     "caretaker",
@@ -54,7 +54,7 @@ struct Drawing {
     leads: Vec<Bar>,
     downs: Vec<Bar>,
     stages: Vec<(u64, &'static str)>,
-    /// The line at which the run was found wrong, and the checker's word.
+    /// The line of the failure, and the checker's message.
     broken: Option<(usize, String)>,
 }
 
@@ -74,7 +74,7 @@ pub(crate) fn of_run(heading: &Heading, trace: &Trace, failure: Option<&str>) ->
     let drawing = draw(trace, failure.as_deref());
     let (seconds, events, faults) = (drawing.end as f64 / 1e3, drawing.lines.len(), drawing.faults.len());
     let elections = drawing.leads.len();
-    // No text may end the element that it stands in.
+    // Escape `<` so that no text can close the enclosing element.
     let data = serde_json::to_string(&drawing).unwrap_or_default().replace('<', "\\u003c");
     let (data, script) = (Value::from_safe_string(data), Value::from_safe_string(SCRIPT.to_owned()));
     let (run, seconds) = (Value::from(minijinja::value::Serde(heading)), format!("{seconds:.1}"));

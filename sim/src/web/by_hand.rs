@@ -1,5 +1,4 @@
-//! Requests that are written by hand, as a provider or a shop in another language sends them. Each has a connection of
-//! its own, and is sent once.
+//! Raw HTTP requests, as a provider or third-party shop sends them. Each uses its own connection and is sent once.
 
 use super::net::{PORT, connect};
 use crate::names::gateway_name;

@@ -1,8 +1,8 @@
-//! What the payment provider sends by itself. Notices about its pages go to gateways over HTTP: late, twice, out of order,
-//! never, or forged. One that is sent is repeated until a gateway takes it.
+//! Simulated provider webhooks. Webhooks for hosted payments reach gateways over HTTP late, twice, out of order, forged
+//! or never. Once sent, a webhook is retried until a gateway accepts it.
 //!
-//! A card that is charged by its token has no reference for a notice to name. Its outcome goes straight to the cluster,
-//! since a group at level 1 does not know that a charge is under way.
+//! A token charge has no reference for a webhook to name. Its outcome goes directly to the cluster, because a group at
+//! level 1 does not track pending charges.
 
 use super::browser::Browser;
 use super::by_hand::Request;
@@ -19,7 +19,7 @@ use vestibule_payments::WebhookEvent;
 /// The most notices that are under way over HTTP at once.
 const AT_ONCE: usize = 4;
 
-/// A notice that has yet to be taken.
+/// A webhook that no gateway has accepted yet.
 struct PendingWebhook {
     at: Instant,
     notice: WebhookEvent,
@@ -55,9 +55,9 @@ async fn post_all(mut browser: Browser, options: &ProviderOptions, shop: &Shop) 
     }
 }
 
-/// When and how often something new is told. Each letter has a delay of its own, so they overtake each other.
+/// Schedules a webhook's deliveries. Each has its own delay, so they can be reordered.
 fn plan(notice: WebhookEvent, options: &ProviderOptions, shop: &Shop, dice: &mut Dice) -> Vec<PendingWebhook> {
-    // Only a notice tells of a bounce, and gateways ask about a pending refund only after minutes.
+    // Only a webhook reports a bounced refund, and gateways poll a pending refund only after minutes.
     let is_dropped = !notice.of_returns && dice.percent(options.pages.never);
     let wanted = [
         (!is_dropped, false, "notice"),

@@ -1,5 +1,5 @@
-//! Clients that harm a gateway: slow ones, ones that never read, and too many at once. The gateway has to get rid of
-//! them in time, turn away what it has no room for, and then serve others as usual.
+//! Misbehaving clients: slow senders, clients that never read, and request floods. The gateway must disconnect them in
+//! time, shed excess load, and then serve others normally.
 
 use super::net::{PORT, connect};
 use crate::dice::Dice;

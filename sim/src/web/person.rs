@@ -1,4 +1,4 @@
-//! A buyer with a name, who does what a scenario says and nothing else. Each has a machine and comes over HTTP.
+//! A named buyer that performs only its scenario's actions, over HTTP from its own machine.
 
 use super::browser::{Browser, Way};
 use crate::dice::Dice;
@@ -20,7 +20,7 @@ const PAUSE: Duration = Duration::from_millis(100);
 /// What the scenario knows of the buyer.
 #[derive(Default)]
 pub(crate) struct Person {
-    /// What is to be done, with how many seats. One deed begins when the one before is over.
+    /// Pending actions with their seat counts, run in sequence.
     todo: RefCell<VecDeque<(Act, u32)>>,
     told: Notify,
     pub(crate) user: Cell<Option<UserId>>,
@@ -55,7 +55,7 @@ impl Person {
                     }
                 }
                 None if shop.stage() >= Stage::Closing => return,
-                // Whether it was told something or not is seen above.
+                // The code above checks for new actions, so the result is not needed.
                 None => drop(tokio::time::timeout(PAUSE, self.told.notified()).await),
             }
         }

@@ -46,7 +46,7 @@ impl Cluster for Recorder {
         } else {
             Self::asked::<Shard>(&envelope, |command| Ask::Shard(Box::new(command)))
         };
-        // What may happen twice, such as a report of who is there, has no id. The checkers see it in the log.
+        // Commands that are safe to repeat, such as presence reports, have no request id. Checkers see them in the log.
         let Some((request, ask)) = asked else { return self.cluster.propose_bytes(group, envelope, timeout) };
         Box::pin(async move {
             let attempt = self.history.attempt(&self.name, group, request, ask);

@@ -1,6 +1,5 @@
-//! Counts rare cases of payments: notices of the provider that came again, notices of payments whose order had expired
-//! or been canceled, second clicks that were refused, charges that took so long that the order ended in the meantime,
-//! and refunds, failed ones included.
+//! Counts rare payment cases: duplicate provider webhooks, webhooks for expired or cancelled orders, refused second
+//! clicks, charges that outlast their order, and refunds, including failed ones.
 
 use crate::checkers::Look;
 use crate::history::{Answer, Ask, Happening};

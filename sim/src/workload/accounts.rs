@@ -1,5 +1,5 @@
-//! People with accounts, at a sale of their own that asks for invitation codes. They come as guests, register or sign in, and are
-//! adopted. They refresh their sessions, show old tokens and sign out, and try to get more than one person may.
+//! Account workload, in a separate sale that requires invitation codes. Guests register or sign in and are merged into
+//! accounts. They refresh sessions, reuse old tokens, sign out and try to exceed per-person limits.
 
 use super::{Client, SaleCatalogue, Shop, Stage};
 use crate::clock::EPOCH;
@@ -83,13 +83,13 @@ impl Caller {
         let Outcome::Stored { version: groups } = staff(StaffCommand::FixAccountGroups).await? else { return None };
         let (organisation, seat_map) = (catalogue.organisation, catalogue.seat_map.clone());
         let (prices, draw_secret) = (super::setup::prices(&seat_map), [dice.number() as u8; 32]);
-        // Who holds something stays inside. The room is about enough, so some are called at once and some wait.
+        // Buyers with a hold stay admitted. Capacity is barely sufficient, so some are called at once and some wait.
         let (claim_ttl, session_ttl) = (Millis(1_000), Millis(1_000));
         let admission = Admission { rate_per_minute: 1_200, active_max: 14, claim_ttl, session_ttl };
         let sale = Sale { method: Method::Fifo, admission, hold_ttl: Millis(4_000), ..Sale::default() };
         let sale = Sale { seats_per_hold_max: 2, seats_per_buyer_max: 2, ..sale };
         let showtime = loop {
-            // Later than all other shows. The evening is taken if an earlier try was done after all.
+            // Later than all other showtimes. The slot is taken if an earlier attempt succeeded after all.
             let day = Duration::from_secs(86_400 * dice.within(300..=600));
             let ask = ScheduleShowtime {
                 by: UserId(1),

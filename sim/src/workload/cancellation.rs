@@ -1,4 +1,4 @@
-//! A small sale that is corrected and then called off: prices change between its orders, and all money has to go back.
+//! Cancellation workload: a small sale is repriced between orders, then cancelled and fully refunded.
 
 use super::Client;
 use super::closing::{due, order};

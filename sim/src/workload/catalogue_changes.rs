@@ -1,5 +1,5 @@
-//! Changes the catalogue during the sale: events, venues, users and their roles, token keys, and showtimes that are
-//! called off. Only those sell anything, for a moment.
+//! Catalogue workload: changes events, venues, users, roles and token keys during the sale, and cancels showtimes. Only
+//! those showtimes sell anything here, and only briefly.
 
 use super::{Client, SaleCatalogue, Shop, Stage};
 use crate::clock::EPOCH;
@@ -141,7 +141,7 @@ impl Registrar {
         }
     }
 
-    /// Schedules a showtime, creates it and calls it off. The controller finishes whatever of that stays undone.
+    /// Schedules, creates and cancels a showtime. The controller completes any unfinished step.
     async fn call_off(&mut self, options: &Options) {
         let mut draw_secret = [0; 32];
         draw_secret[..16].copy_from_slice(&self.dice.wide().to_le_bytes());
@@ -178,7 +178,7 @@ impl Registrar {
                 let until = Some(starts_at).filter(|_| self.dice.percent(80));
                 self.ask(DirectoryCommand::KeepGroup(KeepGroup { showtime, until })).await;
             }
-            // At the end of a run, money that is still due goes back only in the groups that sell.
+            // At the end of a run, outstanding refunds are paid only in the groups of the main sale.
             if self.catalogue.showtimes.iter().any(|selling| selling.group() == showtime.group()) {
                 super::cancellation::play(&self.client, showtime, &prices, &mut self.dice).await;
             } else if options.grows {

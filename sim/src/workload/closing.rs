@@ -25,7 +25,7 @@ pub async fn close(client: Client, shop: Shop, mut dice: Dice) {
     for group in groups {
         for counter in 1.. {
             let id = OrderId::new(group, counter);
-            // No notice may have told of a page that was paid. Then a gateway has to ask.
+            // A hosted payment may have succeeded without a webhook. A gateway must then poll for it.
             for payment in shop.web.books.paid_pages(id) {
                 while is_under_way(&client, id, payment).await {
                     pause().await;

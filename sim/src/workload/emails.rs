@@ -1,4 +1,4 @@
-//! In runs with relays: asks for mail to be sent, and looks after dead letters.
+//! Email workload for runs with relays: requests emails and retries dead letters.
 
 use super::{Client, Shop, Stage};
 use crate::dice::Dice;

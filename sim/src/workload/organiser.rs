@@ -1,4 +1,5 @@
-//! The organiser during the sale: opens lines, changes rates and room, pauses and resumes, blocks seats and frees them.
+//! Organiser workload: opens, pauses and resumes queues, changes rates and concurrency limits, and blocks and unblocks
+//! seats.
 
 use super::setup::create_catalogue;
 use super::{Client, Shop, Stage};
@@ -78,7 +79,7 @@ impl Organiser {
         }
     }
 
-    /// Keeps every free seat back for a while.
+    /// Blocks every free seat for a while.
     async fn sell_out(&mut self, showtime: ShowtimeId, seats: usize) {
         let seats: Vec<SeatId> = (0..seats as u32).map(SeatId).collect();
         let ask = BlockSeats { showtime, seats: seats.clone(), reason: "a school".to_owned(), channel: None };

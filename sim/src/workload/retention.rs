@@ -1,5 +1,5 @@
-//! Changes how much groups remember, and reads their events as external systems do: it registers a sink, follows the
-//! feed and acknowledges what it has read.
+//! Retention and event feed workload: changes retention limits, registers a sink, follows the feed and acknowledges
+//! events.
 
 use super::{Client, Shop, Stage};
 use crate::dice::Dice;

@@ -1,4 +1,4 @@
-//! What the clients of a run share.
+//! State shared by a run's clients.
 
 use crate::history::{History, Sent};
 use crate::web_state::Web;
@@ -20,10 +20,10 @@ pub enum Stage {
     Still,
 }
 
-/// What the clients of a run share.
+/// State shared by a run's clients.
 #[derive(Clone)]
 pub struct Shop {
-    /// What they know.
+    /// The history of their calls.
     pub history: History,
     /// What clients over HTTP share.
     pub web: Web,

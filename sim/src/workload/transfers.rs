@@ -1,4 +1,5 @@
-//! Buyers who pay by bank transfer: at once or in parts, too little, too much or too late. The house pays back itself.
+//! Buyers who pay by bank transfer: in full or in parts, too little, too much or too late. The organisation refunds
+//! them manually.
 
 use super::buyers::Buyer;
 use super::closing::due;
@@ -8,7 +9,7 @@ use vestibule_engine::{
     TransferTerms,
 };
 
-/// The engine takes its own time instead of one that is still to come.
+/// The engine replaces a future timestamp with its current time.
 const NOW: Timestamp = Timestamp(u64::MAX);
 
 impl Buyer {

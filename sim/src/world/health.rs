@@ -1,4 +1,4 @@
-//! Who leads, and since when all has been well.
+//! Tracks group leaders and how long the cluster has been healthy.
 
 use crate::checkers::Look;
 use crate::checkers::timely::Health;
@@ -10,7 +10,7 @@ use std::time::Duration;
 use vestibule_engine::GroupId;
 use vestibule_raft::types::NodeId;
 
-/// How often faults are looked for. None that matters is shorter and leaves the leaders as they were.
+/// The health polling interval. Any relevant fault lasts longer or changes a leader.
 const LOOK_EVERY: Duration = Duration::from_millis(10);
 
 #[derive(Default)]

@@ -13,15 +13,15 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_engine::GroupId;
 
-/// A run is void if its shards did fewer commands than this during the sale.
+/// A run is inconclusive if its shards applied fewer commands than this during the sale.
 const OPERATIONS_MIN: u64 = 40;
-/// The same for changes over HTTP. Reads and refusals do not count.
+/// The minimum number of changes over HTTP, excluding reads and refusals.
 const VISITS_MIN: u64 = 20;
-/// A run is void unless each of these commands was done this many times: too little was sold.
+/// A run is inconclusive unless each of these commands succeeded this many times.
 const SOLD_MIN: [(&str, u64); 3] = [("HoldSeats", 5), ("PlaceOrder", 2), ("RecordPayment", 1)];
-/// The same over HTTP.
+/// The HTTP equivalent of `SOLD_MIN`.
 const SOLD_ONLINE_MIN: [(&str, u64); 3] = [("Hold", 2), ("Order", 1), ("Pay", 1)];
-/// What the error of a command says that was refused for want of memory.
+/// The error text of a command rejected under memory pressure.
 const SHORT_OF_MEMORY: &str = "short of memory";
 
 /// The result of a run.
@@ -35,7 +35,7 @@ pub struct Summary {
     pub operations: BTreeMap<String, u64>,
     /// Commands that shards have done during the sale.
     pub commands: u64,
-    /// The same by command.
+    /// Commands applied during the sale, by name.
     pub sold: BTreeMap<String, u64>,
     /// Calls that were refused, by command.
     pub refusals: BTreeMap<String, u64>,
@@ -45,22 +45,21 @@ pub struct Summary {
     pub visits: BTreeMap<String, u64>,
     /// How many of them changed something during the sale.
     pub deeds: u64,
-    /// The same by what was asked.
+    /// Changes over HTTP during the sale, by request kind.
     pub sold_online: BTreeMap<String, u64>,
     /// Calls over HTTP that got no answer, or one that leaves their outcome open.
     pub visits_unanswered: u64,
     /// Calls over HTTP that had reached a gateway before it was asked to stop, and were answered after that.
     pub drained: u64,
-    /// The same, but they broke off.
+    /// HTTP requests that reached a gateway before its shutdown began, and were aborted.
     pub broken_off: u64,
     /// Faults that took effect, by kind.
     pub faults: BTreeMap<Kind, u64>,
-    /// How many times nodes passed each edge.
+    /// How many times nodes reached each crash point.
     pub passed: BTreeMap<Edge, u64>,
-    /// How many times a node or its machine ended at each edge.
+    /// Crashes and power cuts at each crash point.
     pub edges: BTreeMap<Edge, u64>,
-    /// What groups had forgotten: requests that were then done again, and events that were dropped by the end of the
-    /// run.
+    /// Evictions: requests applied again after their id was evicted, and events dropped by the end of the run.
     pub forgotten: BTreeMap<&'static str, u64>,
     /// How often each rare case of payments came.
     pub webhooks: BTreeMap<&'static str, u64>,
@@ -68,7 +67,7 @@ pub struct Summary {
     pub upgrades: BTreeMap<&'static str, u64>,
     /// What relays did, and what happened to them.
     pub relays: BTreeMap<&'static str, u64>,
-    /// How often each moment of a big night came.
+    /// Hits per coverage probe.
     pub moments: BTreeMap<Moment, u64>,
 }
 

@@ -1,4 +1,4 @@
-//! The commands, as an engineer uses them.
+//! End-to-end tests of the simulator's commands.
 
 use std::fs;
 use std::path::Path;

@@ -22,7 +22,7 @@ const USAGE: &str = "usage: fake stripe|mollie [--port 12111] [--notices URL]";
 const STRIPE_NOTICES: &str = "http://127.0.0.1:8080/api/v1/webhooks/payments/stripe";
 /// How long the bank takes after "pay later".
 const SETTLES_AFTER: Duration = Duration::from_secs(15);
-/// The pause before each try of a notice, in seconds.
+/// The delay before each webhook attempt, in seconds.
 const PAUSES_SECS: [u64; 9] = [0, 1, 2, 5, 10, 30, 60, 300, 900];
 
 #[derive(Clone)]
@@ -30,7 +30,7 @@ struct Served {
     fake: Fake,
     service: Service,
     base: String,
-    /// Where notices go. Without it they go where each payment says.
+    /// The webhook URL. Defaults to the URL given with each payment.
     notices: Option<String>,
 }
 
@@ -171,7 +171,7 @@ async fn deliver(served: Served, outbound: Outbound, url: String, mut sent: Sent
     eprintln!("A notice to {url} is given up.");
 }
 
-/// The address, if it is on this machine.
+/// Parses the URL if it is a loopback address.
 fn loopback(url: &str) -> Option<Address> {
     let uri: Uri = url.parse().ok()?;
     let host = uri.host()?.trim_matches(['[', ']']);

@@ -12,14 +12,14 @@ use aws_lc_rs::digest;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What becomes of a new refund. The answer to the call that makes it already says so.
+/// The outcome of a new refund, as reported in the response that creates it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RefundFate {
-    /// The buyer has the money.
+    /// The refund succeeds.
     Arrives,
-    /// It is pending.
+    /// The refund stays pending.
     Hangs,
-    /// The house keeps the money.
+    /// The refund fails, and the organisation keeps the money.
     Fails,
 }
 
@@ -28,11 +28,11 @@ pub(crate) struct Books {
     pub(crate) base: String,
     pub(crate) key: String,
     pub(crate) secret: String,
-    /// The time of day, in milliseconds.
+    /// The wall-clock time in milliseconds.
     pub(crate) now: u64,
     pub(crate) payments: Vec<Payment>,
     pub(crate) fate: RefundFate,
-    /// The bodies of the notices that nobody has taken yet.
+    /// The bodies of webhooks not yet collected.
     pub(crate) notices: Vec<Vec<u8>>,
     /// The index of each payment, by its id and by that of its intent.
     names: BTreeMap<String, usize>,
@@ -44,23 +44,23 @@ pub(crate) struct Books {
 #[derive(Default)]
 pub(crate) struct Payment {
     pub(crate) id: String,
-    /// Stripe's payment intent and charge. Its answers have them only once the buyer has tried to pay.
+    /// Stripe's payment intent and charge ids. Responses include them only after a payment attempt.
     pub(crate) intent: String,
     pub(crate) charge: String,
     pub(crate) was_tried: bool,
     pub(crate) stage: Stage,
     pub(crate) amount: i64,
-    /// In upper case.
+    /// The currency code in upper case.
     pub(crate) currency: String,
-    /// What the buyer reads.
+    /// The title shown to the buyer.
     pub(crate) title: String,
-    /// What the payout list shows.
+    /// The description in the payout report.
     pub(crate) description: String,
     pub(crate) success_url: String,
     pub(crate) cancel_url: String,
     pub(crate) notice_url: Option<String>,
     pub(crate) is_cancelable: bool,
-    /// Fields that are only given back in answers.
+    /// Fields that are only echoed in responses.
     pub(crate) echo: Value,
     pub(crate) created_at: u64,
     pub(crate) expires_at: u64,
@@ -88,11 +88,11 @@ pub(crate) struct Outflow {
     pub(crate) description: String,
     pub(crate) metadata: Value,
     pub(crate) created_at: u64,
-    /// When the money came back to the house, if it had left.
+    /// When the money returned to the organisation, if it had left.
     pub(crate) undone_at: Option<u64>,
 }
 
-/// Where the money of an outflow is. A dispute that was won is `Undone`.
+/// The state of a refund or dispute. A won dispute is `Undone`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Flow {
     Pending,
@@ -101,7 +101,7 @@ pub(crate) enum Flow {
 }
 
 impl Books {
-    /// The key and the secret follow from the number of the account. Ids follow from the time too.
+    /// The key and secret are derived from the account number. Ids also depend on the time.
     pub(crate) fn new(service: Service, base: &str, account: u64, now: u64) -> Self {
         let start = if service == Service::Stripe { "sk_live" } else { "live" };
         Self {
@@ -137,7 +137,7 @@ impl Books {
         format!("{prefix}_{}", &text::hex(hash.as_ref())[..len])
     }
 
-    /// The index of the payment that has this name, if the name is of the wanted kind.
+    /// The index of the payment with this id, if the id has the given prefix.
     pub(crate) fn find(&self, prefix: &str, name: &str) -> Option<usize> {
         self.names.get(name).copied().filter(|_| name.starts_with(prefix))
     }
@@ -169,7 +169,7 @@ impl Books {
         }
     }
 
-    /// Moves a payment to another stage, and tells.
+    /// Moves a payment to another stage and queues its webhook.
     pub(crate) fn enter(&mut self, index: usize, stage: Stage) {
         let payment = &mut self.payments[index];
         let before = std::mem::replace(&mut payment.stage, stage);
@@ -185,7 +185,7 @@ impl Books {
         self.tell(index, kind, |books, payment| stripe::objects::session(books, payment, false));
     }
 
-    /// Makes a refund that has been checked, and returns its place among those of the payment.
+    /// Creates an already validated refund, and returns its index among the payment's refunds.
     pub(crate) fn refund(&mut self, index: usize, amount: i64, fate: RefundFate, about: (String, Value)) -> usize {
         let flow = match fate {
             RefundFate::Arrives => Flow::Gone,
@@ -202,7 +202,7 @@ impl Books {
         place
     }
 
-    /// Moves all refunds that are at `from`, and tells.
+    /// Moves all refunds in state `from` and queues their webhooks.
     pub(crate) fn move_refunds(&mut self, from: Flow, to: Flow) {
         let kind = if to == Flow::Undone { "refund.failed" } else { "refund.updated" };
         for index in 0..self.payments.len() {
@@ -214,7 +214,7 @@ impl Books {
         }
     }
 
-    /// The buyer's bank takes back all that is left of a payment.
+    /// Opens a dispute for the payment's remaining amount.
     pub(crate) fn dispute(&mut self, index: usize) {
         let id = self.new_id(if self.service == Service::Stripe { "du" } else { "chb" }, 24);
         let payment = &mut self.payments[index];
@@ -234,7 +234,7 @@ impl Books {
         }
     }
 
-    /// Queues a notice. Stripe's has a kind, and the object as it is now. Mollie's has only the id of the payment.
+    /// Queues a webhook. Stripe's contains a type and the current object, Mollie's only the payment id.
     fn tell(&mut self, index: usize, kind: &str, object: impl FnOnce(&Self, &Payment) -> Value) {
         let id = self.new_id("evt", 24);
         let payment = &self.payments[index];
@@ -252,7 +252,7 @@ impl Payment {
         if self.stage == Stage::Paid { self.amount } else { 0 }
     }
 
-    /// What the house still has of it, before fees.
+    /// The amount that the organisation still has, before fees.
     pub(crate) fn left(&self) -> i64 {
         self.taken() - standing(&self.refunds) - standing(&self.disputes)
     }
@@ -268,7 +268,7 @@ impl Outflow {
     }
 }
 
-/// The sum of those whose money the house does not have.
+/// The sum of the outflows that have not been reversed.
 pub(crate) fn standing(outflows: &[Outflow]) -> i64 {
     outflows.iter().filter(|it| it.flow != Flow::Undone).map(|it| it.amount).sum()
 }

@@ -1,4 +1,4 @@
-//! What happens to a call before its endpoint sees it.
+//! Request middleware: fault injection, authentication, rate limits and idempotency.
 
 use crate::books::Books;
 use crate::keys::{Keys, Known};
@@ -21,20 +21,20 @@ pub(crate) struct Middleware {
 
 pub(crate) struct Call<'a> {
     pub(crate) method: &'a Method,
-    /// The parts of its path.
+    /// The path segments.
     pub(crate) path: Vec<&'a str>,
     pub(crate) query: &'a str,
     pub(crate) headers: &'a HeaderMap,
     pub(crate) body: &'a [u8],
 }
 
-/// Why a call changed nothing.
+/// The reason for rejecting a request without any change.
 pub(crate) struct Refusal {
     pub(crate) status: u16,
     /// Stripe's `code`, or Mollie's `field`. It may be empty.
     pub(crate) code: &'static str,
     pub(crate) message: String,
-    /// Whether the endpoint had begun its work. Only then is the answer stored under the key.
+    /// Whether the endpoint had started executing. Only then is the response stored under the idempotency key.
     pub(crate) is_stored: bool,
 }
 
@@ -42,7 +42,7 @@ pub(crate) struct Refusal {
 pub(crate) type Answer = Result<(u16, Value), Refusal>;
 
 impl Middleware {
-    /// The reply to a call, if one arrives, and how long it takes.
+    /// Handles a request. Returns the response or a transport error, and the delay.
     pub(crate) fn receive(&mut self, books: &mut Books, call: &Call<'_>) -> (Result<Reply, String>, Duration) {
         self.calls += 1;
         let makes_refund = call.method == Method::POST && call.path.last() == Some(&"refunds");
@@ -72,7 +72,7 @@ impl Middleware {
         Ok(())
     }
 
-    /// Does what a call asks, unless its key is known.
+    /// Executes a request unless its idempotency key was used before.
     fn once(
         &mut self,
         books: &mut Books,
@@ -118,12 +118,12 @@ impl Call<'_> {
         self.headers.get(name)?.to_str().ok()
     }
 
-    /// Whether its body is declared to be of this media type.
+    /// Whether the request has this content type.
     pub(crate) fn is_of_type(&self, wanted: &str) -> bool {
         self.header("content-type").and_then(|it| it.split(';').next()) == Some(wanted)
     }
 
-    /// What is compared when a key comes again.
+    /// The request content that is compared when an idempotency key is reused.
     fn content(&self, service: Service) -> String {
         let mut fields: Vec<&[u8]> = match service {
             Service::Stripe => self.body.split(|&byte| byte == b'&').collect(),

@@ -1,4 +1,4 @@
-//! What a test can do with an account, and see of it.
+//! The API with which tests control and inspect a fake provider account.
 
 use crate::books::{Books, Flow, Payment, Stage};
 use crate::door::{Call, Middleware};
@@ -14,16 +14,16 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use vestibule_payments::{Reply, Transport};
 
-/// How many fakes this process has made. Each is another account, with its own key and secret.
+/// The number of fakes created in this process. Each is a separate account with its own key and secret.
 static ACCOUNTS: AtomicU64 = AtomicU64::new(0);
 
-/// One account at a service. Clones are the same account.
+/// A fake provider account. Clones share the account.
 ///
-/// A reference that it does not know is a mistake of the test, and panics. Only [`page`](Self::page) takes any.
+/// An unknown payment reference is a bug in the test, and panics in every method except [`page`](Self::page).
 #[derive(Clone)]
 pub struct Fake(Arc<Account>);
 
-/// Which service is played.
+/// The provider to emulate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Service {
     /// Checkout Sessions, refunds and disputes.
@@ -32,7 +32,7 @@ pub enum Service {
     Mollie,
 }
 
-/// A notice, as the service would send it.
+/// A webhook as the provider would send it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Sent {
     /// Its headers, with their names in lower case.
@@ -41,16 +41,16 @@ pub struct Sent {
     pub body: Vec<u8>,
 }
 
-/// What the service's page knows of a payment.
+/// The data on a hosted payment page.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Page {
-    /// What is bought.
+    /// The title shown to the buyer.
     pub title: String,
     /// Such as `95.50 EUR`.
     pub price: String,
-    /// Where the buyer goes after paying.
+    /// The redirect URL after payment.
     pub return_url: String,
-    /// Where the buyer goes without paying.
+    /// The redirect URL if the buyer cancels.
     pub cancel_url: String,
     /// Mollie's `webhookUrl`.
     pub notice_url: Option<String>,
@@ -63,13 +63,14 @@ struct Account {
 }
 
 impl Fake {
-    /// An empty account at `base_url`. Payments and keys expire by `now_millis`; limits and delays go by tokio's clock.
+    /// An empty account at `base_url`. Payments and idempotency keys expire by `now_millis`; rate limits and delays use
+    /// tokio's clock.
     pub fn new(service: Service, base_url: &str, now_millis: impl Fn() -> u64 + Send + Sync + 'static) -> Self {
         let books = Books::new(service, base_url, ACCOUNTS.fetch_add(1, Ordering::Relaxed), now_millis());
         Self(Arc::new(Account { now_millis: Box::new(now_millis), books: Mutex::new(books), door: Mutex::default() }))
     }
 
-    /// The table `[accounts.NAME]` of a settings file, with a key of live mode.
+    /// The `[accounts.NAME]` table for a settings file, with a live-mode key.
     pub fn settings(&self, account_name: &str) -> String {
         let books = self.books();
         let own = match books.service {
@@ -89,19 +90,19 @@ impl Fake {
         self.books().payments.last().expect("no payment has begun").id.clone()
     }
 
-    /// The address of the page of a payment.
+    /// The URL of the hosted payment page.
     pub fn url_of(&self, reference: &str) -> String {
         let (books, index) = self.at(reference);
         books.page_url(&books.payments[index])
     }
 
-    /// Where the buyer goes after paying.
+    /// The redirect URL after payment.
     pub fn return_url_of(&self, reference: &str) -> String {
         let (books, index) = self.at(reference);
         books.payments[index].success_url.clone()
     }
 
-    /// What the page of a payment knows, if there is such a payment.
+    /// The payment page's data, if the payment exists.
     pub fn page(&self, reference: &str) -> Option<Page> {
         let books = self.books();
         let payment = &books.payments[books.find("", reference)?];
@@ -141,19 +142,19 @@ impl Fake {
         })
     }
 
-    /// The buyer has done everything, and the bank has yet to answer. False if the payment is no longer open.
+    /// The buyer submits the payment, which stays pending at the bank. False if the payment is no longer open.
     pub fn pay_later(&self, reference: &str) -> bool {
         self.if_open(reference, |books, index| books.enter(index, Stage::Pending))
     }
 
-    /// The bank answers. It panics unless the payment is pending.
+    /// Resolves a pending payment. Panics if it is not pending.
     pub fn settle(&self, reference: &str, succeeds: bool) {
         let (mut books, index) = self.at(reference);
         assert_eq!(books.payments[index].stage, Stage::Pending, "{reference} cannot settle");
         books.enter(index, if succeeds { Stage::Paid } else { Stage::Failed });
     }
 
-    /// The notices since the last time, the oldest first. Stripe's are signed now.
+    /// Takes the queued webhooks, oldest first. Stripe's are signed with the current time.
     pub fn take_notices(&self) -> Vec<Sent> {
         let mut books = self.books();
         let (bodies, service, now) = (std::mem::take(&mut books.notices), books.service, books.now);
@@ -166,7 +167,7 @@ impl Fake {
         bodies.into_iter().map(sent).collect()
     }
 
-    /// Any body, as Stripe would sign it for this account at that time.
+    /// Signs an arbitrary webhook body as Stripe would for this account at the given time.
     pub fn signed(&self, body: &[u8], at_millis: u64) -> Sent {
         let (key, secs) = (hmac::Key::new(hmac::HMAC_SHA256, self.books().secret.as_bytes()), at_millis / 1_000);
         let signature = text::hex(hmac::sign(&key, &[format!("{secs}.").as_bytes(), body].concat()).as_ref());
@@ -177,88 +178,88 @@ impl Fake {
         Sent { headers, body: body.to_vec() }
     }
 
-    /// The next so many calls have this trouble. With `u32::MAX` all have it until [`recover`](Self::recover).
+    /// Injects a fault into the next `calls` requests. With `u32::MAX` it lasts until [`recover`](Self::recover).
     pub fn trouble(&self, trouble: Trouble, calls: u32) {
         self.0.door.lock().trouble = ActiveFault(Some((trouble, calls)));
     }
 
-    /// The same, only for the calls that make a refund. For those it comes before the other trouble.
+    /// Injects a fault only into requests that create a refund. It takes precedence over the general fault.
     pub fn trouble_of_refunds(&self, trouble: Trouble, calls: u32) {
         self.0.door.lock().trouble_of_refunds = ActiveFault(Some((trouble, calls)));
     }
 
-    /// Ends all trouble. What is stored under keys stays.
+    /// Clears all faults. Responses stored under idempotency keys remain.
     pub fn recover(&self) {
         let mut door = self.0.door.lock();
         (door.trouble, door.trouble_of_refunds) = (ActiveFault(None), ActiveFault(None));
     }
 
-    /// What becomes of the refunds that calls make from now on.
+    /// Sets the outcome of refunds requested from now on.
     pub fn next_refunds(&self, fate: RefundFate) {
         self.books().fate = fate;
     }
 
-    /// Ends all pending refunds.
+    /// Resolves all pending refunds.
     pub fn end_refunds(&self, succeeds: bool) {
         self.books().move_refunds(Flow::Pending, if succeeds { Flow::Gone } else { Flow::Undone });
     }
 
-    /// All refunds that had arrived fail.
+    /// Fails all refunds that had succeeded.
     pub fn bounce_refunds(&self) {
         self.books().move_refunds(Flow::Gone, Flow::Undone);
     }
 
-    /// Somebody makes a refund in the service's own pages, and it arrives. It panics if so much is not left.
+    /// Simulates a successful refund from the provider's dashboard. Panics if it exceeds the remaining amount.
     pub fn refund_outside(&self, reference: &str, amount_minor: i64) {
         let (mut books, index) = self.at(reference);
         assert!((1..=books.payments[index].left()).contains(&amount_minor), "{reference} has not so much left");
         books.refund(index, amount_minor, RefundFate::Arrives, (String::new(), Value::Null));
     }
 
-    /// The buyer's bank takes back all that is left of a payment. It panics if nothing is left.
+    /// Opens a dispute for the payment's remaining amount. Panics if nothing remains.
     pub fn dispute(&self, reference: &str) {
         let (mut books, index) = self.at(reference);
         assert!(books.payments[index].left() > 0, "{reference} has nothing to dispute");
         books.dispute(index);
     }
 
-    /// The house wins or loses the open dispute of a payment.
+    /// Resolves a payment's open dispute for or against the organisation.
     pub fn end_dispute(&self, reference: &str, won: bool) {
         let (mut books, index) = self.at(reference);
         books.end_disputes(index, if won { Flow::Undone } else { Flow::Gone });
     }
 
-    /// All that was paid, in minor units.
+    /// The total paid, in minor units.
     pub fn taken(&self) -> i64 {
         self.books().payments.iter().map(Payment::taken).sum()
     }
 
-    /// All that was paid, less refunds that are pending or have arrived, and less disputes that are not won.
+    /// The total paid, minus pending and successful refunds, and minus open and lost disputes.
     pub fn kept(&self) -> i64 {
         self.books().payments.iter().map(Payment::left).sum()
     }
 
-    /// How many refunds were made, by anybody. Those that have failed count too.
+    /// The number of refunds from any source, including failed ones.
     pub fn refund_count(&self) -> usize {
         self.books().payments.iter().map(|payment| payment.refunds.len()).sum()
     }
 
-    /// How many calls were received. Those with trouble count too.
+    /// The number of requests received, including those with injected faults.
     pub fn calls(&self) -> u64 {
         self.0.door.lock().calls
     }
 
-    /// How many calls got a 429 because of the limits.
+    /// The number of requests that the rate limit rejected with 429.
     pub fn limited(&self) -> u64 {
         self.0.door.lock().limits.refused
     }
 
-    /// The service's payout list of everything, with fees.
+    /// The provider's payout report of all transactions, with fees.
     pub fn payout_csv(&self) -> String {
         payout::csv(&self.books())
     }
 
-    /// The books as they are now.
+    /// Locks the account's state and advances it to the current time.
     fn books(&self) -> MutexGuard<'_, Books> {
         let mut books = self.0.books.lock();
         books.advance((self.0.now_millis)());

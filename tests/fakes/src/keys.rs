@@ -9,7 +9,7 @@ use vestibule_payments::Reply;
 #[derive(Default)]
 pub(crate) struct Keys(BTreeMap<String, Stored>);
 
-/// What is known of a key.
+/// The state of an idempotency key.
 pub(crate) enum Known {
     New,
     InUse,

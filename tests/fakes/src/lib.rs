@@ -1,21 +1,21 @@
-//! Stand-ins for Stripe and Mollie, for tests. They keep state, and refuse what the real services refuse.
+//! Stateful fakes of Stripe and Mollie for tests. They reject the requests that the real providers reject.
 //!
-//! A [`Fake`] is one account. Adapters call it as their `Transport`. A test plays the buyer, the banks and the network.
-//! The example `fake` serves one on this machine, with a page on which to pay.
+//! A [`Fake`] is one account. Adapters use it as their `Transport`, and the test acts as the buyer, the banks and the
+//! network. The `fake` example serves an account locally, with a payment page.
 //!
 //! ```text
-//!   call ──▶ trouble ──▶ key of the account ──▶ limits ──▶ idempotency key ──▶ stripe, mollie ──▶ books
+//!   request ──▶ injected faults ──▶ authentication ──▶ rate limits ──▶ idempotency ──▶ stripe, mollie ──▶ books
 //! ```
 //!
-//! | Module | What it is |
+//! | Module | Purpose |
 //! |---|---|
-//! | `fake` | what a test can do and see |
-//! | `books` | payments, refunds and disputes, the same for both services |
-//! | `door` | what happens to a call before its endpoint sees it |
-//! | `trouble`, `limits`, `keys` | the parts of the door |
-//! | `stripe`, `mollie` | the endpoints, and what they answer |
-//! | `payout` | the payout lists |
-//! | `text` | amounts and times as text |
+//! | `fake` | the API with which tests control and inspect an account |
+//! | `books` | payments, refunds and disputes, shared by both providers |
+//! | `door` | request middleware |
+//! | `trouble`, `limits`, `keys` | fault injection, rate limits and idempotency keys |
+//! | `stripe`, `mollie` | endpoints and responses |
+//! | `payout` | payout reports |
+//! | `text` | formatting of amounts and times |
 
 mod books;
 mod door;

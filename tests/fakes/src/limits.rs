@@ -1,6 +1,6 @@
-//! The limits of an account: 100 calls in any second, and 25 to one endpoint.
+//! An account's rate limits: 100 requests in any second, and 25 per endpoint.
 //!
-//! They go by tokio's clock, so that a test may stop the time of day or jump in it.
+//! They use tokio's clock, so that a test can freeze or advance the wall clock independently.
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -16,7 +16,7 @@ pub(crate) struct Limits {
 }
 
 impl Limits {
-    /// Counts a call, and says whether it may pass.
+    /// Counts a request, and returns whether it is allowed.
     pub(crate) fn admit(&mut self, endpoint: &str) -> bool {
         let now = Instant::now();
         self.last_second.retain(|(at, _)| now - *at < Duration::from_secs(1));

@@ -1,4 +1,4 @@
-//! Payout lists: Stripe's itemised payout reconciliation, and Mollie's export of a settlement.
+//! Payout reports: Stripe's itemised payout reconciliation, and Mollie's settlement export.
 
 use crate::Service;
 use crate::books::{Books, Flow, Payment, Stage};
@@ -12,7 +12,7 @@ const MOLLIE_HEAD: &str = "Date,Payment method,Currency,Amount,Status,ID,Descrip
 const SETTLEMENT: &str = "1234567.0001.01";
 const DISPUTE_FEE: i64 = 2_000;
 
-/// Money that came to the account or left it.
+/// A credit or debit on the account.
 struct Movement<'a> {
     of: &'a Payment,
     at: u64,
@@ -91,7 +91,7 @@ fn stripe(all: &[Movement<'_>], now: u64) -> String {
     csv
 }
 
-/// Mollie keeps its fees in one sum, in a row of their own.
+/// Mollie reports its total fees in a separate row.
 fn mollie(all: &[Movement<'_>], now: u64) -> String {
     let line = |at: u64, method: &str, currency: &str, amount: i64, [status, id, text]: [&str; 3]| {
         let (at, amount) = (time(at), decimal(amount, currency));

@@ -10,7 +10,7 @@ pub(crate) fn decimals(currency: &str) -> u32 {
     }
 }
 
-/// `-95.50`, from minor units.
+/// Formats minor units as a decimal, such as `-95.50`.
 pub(crate) fn decimal(amount: i64, currency: &str) -> String {
     let width = decimals(currency) as usize;
     let digits = format!("{:01$}", amount.unsigned_abs(), width + 1);
@@ -40,7 +40,7 @@ pub(crate) fn hex(bytes: &[u8]) -> String {
     bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]).filter_map(|it| char::from_digit(it.into(), 16)).collect()
 }
 
-/// Whether a browser could be sent there.
+/// Whether the text is a valid redirect URL.
 pub(crate) fn is_url(text: &str) -> bool {
     let uri = text.parse::<http::Uri>();
     uri.is_ok_and(|uri| matches!(uri.scheme_str(), Some("http" | "https")) && uri.host().is_some())

@@ -1,28 +1,28 @@
-//! What goes wrong with calls, on request.
+//! Fault injection for provider requests.
 
 use std::time::Duration;
 
-/// What goes wrong with a call.
+/// A fault injected into a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Trouble {
-    /// There is no answer, and nothing is done.
+    /// The request is not executed and gets no response.
     Down,
-    /// It is done, and there is no answer.
+    /// The request is executed, but the response is lost.
     LosesAnswer,
-    /// The answer has this status. Nothing is done, and nothing is stored under the key.
+    /// Responds with this status. The request is not executed, and nothing is stored under its idempotency key.
     Status(u16),
-    /// Nothing is done, and the answer is a 500. It is stored under the key and replayed.
+    /// Responds with 500 without executing the request. The response is stored under the idempotency key and replayed.
     Stored500,
-    /// It is done at once, and the answer comes so much later. The key is in use meanwhile.
+    /// Executes the request immediately and delays the response. The idempotency key is locked meanwhile.
     Slow(Duration),
 }
 
-/// A trouble, and how many more calls have it. `u32::MAX` means all.
+/// A fault and the number of requests that it still affects. `u32::MAX` means all.
 #[derive(Default)]
 pub(crate) struct ActiveFault(pub(crate) Option<(Trouble, u32)>);
 
 impl ActiveFault {
-    /// The trouble of the next call.
+    /// The fault of the next call.
     pub(crate) fn take(&mut self) -> Option<Trouble> {
         let (trouble, calls) = self.0.as_mut().filter(|(_, calls)| *calls > 0)?;
         *calls -= u32::from(*calls != u32::MAX);

@@ -81,7 +81,7 @@ impl Rig {
         self.begin(&self.wish(id)).await
     }
 
-    /// A payment of 50 euros whose notices are taken.
+    /// A completed payment of 50 euros whose webhooks have been drained.
     async fn paid(&self, id: u64) -> Payment {
         let payment = self.open(id).await;
         assert!(self.fake.pay(&payment.reference));
@@ -98,7 +98,7 @@ impl Rig {
         self.provider.refund(&repay(id, amount, of)).await.map(|made| made.state)
     }
 
-    /// The smallest first.
+    /// The payment's refunds and disputes, smallest first.
     async fn returns(&self, payment: &Payment) -> Vec<(i64, Cause, ReturnState)> {
         let mut all = self.provider.returns(payment).await.expect("returns");
         all.sort_by_key(|it| it.amount);
@@ -110,7 +110,7 @@ impl Rig {
         self.provider.notice(&headers, &sent.body, self.now())
     }
 
-    /// Checks that there are new notices, and that all are about this payment.
+    /// Asserts that there are new webhooks, and that all are about this payment.
     fn is_told(&self, payment: &Payment, of_returns: bool) {
         let all = self.fake.take_notices();
         assert!(!all.is_empty(), "{:?}", self.service);
@@ -407,7 +407,8 @@ async fn two_gateways_sharing_a_quota_stay_within_the_rate_limit() {
     }
 }
 
-/// Together the calls are more than the account allows, so they queue. Buyers still come when the others have ended.
+/// The combined requests exceed the account's rate limit, so they queue. Buyers' requests keep arriving after the
+/// others have finished.
 #[tokio::test(start_paused = true)]
 async fn load_on_all_endpoints_stays_within_the_rate_limit() {
     for rig in both() {

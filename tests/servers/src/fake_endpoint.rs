@@ -1,4 +1,4 @@
-//! An endpoint for webhooks inside the test, for thousands of them and for trouble.
+//! An in-process webhook endpoint for high volumes and fault injection.
 
 use crate::trouble::Trouble;
 use std::io;
@@ -18,14 +18,14 @@ const WRONG_ANSWERS: [&str; 3] = [
 
 type Kept = Arc<Mutex<Vec<FakeHook>>>;
 
-/// Takes webhooks over HTTP/1.1, without TLS.
+/// Receives webhooks over HTTP/1.1, without TLS.
 ///
-/// | Trouble | What it does |
+/// | Fault | Behaviour |
 /// |---|---|
-/// | `Killed` | Cuts the connection instead of an answer, and keeps nothing. |
-/// | `Slow` | Keeps the webhook, and holds back the answer until the trouble ends. |
-/// | `Wrong` | Answers rubbish, 500 and 302 in turn, and keeps nothing. |
-/// | `Full` | Answers 429, and keeps nothing. |
+/// | `Killed` | Closes the connection without responding, and records nothing. |
+/// | `Slow` | Records the webhook, and delays the response until the fault is cleared. |
+/// | `Wrong` | Responds with garbage, 500 and 302 in turn, and records nothing. |
+/// | `Full` | Responds with 429, and records nothing. |
 pub struct FakeEndpoint {
     port: u16,
     trouble: watch::Sender<Option<Trouble>>,
@@ -33,7 +33,7 @@ pub struct FakeEndpoint {
     task: JoinHandle<()>,
 }
 
-/// What is kept of a webhook.
+/// A recorded webhook.
 #[derive(Debug, Clone)]
 pub struct FakeHook {
     /// The header `webhook-id`.
@@ -44,7 +44,7 @@ pub struct FakeHook {
     pub signature: String,
     /// Its body.
     pub body: String,
-    /// When it was read.
+    /// When the webhook was received.
     pub came_at: SystemTime,
 }
 
@@ -58,22 +58,22 @@ impl FakeEndpoint {
         Self { port, trouble, hooks: Arc::clone(&hooks), task: tokio::spawn(accept(listener, watched, hooks)) }
     }
 
-    /// Where webhooks are to be sent.
+    /// The endpoint's URL.
     pub fn url(&self) -> String {
         format!("http://127.0.0.1:{}/hooks", self.port)
     }
 
-    /// How many it has kept so far.
+    /// The number of recorded webhooks.
     pub fn count(&self) -> usize {
         self.hooks.lock().expect("nothing panics under this lock").len()
     }
 
-    /// What it has kept so far, in order of arrival. A webhook that came twice is there twice.
+    /// The recorded webhooks in order of arrival, including duplicates.
     pub fn hooks(&self) -> Vec<FakeHook> {
         self.hooks.lock().expect("nothing panics under this lock").clone()
     }
 
-    /// Starts a trouble, or ends it.
+    /// Sets or clears the injected fault.
     pub fn trouble(&self, trouble: Option<Trouble>) {
         self.trouble.send_replace(trouble);
     }

@@ -1,4 +1,4 @@
-//! An SMTP server inside the test, for thousands of mails and for trouble.
+//! An in-process SMTP server for high volumes and fault injection.
 
 use crate::trouble::Trouble;
 use std::io;
@@ -9,14 +9,14 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 use tokio::task::{JoinHandle, JoinSet};
 
-/// Takes mail without TLS or a password. It refuses recipients that begin with `nobody` with 550 5.1.1.
+/// Accepts email without TLS or authentication. Rejects recipients that start with `nobody` with 550 5.1.1.
 ///
-/// | Trouble | What it does |
+/// | Fault | Behaviour |
 /// |---|---|
-/// | `Killed` | Cuts connections, old and new. A mail that is on its way is kept, and its 250 is never sent. |
-/// | `Slow` | Holds back every reply until the trouble ends. A mail is kept before its 250 is held back. |
-/// | `Wrong` | Greets with rubbish, 535 and 554 in turn, and answers rubbish on older connections. |
-/// | `Full` | Answers 452 to recipients and messages. |
+/// | `Killed` | Closes existing and new connections. An email in transit is recorded, but its 250 is never sent. |
+/// | `Slow` | Delays every reply until the fault is cleared. An email is recorded before its 250 is delayed. |
+/// | `Wrong` | Greets with garbage, 535 and 554 in turn, and replies with garbage on existing connections. |
+/// | `Full` | Replies 452 to recipients and messages. |
 pub struct FakeSmtp {
     port: u16,
     trouble: watch::Sender<Option<Trouble>>,
@@ -24,16 +24,16 @@ pub struct FakeSmtp {
     task: JoinHandle<()>,
 }
 
-/// What is kept of a mail.
+/// A recorded email.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct FakeMail {
     /// The sender on the envelope.
     pub sender: String,
     /// The recipient on the envelope.
     pub recipient: String,
-    /// Without its angle brackets.
+    /// The `Message-ID`, without angle brackets.
     pub message_id: String,
-    /// On one line, and not decoded: a subject that is not ASCII reads `=?utf-8?B?…`.
+    /// The subject, unfolded but not decoded: a non-ASCII subject reads `=?utf-8?B?…`.
     pub subject: String,
 }
 
@@ -58,19 +58,19 @@ impl FakeSmtp {
         self.port
     }
 
-    /// What it has kept so far, in order of arrival. A mail that came twice is there twice.
+    /// The recorded emails in order of arrival, including duplicates.
     pub fn mails(&self) -> Vec<FakeMail> {
         self.mails.lock().expect("nothing panics under this lock").clone()
     }
 
-    /// Starts a trouble, or ends it.
+    /// Sets or clears the injected fault.
     pub fn trouble(&self, trouble: Option<Trouble>) {
         self.trouble.send_replace(trouble);
     }
 
     /// Whether any connection is open.
     pub fn is_connected(&self) -> bool {
-        // Each of them watches the trouble, and so does the task that accepts them.
+        // Each connection subscribes to the fault channel, and so does the accept task.
         self.trouble.receiver_count() > 1
     }
 }
@@ -93,7 +93,7 @@ async fn accept(listener: TcpListener, trouble: watch::Receiver<Option<Trouble>>
 }
 
 impl Connection {
-    /// An error cuts the connection.
+    /// Serves one connection, and closes it on any error.
     async fn serve(mut self, wrong_greeting: &str) -> io::Result<()> {
         if self.has(Trouble::Wrong) {
             return self.write(wrong_greeting).await;
@@ -128,7 +128,7 @@ impl Connection {
         }
     }
 
-    /// Reads a message to its end, whatever the trouble, and returns the reply.
+    /// Reads a message to its end, whatever the fault, and returns the reply.
     async fn take(&mut self, mut mail: FakeMail) -> io::Result<&'static str> {
         self.reply("354 Go on").await?;
         let (mut head, mut is_in_head) = (String::new(), true);
@@ -147,7 +147,8 @@ impl Connection {
         mail.message_id = header("Message-ID: ").trim_matches(['<', '>']).to_owned();
         mail.subject = header("Subject: ").to_owned();
         self.mails.lock().expect("nothing panics under this lock").push(mail);
-        // So that trouble can begin between keeping a mail and saying so, even on a runtime with one thread.
+        // Yield, so that a fault can start between recording and acknowledging an email, even on a single-threaded
+        // runtime.
         tokio::task::yield_now().await;
         Ok("250 OK")
     }

@@ -72,12 +72,12 @@ impl ImapServer {
         self.port
     }
 
-    /// The second port of a secured server, with TLS from the first byte.
+    /// A secured server's implicit TLS port.
     pub fn tls_port(&self) -> u16 {
         self.tls_port.expect("the server is secured")
     }
 
-    /// Whose mailbox it is.
+    /// The mailbox's user name.
     pub fn user(&self) -> &'static str {
         "bounces"
     }
@@ -98,7 +98,7 @@ impl ImapServer {
         fs::rename(draft, mail.join("new").join(name)).expect("the mailbox is ours");
     }
 
-    /// How many messages a person would see as unread.
+    /// The number of unread messages.
     pub fn unseen(&self) -> usize {
         let list = |name| fs::read_dir(self.directory.path().join(name)).expect("the mailbox exists").flatten();
         // A file's name ends in its flags, and `S` stands for seen.

@@ -1,4 +1,4 @@
-//! A real issuer of OpenID Connect: the certified package `oidc-provider`, set up by `issuer.mjs`.
+//! A real OpenID Connect issuer: the certified package `oidc-provider`, configured by `issuer.mjs`.
 
 use crate::process::{Process, find_program, free_port};
 use crate::skips::skip;
@@ -7,8 +7,8 @@ use tempfile::TempDir;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
-/// It knows one client, and signs everybody in. The subject `ann` has the verified address `ann@example.org`, and so has `ann-2`.
-/// That of the subject `unverified` is not verified.
+/// An issuer with one client, which signs in any subject. The subjects `ann` and `ann-2` share the verified address
+/// `ann@example.org`. The subject `unverified` has an unverified address.
 pub struct Issuer {
     _process: Process,
     _directory: TempDir,
@@ -16,7 +16,7 @@ pub struct Issuer {
 }
 
 impl Issuer {
-    /// Starts it for a client with these addresses to come back to.
+    /// Starts the issuer for a client with these redirect URIs.
     pub async fn start(redirect_uris: &[String]) -> Option<Self> {
         let node = find_program("node", "install Node.js")?;
         let Some(package) = std::env::var_os("VESTIBULE_OIDC_PROVIDER") else {
@@ -41,7 +41,7 @@ impl Issuer {
         format!("http://127.0.0.1:{}", self.port)
     }
 
-    /// Opens an address of the issuer as a new browser, signs in as this subject, and gives the address to which it is sent back.
+    /// Opens an issuer URL in a fresh session, signs in as this subject, and returns the redirect URL.
     pub async fn sign_in(&self, url: &str, subject: &str) -> String {
         let (mut url, mut cookies) = (url.to_owned(), String::new());
         while let Some(path) = url.strip_prefix(&self.url()).or(url.starts_with('/').then_some(&url)) {

@@ -1,10 +1,10 @@
-//! Real mail servers, brokers and an issuer of OpenID Connect for tests, and the troubles that they can have.
+//! Real email servers, brokers and an OpenID Connect issuer for tests, with fault injection.
 //!
-//! Each server has a fresh directory and free ports on loopback, and ends when it is dropped. Where its program is not
-//! installed, `start` reports that with [`skip_test`] and returns `None`.
+//! Each server gets a fresh directory and free loopback ports, and stops on drop. If its program is not installed,
+//! `start` calls [`skip_test`] and returns `None`.
 //!
-//! `process`: runs a program. `trouble`: what can go wrong. `proxy`: stands before a server and makes trouble for it.
-//! `brokers`, behind the feature of that name: NATS, RabbitMQ and Kafka.
+//! `process` runs a program, `trouble` defines the faults, and `proxy` injects them in front of a server. `brokers`,
+//! behind the feature of that name, provides NATS, RabbitMQ and Kafka.
 
 #[cfg(feature = "brokers")]
 mod brokers;

@@ -1,4 +1,4 @@
-//! Runs a server's program, and ends it with all its children.
+//! Runs a server process, and kills it with all its children on drop.
 
 use crate::skips::skip;
 use std::fs::File;
@@ -16,13 +16,14 @@ const TIMEOUT: Duration = Duration::from_secs(120);
 /// A running program. Dropping it kills the program and its children, with no time to clean up.
 pub struct Process {
     child: Child,
-    /// Kills the program's process group when its input closes. That also happens when the test itself is killed.
+    /// A helper that kills the program's process group when the helper's stdin closes, even if the test itself is
+    /// killed.
     watchdog: Child,
     log: PathBuf,
 }
 
 impl Process {
-    /// Starts a program, which appends all that it prints to the file `log`.
+    /// Starts a program and appends its output to the file `log`.
     pub fn spawn(command: &mut Command, log: &Path) -> Self {
         let file = File::options().create(true).append(true).open(log).expect("the log can be opened");
         command.stdin(Stdio::null()).stdout(file.try_clone().expect("the log can be shared")).stderr(file);
@@ -38,7 +39,7 @@ impl Process {
         Self { child, watchdog, log: log.to_owned() }
     }
 
-    /// Waits until the program listens on a port of loopback. Panics with its log if it ends first.
+    /// Waits until the program listens on a loopback port. Panics with its log if it exits first.
     pub async fn wait_for_port(&mut self, port: u16) {
         let deadline = Instant::now() + TIMEOUT;
         while TcpStream::connect((Ipv4Addr::LOCALHOST, port)).await.is_err() {
@@ -48,7 +49,7 @@ impl Process {
         }
     }
 
-    /// What the program has printed so far.
+    /// The program's output so far.
     pub fn log(&self) -> String {
         String::from_utf8_lossy(&std::fs::read(&self.log).unwrap_or_default()).into_owned()
     }
@@ -73,13 +74,13 @@ pub fn find_program(name: &str, how_to_install: &str) -> Option<PathBuf> {
     found
 }
 
-/// A port of loopback on which nothing listens just now.
+/// A currently unused loopback port.
 pub fn free_port() -> u16 {
     let listener = std::net::TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("loopback has a free port");
     listener.local_addr().expect("a listener has an address").port()
 }
 
-/// Tries something until it gives a value. Panics, naming `what`, if that takes two minutes.
+/// Retries `attempt` until it returns a value. Panics after two minutes, naming `what`.
 pub async fn wait_until<T, F: Future<Output = Option<T>>>(what: &str, mut attempt: impl FnMut() -> F) -> T {
     let attempts = async {
         loop {

@@ -1,4 +1,4 @@
-//! Stands before a server on loopback, and makes trouble for it.
+//! A fault-injecting TCP proxy on loopback.
 
 use crate::trouble::Trouble;
 use std::io;
@@ -10,7 +10,7 @@ use tokio::task::{JoinHandle, JoinSet};
 
 const RUBBISH: &[u8] = b"HTTP/1.1 400 Bad Request\r\n\r\n<h1>\xff\x00 This is somebody else.</h1>\r\n";
 
-/// Passes TCP connections on to a server. Dropping it cuts them.
+/// Forwards TCP connections to a server, and closes them on drop.
 pub struct Proxy {
     port: u16,
     trouble: watch::Sender<Option<Trouble>>,
@@ -38,8 +38,8 @@ impl Proxy {
         self.port
     }
 
-    /// Begins a trouble or ends it, for open connections and for new ones. Only a server can be [`Trouble::Full`]: the
-    /// proxy then passes everything on.
+    /// Sets or clears the fault, for existing and new connections. Only a server can be [`Trouble::Full`]: the proxy
+    /// then forwards everything.
     pub fn trouble(&self, trouble: Option<Trouble>) {
         self.trouble.send_replace(trouble);
     }
@@ -58,7 +58,7 @@ async fn serve(
 ) -> io::Result<()> {
     let passing = pass(&mut client, server_port, trouble.clone());
     let is_wrong = tokio::select! {
-        // The trouble is looked at first, so that not a byte passes once it has begun.
+        // Check for a fault first, so that no byte is forwarded after it starts.
         biased;
         now = trouble.wait_for(|now| matches!(now, Some(Trouble::Killed | Trouble::Wrong))) => {
             now.is_ok_and(|now| *now == Some(Trouble::Wrong))

@@ -10,9 +10,9 @@ const HOW_TO_INSTALL: &str = "run `apt-get install python3-aiosmtpd`";
 const USER: &str = "tickets";
 const PASSWORD: &str = "only-for-tests";
 
-/// Keeps every mail that it takes. The start of the recipient's address can ask for a refusal:
+/// Records every accepted email. These recipient prefixes trigger a rejection:
 ///
-/// | Start | Reply |
+/// | Prefix | Reply |
 /// |---|---|
 /// | `nobody` | 550 5.1.1 to the recipient |
 /// | `busy` | 450 4.2.0 to the recipient |
@@ -25,7 +25,7 @@ pub struct SmtpServer {
     tls_port: Option<u16>,
 }
 
-/// A mail as the server got it.
+/// An email as the server got it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Received {
     /// The sender on the envelope, where bounces go.
@@ -72,12 +72,12 @@ impl SmtpServer {
         self.port
     }
 
-    /// The second port of a secured server, with TLS from the first byte.
+    /// A secured server's implicit TLS port.
     pub fn tls_port(&self) -> u16 {
         self.tls_port.expect("the server is secured")
     }
 
-    /// The user that a secured server knows.
+    /// The user name that a secured server accepts.
     pub fn user(&self) -> &'static str {
         USER
     }
@@ -87,7 +87,7 @@ impl SmtpServer {
         PASSWORD
     }
 
-    /// What it has taken so far, in order.
+    /// The emails accepted so far, in order.
     pub fn mails(&self) -> Vec<Received> {
         let files = (0_u32..).map_while(|number| fs::read(self.directory.path().join(format!("{number}.mail"))).ok());
         files.map(|file| Received::from_file(&file)).collect()

@@ -1,19 +1,19 @@
-//! What can go wrong with a server.
+//! Faults that tests can inject into a server.
 
-/// A state in which a server takes nothing, or takes it without saying so in time. What it had before is kept.
+/// A fault in which a server accepts nothing or acknowledges too late. Data accepted earlier is kept.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Trouble {
-    /// It is gone: connections break, and no new one is served.
+    /// The server is down: existing connections break, and new ones are not served.
     Killed,
-    /// It gets what is sent, and its answers are held back until the trouble ends.
+    /// The server receives data, but its responses are delayed until the fault is cleared.
     Slow,
-    /// It answers rubbish.
+    /// The server sends invalid responses.
     Wrong,
-    /// It answers properly that it has no room.
+    /// The server responds with a valid out-of-capacity error.
     Full,
 }
 
 impl Trouble {
-    /// Every trouble, for a test to go through.
+    /// Every fault, for a test to go through.
     pub const ALL: [Self; 4] = [Self::Killed, Self::Slow, Self::Wrong, Self::Full];
 }

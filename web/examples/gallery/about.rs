@@ -1,4 +1,4 @@
-//! Pictures, facts and sellers; shows that were moved or called off; links to tickets.
+//! Sample pages for event information, rescheduled and cancelled showtimes, and ticket links.
 
 use super::details::{like, with};
 use super::{DAY, SATURDAY, Sample, euros, moment, show};

@@ -1,4 +1,4 @@
-//! The page of the HTTP calls.
+//! Samples of the API reference page.
 
 use super::Change;
 use vestibule_web::{

@@ -1,4 +1,4 @@
-//! The pages of the box office.
+//! Sample box office pages.
 
 use super::{Change, DAY, HOUR, OPENING, SATURDAY, euros, hold, moment, show};
 use vestibule_web::{

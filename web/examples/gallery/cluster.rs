@@ -1,4 +1,4 @@
-//! The page for operators, in every state.
+//! Samples of the cluster status page in every state.
 
 use super::Change;
 use vestibule_web::{

@@ -1,4 +1,4 @@
-//! Pages with details: each is another sample, and what is added to it.
+//! Samples that copy another sample and add `Details`.
 
 use super::{DAY, HOUR, OPENING, Sample, bare, euros, figures, moment, show};
 use vestibule_web::View;
@@ -7,14 +7,14 @@ use vestibule_web::views::{
     SeatsUndo, SoldBy,
 };
 
-/// A new sample like the one called `base`.
+/// Adds a copy of the sample named `base`.
 pub(super) fn like<'a>(samples: &'a mut Vec<Sample>, base: &str, name: &str) -> &'a mut Sample {
     let base = samples.iter().find(|sample| sample.name == base).unwrap_or_else(|| panic!("no sample {base}"));
     samples.push(Sample { name: name.to_owned(), ..base.clone() });
     samples.last_mut().expect("it was just added")
 }
 
-/// The details of a new sample, which is called `base-what`.
+/// Adds a copy of `base` named `base-what`, and returns its details.
 pub(super) fn with<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Details {
     &mut like(samples, base, &format!("{base}-{what}")).details
 }

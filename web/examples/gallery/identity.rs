@@ -1,4 +1,4 @@
-//! Accounts, teams, and who may take part in a sale.
+//! Sample pages for accounts, teams and sale entry rules.
 
 use super::details::{like, with};
 use super::{DAY, OPENING, Sample, moment, show};

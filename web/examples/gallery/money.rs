@@ -1,4 +1,4 @@
-//! Money: payments that take their time, transfers, the sandbox, and the books.
+//! Sample pages for asynchronous payments, transfers, the sandbox and the ledger.
 
 use super::office::like;
 use super::{DAY, HOUR, OPENING, Sample, euros, moment};
@@ -18,7 +18,7 @@ pub(super) fn add_all(samples: &mut Vec<Sample>) {
     add_sale_pages(samples);
 }
 
-/// The name of the first sample of an order in such a state.
+/// The name of the first order sample whose state matches.
 fn find_order_sample(samples: &[Sample], is: fn(&OrderState) -> bool) -> String {
     let found = samples.iter().find(|sample| matches!(&sample.view, View::Order(order) if is(&order.state)));
     found.expect("a sample in this state").name.clone()

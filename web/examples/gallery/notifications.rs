@@ -1,4 +1,4 @@
-//! Mail and webhooks: what pages promise where they are sent, and the pages about them.
+//! Sample pages for email and webhook settings, and pages that mention notifications.
 
 use super::details::{like, with};
 use super::{OPENING, Sample, moment, show};
@@ -21,7 +21,7 @@ fn forms(values: &[(&str, &str)], wrong: &[(&str, &'static str)], done: Option<&
     forms
 }
 
-/// Adds a page. Where its name ends in `-unsent`, no relay runs.
+/// Adds a page. A name ending in `-unsent` simulates having no relay.
 fn add(samples: &mut Vec<Sample>, name: &str, page: NotificationsPage) {
     let (sample, is_sent) = (like(samples, "home", &format!("post-{name}")), !name.ends_with("-unsent"));
     (sample.view, sample.details.relayed) = (View::Post(page), relayed(is_sent, is_sent));

@@ -1,4 +1,4 @@
-//! Organisers' pages with details: figures, marks on the guest list, ticks, notes of an order.
+//! Sample back office pages: statistics, guest list markers, order selection and order notes.
 
 use super::{DAY, HOUR, OPENING, SATURDAY, Sample, euros, moment, show};
 use vestibule_web::View;
@@ -7,7 +7,7 @@ use vestibule_web::views::{
     ShowChoice, ShowtimeStatsView, OrderSelection,
 };
 
-/// A new sample like the one called `base`.
+/// Adds a copy of the sample named `base`.
 pub(super) fn like<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Sample {
     let sample = samples.iter().find(|sample| sample.name == base).unwrap_or_else(|| panic!("no sample {base}"));
     samples.push(Sample { name: format!("{base}-{what}"), ..sample.clone() });
@@ -18,14 +18,14 @@ fn with<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Off
     &mut like(samples, base, what).details.office
 }
 
-/// A page of figures at this address.
+/// Adds a statistics page at this path.
 fn page<'a>(samples: &'a mut Vec<Sample>, what: &str, path: &str) -> &'a mut OfficeDetails {
     let sample = like(samples, "house-report", what);
     (sample.view, sample.frame.path) = (View::Evenings(ShowtimeListPage::default()), path.to_owned());
     &mut sample.details.office
 }
 
-/// A sale that so many days later has these steps, each with those who are still at it and those who gave up.
+/// Statistics for a showtime `later` days ahead. Each funnel stage has its counts of current and departed buyers.
 fn figures(later: i64, stages: &[(&str, u64, u64)], paid: u64, sold: u64) -> ShowtimeStatsView {
     let all = paid + stages.iter().map(|(_, still, gave_up)| still + gave_up).sum::<u64>();
     let mut reached = all;

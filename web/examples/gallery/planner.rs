@@ -1,4 +1,4 @@
-//! All steps of a new sale.
+//! Samples of every step of the new sale wizard.
 
 use super::{DAY, HOUR, OPENING, SATURDAY, euros, moment};
 use std::collections::BTreeMap;

@@ -511,7 +511,7 @@ fn name_of(row: &str, seat: &str) -> SeatName {
     SeatName { section: "Stalls".to_owned(), row: row.to_owned(), seat: seat.to_owned() }
 }
 
-/// A house of 26 rows in three sections.
+/// A venue with 26 rows in three sections.
 pub(crate) fn seats(hold: Option<Hold>) -> Seats {
     let has_hold = hold.is_some();
     let row = |row: u8| {

@@ -1,4 +1,4 @@
-//! The page of the seats with offers, limits and a code.
+//! Samples of the seat selection page with offers, limits and an access code.
 
 use super::{Sample, euros, hold, seats};
 use vestibule_web::View;

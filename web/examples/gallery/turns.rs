@@ -1,11 +1,11 @@
-//! The banner that says where a visitor stands, queues that are slow, and checkouts at which something has happened.
+//! Samples of the visitor's status banner, slow queues and checkout messages.
 
 use super::{Sample, show};
 use vestibule_web::View;
 use vestibule_web::views::Retake::{Free, Outside, Taken};
 use vestibule_web::views::{Bought, Delay, Loss, Notice, Place, QueueViewState, Turn};
 
-/// A new sample like the one called `base`, which is called `base-what`.
+/// Adds a copy of `base` named `base-what`.
 fn like<'a>(samples: &'a mut Vec<Sample>, base: &str, what: &str) -> &'a mut Sample {
     let sample = samples.iter().find(|sample| sample.name == base).unwrap_or_else(|| panic!("no sample {base}"));
     samples.push(Sample { name: format!("{base}-{what}"), ..sample.clone() });

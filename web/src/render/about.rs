@@ -1,15 +1,15 @@
-//! The functions with which templates tell of shows and sellers.
+//! Template functions for event and seller information.
 
 use crate::{texts::Texts, views::KINDS};
 use minijinja::{Environment, Value};
 use std::{fmt::Write, sync::Arc};
 
-/// The most characters in the preview of a link that is shared.
+/// The maximum length of a link preview's description, in characters.
 const EXCERPT_LEN_MAX: usize = 200;
 
 pub(super) fn add_functions(pages: &mut Environment<'static>, texts: &Arc<Texts>) {
     pages.add_global("kinds", KINDS.into_iter().map(Value::from).collect::<Value>());
-    // Programs may give an event any category. One that is none of our types is shown as it is.
+    // API clients may set any category. Unknown ones are shown untranslated.
     let words = Arc::clone(texts);
     pages.add_function("kind", move |category: &str| {
         let known = KINDS.into_iter().find(|kind| kind.eq_ignore_ascii_case(category.trim()));
@@ -34,7 +34,7 @@ fn excerpt(text: &str) -> String {
     line
 }
 
-/// An e-mail address as it stands behind `mailto:` (RFC 6068).
+/// Encodes an email address for a `mailto:` URL (RFC 6068).
 fn mailbox(address: &str) -> String {
     address.bytes().fold(String::new(), |mut text, byte| {
         let is_plain = byte.is_ascii_alphanumeric() || b"@.-_".contains(&byte);
@@ -44,7 +44,7 @@ fn mailbox(address: &str) -> String {
     })
 }
 
-/// A telephone number as it stands behind `tel:`. The 0 in `+44 (0)20` is not dialled.
+/// Normalises a phone number for a `tel:` URL. The 0 in `+44 (0)20` is not dialled.
 fn dial(number: &str) -> String {
     let number = if number.starts_with('+') { number.replace("(0)", "") } else { number.to_owned() };
     number.chars().filter(|sign| sign.is_ascii_digit() || *sign == '+').collect()

@@ -1,10 +1,10 @@
-//! The banner that says where a visitor stands, without a page around it.
+//! The banner with the visitor's queue status, as an HTML fragment.
 
 use super::{RenderError, pages};
 use crate::{Frame, views::Details};
 use minijinja::{context, value::Serde};
 
-/// Renders only the banner with `details.line.turns`. Scripts put it in place of the one that came with their page.
+/// Renders only the banner for `details.line.turns`. Scripts use it to replace the page's banner.
 pub fn render_turns(frame: &Frame, details: &Details) -> Result<String, RenderError> {
     let template = pages(frame.language)?.get_template("turn.html").map_err(RenderError::new)?;
     template.render(context! { frame => Serde(frame), details => Serde(details) }).map_err(RenderError::new)

@@ -1,5 +1,4 @@
-//! Additional values for the list of seats: which seats are next to each other, how many are free, and links to other
-//! parts of the list.
+//! Template context for the seat list: adjacency, availability counts and pagination links.
 
 use crate::views::{Row, SeatState, Seats};
 use minijinja::{Value, context, value::Serde};
@@ -8,7 +7,7 @@ use std::fmt::Write;
 
 /// How many sections a page links to.
 const SECTIONS_SHOWN: usize = 60;
-/// The parts of a page's query that say what the visitor looks for. Links within the list keep them.
+/// The query parameters of the visitor's seat search, which links within the list preserve.
 const SEARCH_PARAMS: [&str; 4] = ["quantity=", "in=", "category=", "accessible="];
 
 #[derive(Serialize)]
@@ -18,9 +17,9 @@ struct ListedRow<'a> {
     /// The largest number of free seats side by side.
     together: usize,
     mine: bool,
-    /// Whether a wheelchair space is free in it.
+    /// Whether the row has a free wheelchair space.
     has_space: bool,
-    /// Whether its seats differ in price, those that are taken now included.
+    /// Whether the row's seats differ in price, including taken seats.
     has_several_prices: bool,
     /// Indices of the prices of its seats, without duplicates.
     prices: Vec<usize>,
@@ -130,7 +129,7 @@ fn list_row(row: &Row) -> ListedRow<'_> {
     ListedRow { name: &row.name, free, together, mine, has_space, has_several_prices, prices, seats }
 }
 
-/// Encodes a name as a value in a query.
+/// Percent-encodes a query value.
 fn encoded(text: &str) -> String {
     text.bytes().fold(String::with_capacity(text.len()), |mut encoded, byte| {
         match byte {

@@ -1,4 +1,4 @@
-//! The pages on which organisers correct a show that is on sale, and tell buyers about it.
+//! Organiser pages for amending a published showtime and editing its public information.
 
 use super::{Money, Show};
 use serde::Serialize;
@@ -8,20 +8,20 @@ use std::collections::BTreeMap;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Forms {
-    /// What each field shows, by its name.
+    /// The displayed values, by field name.
     pub values: BTreeMap<String, String>,
-    /// What was saved when the page was opened. Forms send it back, and only fields that differ from it are changed.
+    /// The stored values when the page was loaded. Forms send them back, and only fields that differ are updated.
     pub saved: BTreeMap<String, String>,
-    /// What is wrong with fields: the ends of the ids of texts that begin with `amend-wrong-`.
+    /// Validation errors by field, as suffixes of the Fluent key `amend-wrong-`.
     pub wrong: BTreeMap<String, &'static str>,
     /// The form that was just saved.
     pub done: Option<String>,
 }
 
-/// Moves a showtime, changes its prices, or calls it off.
+/// The page for rescheduling, repricing or cancelling a showtime.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ChangeShow {
-    /// Which.
+    /// The showtime.
     pub show: Show,
     /// `starts`, `why`, `reason`, and `price-0` and so on.
     pub forms: Forms,
@@ -29,39 +29,39 @@ pub struct ChangeShow {
     pub categories: Vec<String>,
     /// The ISO 4217 code of its currency.
     pub currency: String,
-    /// What its buyers have paid and got back.
+    /// Refund progress.
     pub repayment: Repayment,
     /// When its sale ends, if that is still to come.
     pub sale_ends_at: Option<super::Moment>,
 }
 
-/// How far the buyers of a showtime have got their money back.
+/// Refund progress for a showtime.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Repayment {
     /// Orders that still have their seats.
     pub waiting: u64,
-    /// Those whose money is on its way.
+    /// Orders with a pending refund.
     pub under_way: u64,
-    /// Those whose last refund has failed.
+    /// Orders whose last refund failed.
     pub failed: u64,
-    /// Those that have got everything back.
+    /// Fully refunded orders.
     pub refunded: u64,
-    /// What has gone back.
+    /// The amount refunded.
     pub returned: Money,
-    /// What has not.
+    /// The amount not yet refunded.
     pub outstanding: Money,
-    /// Some of those that have failed: id, number, and what is owed.
+    /// Some of the orders with a failed refund: id, number and amount due.
     pub failures: Vec<(String, String, Money)>,
-    /// Whether the organiser has to send the money, since the payment provider cannot.
+    /// Whether the organiser must refund manually, because the payment provider cannot.
     pub by_hand: bool,
 }
 
-/// What buyers read of an event, its venue and its seller.
+/// The page for editing the public information about an event, its venue and its seller.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct DescribeShow {
     /// The showtime from which the page was opened.
     pub show: Show,
-    /// Named as in the API.
+    /// The form fields, named as in the API.
     pub forms: Forms,
     /// The time zones to choose from.
     pub zones: Vec<String>,

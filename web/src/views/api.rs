@@ -1,44 +1,44 @@
-//! The HTTP calls, for those who write programs. In English, like the document that it is made of. What stands between two
-//! backticks is code.
+//! The API reference page, built from the OpenAPI document and therefore always in English. Text between backticks is
+//! rendered as code.
 
 use serde::Serialize;
 
-/// All calls of the HTTP API.
+/// The API reference.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiPage {
-    /// The version of the program that answers them.
+    /// The server version.
     pub version: String,
-    /// What holds for all of them.
+    /// Conventions that apply to all operations.
     pub rules: Vec<ApiRule>,
-    /// The calls.
+    /// The operations, by tag.
     pub groups: Vec<ApiGroup>,
-    /// Problems that any call can have.
+    /// Errors that any operation can return.
     pub general: Vec<ApiProblem>,
 }
 
-/// A heading, and what there is to know.
+/// An API convention.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiRule {
     /// The heading.
     pub name: String,
-    /// What there is to know.
+    /// The explanation.
     pub about: String,
 }
 
-/// Calls that belong together.
+/// Operations that share an OpenAPI tag.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiGroup {
     /// Its anchor.
     pub id: String,
     /// Its heading.
     pub name: String,
-    /// What they are about.
+    /// The description.
     pub about: String,
-    /// The calls.
+    /// The operations.
     pub calls: Vec<ApiCall>,
 }
 
-/// One call.
+/// One API operation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiCall {
     /// Its anchor.
@@ -49,59 +49,59 @@ pub struct ApiCall {
     pub method: String,
     /// `/api/v1/events/{event}`
     pub path: String,
-    /// What it does.
+    /// The one-sentence summary.
     pub summary: String,
-    /// What else there is to know; it may be empty.
+    /// The long description. May be empty.
     pub about: String,
-    /// Who may ask.
+    /// The permitted callers.
     pub who: String,
-    /// The parts of the path, the parameters and the headers.
+    /// Path, query and header parameters.
     pub parameters: Vec<ApiMember>,
-    /// What the body can be.
+    /// The alternative request bodies.
     pub bodies: Vec<Vec<ApiMember>>,
-    /// What it answers.
+    /// The responses.
     pub answers: Vec<ApiAnswer>,
-    /// Its own problems.
+    /// Errors specific to this operation.
     pub problems: Vec<ApiProblem>,
-    /// The call as `curl` makes it.
+    /// An example `curl` command.
     pub example: String,
 }
 
-/// A parameter, or a member of a body.
+/// A parameter or body field.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiMember {
-    /// Where it stands: `sale.admission.`
+    /// The path of the enclosing object: `sale.admission.`
     pub within: String,
-    /// What it is called.
+    /// The name.
     pub name: String,
     /// Its type and its bounds.
     pub kind: String,
-    /// Whether it is always there.
+    /// Whether it is required.
     pub required: bool,
-    /// What it means; it may be empty.
+    /// The description. May be empty.
     pub about: String,
 }
 
-/// An answer.
+/// A response.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiAnswer {
     /// Its status.
     pub status: String,
-    /// What it means.
+    /// The description.
     pub about: String,
-    /// What its body is, where it is no JSON.
+    /// The body's non-JSON media types.
     pub media: Vec<String>,
-    /// What its body can be.
+    /// The alternative response bodies.
     pub bodies: Vec<Vec<ApiMember>>,
 }
 
-/// A problem.
+/// An error response.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ApiProblem {
     /// Its status.
     pub status: u16,
     /// Its code.
     pub code: String,
-    /// What it means.
+    /// The description.
     pub about: String,
 }

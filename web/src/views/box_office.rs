@@ -3,7 +3,7 @@
 use super::{HoldItem, Moment, Money, Show, FormField};
 use serde::Serialize;
 
-/// Orders of a house.
+/// The order search page of an organisation.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct FoundOrders {
     /// The search.
@@ -12,7 +12,7 @@ pub struct FoundOrders {
     pub shows: Vec<Show>,
     /// The orders, the newest first.
     pub rows: Vec<FoundOrder>,
-    /// The address of the next page.
+    /// The URL of the next page.
     pub next: Option<String>,
     /// The results of the refunds that were just made.
     pub outcomes: Vec<Outcome>,
@@ -36,7 +36,7 @@ pub struct FoundOrder {
     pub order: String,
     /// Event, time and venue.
     pub show: Show,
-    /// The buyer's address.
+    /// The buyer's email address.
     pub email: String,
     /// The buyer's name, if given.
     pub name: Option<String>,
@@ -73,16 +73,16 @@ pub enum OrderStatusView {
 /// The result of one refund out of several.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Outcome {
-    /// Its id.
+    /// The order id.
     pub order: String,
-    /// Why it was refused, as the API names it; `None` if it succeeded.
+    /// The API error code. `None` if the refund succeeded.
     pub problem: Option<String>,
 }
 
-/// Asks for confirmation before a refund, since money that was sent cannot be fetched back.
+/// The confirmation page shown before a refund, since refunds cannot be reversed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct RefundQuestion {
-    /// The address to which the confirmation is sent.
+    /// The URL that the confirmation is posted to.
     pub action: String,
     /// The fields of the form, by name and value: they are sent again with the confirmation.
     pub fields: Vec<(String, String)>,
@@ -101,30 +101,30 @@ pub struct RefundQuestion {
 pub struct RefundRow {
     /// Event, time and venue.
     pub show: Show,
-    /// The buyer's address.
+    /// The buyer's email address.
     pub email: String,
     /// The buyer's name, if given.
     pub name: Option<String>,
-    /// The places that it is for, row by row.
+    /// The seats and places to refund, by row.
     pub places: Vec<String>,
     /// The amount; `None` if nothing can be refunded.
     pub amount: Option<Money>,
 }
 
-/// One order, for organisers who help its buyer.
+/// The organiser's page for one order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OrganiserOrder {
     /// Its id.
     pub order: String,
     /// Event, time and venue.
     pub show: Show,
-    /// The buyer's address.
+    /// The buyer's email address.
     pub address: String,
     /// The buyer's name, if given.
     pub name: Option<String>,
-    /// The field for another name.
+    /// The form field for changing the name.
     pub called: FormField,
-    /// The field for another address.
+    /// The form field for changing the email address.
     pub email: FormField,
     /// Its state.
     pub standing: OrderStatusView,
@@ -132,32 +132,32 @@ pub struct OrganiserOrder {
     pub total: Money,
     /// Its seats and places.
     pub items: Vec<HoldItem>,
-    /// What can still be refunded; `None` if nothing.
+    /// The refundable amount, if any.
     pub left: Option<Money>,
     /// Its history, the oldest entry first.
     pub history: Vec<OrderHistoryEntry>,
     /// A link that opens its tickets, if it was just made.
     pub link: Option<TicketLink>,
-    /// What was just done.
+    /// The action that just succeeded.
     pub done: Option<OrderDone>,
 }
 
 /// An entry in the history of an order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OrderHistoryEntry {
-    /// What happened.
+    /// The event.
     pub what: OrderHistoryEvent,
     /// When, if that is known.
     pub at: Option<Moment>,
 }
 
-/// The kinds of entries.
+/// An event in an order's history.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "fact", rename_all = "snake_case")]
 pub enum OrderHistoryEvent {
-    /// Its buyer was admitted from the line.
+    /// The buyer was admitted from the queue.
     CameIn {
-        /// The place in line.
+        /// The queue position.
         place: u64,
     },
     /// It was placed.
@@ -167,32 +167,32 @@ pub enum OrderHistoryEvent {
     },
     /// It was paid.
     Paid {
-        /// How much.
+        /// The amount.
         amount: Money,
     },
     /// A payment failed.
     Declined {
-        /// How much.
+        /// The amount.
         amount: Money,
     },
     /// A refund was paid.
     WentBack {
-        /// How much.
+        /// The amount.
         amount: Money,
     },
     /// A refund failed.
     CameBack {
-        /// How much.
+        /// The amount.
         amount: Money,
     },
     /// A refund is due, but not paid yet.
     Due {
-        /// How much.
+        /// The amount.
         amount: Money,
     },
     /// Seats and places were taken back.
     Returned {
-        /// Which, row by row.
+        /// The seats and places, by row.
         places: Vec<String>,
     },
     /// It was canceled.
@@ -204,27 +204,27 @@ pub enum OrderHistoryEvent {
 /// A link that opens the tickets of an order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct TicketLink {
-    /// The whole address.
+    /// The absolute URL.
     pub url: String,
     /// When it expires.
     pub ends_at: Moment,
 }
 
-/// What was done with an order.
+/// An action on an order, for the success message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum OrderDone {
-    /// Money goes back.
+    /// A refund was started.
     Refund,
-    /// The address was changed.
+    /// The email address was changed.
     Address,
 }
 
 impl OrderDone {
-    /// All of them.
+    /// All variants.
     pub const ALL: [Self; 2] = [Self::Refund, Self::Address];
 
-    /// The name in addresses.
+    /// The name used in URLs.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Refund => "refund",

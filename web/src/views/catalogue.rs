@@ -3,7 +3,7 @@
 use super::{Moment, Money, Show};
 use serde::Serialize;
 
-/// The first page.
+/// The home page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Home {
     /// The search, as it was typed.
@@ -14,14 +14,14 @@ pub struct Home {
     pub categories: Vec<String>,
     /// The events.
     pub events: Vec<Card>,
-    /// The address of the next page.
+    /// The URL of the next page.
     pub next: Option<String>,
 }
 
 /// The fields of the search: `GET /?q=&city=&category=&from=&to=`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Filters {
-    /// Words.
+    /// The search terms.
     pub q: String,
     /// A city.
     pub city: String,
@@ -82,7 +82,7 @@ pub struct ShowtimeRow {
     pub left: Option<u64>,
 }
 
-/// The state of a sale, for people without a ticket.
+/// The state of a sale, as shown to visitors without a queue ticket.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub enum ShowtimeState {
@@ -95,7 +95,7 @@ pub enum ShowtimeState {
     Open,
     /// It is open, but nobody is admitted for now.
     Paused,
-    /// Nothing is free.
+    /// No seats are available.
     SoldOut,
     /// It has ended.
     Closed,

@@ -1,24 +1,24 @@
-//! The page for operators.
+//! The cluster status page for operators.
 
 use super::Moment;
 use serde::Serialize;
 
-/// The cluster.
+/// The cluster status page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Cluster {
     /// When the state was read.
     pub at: Moment,
-    /// What is wrong, the most urgent first.
+    /// Current problems, most urgent first.
     pub troubles: Vec<ClusterIssue>,
     /// The number of groups that are being moved to other nodes.
     pub moving: u64,
-    /// How many more nodes can fail, whichever they are, before a group loses its majority.
+    /// How many more nodes can fail, in the worst case, before a group loses quorum.
     pub spare: u64,
     /// All nodes, by number.
     pub nodes: Vec<ClusterNode>,
-    /// All groups, by number. 0 is the directory.
+    /// All groups, by id. Group 0 is the metadata group.
     pub groups: Vec<ClusterGroup>,
-    /// How many entries the slowest replica lacks.
+    /// The replication lag of the slowest replica, in log entries.
     pub lag: u64,
     /// The difference between the slowest and the fastest clock, in milliseconds.
     pub clocks_apart: u64,
@@ -28,9 +28,9 @@ pub struct Cluster {
     pub may_change: bool,
     /// The node whose removal needs confirmation.
     pub to_remove: Option<u64>,
-    /// What was just done with a node.
+    /// The action that just succeeded.
     pub done: Option<NodeChange>,
-    /// Why the last form changed nothing.
+    /// Why the last action was refused.
     pub refused: Option<ClusterRefusal>,
 }
 
@@ -38,70 +38,70 @@ pub struct Cluster {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "trouble", rename_all = "snake_case")]
 pub enum ClusterIssue {
-    /// No node answers.
+    /// All nodes are unreachable.
     Nobody,
-    /// Some nodes do not answer.
+    /// Some nodes are unreachable.
     Silent {
         /// Their numbers.
         nodes: Vec<String>,
-        /// Groups that have lost their majority, and cannot take commands.
+        /// The number of groups that have lost quorum and cannot accept commands.
         stuck: u64,
     },
-    /// Groups have no leader, although a majority of their nodes answers.
+    /// Some groups have no leader, although a quorum is reachable.
     NoLeader {
-        /// How many.
+        /// The number of groups.
         groups: u64,
     },
     /// A disk is full.
     DiskFull {
-        /// Whose.
+        /// The node id.
         node: u64,
     },
     /// A disk is nearly full.
     DiskFills {
-        /// Whose.
+        /// The node id.
         node: u64,
-        /// Its use, in percent.
+        /// Disk usage, in percent.
         percent: u64,
     },
-    /// A clock is wrong, so its node leads no group.
+    /// A node has clock skew, so it leads no group.
     ClockOff {
-        /// Whose.
+        /// The node id.
         node: u64,
-        /// By how many milliseconds it is ahead.
+        /// The skew in milliseconds, positive if the node is ahead.
         ahead: i64,
     },
     /// The certificate of a node has expired, or should be renewed.
     CertificateEnds {
-        /// Whose.
+        /// The node id.
         node: u64,
-        /// For how many days it is valid; 0 if it has expired.
+        /// Days until expiry; 0 if expired.
         days: u64,
     },
-    /// The same for the authority that nodes trust.
+    /// The CA certificate has expired, or should be renewed.
     AuthorityEnds {
-        /// For how many days it is valid; 0 if it has expired.
+        /// Days until expiry; 0 if expired.
         days: u64,
     },
-    /// Nodes or gateways have different versions, which keeps the cluster on the older level.
+    /// Nodes or gateways run different versions, so the cluster version (level) cannot advance.
     Versions,
     /// Why groups cannot be moved, as reported by the node that moves them.
     Obstacle {
-        /// In English.
+        /// The reason, in English.
         what: String,
     },
-    /// A node has too little memory for something new.
+    /// A node has too little memory for new data.
     MemoryShort {
-        /// Which.
+        /// The node id.
         node: u64,
-        /// What it uses of its memory, in percent.
+        /// Memory usage, in percent.
         percent: u64,
     },
-    /// A node will soon have too little memory for something new.
+    /// A node will soon have too little memory for new data.
     MemoryFills {
-        /// Which.
+        /// The node id.
         node: u64,
-        /// What it uses of its memory, in percent.
+        /// Memory usage, in percent.
         percent: u64,
     },
 }
@@ -115,31 +115,31 @@ pub struct ClusterNode {
     pub address: String,
     /// Its state.
     pub state: NodeState,
-    /// The order that the page offers for it.
+    /// The action that the page offers for this node.
     pub order: Option<NodeAction>,
     /// Whether it may be removed now.
     pub may_go: bool,
-    /// Its own report; `None` while it does not answer.
+    /// The node's statistics. `None` while it is unreachable.
     pub figures: Option<NodeStatsView>,
 }
 
-/// The report of a node.
+/// The statistics that a node reports.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct NodeStatsView {
     /// Groups that it leads.
     pub leads: u64,
-    /// Its disk, if the node knows it.
+    /// Disk usage, if known.
     pub disk: Option<DiskRoom>,
-    /// By how many milliseconds its clock is ahead of most others.
+    /// Clock skew relative to most other nodes, in milliseconds. Positive if ahead.
     pub clock: i64,
-    /// The version of its program.
+    /// The version of the node's binary.
     pub version: String,
 }
 
 /// The space on a disk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct DiskRoom {
-    /// Its use, in percent.
+    /// Disk usage, in percent.
     pub percent: u64,
     /// Free space in gigabytes.
     pub free: u64,
@@ -149,40 +149,40 @@ pub struct DiskRoom {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub enum NodeState {
-    /// All is well.
+    /// Healthy.
     Well,
-    /// It does not answer.
+    /// Unreachable.
     Silent,
-    /// It answers, but its disk or clock has a problem.
+    /// Reachable, but with a disk or clock problem.
     Unwell,
     /// Its groups are being moved away.
     Draining {
-        /// The groups of which it still has a replica.
+        /// The number of replicas still on the node.
         left: u64,
     },
     /// All its groups have been moved away.
     Drained,
     /// It is being replaced in all its groups, and will then be removed.
     Leaving {
-        /// The groups of which it still has a replica.
+        /// The number of replicas still on the node.
         left: u64,
     },
 }
 
-/// An order that an operator can give for a node.
+/// An operator action on a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum NodeAction {
     /// Move its groups away.
     Drain,
-    /// Let it take groups again.
+    /// Let the node host replicas again.
     Activate,
-    /// Remove it for good, which cannot be undone.
+    /// Remove the node permanently.
     Remove,
 }
 
 impl NodeAction {
-    /// All of them.
+    /// All variants.
     pub const ALL: [Self; 3] = [Self::Drain, Self::Activate, Self::Remove];
 
     /// The name in forms.
@@ -194,7 +194,7 @@ impl NodeAction {
         }
     }
 
-    /// The order that undoes this one.
+    /// The action that undoes this one.
     pub const fn back(self) -> Option<Self> {
         match self {
             Self::Drain => Some(Self::Activate),
@@ -207,21 +207,21 @@ impl NodeAction {
 /// The last change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct NodeChange {
-    /// The order that was given; `None` if groups were rebalanced.
+    /// The action taken. `None` for a rebalance.
     pub given: Option<NodeAction>,
-    /// The order that undoes it.
+    /// The action that undoes the change.
     pub back: Option<NodeAction>,
     /// The node.
     pub node: u64,
 }
 
-/// Why a form changed nothing.
+/// Why an operator action was refused.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "refused", rename_all = "snake_case")]
 pub enum ClusterRefusal {
-    /// Too few active nodes would be left to hold all replicas of each group. The operator can insist.
+    /// Too few active nodes would remain to host every group's replicas. The operator can force the action.
     TooFew {
-        /// The order that was given.
+        /// The refused action.
         order: NodeAction,
         /// The node.
         node: u64,
@@ -230,7 +230,7 @@ pub enum ClusterRefusal {
     },
     /// Any other reason.
     Other {
-        /// In English.
+        /// The reason, in English.
         why: String,
     },
 }
@@ -240,7 +240,7 @@ pub enum ClusterRefusal {
 pub struct ClusterGroup {
     /// Its number.
     pub id: u32,
-    /// The role of each node in it, in the order of the nodes.
+    /// Each node's role in the group, in node order.
     pub parts: Vec<GroupPart>,
 }
 
@@ -248,17 +248,17 @@ pub struct ClusterGroup {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(tag = "part", rename_all = "snake_case")]
 pub enum GroupPart {
-    /// It has no replica.
+    /// No replica.
     None,
-    /// It leads.
+    /// The leader.
     Leads,
-    /// It follows, and lacks few entries or none.
+    /// A follower with little or no lag.
     Follows,
-    /// It follows, and lacks many entries.
+    /// A lagging follower.
     Behind {
-        /// How many entries it lacks.
+        /// The lag, in log entries.
         entries: u64,
     },
-    /// It has a replica, but does not answer.
+    /// An unreachable replica.
     Silent,
 }

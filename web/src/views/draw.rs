@@ -1,16 +1,16 @@
-//! How the line was drawn.
+//! The page that explains a queue's draw.
 
 use super::{Moment, Show};
 use serde::Serialize;
 
-/// The draw of a showtime, for people who take part.
+/// The draw page of a showtime, for entrants.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct DrawPage {
     /// Event, time and venue.
     pub show: Show,
     /// Its state.
     pub state: DrawState,
-    /// The planned opening of the line.
+    /// The planned opening of the queue.
     pub opens_at: Option<Moment>,
     /// The source of its public randomness.
     pub randomness: Randomness,
@@ -26,14 +26,14 @@ pub enum DrawState {
     Open,
     /// The entrants are fixed, but the randomness is not published yet.
     Fixed(Entrants),
-    /// Everybody has their place.
+    /// All positions are assigned.
     Drawn(Entrants),
 }
 
-/// Who takes part.
+/// The entrants of a draw.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Entrants {
-    /// How many.
+    /// The number of entrants.
     pub count: u64,
     /// The Merkle root of all entrants, in hex: it would differ for any other list.
     pub fingerprint: String,
@@ -48,7 +48,7 @@ pub enum Randomness {
         /// Its number.
         round: u64,
     },
-    /// Something else that the organiser named.
+    /// Another source, named by the organiser.
     Other {
         /// Its name.
         source: String,
@@ -59,15 +59,15 @@ pub enum Randomness {
     None,
 }
 
-/// The ticket of a visitor.
+/// The visitor's queue ticket in a draw.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct MyNumber {
     /// Its id, as in the API.
     pub ticket: String,
     /// Its number.
     pub number: u64,
-    /// Its place in line, once it is drawn.
+    /// The queue position, after the draw.
     pub place: Option<u64>,
-    /// Whether it is among the fixed entrants: then it has a receipt.
+    /// Whether the ticket is on the closed list of entrants, and so has a receipt.
     pub takes_part: bool,
 }

@@ -1,57 +1,57 @@
-//! A mail. Unlike the views of pages it has finished sentences: its plain text needs the same.
+//! The view of an email. Unlike page views it holds translated sentences, which the HTML and plain text parts share.
 
 use super::Language;
 use serde::Serialize;
 
-/// The parts of a mail, from top to bottom. Each may be empty.
+/// The parts of an email, from top to bottom. Each may be empty.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct EmailView {
     /// Its language.
     #[serde(skip)]
     pub language: Language,
-    /// Who sends it.
+    /// The name of the sending organisation.
     pub house: String,
-    /// The colour of the house, as `#rrggbb`.
+    /// The organisation's brand colour, as `#rrggbb`.
     pub colour: String,
-    /// That of text on it.
+    /// The colour of text on the brand colour.
     pub ink: String,
     /// The subject.
     pub subject: String,
-    /// Whether the subject stands above it, as a mail program would show it: for a preview.
+    /// Whether to show the subject above the body, for a preview.
     pub shows_subject: bool,
     /// The heading.
     pub head: String,
-    /// The words of the house, in paragraphs of lines.
+    /// The organisation's text, as paragraphs of lines.
     pub paragraphs: Vec<Vec<String>>,
-    /// What the reader must not miss.
+    /// Highlighted sentences.
     pub said: Vec<String>,
-    /// The title of the show, and then when and where it is.
+    /// The event's title, followed by its time and venue.
     pub show: Vec<String>,
-    /// Names with values.
+    /// Pairs of label and value.
     pub fields: Vec<(String, String)>,
     /// The tickets.
     pub tickets: Vec<EmailTicketView>,
-    /// The words of the button, and where it leads.
+    /// The button's label and URL.
     pub button: Option<(String, String)>,
-    /// Below the button.
+    /// Notes below the button.
     pub notes: Vec<String>,
     /// The small print.
     pub foot: Vec<String>,
 }
 
-/// A ticket in a mail.
+/// A ticket in an email.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct EmailTicketView {
     /// Its seat or area.
     pub place: String,
-    /// That it is a wheelchair space or a companion seat.
+    /// The label for a wheelchair space or companion seat.
     pub mark: Option<String>,
-    /// The name of the picture of its code, and the text for those who do not see that.
+    /// The name and alt text of the QR code image.
     pub picture: Option<(String, String)>,
 }
 
 impl EmailView {
-    /// As plain text.
+    /// Renders the plain text part.
     pub fn as_text(&self) -> String {
         let ticket =
             |it: &EmailTicketView| it.mark.iter().fold(format!("  {}", it.place), |line, mark| format!("{line} ({mark})"));

@@ -1,4 +1,4 @@
-//! The parts that all pages have in common.
+//! The shared page layout: language, header, auto-refresh and flash messages.
 
 use super::Moment;
 use serde::Serialize;
@@ -8,25 +8,24 @@ use serde::Serialize;
 pub struct Frame {
     /// The language of the page.
     pub language: Language,
-    /// Path and query under which GET shows this page again, without `lang` and `still`. It is used for links to other
-    /// languages, for the link that stops reloading, and for reloading without scripts. After a refused form: the page
-    /// of the form.
+    /// The path and query that GET this page, without `lang` and `still`. Used for the language links, the link that
+    /// stops auto-refresh, and refreshing without scripts. After a rejected form, this is the form's page.
     pub path: String,
-    /// The name in the header: that of the house or the operator of the site. If `None`: Vestibule.
+    /// The name of the organisation or site operator, for the header. Defaults to Vestibule.
     pub house: Option<String>,
     /// The idempotency key in all forms of the page.
     pub key: String,
-    /// After how many seconds the page reloads without scripts; `None` if nothing changes by itself. Problem pages use
-    /// their `retry_after` instead.
+    /// The auto-refresh interval in seconds when scripts are disabled. `None` for static pages. Error pages use their
+    /// `retry_after` instead.
     pub renew_after: Option<u32>,
-    /// Whether the visitor has stopped reloading (`?still=1`).
+    /// Whether the visitor has disabled auto-refresh (`?still=1`).
     pub still: bool,
-    /// The message at the top of the page: the result of the last form.
+    /// The flash message with the result of the last form.
     pub notice: Option<Notice>,
 }
 
 impl Frame {
-    /// A frame without a message that does not reload.
+    /// Creates a frame with no flash message and no auto-refresh.
     pub fn new(language: Language, path: impl Into<String>, key: impl Into<String>) -> Self {
         Self {
             language,
@@ -50,12 +49,12 @@ pub enum Language {
     /// German.
     #[serde(rename = "de")]
     German,
-    /// Arabic. It has no texts, so it is never chosen, and its pages are in English.
+    /// Arabic. It has no translations, so it is never negotiated and falls back to English.
     #[serde(rename = "ar")]
     Arabic,
 }
 
-/// The result of the last form. Each has a text in every language.
+/// A flash message with the result of the last form. Each is translated into every language.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "notice", rename_all = "snake_case")]
 pub enum Notice {
@@ -70,12 +69,12 @@ pub enum Notice {
     LeavesOrphan,
     /// More seats than one hold may have (`too_many_seats`).
     TooManySeats {
-        /// The most.
+        /// The limit.
         max: u32,
     },
     /// More seats than one buyer may have (`buyer_limit`).
     BuyerLimit {
-        /// The most.
+        /// The limit.
         max: u32,
         /// Seats that the buyer holds or has bought.
         taken: u32,
@@ -102,69 +101,69 @@ pub enum Notice {
         /// How many tickets are called before it.
         ahead: u64,
     },
-    /// The time for shopping is over, or the buyer was never admitted (`not_admitted`).
+    /// The shopping session has expired, or the buyer was never admitted (`not_admitted`).
     NotAdmitted,
-    /// The line takes no more people (`queue_full`).
+    /// The queue is full (`queue_full`).
     LineFull,
     /// The sale does not allow this now (`wrong_queue_state`, `sale_rejects`).
     NotOpen,
-    /// The line will open by itself when the public randomness of its draw is published (`beacon_missing`).
+    /// The queue will open automatically once the draw's public randomness is published (`beacon_missing`).
     AwaitsRandomness,
     /// The order was already paid or cancelled, or has expired (`wrong_order_state`).
     OrderOver,
     /// Another payment of the order is under way, so this one was not made (`payment_in_progress`).
     PaymentInProgress,
-    /// Too many requests at once, or an election. Nothing was changed, and the form can be sent again.
+    /// The server is overloaded or electing a leader. Nothing was changed, and the form can be resubmitted.
     Busy,
-    /// No answer came in time, so the change may have happened (`outcome_unknown`). The form can safely be sent again.
-    /// For payments there is [`Problem::PaymentUnknown`](super::Problem::PaymentUnknown).
+    /// The request timed out, so the change may have happened (`outcome_unknown`). Resubmitting is safe. Payments use
+    /// [`Problem::PaymentUnknown`](super::Problem::PaymentUnknown) instead.
     Unknown,
     /// The hold was extended.
     Extended,
     /// The hold was released.
     Released,
-    /// The place in line was given up.
+    /// The buyer left the queue.
     Left,
     /// The order was cancelled.
     Canceled,
-    /// There is more time to choose seats.
+    /// The shopping session was extended.
     Staying,
     /// The time to choose seats cannot be extended any more (`session_total_reached`).
     NoMoreChoosing,
-    /// More seats than all orders with one e-mail address may have (`address_limit`).
+    /// The seat limit per email address would be exceeded (`address_limit`).
     AddressLimit {
-        /// The most.
+        /// The limit.
         max: u32,
-        /// Seats that they have.
+        /// The seats already ordered with this address.
         taken: u32,
     },
     /// The draw was announced for a later time (`draw_announced`).
     DrawAnnounced,
     /// Any other refusal. Nothing was changed.
     Other,
-    /// To organisers: the nodes have too little memory for something new (`short_of_memory`).
+    /// For organisers: the nodes have too little memory for new data (`short_of_memory`).
     ShortOfMemory,
-    /// The page shows how the sale stood then, since it gives no answer now.
+    /// The sale is unreachable, so the page shows stale data.
     AsOf {
-        /// When it last answered.
+        /// The time of the data.
         at: Moment,
     },
-    /// A part of the cluster does not answer, so some of the visitor's tickets may be missing on the page.
+    /// Part of the cluster is unreachable, so some of the visitor's tickets may be missing.
     Incomplete,
-    /// Another tab has changed the seats since the page to pay was opened (`hold_changed`).
+    /// Another tab changed the seats after the checkout page was loaded (`hold_changed`).
     HoldChanged,
     /// The buyer has left the provider's page without paying.
     PaymentUnfinished,
-    /// The payment provider does not answer. Nothing was charged (`provider_unavailable`).
+    /// The payment provider is unreachable. Nothing was charged (`provider_unavailable`).
     ProviderDown,
-    /// The payment provider does not take this payment (`payment_refused`).
+    /// The payment provider rejected the payment (`payment_refused`).
     ProviderRefuses,
 }
 
 /// A refusal, as the API reports it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct RefusalInfo {
-    /// `seats_unavailable`
+    /// The error code, such as `seats_unavailable`.
     pub code: String,
     /// The names of the seats in question.
     pub seats: Vec<String>,

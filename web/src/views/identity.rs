@@ -1,129 +1,131 @@
-//! The pages about people: accounts, the team of a house, and who may take part in a sale.
+//! Identity pages: accounts, teams and sale entry rules.
 
 use super::{Forms, Moment, Show};
 use serde::Serialize;
 
-/// One of these pages. Its forms are sent to its own address.
+/// An identity page. Its forms post to the page's own URL.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct IdentityPage {
-    /// What it is about.
+    /// The page's content.
     #[serde(flatten)]
     pub topic: Topic,
-    /// Its fields. What is wrong with `page` is shown above all of them.
+    /// The form fields. An error for the key `page` is shown above all fields.
     pub forms: Forms,
-    /// The query that its links to other steps carry, such as `?next=%2Ftickets`; or nothing.
+    /// The query string for links to other steps, such as `?next=%2Ftickets`. May be empty.
     pub onward: String,
 }
 
-/// What a [`PeoplePage`] is about.
+/// The content of an [`IdentityPage`].
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "topic", rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Topic {
-    /// A headline, a sentence, and at most one short form. The values `email`, `house`, `role`, `program` and `url` fill it.
+    /// A headline, a sentence and at most one short form. Uses the form values `email`, `house`, `role`, `program` and
+    /// `url`.
     Step {
-        /// One of those in `people/step.html`.
+        /// A step defined in `people/step.html`.
         step: &'static str,
     },
-    /// All ways to sign in.
+    /// The sign-in page with all methods.
     SignIn {
-        /// For a passkey.
+        /// The WebAuthn challenge for a passkey.
         challenge: String,
-        /// The name of each in addresses, and for people.
+        /// The identity providers, as pairs of URL name and display name.
         providers: Vec<(String, String)>,
     },
-    /// The second step, or a fresh proof. An account without a second factor shows its password.
+    /// The second-factor or reauthentication prompt. An account without a second factor is asked for its password.
     Verify {
         /// Whether the account has a second factor.
         has_factor: bool,
-        /// Whether that is an app.
+        /// Whether the account has a TOTP authenticator.
         has_app: bool,
-        /// Whether it has a password.
+        /// Whether the account has a password.
         has_password: bool,
-        /// If it has a passkey.
+        /// The WebAuthn challenge, if the account has a passkey.
         challenge: Option<String>,
     },
-    /// One's own account.
+    /// The user's account settings.
     Account(Box<AccountView>),
-    /// Staff set up their first second factor.
+    /// Initial second-factor enrolment for staff.
     Factor {
-        /// For the passkey.
+        /// The passkey registration options.
         passkey: NewPasskey,
     },
-    /// An authenticator app is set up.
+    /// TOTP authenticator enrolment.
     Authenticator {
-        /// Its `otpauth` address.
+        /// The `otpauth` URI.
         address: String,
-        /// The secret in that.
+        /// The TOTP secret.
         secret: String,
     },
-    /// New recovery codes. The value `url` is where to go on.
+    /// New recovery codes. The form value `url` is the next page.
     Recovery {
-        /// All of them.
+        /// The recovery codes.
         codes: Vec<String>,
     },
-    /// A member of several houses chooses one.
+    /// The organisation picker for a member of several.
     Work {
-        /// Each with the role.
+        /// The organisations, with the user's role in each.
         houses: Vec<Listed>,
     },
-    /// The team of a house.
+    /// An organisation's team.
     Team {
-        /// By name.
+        /// The members, sorted by name.
         members: Vec<Listed>,
-        /// Each with its end.
+        /// Pending invitations with their expiry times.
         invitations: Vec<Listed>,
-        /// Each with its scopes.
+        /// The roles with their scopes.
         roles: Vec<(&'static str, Vec<&'static str>)>,
     },
-    /// The API keys of a house.
+    /// An organisation's API keys.
     Keys {
-        /// Each with its end.
+        /// The keys with their expiry times.
         keys: Vec<KeyRow>,
-        /// Those that a key can have, and whether each is ticked.
+        /// The available scopes, and whether each is selected.
         scopes: Vec<(&'static str, bool)>,
-        /// The id and the secret of one that was just made.
+        /// The id and secret of a newly created key.
         made: Option<(String, String)>,
     },
-    /// The log of a house.
+    /// An organisation's audit log.
     Log {
-        /// The newest first.
+        /// The entries, newest first.
         deeds: Vec<AuditEntryRow>,
-        /// The address of the next page.
+        /// The URL of the next page.
         older: Option<String>,
     },
-    /// For how long a house keeps names.
+    /// An organisation's data retention and erasure page.
     Privacy {
-        /// Whether the address in the form is about to be erased.
+        /// Whether to ask for confirmation before erasing the submitted address.
         asks: bool,
     },
-    /// A house says who may take part in a sale.
+    /// The organiser's page for a sale's entry rules.
     Gate {
-        /// Of which.
+        /// The showtime.
         show: Show,
-        /// As for signing in.
+        /// The identity providers, as pairs of URL name and display name.
         providers: Vec<(String, String)>,
         /// How many invitation codes there are.
         codes: u64,
         /// How many of them were used.
         used: u64,
-        /// Those that were just made.
+        /// The newly generated codes.
         made: Vec<String>,
     },
-    /// A buyer shows what a sale asks.
+    /// The page on which a buyer meets a sale's entry requirements.
     Entry {
-        /// Of which.
+        /// The showtime.
         show: Show,
-        /// What it asks.
+        /// The entry requirements.
         asks: EntryRequirements,
-        /// What has to be done elsewhere first: `sign-in`, `confirm`, `provider`, `link` or `shop`. The value `url` leads there.
+        /// A step to complete elsewhere first: `sign-in`, `confirm`, `provider`, `link` or `shop`. The form value `url`
+        /// leads there.
         lacks: Option<&'static str>,
-        /// For the proof of work, as JSON.
+        /// The proof-of-work challenge, as JSON.
         challenge: Option<String>,
     },
-    /// For operators: all houses.
+    /// The list of all organisations, for operators.
     Organisations {
-        /// By name.
+        /// The organisations, sorted by name.
         houses: Vec<OrganisationRow>,
     },
 }
@@ -131,11 +133,11 @@ pub enum Topic {
 /// An account, as its owner sees it. Its forms have `name`, `language`, `reminders` and `messages`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct AccountView {
-    /// Its address.
+    /// The email address.
     pub email: Option<String>,
-    /// Whether that is confirmed.
+    /// Whether the email address is confirmed.
     pub is_confirmed: bool,
-    /// The one that it is to get.
+    /// A new email address that is awaiting confirmation.
     pub new_email: Option<String>,
     /// Whether it has a password.
     pub has_password: bool,
@@ -143,41 +145,42 @@ pub struct AccountView {
     pub has_app: bool,
     /// How many recovery codes are left.
     pub recovery: u64,
-    /// Each with the role.
+    /// The user's organisations, with the role in each.
     pub houses: Vec<Listed>,
-    /// Each with the time when it was added.
+    /// The passkeys with their creation times.
     pub passkeys: Vec<Listed>,
-    /// For one more. `None` if the owner has to prove themselves again before any change to how they sign in.
+    /// The options for registering another passkey. `None` if the user must reauthenticate before changing sign-in
+    /// methods.
     pub passkey: Option<NewPasskey>,
-    /// All providers. Those that are linked are marked.
+    /// All identity providers. Linked ones are marked.
     pub providers: Vec<Listed>,
-    /// Each with its last use. That of this browser is marked.
+    /// The sessions with their last use. The current session is marked.
     pub sessions: Vec<Listed>,
 }
 
-/// What a browser needs to make a passkey.
+/// The WebAuthn options for registering a passkey.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct NewPasskey {
-    /// As base64url.
+    /// The challenge, as base64url.
     pub challenge: String,
     /// The user handle, as base64url.
     pub user: String,
-    /// Under which the device lists it.
+    /// The account name that the device displays.
     pub name: String,
 }
 
-/// A line of a list: a house, a member, an invitation, a passkey, a provider or a session.
+/// A list row: an organisation, member, invitation, passkey, provider or session.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Listed {
-    /// What its buttons send.
+    /// The id that the row's buttons submit.
     pub id: String,
-    /// What it is called.
+    /// The display name.
     pub name: String,
-    /// The address of a member.
+    /// A member's email address.
     pub email: String,
     /// The name of a role.
     pub role: &'static str,
-    /// The time that the list tells.
+    /// The time shown in the row.
     pub at: Option<Moment>,
     /// Whether it is the visitor's own.
     pub is_marked: bool,
@@ -192,36 +195,36 @@ pub struct KeyRow {
     pub name: String,
     /// The names of its scopes.
     pub scopes: Vec<&'static str>,
-    /// The showtimes and the addresses that it names.
+    /// The showtime ids and redirect URIs that the key is restricted to.
     pub bounds: Vec<String>,
-    /// When it ends.
+    /// The expiry time.
     pub ends_at: Moment,
-    /// About when it was last used.
+    /// The approximate time of last use.
     pub used_at: Option<Moment>,
 }
 
-/// An entry in the log of a house.
+/// An audit log entry.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct AuditEntryRow {
-    /// When.
+    /// The time of the action.
     pub at: Moment,
     /// `person`, `key` or `operator`.
     pub actor: &'static str,
-    /// Their name.
+    /// The actor's name.
     pub name: String,
-    /// What, as one word. One without a text is shown as it is.
+    /// The action's identifier, shown as is if it has no translation.
     pub action: String,
     /// A name or a number, and perhaps a role.
     pub detail: Vec<String>,
-    /// The first of the things that it was done to, each with the address of its page.
+    /// The first affected resources, each with the URL of its page.
     pub subjects: Vec<(String, Option<String>)>,
-    /// How many more there are.
+    /// The number of further affected resources.
     pub more: u64,
     /// `false` if the outcome is unknown.
     pub is_done: bool,
 }
 
-/// A house, as operators see it.
+/// An organisation in the operators' list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OrganisationRow {
     /// Its id.
@@ -234,29 +237,28 @@ pub struct OrganisationRow {
     pub is_closed: bool,
 }
 
-/// What a sale asks of those who take part.
+/// The entry requirements of a sale.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct EntryRequirements {
     /// `anybody`, `confirmed`, `invited`, `provider` or `shop`.
     pub admits: &'static str,
-    /// What that provider is called.
+    /// The identity provider's display name.
     pub provider: String,
-    /// Whether their device has to do some work.
+    /// Whether proof of work is required.
     pub needs_work: bool,
 }
 
-/// The member who looks at a page of their house.
+/// The member viewing an organiser page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct CurrentMember {
-    /// Their name and their role, unless they came by a link of an operator.
+    /// The member's name and role. `None` after signing in with an operator's link.
     pub who: Option<(String, &'static str)>,
-    /// The names of their scopes. Pages offer nothing else.
+    /// The member's scopes. Pages offer only the actions that these allow.
     pub scopes: Vec<&'static str>,
 }
 
 impl IdentityPage {
-    /// Its template.
     pub(crate) const fn template(&self) -> &'static str {
         match self.topic {
             Topic::Step { .. } => "people/step.html",

@@ -1,5 +1,5 @@
-//! The data of each page, as plain owned values. Texts, HTML and the formats of money and time are made by this crate:
-//! views have amounts in minor units, times in UTC, remaining seconds, and the organisers' texts unchanged.
+//! View models: the data of each page as plain owned values. This crate does all translation and formatting, so views
+//! hold amounts in minor units, UTC times, remaining seconds and organisers' unmodified text.
 
 mod amend;
 mod api;
@@ -69,18 +69,18 @@ pub use values::{Moment, Money, SeatName, Show};
 #[doc(hidden)]
 pub use crate::compat::views::*;
 
-/// A page. Its address is in brackets.
+/// A page. Each variant's route is given in brackets.
 #[derive(Debug, Clone, PartialEq)]
 pub enum View {
     /// The list of events (`/`).
     Home(Home),
     /// One event with its showtimes (`/events/{event}`).
     Event(EventPage),
-    /// The line of a showtime, in every state (`/showtimes/{showtime}`).
+    /// The queue of a showtime, in every state (`/showtimes/{showtime}`).
     Line(QueuePage),
-    /// How the line is drawn (`/showtimes/{showtime}/draw`).
+    /// The draw of a queue (`/showtimes/{showtime}/draw`).
     Draw(DrawPage),
-    /// The seats: choosing them, and the current hold (`/showtimes/{showtime}`).
+    /// Seat selection and the current hold (`/showtimes/{showtime}`).
     Seats(Seats),
     /// Pay for a hold (`/showtimes/{showtime}`, and `POST /holds/{hold}/order` if it is refused).
     Checkout(Checkout),
@@ -88,17 +88,17 @@ pub enum View {
     Order(Order),
     /// All tickets of the visitor (`/tickets`).
     Tickets(MyTickets),
-    /// A place in line, opened on another device (`/place/{ticketToken}`).
+    /// A queue ticket, opened on another device (`/place/{ticketToken}`).
     Place(PlacePage),
     /// An organiser signs in (`/sign-in/{code}`).
     SignIn(SignIn),
-    /// The showtimes of a house (`/organiser`).
+    /// An organisation's showtimes (`/organiser`).
     Evenings(ShowtimeListPage),
-    /// One showtime while it sells (`/organiser/showtimes/{showtime}`).
+    /// The live sale console (`/organiser/showtimes/{showtime}`).
     Console(Console),
-    /// The orders of a house (`/organiser/orders`).
+    /// An organisation's orders (`/organiser/orders`).
     FoundOrders(FoundOrders),
-    /// One order of a house (`/organiser/orders/{order}`).
+    /// One order, for organisers (`/organiser/orders/{order}`).
     HouseOrder(OrganiserOrder),
     /// Confirmation before a refund (`POST /organiser/orders/{order}/refund`, `POST /organiser/orders/refunds`).
     RefundQuestion(RefundQuestion),
@@ -116,26 +116,26 @@ pub enum View {
     Planner(Planner),
     /// The settings of a sale that can be changed later (`/organiser/showtimes/{showtime}/sale`).
     SaleTerms(SaleTerms),
-    /// The HTTP calls, for those who write programs (`/api/docs`).
+    /// The API reference (`/api/docs`).
     Api(ApiPage),
-    /// A showtime that was called off (`/showtimes/{showtime}`). The reason is in the details.
+    /// A cancelled showtime (`/showtimes/{showtime}`). The reason is in the details.
     Canceled(Show),
-    /// Moves a showtime, changes its prices, or calls it off (`/organiser/showtimes/{showtime}/change`).
+    /// Rescheduling, repricing or cancelling a showtime (`/organiser/showtimes/{showtime}/change`).
     ChangeShow(ChangeShow),
-    /// What buyers read of a show (`/organiser/showtimes/{showtime}/about`).
+    /// Editing an event's public information (`/organiser/showtimes/{showtime}/about`).
     DescribeShow(DescribeShow),
     /// A payment in the sandbox (`/sandbox/{reference}`).
     Sandbox(SandboxPage),
-    /// Back from paying, in another browser than the buyer's (`/paid/{order}/{payment}`).
+    /// The payment return page, opened in a browser other than the buyer's (`/paid/{order}/{payment}`).
     PaidElsewhere(PaidElsewhere),
-    /// The books of a house (`/organiser/money`).
+    /// An organisation's finances (`/organiser/money`).
     Money(MoneyPage),
-    /// A bank statement that was loaded (`POST /organiser/money/statement`).
+    /// The result of a bank statement import (`POST /organiser/money/statement`).
     Statement(StatementPage),
-    /// A payout list that was compared (`POST /organiser/money/payout`).
+    /// The result of a payout reconciliation (`POST /organiser/money/payout`).
     Payout(PayoutPage),
-    /// A page about mail or webhooks.
+    /// A page about email or webhooks.
     Post(NotificationsPage),
-    /// A page about accounts, teams, or who may take part in a sale.
+    /// A page about accounts, teams or sale entry rules.
     People(IdentityPage),
 }

@@ -1,32 +1,32 @@
-//! Money on its way, for buyers and for the house.
+//! Payment pages for buyers, and finance pages for organisers.
 
 use super::{Forms, Moment, Money, OrderStatusView};
 use serde::Serialize;
 
-/// How a buyer can pay, besides the test cards.
+/// The payment methods offered besides the test cards.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct PaymentOptions {
-    /// Whether the provider has a page.
+    /// Whether the provider has a hosted payment page.
     pub has_page: bool,
-    /// Whether it moves no real money.
+    /// Whether the provider is in test mode.
     pub is_test: bool,
-    /// Until when the order would wait for a transfer, if one is offered.
+    /// The deadline for a bank transfer, if offered.
     pub transfer_by: Option<Moment>,
 }
 
-/// What an order that is not paid waits for.
+/// The payment step that an unpaid order is waiting for.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "what", rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Awaited {
-    /// The buyer is sent to the provider now.
+    /// The buyer is being redirected to the provider.
     Leaving {
-        /// The address of its page.
+        /// The URL of the provider's page.
         url: String,
     },
-    /// The provider does not say whether the buyer has paid.
+    /// The provider has not reported whether the buyer paid.
     Checking {
-        /// The address of its page.
+        /// The URL of the provider's page.
         url: String,
     },
     /// A bank has yet to confirm the payment.
@@ -35,20 +35,21 @@ pub enum Awaited {
     Transfer(Box<Invoice>),
 }
 
-/// What a buyer has to transfer.
+/// Bank transfer instructions.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Invoice {
-    /// `accountHolder`, `iban`, perhaps `bic`, and `reference`, each with its text. Empty if the house has no account any more.
+    /// The values of `accountHolder`, `iban`, optionally `bic`, and `reference`. Empty if the organisation no longer
+    /// has a bank account.
     pub fields: Vec<(&'static str, String)>,
     /// The text of a QR code for banking apps.
     pub code: Option<String>,
-    /// What is missing.
+    /// The outstanding amount.
     pub amount: Money,
-    /// What has arrived.
+    /// The amount received.
     pub arrived: Money,
     /// When the order was made.
     pub placed_at: Moment,
-    /// Until when it waits.
+    /// The payment deadline.
     pub pay_by: Moment,
 }
 
@@ -57,19 +58,19 @@ pub struct Invoice {
 pub struct SandboxPage {
     /// The number of its order.
     pub number: String,
-    /// How much.
+    /// The amount.
     pub amount: Money,
-    /// `open`, `bank` (the bank asks first) or `over`.
+    /// `open`, `bank` (the bank requests confirmation) or `over`.
     pub step: &'static str,
-    /// What was chosen for notices.
+    /// The selected provider webhook behaviour.
     pub notices: String,
-    /// What was chosen for refunds.
+    /// The selected refund behaviour.
     pub refunds: String,
-    /// Where the buyer goes back to.
+    /// The buyer's return URL.
     pub back_href: String,
 }
 
-/// How a payment stands, in another browser than the buyer's.
+/// A payment's status, shown in a browser other than the buyer's.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PaidElsewhere {
     /// The number of its order.
@@ -78,20 +79,20 @@ pub struct PaidElsewhere {
     pub state: &'static str,
 }
 
-/// The books of a house.
+/// An organisation's finance page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct MoneyPage {
-    /// `from`, `to` and `way` of the ledger, the bank account, and the two files.
+    /// The ledger filter (`from`, `to`, `way`), the bank account and the two upload forms.
     pub forms: Forms,
-    /// `None` if the days were refused.
+    /// `None` if the date range is invalid.
     pub ledger: Option<LedgerPart>,
-    /// The first orders that owe money.
+    /// The first orders with an open balance.
     pub owing: Vec<OwingRow>,
-    /// How many more there are.
+    /// The number of further such orders.
     pub owing_more: u64,
-    /// The id of the organisation, for the settings of its account.
+    /// The organisation id, for configuring its provider account.
     pub organisation: String,
-    /// The name of its account at a provider, and whether that moves no real money.
+    /// The name of the provider account, and whether it is in test mode.
     pub account: Option<(String, bool)>,
     /// Why a file was refused.
     pub unreadable: Option<Unreadable>,
@@ -102,84 +103,85 @@ pub struct MoneyPage {
 pub struct Unreadable {
     /// `statement` or `payout`.
     pub of: &'static str,
-    /// The end of the id of a text that begins with `money-file-`.
+    /// The suffix of the Fluent key `money-file-`.
     pub why: String,
-    /// The line that it is about, or the most lines.
+    /// The line number of the error, or the limit on lines.
     pub line: u64,
 }
 
-/// The ledger of some days.
+/// The ledger for a date range.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct LedgerPart {
     /// The time zone of the days.
     pub zone: String,
-    /// The query of its files.
+    /// The query string for the export links.
     pub query: String,
-    /// For each way and currency: paid, refunded, withdrawn, and what is left. Without a way: all of them.
+    /// Paid, refunded, withdrawn and net totals per payment method and currency. A method of `None` is the overall
+    /// total.
     pub sums: Vec<(Option<String>, [Money; 4])>,
-    /// The ways to choose from.
+    /// The payment methods to filter by.
     pub ways: Vec<String>,
-    /// The newest lines.
+    /// The newest entries.
     pub rows: Vec<MoneyRow>,
-    /// How many lines there are.
+    /// The total number of entries.
     pub count: u64,
 }
 
-/// Money that has moved, or is meant to.
+/// A completed or attempted transaction.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct MoneyRow {
-    /// When.
+    /// The time of the transaction.
     pub at: Moment,
-    /// The end of the id of a text that begins with `money-kind-`.
+    /// The suffix of the Fluent key `money-kind-`.
     pub kind: &'static str,
     /// `open`, `pending`, `done`, `failed` or `ended`.
     pub state: &'static str,
     /// The name of an account, `transfer` or `cash`.
     pub way: String,
-    /// How much.
+    /// The amount.
     pub amount: Money,
     /// The id and the number of its order.
     pub order: (String, String),
-    /// What the provider or the house calls it.
+    /// The provider's or organisation's reference.
     pub reference: String,
 }
 
-/// An order that owes money, or has a part of it.
+/// An order with a refund due or a partial payment.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OwingRow {
     /// Its id and its number.
     pub order: (String, String),
-    /// The buyer's address.
+    /// The buyer's email address.
     pub email: String,
-    /// How much.
+    /// The amount.
     pub amount: Money,
     /// `by_hand`, `failed`, `pending`, `asked`, `unanswered`, `disputed` or `part`.
     pub state: &'static str,
 }
 
-/// The money of one order, for its house.
+/// The transactions and balances of one order, for organisers.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OrderFinances {
     /// The oldest first.
     pub rows: Vec<MoneyRow>,
-    /// If the buyer has chosen a transfer and has no tickets: its reference, what is missing, and the deadline.
+    /// For an unfulfilled bank transfer order: the reference, outstanding amount and deadline.
     pub transfer: Option<(String, Money, Moment)>,
-    /// If the order owes money: how much, and how that stands, as in [`OwingRow::state`].
+    /// If a refund is due: its amount and state, as in [`OwingRow::state`].
     pub owes: Option<(Money, &'static str)>,
-    /// The forms that book money.
+    /// The forms for recording transfers and refunds.
     pub forms: Forms,
 }
 
-/// What has become of the lines of a bank statement.
+/// The result of a bank statement import.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct StatementPage {
     /// How many lines have each result.
     pub counts: Vec<(&'static str, u64)>,
-    /// The first lines, those that need somebody first.
+    /// The first lines, starting with those that need manual review.
     pub rows: Vec<StatementRow>,
     /// How many are not shown.
     pub more: u64,
-    /// How many lines are no money that has arrived.
+    /// The number of lines that are not incoming payments.
     pub others: u64,
 }
 
@@ -188,46 +190,46 @@ pub struct StatementPage {
 pub struct StatementRow {
     /// The day on which the bank booked it.
     pub day: Moment,
-    /// How much.
+    /// The amount.
     pub amount: Money,
-    /// Who sent it.
+    /// The payer's name.
     pub payer: String,
-    /// What they wrote.
+    /// The remittance text.
     pub text: String,
-    /// The end of the id of a text that begins with `statement-`.
+    /// The suffix of the Fluent key `statement-`.
     pub result: &'static str,
     /// The id and the number of its order.
     pub order: Option<(String, String)>,
     /// If it is not booked: the line, encoded by the gateway. The form sends it back unchanged.
     pub carried: String,
-    /// A number that was typed for it and refused.
+    /// A rejected order number entered for this line.
     pub refused: Option<String>,
-    /// Before it is booked for a number that was typed: whose order that is, its price, and how it stands.
+    /// The buyer, total and state of a manually matched order, for confirmation before booking.
     pub buyer: Option<(String, Money, OrderStatusView)>,
 }
 
-/// A provider's payout list beside the ledger.
+/// A provider's payout list, reconciled with the ledger.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct PayoutPage {
     /// Gross, fees and net, for each currency.
     pub sums: Vec<[Money; 3]>,
-    /// How many lines of either side have no equal on the other.
+    /// The number of unmatched lines on either side.
     pub differences: u64,
-    /// The first lines, the differences first.
+    /// The first lines, starting with the differences.
     pub rows: Vec<PayoutRow>,
     /// How many are not shown.
     pub more: u64,
 }
 
-/// A line of a payout list, or one of the ledger that the list lacks.
+/// A line of a payout list, or a ledger entry missing from the list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PayoutRow {
-    /// What the provider calls it.
+    /// The provider's label.
     pub label: String,
     /// `same`, `differs`, `unknown`, `account` or `missing`.
     pub result: &'static str,
-    /// Its line in the file, its amount there, and its fee.
+    /// The line number, amount and fee in the file.
     pub theirs: Option<(u64, Money, Money)>,
-    /// The id and the number of its order, and its amount in the ledger.
+    /// The order's id and number, and the amount in the ledger.
     pub ours: Option<((String, String), Money)>,
 }

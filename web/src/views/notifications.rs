@@ -1,194 +1,194 @@
-//! The pages about mail and webhooks: for buyers, organisers and operators.
+//! Email and webhook pages for buyers, organisers and operators.
 
 use super::{Forms, Moment, Show};
 use serde::Serialize;
 
-/// What relays send. Pages promise nothing else.
+/// The notification channels that relays deliver. Pages mention only these.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct EnabledChannels {
-    /// Mail.
+    /// Email.
     pub mail: bool,
-    /// "Your turn" by SMS.
+    /// "Your turn" notifications by SMS.
     pub sms: bool,
-    /// The same by push.
+    /// "Your turn" push notifications.
     pub push: bool,
     /// Webhooks.
     pub webhooks: bool,
-    /// Whether mail goes to the mailbox of the demo.
+    /// Whether email goes to the demo mailbox.
     pub mailbox: bool,
 }
 
-/// One of these pages.
+/// An email or webhook page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "page", rename_all = "snake_case")]
 pub enum NotificationsPage {
-    /// Somebody in the queue says how they want to hear of their turn.
+    /// The form on which a queuing buyer asks to be notified of their turn.
     Contact {
-        /// In the queue of which.
+        /// The showtime.
         show: Show,
-        /// The id of their ticket.
+        /// The queue ticket's id.
         ticket: String,
         /// `email` and `phone`.
         forms: Forms,
     },
-    /// The mails of a house.
+    /// An organisation's email templates.
     Mails {
         /// `colour`.
         forms: Forms,
-        /// The name of each kind, and the codes of the languages in which the house has its own words.
+        /// Each kind of email, with the codes of the languages that have a custom template.
         kinds: Vec<(&'static str, Vec<&'static str>)>,
     },
-    /// One of them in one language.
+    /// The editor for one template in one language.
     Wording {
-        /// The name of its kind.
+        /// The kind of email.
         kind: &'static str,
         /// The code of the language.
         written_in: &'static str,
-        /// Whether the house has its own words.
+        /// Whether the template is customised.
         is_own: bool,
         /// `subject`, `text` and `to`.
         forms: Forms,
     },
     /// Messages to the ticket holders of a showtime.
     Messages {
-        /// Which.
+        /// The showtime.
         show: Show,
         /// `subject` and `text`.
         forms: Forms,
         /// How many orders have tickets.
         orders: u64,
-        /// Whether the message in the form is about to be sent.
+        /// Whether to ask for confirmation before sending the message.
         asks: bool,
-        /// When each was sent, with its subject and text, the newest first.
+        /// The time, subject and text of sent messages, newest first.
         sent: Vec<(Moment, String, String)>,
-        /// How many more can be.
+        /// How many more messages can be sent.
         left: u64,
     },
-    /// The endpoints of a house.
+    /// An organisation's webhook endpoints.
     Endpoints {
         /// The oldest first.
         endpoints: Vec<EndpointRow>,
         /// `url`.
         forms: Forms,
-        /// All types of events, and whether each is ticked.
+        /// All event types, and whether each is selected.
         types: Vec<(String, bool)>,
-        /// Whether there is room for another.
+        /// Whether another endpoint can be added.
         has_room: bool,
     },
-    /// One of them.
+    /// One webhook endpoint.
     Endpoint {
-        /// Which.
+        /// The endpoint.
         endpoint: EndpointRow,
         /// `url`.
         forms: Forms,
-        /// As above.
+        /// All event types, and whether each is selected.
         types: Vec<(String, bool)>,
-        /// Its secret, if that was just made.
+        /// The signing secret, if it was just created.
         secret: Option<String>,
-        /// Until when the one before signs too.
+        /// Webhooks are also signed with the previous secret until this time.
         former_until: Option<Moment>,
-        /// How many events are parked for it.
+        /// The number of dead-lettered events for the endpoint.
         waiting: u64,
-        /// When the next of them is tried.
+        /// The time of the next retry.
         next_at: Option<Moment>,
-        /// The newest first.
+        /// Delivery attempts, newest first.
         log: Vec<DeliveryAttemptRow>,
     },
     /// For operators: all sinks, and their dead letters.
     Deliveries {
-        /// By name.
+        /// The sinks, sorted by name.
         sinks: Vec<SinkRow>,
-        /// Those that are given up first.
+        /// Dead-lettered lanes, starting with those that are no longer retried.
         lanes: Vec<LaneRow>,
-        /// How many groups gave no answer.
+        /// The number of unreachable groups.
         silent: u64,
-        /// What was just done, and to how many.
+        /// The action that just succeeded, and the number of items affected.
         done: Option<(&'static str, u64)>,
     },
     /// The mailbox of the demo.
     Mailbox {
         /// The newest first.
         mails: Vec<MailRow>,
-        /// The one that is open, with its plain text and the names of its files.
+        /// The open email, with its plain text and attachment names.
         open: Option<(MailRow, String, Vec<String>)>,
     },
 }
 
-/// An endpoint for webhooks.
+/// A webhook endpoint.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct EndpointRow {
     /// Its id.
     pub id: String,
-    /// Where it is.
+    /// The endpoint's URL.
     pub url: String,
-    /// The types that it gets.
+    /// The subscribed event types.
     pub events: Vec<String>,
     /// `on`, or why it is off: `byHand`, `gone`, `failing`.
     pub state: &'static str,
 }
 
-/// A try to deliver a webhook.
+/// A webhook delivery attempt.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct DeliveryAttemptRow {
-    /// By which it is sent again.
+    /// The delivery id, for replaying.
     pub id: String,
     /// The id of its event.
     pub event: String,
-    /// The type of that.
+    /// The event type.
     pub kind: String,
-    /// When.
+    /// The time of the attempt.
     pub at: Moment,
-    /// In milliseconds.
+    /// The duration, in milliseconds.
     pub took: u32,
-    /// Whether it has arrived.
+    /// Whether the attempt succeeded.
     pub is_delivered: bool,
-    /// What came back, in English.
+    /// The response status or error, in English.
     pub said: String,
 }
 
-/// A sink, in all groups.
+/// A sink, summed over all groups.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SinkRow {
     /// Its name.
     pub name: String,
-    /// For how many seconds its oldest event has waited.
+    /// The age of the oldest pending event, in seconds.
     pub delay: u64,
-    /// How many deliveries are parked.
+    /// The number of dead-lettered deliveries.
     pub parked: u64,
-    /// How many of those are given up.
+    /// The number of dead-lettered deliveries that are no longer retried.
     pub given_up: u64,
 }
 
-/// A parked lane.
+/// A dead-lettered lane.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct LaneRow {
-    /// By which it is retried or dropped.
+    /// The lane id, for retrying or dropping.
     pub id: String,
-    /// Of which sink.
+    /// The sink's name.
     pub sink: String,
     /// The ids of its endpoint, showtime or order.
     pub about: Vec<String>,
     /// The type of its first event.
     pub kind: String,
-    /// When that happened.
+    /// The time of the first event.
     pub since: Moment,
-    /// How many wait in it.
+    /// The number of deliveries in the lane.
     pub len: u64,
-    /// Why, in English.
+    /// The failure reason, in English.
     pub why: String,
-    /// When it is tried next.
+    /// The time of the next retry.
     pub next_at: Option<Moment>,
 }
 
-/// A mail in the mailbox.
+/// An email in the demo mailbox.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct MailRow {
     /// Its id.
     pub id: String,
     /// The name of its sender.
     pub from: String,
-    /// The address that it is for.
+    /// The recipient's address.
     pub to: String,
     /// Its subject.
     pub subject: String,
@@ -197,7 +197,6 @@ pub struct MailRow {
 }
 
 impl NotificationsPage {
-    /// Its template.
     pub(crate) const fn template(&self) -> &'static str {
         match self {
             Self::Contact { .. } => "post/contact.html",

@@ -1,4 +1,4 @@
-//! From checkout to tickets.
+//! The checkout, order and ticket pages.
 
 use super::{Hold, HoldItem, Moment, Money, SeatName, Show};
 use serde::Serialize;
@@ -12,7 +12,7 @@ pub struct Checkout {
     pub hold: Hold,
     /// The form for `POST /holds/{hold}/order`.
     pub pay: Pay,
-    /// The address of the seats' page.
+    /// The URL of the seat selection page.
     pub seats_href: String,
 }
 
@@ -21,7 +21,7 @@ pub struct Checkout {
 pub struct Pay {
     /// The buyer's name.
     pub name: FormField,
-    /// The address for the tickets.
+    /// The email address for the tickets.
     pub email: FormField,
     /// The card, as its token.
     pub card: FormField,
@@ -29,16 +29,16 @@ pub struct Pay {
     pub cards: Vec<TestCard>,
 }
 
-/// A field: what was typed, and what is wrong with it.
+/// A form field with its submitted value and validation error.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct FormField {
-    /// As it was typed.
+    /// The submitted value.
     pub value: String,
-    /// What is wrong.
+    /// The validation error.
     pub problem: Option<FieldProblem>,
 }
 
-/// What is wrong with a field.
+/// A validation error of a form field.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum FieldProblem {
@@ -52,12 +52,12 @@ pub enum FieldProblem {
     TooLong,
 }
 
-/// A card of the sandbox.
+/// A test card of the sandbox.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct TestCard {
-    /// What the form sends.
+    /// The card token that the form sends.
     pub token: String,
-    /// Whether it pays. If not, the bank declines it.
+    /// Whether the card is accepted rather than declined.
     pub pays: bool,
 }
 
@@ -74,9 +74,9 @@ pub struct Order {
     pub items: Vec<OrderLine>,
     /// The price of the whole order, including all fees.
     pub total: Money,
-    /// Refunds that are not part of the state.
+    /// Refunds that `state` does not already describe.
     pub back: Vec<RefundView>,
-    /// The address for the tickets.
+    /// The email address for the tickets.
     pub email: String,
     /// The buyer's name, if given.
     pub name: Option<String>,
@@ -85,9 +85,9 @@ pub struct Order {
 /// A refund.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct RefundView {
-    /// How much.
+    /// The amount.
     pub amount: Money,
-    /// Whether the money has gone back.
+    /// Whether the refund has completed.
     pub done: bool,
 }
 
@@ -118,14 +118,14 @@ pub enum OrderState {
 /// See [`HoldItem`].
 pub type OrderLine = HoldItem;
 
-/// With a pass, one person enters the venue. Buyers call it a ticket.
+/// A pass, which admits one person. Pages call it a ticket.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Pass {
-    /// The text that doors scan.
+    /// The code scanned at the door.
     pub code: String,
-    /// The seat, or `None` for a place without a number.
+    /// The seat, or `None` for a standing place.
     pub seat: Option<SeatName>,
-    /// The area of a place without a number.
+    /// The area of a standing place.
     pub area: Option<String>,
     /// Its price.
     pub price: Option<Money>,
@@ -139,9 +139,9 @@ pub struct Pass {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PassState {
-    /// It opens the door.
+    /// Valid for entry.
     Valid,
-    /// Somebody has entered with it.
+    /// Already used for entry.
     Used,
     /// It was refunded or replaced.
     Void,
@@ -152,7 +152,7 @@ pub enum PassState {
 pub struct MyTickets {
     /// The next show first.
     pub orders: Vec<OrderCard>,
-    /// Showtimes for which this visitor waits in line, or has an unpaid hold.
+    /// Showtimes for which the visitor is queuing or has an unpaid hold.
     pub places: Vec<Show>,
 }
 
@@ -173,17 +173,17 @@ pub struct OrderCard {
     pub refunded: bool,
 }
 
-/// A place in line, opened on another device.
+/// The page that opens a queue ticket or order on another device.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PlacePage {
     /// Event, time and venue.
     pub show: Show,
-    /// The token in the address, for the form `POST /place/{token}`.
+    /// The token from the URL, for the form `POST /place/{token}`.
     pub token: String,
-    /// The place or number, if it is known.
+    /// The queue position or ticket number, if known.
     pub place: Option<u64>,
     /// When the link expires.
     pub ends_at: Option<Moment>,
-    /// The order whose tickets the link opens. `None` if it opens the place in line.
+    /// The order that the link opens. `None` if the link opens a queue ticket.
     pub order: Option<String>,
 }

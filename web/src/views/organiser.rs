@@ -1,4 +1,4 @@
-//! Organisers' pages: signing in, the list of showtimes, and one showtime while it sells.
+//! Organiser pages: sign-in, the showtime list and the live sale console.
 
 use super::{SalesChart, DraftRow, Moment, Money, Show};
 use serde::Serialize;
@@ -12,14 +12,14 @@ pub struct SignIn {
     pub over: bool,
 }
 
-/// The showtimes of a house.
+/// An organisation's showtime list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct ShowtimeListPage {
     /// Future showtimes, the next one first; or past ones, the last one first.
     pub rows: Vec<ShowtimeListRow>,
     /// Whether these are past showtimes.
     pub past: bool,
-    /// The address of the next page.
+    /// The URL of the next page.
     pub next: Option<String>,
     /// The number of drafts.
     pub draft_count: u64,
@@ -32,16 +32,16 @@ pub struct ShowtimeListPage {
 pub struct ShowtimeListRow {
     /// Event, time and venue.
     pub show: Show,
-    /// The figures of its sale; `None` while its group does not answer.
+    /// The sale's statistics. `None` while its group is unreachable.
     pub figures: Option<SaleStatsView>,
 }
 
-/// The figures of a sale.
+/// The statistics of a sale.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SaleStatsView {
     /// Its state.
     pub state: SaleState,
-    /// The planned opening, if the line has not opened.
+    /// The planned opening, if the queue has not opened.
     pub opens_at: Option<Moment>,
     /// Seats and places sold.
     pub sold: u64,
@@ -55,22 +55,22 @@ pub struct SaleStatsView {
     pub paid: Money,
     /// The number of paid orders.
     pub orders: u64,
-    /// The figures of the line; `None` if there is none.
+    /// The queue's statistics. `None` without a queue.
     pub line: Option<QueueStatsView>,
 }
 
-/// The figures of a line.
+/// The statistics of a queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct QueueStatsView {
-    /// People who wait in line.
+    /// Buyers waiting in the queue.
     pub waiting: u64,
-    /// People who gave up their place.
+    /// Buyers who left the queue.
     pub left: u64,
-    /// The most people that may be admitted per minute.
+    /// The admission rate limit per minute.
     pub rate_max: u32,
-    /// People who are called or inside.
+    /// Buyers who are called or admitted.
     pub inside: u64,
-    /// The most people that may be inside at once.
+    /// The limit on concurrent buyers.
     pub inside_max: u32,
 }
 
@@ -80,34 +80,34 @@ pub struct QueueStatsView {
 pub enum SaleState {
     /// It has not opened.
     Soon,
-    /// Seats are sold.
+    /// Seats are on sale.
     Selling,
     /// Nobody is admitted for now.
     Paused,
-    /// Nothing is free.
+    /// No seats are available.
     SoldOut,
     /// It has ended.
     Closed,
 }
 
-/// One showtime while it sells.
+/// The live sale console of a showtime.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Console {
     /// Event, time and venue.
     pub show: Show,
-    /// The figures of its sale.
+    /// The sale's statistics.
     pub figures: SaleStatsView,
     /// People admitted within the last minute.
     pub let_in: u64,
-    /// The curves of the sale; `None` before it opens, or while its group does not answer.
+    /// The sales chart. `None` before the opening, or while the group is unreachable.
     pub course: Option<SalesChart>,
     /// The id of the venue, if it has a map of seats.
     pub venue: Option<String>,
-    /// The message to everybody in line.
+    /// The message shown to everyone in the queue.
     pub message: String,
-    /// Whether the opening cannot be undone, because it draws the places.
+    /// Whether opening is irreversible, because it triggers the draw.
     pub opens_for_good: bool,
-    /// The planned opening, if the sale was opened earlier by hand and can go back to waiting for it.
+    /// The planned opening, if the sale was opened early and can be reset to wait for that time.
     pub early: Option<Moment>,
     /// The last change, with the previous values.
     pub undo: Option<Undo>,
@@ -119,18 +119,18 @@ pub struct Console {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "undo", rename_all = "snake_case")]
 pub enum Undo {
-    /// An order was given to the line.
+    /// A queue control action was taken.
     Order {
-        /// The order that was given.
+        /// The action taken.
         given: QueueAction,
-        /// The order that undoes it.
+        /// The action that undoes it.
         back: QueueAction,
     },
-    /// The speed of the line was changed.
+    /// The admission limits were changed.
     Pace {
         /// The previous limit of people admitted per minute.
         rate: u32,
-        /// The previous limit of people inside at once.
+        /// The previous limit on concurrent buyers.
         inside: u32,
     },
     /// The message was changed.
@@ -140,7 +140,7 @@ pub enum Undo {
     },
 }
 
-/// An order that an organiser can give to a line.
+/// A queue control action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum QueueAction {
@@ -157,7 +157,7 @@ pub enum QueueAction {
 }
 
 impl QueueAction {
-    /// All of them.
+    /// All variants.
     pub const ALL: [Self; 5] = [Self::Pause, Self::Resume, Self::Open, Self::Close, Self::Wait];
 
     /// The name in forms.
@@ -171,7 +171,7 @@ impl QueueAction {
         }
     }
 
-    /// The order that undoes this one. The first opening is undone by [`Wait`](Self::Wait).
+    /// The action that undoes this one. The first opening is undone by [`Wait`](Self::Wait).
     pub const fn back(self) -> Self {
         match self {
             Self::Pause => Self::Resume,

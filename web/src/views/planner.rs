@@ -1,4 +1,5 @@
-//! A new sale, step by step. Fields have what was typed, so that a refused form is shown as it was sent.
+//! The planner: a step-by-step wizard for a new sale. Fields hold the raw input, so that a rejected form is redisplayed
+//! as submitted.
 
 use super::{Moment, Money};
 use serde::Serialize;
@@ -13,7 +14,7 @@ pub struct Planner {
     pub saved_at: Option<Moment>,
     /// The version and fields that the page shows, encoded by the gateway. Forms send it back unchanged.
     pub seen: String,
-    /// The fields that somebody else has saved since the page was opened. Empty if they belong to another step.
+    /// The fields that another user has saved since the page was loaded. Empty if they belong to another step.
     pub theirs: Option<Vec<SavedField>>,
     /// Errors by field.
     pub wrong: BTreeMap<String, PlannerFieldError>,
@@ -21,7 +22,7 @@ pub struct Planner {
     pub now: PlanStep,
 }
 
-/// A field that somebody else has saved.
+/// A field that another user has changed concurrently.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SavedField {
     /// Its name in the form; `price` for a price.
@@ -32,38 +33,38 @@ pub struct SavedField {
     pub value: String,
 }
 
-/// What is wrong with a field.
+/// A validation error of a form field.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum PlannerFieldError {
-    /// It is required.
+    /// A required value is missing.
     Needed,
-    /// It is too long, or has characters that cannot be displayed.
+    /// The text is too long or has unprintable characters.
     Text,
-    /// It is not a number, or out of bounds.
+    /// The value is not a number, or is out of range.
     Number,
-    /// It is not a price.
+    /// The value is not a price.
     Price,
-    /// It is not a time.
+    /// The value is not a time.
     Time,
-    /// It has passed.
+    /// The time is in the past.
     Passed,
-    /// It is earlier than another time that must come first.
+    /// The time is earlier than one that must precede it.
     Order,
-    /// No venue can be made from the file.
+    /// The file cannot be imported as a venue.
     File,
-    /// It is later than the beginning of the show.
+    /// The time is after the showtime's start.
     Late,
-    /// It names another currency.
+    /// The price is in another currency.
     Currency,
-    /// It comes twice, since the clocks go back that night.
+    /// The local time is ambiguous, because the clocks go back (DST).
     Twice,
-    /// It never comes, since the clocks go forward that night.
+    /// The local time does not exist, because the clocks go forward (DST).
     Skipped,
 }
 
 impl PlannerFieldError {
-    /// All of them.
+    /// All variants.
     pub const ALL: [Self; 12] = [
         Self::Needed,
         Self::Text,
@@ -92,7 +93,7 @@ pub enum PlanStep {
     Prices(PricesStep),
     /// The method and times of the sale.
     Schedule(ScheduleStep),
-    /// Limits for buyers and the line.
+    /// Limits for buyers and the queue.
     Limits(LimitsStep),
     /// All settings, and how buyers will see them.
     Review(Box<ReviewStep>),
@@ -132,9 +133,9 @@ pub struct VenueStep {
     pub zone: String,
     /// All time zones.
     pub zones: Vec<String>,
-    /// The number of seats, for a venue made from numbers.
+    /// The number of seats, for a generated layout.
     pub seats: String,
-    /// The number of its rows.
+    /// The number of rows, for a generated layout.
     pub rows: String,
     /// Errors and warnings about the file, in English: the page translates them.
     pub notes: Vec<PlanNote>,
@@ -183,27 +184,27 @@ pub struct VenueChoice {
     pub city: String,
     /// The number of its seats and places, if known.
     pub seats: Option<u64>,
-    /// If several venues have this name: its number among them, the oldest first.
+    /// Distinguishes venues with the same name, numbered from the oldest.
     pub number: Option<u64>,
 }
 
 /// An error or warning about a file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PlanNote {
-    /// The place in the file.
+    /// The location in the file.
     pub place: String,
     /// The message.
     pub message: String,
 }
 
-/// A venue from above. Ten units are the distance between two seats.
+/// A top-down drawing of a venue. Adjacent seats are ten units apart.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Drawing {
     /// Its width.
     pub width: i64,
     /// Its height.
     pub height: i64,
-    /// Seats by price category: each the data of an SVG path with a dot for every seat.
+    /// One SVG path per price category, with a dot for each seat.
     pub seats: Vec<String>,
     /// The positions of marked seats.
     pub marks: Vec<[i64; 2]>,
@@ -231,7 +232,7 @@ pub struct PricesStep {
 pub struct CurrencyChoice {
     /// Its ISO 4217 code.
     pub code: String,
-    /// How many minor units are one unit.
+    /// Minor units per major unit.
     pub unit: u32,
 }
 
@@ -263,20 +264,20 @@ pub struct ScheduleStep {
     pub zone: String,
 }
 
-/// Limits for buyers and the line.
+/// Limits for buyers and the queue.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct LimitsStep {
     /// The most seats for one person.
     pub seats: String,
     /// Minutes for paying.
     pub minutes: String,
-    /// Whether a choice may not leave a single free seat.
+    /// Whether to reject selections that leave a single isolated seat.
     pub no_single: bool,
-    /// Whether there is a line.
+    /// Whether the sale has a queue.
     pub has_line: bool,
-    /// The most people admitted per minute.
+    /// The admission rate limit per minute.
     pub rate: String,
-    /// The most people inside at once.
+    /// The limit on concurrent buyers.
     pub inside: String,
     /// Minutes for entering after being called.
     pub claim: String,
@@ -309,11 +310,11 @@ pub struct ReviewStep {
     pub seats_max: u32,
     /// Seconds for paying.
     pub pay_seconds: u64,
-    /// The most people admitted per minute.
+    /// The admission rate limit per minute.
     pub rate: u32,
-    /// The most people inside at once.
+    /// The limit on concurrent buyers.
     pub inside: u32,
-    /// What is missing.
+    /// The issues that prevent publishing.
     pub missing: Vec<Missing>,
 }
 

@@ -3,7 +3,7 @@
 use super::Show;
 use serde::Serialize;
 
-/// Says what went wrong, and what to do next. The caller sets the HTTP status.
+/// An error page that explains the error and the next step. The caller sets the HTTP status.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "problem", rename_all = "snake_case")]
 pub enum Problem {
@@ -19,7 +19,7 @@ pub enum Problem {
         /// Seconds until the next try.
         retry_after: u32,
     },
-    /// The service cannot answer now (503).
+    /// The service is temporarily unavailable (503).
     Unavailable {
         /// Seconds until the next try.
         retry_after: u32,
@@ -31,7 +31,7 @@ pub enum Problem {
         /// Seconds until the page reloads.
         retry_after: u32,
     },
-    /// A form that came from another site, or is too old (400, 403).
+    /// A form that came from another site (CSRF) or has expired (400, 403).
     Refused {
         /// The reason, in English.
         detail: Option<String>,
@@ -41,6 +41,6 @@ pub enum Problem {
         /// The id of the request in the logs.
         request: Option<String>,
     },
-    /// To organisers: the nodes have too little memory for something new (503).
+    /// For organisers: the nodes have too little memory for new data (503).
     ShortOfMemory,
 }

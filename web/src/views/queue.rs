@@ -1,38 +1,38 @@
-//! The line of a showtime, from before the sale to its end.
+//! The queue page, from before the sale to its end.
 
 use super::{Moment, Money, Show};
 use serde::Serialize;
 
-/// The page of the line.
+/// The queue page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct QueuePage {
     /// Event, time and venue.
     pub show: Show,
-    /// The visitor's position.
+    /// The visitor's queue state.
     pub stand: QueueViewState,
-    /// Prices, and how many seats are free at each, in the order of the layout, which also determines their colours.
+    /// Price categories with their availability, in seat map order, which also determines their colours.
     pub prices: Vec<PriceGroup>,
-    /// The organiser's message to everybody in line.
+    /// The organiser's message to everyone in the queue.
     pub message: Option<Message>,
-    /// The link that opens this place on another device.
+    /// The link that opens this queue ticket on another device.
     pub link: Option<PlaceLink>,
     /// The id of the visitor's ticket, which the forms `claim` and `leave` send.
     pub ticket: Option<String>,
 }
 
-/// The visitor's position. All times in seconds are counted by the server.
+/// The visitor's queue state. All durations are computed by the server.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub enum QueueViewState {
-    /// The visitor has not joined the line, but can.
+    /// The visitor has not joined the queue, but can.
     Outside {
         /// When the sale opens, if it has not.
         opens_at: Option<Moment>,
         /// Seconds until then.
         opens_in: Option<u64>,
-        /// Whether places are drawn among all who have joined by the opening.
+        /// Whether positions are drawn among all buyers who join before the opening.
         draw: bool,
-        /// People in the line.
+        /// The queue length.
         waiting: Option<u64>,
         /// Whether nobody is admitted for now.
         paused: bool,
@@ -48,13 +48,13 @@ pub enum QueueViewState {
     },
     /// The visitor has joined, and the sale has not opened.
     Before {
-        /// The number in the draw or in the line.
+        /// The queue ticket's number.
         number: u64,
         /// When the sale opens; `None` if the organiser will open it by hand.
         opens_at: Option<Moment>,
         /// Seconds until then.
         opens_in: Option<u64>,
-        /// Whether places are drawn by lot.
+        /// Whether positions are assigned by a draw.
         draw: bool,
         /// Whether this visitor joined too late for the draw, and comes after everybody in it.
         late: bool,
@@ -69,18 +69,18 @@ pub enum QueueViewState {
         /// The most seats for one buyer.
         max_seats: u32,
     },
-    /// The visitor waits while the line moves.
+    /// The visitor is waiting in a moving queue.
     Waiting {
-        /// The place.
+        /// The queue position.
         place: Place,
         /// Estimated seconds until the visitor is called.
         eta_seconds: Option<u64>,
         /// How many seconds the visitor will have to enter once called.
         claim_seconds: u64,
     },
-    /// The visitor waits while nobody is called.
+    /// The visitor is waiting in a paused queue.
     Paused {
-        /// The place.
+        /// The queue position.
         place: Place,
     },
     /// It is this visitor's turn.
@@ -96,53 +96,53 @@ pub enum QueueViewState {
     Missed {
         /// Whether the visitor can join again.
         rejoin: bool,
-        /// People in the line, if the visitor would join behind them. `None` if the place is kept.
+        /// The queue length, if the visitor would rejoin at the back. `None` if the position is kept.
         waiting: Option<u64>,
         /// Seats and places that are free.
         left: Option<u64>,
     },
     /// The sale has ended.
     Closed {
-        /// When. Missing if the organiser has ended it.
+        /// The closing time. `None` if the organiser closed the sale manually.
         closed_at: Option<Moment>,
     },
-    /// All seats are sold, and there is no line for those that come back, or the visitor has left it behind.
+    /// Sold out, and either the sale has no queue or the visitor is already admitted.
     SoldOut {
         /// How many people were still ahead of the visitor.
         ahead: Option<u64>,
         /// Other showtimes of the event with free seats.
         others: Vec<OtherShowtime>,
     },
-    /// The server cannot read the state of the line now. The place is safe.
+    /// The queue is temporarily unreachable. The visitor keeps their position.
     Lost {
-        /// The last known place, and when it was read.
+        /// The last known position, and when it was read.
         last: Option<(Place, Moment)>,
         /// Seconds until the page reloads.
         retry_after: u32,
     },
-    /// All seats are sold, and those that come back go to the first in line.
+    /// Sold out, but returned seats go to the front of the queue.
     Returns {
-        /// The visitor's place. Without one, the visitor can join.
+        /// The visitor's position. If `None`, the visitor can join.
         place: Option<Place>,
         /// Other showtimes of the event with free seats.
         others: Vec<OtherShowtime>,
     },
 }
 
-/// A place in a line that has opened.
+/// A position in a queue that has opened.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub struct Place {
-    /// Counted from 1.
+    /// The position, starting at 1.
     pub place: u64,
-    /// How many places are called before it.
+    /// The number of positions ahead.
     pub ahead: u64,
-    /// The last place that was called. It is this one if the visitor missed the call: the next call is theirs.
+    /// The last position called. Equals `place` if the visitor missed their call and is called next.
     pub called: u64,
     /// The number that this visitor had in the draw.
     pub number: Option<u64>,
 }
 
-/// A price, and how many seats are free at it.
+/// A price category with its availability.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PriceGroup {
     /// The category's name.
@@ -153,7 +153,7 @@ pub struct PriceGroup {
     pub left: Option<u64>,
 }
 
-/// The organiser's message to everybody in line.
+/// The organiser's message to everyone in the queue.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Message {
     /// The text.
@@ -162,13 +162,13 @@ pub struct Message {
     pub at: Option<Moment>,
 }
 
-/// Opens a place on another device.
+/// A link that opens a queue ticket on another device.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct PlaceLink {
-    /// The full address, `https://…/place/{code}`.
+    /// The absolute URL, `https://…/place/{code}`.
     pub url: String,
-    /// The address of a QR code with the link. It returns `qr_svg(url)`, and is only loaded if the visitor opens this
-    /// part of the page. `None` shows the link alone.
+    /// The URL of the link's QR code, which serves `qr_svg(url)`. Loaded only when the visitor expands this section.
+    /// `None` shows only the link.
     pub picture: Option<String>,
 }
 

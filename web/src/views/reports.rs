@@ -10,9 +10,9 @@ pub struct SalesReport {
     pub show: Show,
     /// By price category.
     pub categories: Vec<SoldLine>,
-    /// By the day on which it was ordered.
+    /// By order date.
     pub days: Vec<SoldLine>,
-    /// By the channel through which it was held.
+    /// By sales channel.
     pub channels: Vec<SoldLine>,
     /// Seats and places sold.
     pub quantity: u64,
@@ -31,11 +31,11 @@ pub struct SoldLine {
     pub by: SoldBy,
     /// The number of seats and places.
     pub quantity: u64,
-    /// Their price.
+    /// The revenue.
     pub revenue: Money,
 }
 
-/// By what sales are grouped.
+/// The grouping key of a sales row.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "by", rename_all = "snake_case")]
 pub enum SoldBy {
@@ -44,12 +44,12 @@ pub enum SoldBy {
         /// Its name.
         name: String,
     },
-    /// The day on which they were ordered.
+    /// The order date.
     Day {
         /// A point in time on that day.
         day: Moment,
     },
-    /// The channel through which they were held.
+    /// The sales channel.
     Channel {
         /// Its name; `None` for sales without a channel.
         name: Option<String>,
@@ -65,7 +65,7 @@ pub struct GuestList {
     pub plan: Option<VenuePlanView>,
     /// One row for each order, by name.
     pub rows: Vec<Guest>,
-    /// Whether the list is incomplete because of its length.
+    /// Whether the list is truncated.
     pub is_cut: bool,
     /// When the list was made.
     pub made_at: Moment,
@@ -74,9 +74,9 @@ pub struct GuestList {
 /// One row of the guest list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Guest {
-    /// Their name, if they gave one.
+    /// The guest's name, if given.
     pub name: Option<String>,
-    /// Their address.
+    /// The guest's email address.
     pub email: String,
     /// Their seats and places, row by row.
     pub places: Vec<String>,
@@ -110,7 +110,7 @@ pub struct PlanText {
     pub y: i64,
     /// The text.
     pub text: String,
-    /// Whether it is the name of a row. Such a text ends at its position.
+    /// Whether this is a row label, which is right-aligned at its position.
     pub is_row: bool,
 }
 
@@ -131,7 +131,7 @@ pub struct BlockedSeatsPage {
     pub taken: Vec<String>,
     /// A code that was just made.
     pub code: Option<ChannelCode>,
-    /// What was just done.
+    /// The action that just succeeded.
     pub done: Option<SeatsDone>,
 }
 
@@ -140,7 +140,7 @@ pub struct BlockedSeatsPage {
 pub struct BlockRow {
     /// The id of its first seat.
     pub seat: String,
-    /// Why.
+    /// The reason for the block.
     pub reason: String,
     /// The channel for which they are reserved, if any.
     pub channel: Option<String>,
@@ -157,15 +157,15 @@ pub struct BlockRow {
 pub struct SeatsTyped {
     /// The seats, as text.
     pub words: String,
-    /// Why.
+    /// The reason for the block.
     pub reason: String,
     /// The channel.
     pub channel: String,
-    /// The line that names no seats, or is ambiguous.
+    /// The input line that matches no seats or is ambiguous.
     pub wrong: Option<String>,
 }
 
-/// A code that opens a channel.
+/// An access code for a channel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ChannelCode {
     /// The code, for typing.
@@ -187,10 +187,10 @@ pub enum SeatsDone {
 }
 
 impl SeatsDone {
-    /// All of them.
+    /// All variants.
     pub const ALL: [Self; 2] = [Self::Kept, Self::Released];
 
-    /// The name in addresses.
+    /// The name used in URLs.
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Kept => "kept",

@@ -1,64 +1,64 @@
-//! Draws how much was sold and how many were admitted over time. The drawings are 430 wide, and 230 and 120 high, in
-//! units of the template.
+//! SVG charts of sales and admissions over time. In the template's units, both are 430 wide; the sales chart is 230
+//! high and the admissions chart 120.
 
 use super::Moment;
 use serde::Serialize;
 
-/// The edges of the drawing of sales.
+/// The bounds of the sales chart.
 const LEFT: f64 = 36.0;
 const RIGHT: f64 = 420.0;
 const SALES_BOTTOM: f64 = 200.0;
 const SALES_TOP: f64 = 20.0;
 
-/// The lower and upper edge of the drawing of admissions.
+/// The vertical bounds of the admissions chart.
 const ADMISSIONS_BOTTOM: f64 = 95.0;
 const ADMISSIONS_TOP: f64 = 20.0;
 
 const MINUTE: i64 = 60_000;
-/// Longer times are labelled with days instead of clock times. In milliseconds.
+/// Time spans above this many milliseconds are labelled with dates instead of times.
 const DAY: i64 = 24 * 60 * 60 * 1_000;
 
-/// Seats sold over time.
+/// A chart of seats sold over time.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SalesChart {
     /// Seats and places sold by now.
     pub sold: u64,
     /// All seats and places.
     pub seats: u64,
-    /// When everything will be sold, at the present speed.
+    /// The projected sell-out time at the current rate.
     pub full_at: Option<Moment>,
-    /// The curve of sales, as a path.
+    /// The sales curve, as an SVG path.
     pub curve: String,
     /// The position of the last point, which is now.
     pub now: (i64, i64),
-    /// The forecast from now until everything is sold, as a path.
+    /// The forecast from now to sell-out, as an SVG path.
     pub ahead: Option<String>,
-    /// Whether the labels below the curve are days, not clock times.
+    /// Whether the x-axis shows dates instead of times.
     pub in_days: bool,
-    /// The labels below the curve.
+    /// The x-axis labels with their positions.
     pub times: Vec<(i64, Moment)>,
-    /// Numbers of seats beside it.
+    /// The y-axis labels (seat counts) with their positions.
     pub levels: Vec<(i64, u64)>,
-    /// Admissions over the same time, if there is a line.
+    /// Admissions over the same period, if there is a queue.
     pub let_in: Option<AdmissionChart>,
-    /// The times at the left edge, of now, and at the right edge, in milliseconds.
+    /// The times of the left edge, now and the right edge, in milliseconds.
     #[serde(skip)]
     pub span: [i64; 3],
 }
 
-/// Admissions per minute.
+/// A bar chart of admissions per minute.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct AdmissionChart {
-    /// A bar for each step of time, as one path.
+    /// One bar per interval, as a single SVG path.
     pub bars: String,
-    /// The height of the limit in the drawing.
+    /// The y coordinate of the limit.
     pub limit_at: i64,
-    /// The most people that may be admitted per minute.
+    /// The admission rate limit per minute.
     pub limit: u32,
 }
 
 impl SalesChart {
-    /// Draws sales that were counted at regular times, the last of them now.
+    /// Builds the chart from evenly spaced samples, the last of which is now.
     pub fn draw(from: &Moment, step_millis: u32, sold: &[u64], seats: u64, full_at: Option<Moment>) -> Option<Self> {
         let (&last, steps) = (sold.last()?, i64::try_from(sold.len()).ok()? - 1);
         let (ceiling, step) = (seats.max(last).max(1), i64::from(step_millis.max(1)));
@@ -84,7 +84,7 @@ impl SalesChart {
             let at = from.millis + (end - from.millis) / parts * part;
             (round(across(at)), Moment { millis: at, zone: from.zone.clone() })
         });
-        // Two round numbers between nothing and everything.
+        // Pick two round y-axis ticks between zero and capacity.
         let rough = ceiling / 3;
         let unit = 10_u64.pow(rough.checked_ilog10().unwrap_or(0));
         let level = (rough / unit).max(1) * unit;
@@ -104,8 +104,8 @@ impl SalesChart {
         })
     }
 
-    /// Draws admissions, counted in steps of equal length that begin at `since`. For steps longer than a minute, it
-    /// draws the average per minute.
+    /// Adds the admissions chart from counts per interval, starting at `since`. Intervals longer than a minute show the
+    /// average per minute.
     pub fn draw_let_in(&mut self, since: i64, step_millis: i64, counts: &[u64], limit: u32) {
         let [begins, now, ends] = self.span;
         let step = step_millis.max(MINUTE);
@@ -150,12 +150,12 @@ mod tests {
     #[test]
     fn admissions_share_the_time_axis() {
         let mut chart = SalesChart::draw(&at(0), 60_000, &[0, 100, 300], 900, Some(at(8))).unwrap();
-        // Ten before the drawing begins, 40 in a minute, nobody, and 10 in the one that has just begun.
+        // Per minute: 10 before the chart starts, then 40, 0, and 10 in the current minute.
         chart.draw_let_in(-60_000, 60_000, &[10, 40, 0, 10], 40);
         let let_in = chart.let_in.clone().unwrap();
         assert_eq!(let_in.bars, "M36.0 20.0H74.4V95H36.0ZM132.0 76.2H170.4V95H132.0Z");
         assert_eq!(let_in.limit_at, 20);
-        // Two hours in one step: the mean; and a limit that was lowered since.
+        // A two-hour interval shows its mean, which exceeds a limit that was lowered later.
         chart.span = [0, 120 * MINUTE, 120 * MINUTE];
         chart.draw_let_in(0, 120 * MINUTE, &[4_800], 20);
         let let_in = chart.let_in.clone().unwrap();

@@ -1,4 +1,4 @@
-//! The seats: a list by section and row, the form for the best seats, and the current hold.
+//! The seat selection page: a list by section and row, the best-available form, and the current hold.
 
 use super::{Money, PriceGroup, SeatName, Show};
 use serde::Serialize;
@@ -16,11 +16,11 @@ pub struct Seats {
     pub sections: Vec<SectionLink>,
     /// The section whose rows are listed (`?section=`); `None` if the venue has only areas.
     pub open: Option<OpenSection>,
-    /// Places without numbers.
+    /// Standing areas.
     pub areas: Vec<Area>,
     /// Whether the page offers a field for a code.
     pub code: Code,
-    /// The seat ids that the visitor's code opens. Other visitors see them as not for sale.
+    /// The seat ids that the visitor's access code unlocks. Other visitors see them as not for sale.
     pub opened: Vec<u32>,
     /// Whether buyers have to confirm the need for wheelchair spaces and the seats beside them.
     pub asks_need: bool,
@@ -30,23 +30,23 @@ pub struct Seats {
     pub hold: Option<Hold>,
     /// The most seats that this visitor may have in one hold.
     pub max_seats: u32,
-    /// The address of the checkout. It is the same for every hold, so it is known before there is one.
+    /// The checkout URL. It does not depend on the hold, so it is known before a hold exists.
     pub pay_href: String,
-    /// Seconds left for shopping; `None` in a sale without a line.
+    /// Seconds left in the shopping session. `None` in a sale without a queue.
     pub session_left: Option<u64>,
 }
 
-/// Whether a code is useful: some seats may be reserved for a channel.
+/// The state of the access code field, for seats reserved for a channel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
 pub enum Code {
     /// No seats are reserved.
     Useless,
-    /// Some seats are reserved.
+    /// Some seats require an access code.
     Wanted,
-    /// The visitor has one.
+    /// The visitor has entered a valid code.
     Opened {
-        /// The channel that it opens.
+        /// The unlocked channel.
         channel: String,
     },
 }
@@ -66,20 +66,20 @@ pub struct OpenSection {
     /// Its name.
     pub name: String,
     pub(crate) rows: Vec<Row>,
-    /// The index in the section of the first row here.
+    /// The index within the section of this page's first row.
     pub(crate) first: usize,
     /// The index of the first row on the next page.
     pub(crate) next: Option<usize>,
-    /// Whether a row was cut because it is longer than a page.
+    /// Whether a row was truncated because it is longer than a page.
     pub(crate) cut: bool,
 }
 
 impl OpenSection {
-    /// The most seats that one page lists. A row with more is cut, and the page says so.
+    /// The maximum number of seats per page. A longer row is truncated, with a note on the page.
     pub const SEATS_MAX: usize = 1_500;
 
-    /// Takes as many `rows` as fit on a page. `rows` begins with row number `first` of the section (`?row=`). Not more
-    /// of them than needed are read, so pass an iterator such as `section.rows.iter().skip(first).map(…)`.
+    /// Takes as many `rows` as fit on a page. `rows` must start at row `first` of the section (`?row=`). It is consumed
+    /// lazily, so pass an iterator such as `section.rows.iter().skip(first).map(…)`.
     pub fn new(name: impl Into<String>, first: usize, rows: impl IntoIterator<Item = Row>) -> Self {
         let mut taken: Vec<Row> = Vec::new();
         let mut seats = 0;
@@ -139,7 +139,7 @@ pub enum SeatState {
     Taken,
 }
 
-/// Places without numbers.
+/// A standing area.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Area {
     /// Its name, which is its id.
@@ -153,7 +153,7 @@ pub struct Area {
 /// The form for the best seats.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct BestForm {
-    /// How many.
+    /// The number of seats.
     pub quantity: u32,
     /// The section; empty: any.
     pub section: String,
@@ -174,7 +174,7 @@ pub struct Hold {
     pub total: Money,
     /// Seconds left.
     pub left: u64,
-    /// By how many seconds it can be extended; `None` if it has reached its longest duration.
+    /// The seconds by which the hold can be extended. `None` at the maximum duration.
     pub extend_seconds: Option<u64>,
 }
 
@@ -191,13 +191,13 @@ pub enum HoldItem {
         /// Its price.
         price: Money,
     },
-    /// Places without numbers.
+    /// Standing places.
     Places {
         /// The area.
         area: String,
-        /// How many.
+        /// The number of places.
         quantity: u32,
-        /// Their price together.
+        /// The total price.
         price: Money,
     },
 }

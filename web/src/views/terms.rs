@@ -13,15 +13,15 @@ pub struct SaleTerms {
     pub zone: String,
     /// When the sale opens. Empty if an organiser opens it by hand.
     pub opens: String,
-    /// Set if it can no longer be changed.
+    /// Set if the opening time can no longer be changed.
     pub opens_fixed: Option<Fixed>,
-    /// When it ends.
+    /// When the sale ends.
     pub closes: String,
-    /// Set if it can no longer be changed.
+    /// Set if the closing time can no longer be changed.
     pub closes_fixed: Option<Fixed>,
     /// The most seats for one person.
     pub seats: String,
-    /// Minutes for choosing seats; `None` if there is no line.
+    /// Minutes for choosing seats. `None` without a queue.
     pub choose: Option<String>,
     /// Minutes for paying.
     pub minutes: String,

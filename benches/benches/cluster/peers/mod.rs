@@ -21,7 +21,7 @@ use vestibule_engine::GroupId;
 
 #[derive(Debug, Args)]
 pub(crate) struct Sizes {
-    /// Buyers at once, where holds go straight to a store.
+    /// Concurrent buyers for direct access to a store.
     #[arg(long, default_value_t = 1_024)]
     in_flight: u32,
     /// Connections, over HTTP.
@@ -30,7 +30,7 @@ pub(crate) struct Sizes {
     /// How long each figure is measured.
     #[arg(long, default_value_t = 3)]
     seconds: u64,
-    /// How often.
+    /// Number of rounds.
     #[arg(long, default_value_t = 3)]
     rounds: u32,
 }

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-/// Its user if this program is run by root, whom it refuses.
+/// The user id to use when run as root, because PostgreSQL refuses to run as root.
 const NOBODY: u32 = 65_534;
 /// It takes 100 connections, and gets slower with more.
 const CONNECTIONS_MAX: u32 = 64;
@@ -72,7 +72,7 @@ impl Postgres {
         command
     }
 
-    /// Holds and releases a second.
+    /// Measures holds and releases per second.
     pub(super) fn measure(&self, buyers: u32, span: Duration) -> f64 {
         let (clients, secs) = (buyers.min(CONNECTIONS_MAX).to_string(), span.as_secs().to_string());
         let mut command = self.client("pgbench");

@@ -1,5 +1,5 @@
-//! Where the processor time of a hold goes: alone and with a full pipe, over gRPC and over HTTP. Linux's `perf` samples
-//! the gateway, the nodes and the client while they work.
+//! CPU profile of a hold, with one and with many requests in flight, over gRPC and HTTP. Linux `perf` samples the
+//! gateway, the nodes and the client.
 
 mod stages;
 
@@ -28,7 +28,7 @@ pub(crate) struct Sizes {
 const PERIOD: Duration = Duration::from_micros(997);
 const GROUPS: u32 = 8;
 
-/// Who has worked, and on what.
+/// A process role and a category of work.
 type Stage = (&'static str, &'static str);
 
 /// One kind of load.

@@ -1,7 +1,7 @@
-//! Finds what differs between the calls that are made and the document.
+//! Finds the differences between the client's calls and the OpenAPI document.
 //!
-//! The client *knows* a member of an answer if some call fails when that member has the wrong type. So a `Value` or an
-//! `extra` that takes anything does not count.
+//! A response field counts as *covered* if some call fails when the field has the wrong type. A catch-all `Value` or
+//! `extra` therefore does not count.
 
 use super::recorder::Recorder;
 use super::schema::{Schema, ExampleValue, list};
@@ -15,7 +15,7 @@ use vestibule_client::{Client, Error, Settings};
 
 const JSON: &str = "application/json";
 
-/// Makes one call, and gives its result as `{:#?}` prints it.
+/// Makes one call and returns its result formatted with `{:#?}`.
 pub(super) type CallFn<'a> = &'a dyn Fn() -> LocalBoxFuture<'a, Result<String, Error>>;
 
 pub(super) struct Comparison<'a> {
@@ -25,7 +25,7 @@ pub(super) struct Comparison<'a> {
     /// The calls of the client that were made.
     made: BTreeSet<&'static str>,
     differences: BTreeSet<String>,
-    /// What some call has to cover, each in the words of the difference that it is if none does.
+    /// The items that some call must cover, each stored as the difference to report if none does.
     wanted: BTreeSet<String>,
     covered: BTreeSet<String>,
 }
@@ -68,14 +68,14 @@ impl<'a> Comparison<'a> {
         }
     }
 
-    /// Notes an argument of a call. A field that no argument sets is never sent, so nothing would check it.
+    /// Records an argument of a call. A field that no argument sets is never sent, so nothing would check it.
     pub(super) fn argument(&mut self, printed: &str) {
         for (field, is_set) in fields(printed) {
             self.require_coverage(format!("{field} is never set in every_call.rs"), is_set);
         }
     }
 
-    /// All differences, once every one of `calls` should have been made.
+    /// Returns all differences, including any of `calls` that was never made.
     pub(super) fn finish(mut self, calls: &[String]) -> BTreeSet<String> {
         assert!(
             self.made.iter().all(|made| calls.iter().any(|call| call == made)),
@@ -134,7 +134,7 @@ impl<'a> Comparison<'a> {
         Ok(())
     }
 
-    /// Has a call read one of its responses. Where that has several forms, the call has to read one of them.
+    /// Checks that a call can parse a documented response. Of several alternative schemas, one must parse.
     async fn response(
         &mut self,
         name: &str,
@@ -159,19 +159,19 @@ impl<'a> Comparison<'a> {
         }
     }
 
-    /// Has a call read an answer with every member, and then every variation of it at one spot.
+    /// Feeds a call a response with every field, then every variation that changes a single value.
     async fn check_variations(&mut self, make: CallFn<'_>, status: StatusCode, schema: &Schema<'_>) -> Result<(), String> {
         let (full, spots) = schema.example();
         self.wanted.extend(spots.iter().map(|spot| format!("{} is not known", spot.name)));
         let read = self.call_with_response(make, status, &full).await?;
         let result = read.split(|letter: char| !letter.is_alphanumeric()).find(|word| !word.is_empty()).unwrap_or("()");
-        // The example has nothing empty, so what is empty in the result did not come from it.
+        // The example has no empty values, so an empty field in the result was not read from it.
         let empty = fields(&read).into_iter().filter(|(_, is_set)| !is_set);
         self.differences.extend(empty.map(|(field, _)| format!("{field} is not described")));
 
         for ExampleValue { pointer, name, is_optional, is_nullable, is_open, values } in spots {
             let with = |value| with_value_at(&full, &pointer, value);
-            // An open object has no members to know, so it is known if it shows in the result.
+            // A free-form object has no fields to check, so it is covered if a change shows in the result.
             let wrong = if is_open { json!({"changed": 1}) } else { wrong_type(full.pointer(&pointer).unwrap()) };
             let is_known = match self.call_with_response(make, status, &with(Some(wrong))).await {
                 Ok(other) => is_open && other != read,
@@ -194,7 +194,7 @@ impl<'a> Comparison<'a> {
         Ok(())
     }
 
-    /// What a call makes of an answer, or why it cannot read it.
+    /// The call's parsed result for this response, or its parse error.
     async fn call_with_response(&self, make: CallFn<'_>, status: StatusCode, body: &Value) -> Result<String, String> {
         self.recorder.answer(status, body);
         match make().await {
@@ -227,7 +227,7 @@ fn id(operation: &Value) -> &str {
     operation["operationId"].as_str().unwrap()
 }
 
-/// Whether a path fits a template. In `every_call` the id for `{hold}` is `hold_1`, so ids in wrong places do not fit.
+/// Whether a path matches a template. `every_call` uses `hold_1` for `{hold}`, so misplaced ids do not match.
 fn matches_template(template: &str, path: &str) -> bool {
     let fits = |(wanted, part): (&str, &str)| match wanted.strip_prefix('{').and_then(|rest| rest.strip_suffix('}')) {
         Some("id") => part.parse::<u64>().is_ok(),
@@ -237,7 +237,7 @@ fn matches_template(template: &str, path: &str) -> bool {
     template.split('/').count() == path.split('/').count() && template.split('/').zip(path.split('/')).all(fits)
 }
 
-/// The fields in what `{:#?}` printed, such as `Hold::seats`, and whether each has a value other than its default.
+/// The fields in `{:#?}` output, such as `Hold::seats`, and whether each has a non-default value.
 fn fields(printed: &str) -> Vec<(String, bool)> {
     let (mut fields, mut types) = (Vec::new(), Vec::new());
     for line in printed.lines().map(str::trim) {
@@ -258,7 +258,7 @@ fn wrong_type(value: &Value) -> Value {
     if value.is_boolean() { json!(1) } else { json!(true) }
 }
 
-/// A copy with another value at one spot, or without that member.
+/// A copy of `full` with the value at `pointer` replaced or removed.
 fn with_value_at(full: &Value, pointer: &str, value: Option<Value>) -> Value {
     let mut copy = full.clone();
     if let Some(value) = value {

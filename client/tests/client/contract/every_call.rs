@@ -1,4 +1,4 @@
-//! Every call of the client. One whose request has optional parts is made with all of them, and with none.
+//! Exercises every client call. A call with optional fields is made once with all of them and once with none.
 
 use super::comparison::{Comparison, CallFn};
 use bytes::Bytes;
@@ -10,7 +10,7 @@ use std::fmt::Debug;
 use time::OffsetDateTime;
 use vestibule_client::*;
 
-/// A request with some of its members set.
+/// Builds a request with some fields set.
 macro_rules! with {
     ($request:expr, $($member:ident: $value:expr),+ $(,)?) => {{
         let mut request = $request;
@@ -423,7 +423,7 @@ pub(super) async fn make(comparison: &mut Comparison<'_>) {
     arguments.take().iter().for_each(|printed| comparison.argument(printed));
 }
 
-/// Passes an argument on, and keeps it as `{:#?}` prints it.
+/// Records an argument's `{:#?}` output and returns the argument.
 fn record_argument<T: Debug>(argument: T, arguments: &RefCell<BTreeSet<String>>) -> T {
     arguments.borrow_mut().insert(format!("{argument:#?}"));
     argument

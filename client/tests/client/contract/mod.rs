@@ -1,8 +1,8 @@
-//! Compares all of the client with the OpenAPI document, in both directions.
+//! Contract test: compares the client with the OpenAPI document, in both directions.
 //!
-//! Every call of the client (`every_call`) is made against a server that records it (`recorder`). What it sends is
-//! checked against the document, and it gets answers that are made from the document (`schema`). `comparison` lists
-//! what differs. That list has to be [`EXCEPTIONS`], no more and no less.
+//! Every client call (`every_call`) is made against a recording server (`recorder`). Requests are validated against the
+//! document, and responses are generated from it (`schema`). `comparison` lists the differences, which must equal
+//! [`EXCEPTIONS`] exactly.
 
 mod comparison;
 mod every_call;
@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::Path;
 
-/// Where the client and the document differ on purpose: the reason, and the differences.
+/// Intended differences between the client and the document, grouped by reason.
 const EXCEPTIONS: &[(&str, &[&str])] = &[
     ("Streams are for browsers; the client polls.", &["no call for watchLine", "no call for watchSeats"]),
     ("Metrics are text for Prometheus.", &["no call for getMetrics"]),
@@ -48,7 +48,7 @@ const EXCEPTIONS: &[(&str, &[&str])] = &[
     ),
 ];
 
-/// The groups of the document of which the client has no call.
+/// The OpenAPI tags that the client does not implement.
 const UNSUPPORTED_TAGS: [&str; 6] = ["Signing in", "Accounts", "Teams", "Programs", "Fair places", "Organisations"];
 
 /// The OpenAPI document.
@@ -73,7 +73,7 @@ async fn each_kind_of_difference_is_found() {
     let drafts = paths["/api/v1/drafts"]["get"]["parameters"].as_array_mut().unwrap();
     drafts.push(json!({"name": "venue", "in": "query", "schema": {"type": "string"}}));
     let schemas = &mut document["components"]["schemas"];
-    // `Order` keeps unknown members in `extra`, which does not count as knowing them.
+    // `Order` keeps unknown fields in `extra`, which does not count as covering them.
     schemas["Order"]["properties"]["note"] = json!({"type": "string"});
     schemas["Link"]["required"] = json!(["expiresAt"]);
     schemas["Receipt"]["properties"].as_object_mut().unwrap().remove("place");
@@ -99,7 +99,7 @@ async fn each_kind_of_difference_is_found() {
     .assert_eq(&found.join("\n"));
 }
 
-/// Everything in which the client and the document differ.
+/// All differences between the client and the document.
 async fn differences(document: &Value) -> BTreeSet<String> {
     let mut comparison = Comparison::new(document).await;
     every_call::make(&mut comparison).await;

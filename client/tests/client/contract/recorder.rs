@@ -1,4 +1,4 @@
-//! A server that gives the answer that it was told to give, and keeps the last request.
+//! A mock server that returns a preset response and records the last request.
 
 use axum::Router;
 use axum::body::to_bytes;
@@ -19,7 +19,7 @@ struct Exchange {
 }
 
 impl Recorder {
-    /// Starts it, and returns its URL as well.
+    /// Starts the server and also returns its URL.
     pub(super) async fn start() -> (Self, String) {
         let recorder = Self::default();
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
@@ -29,7 +29,7 @@ impl Recorder {
         (recorder, url)
     }
 
-    /// Sets the answer to all requests from now on, and forgets the last one. `null` is an empty body.
+    /// Sets the response to all further requests and clears the recorded request. `null` is an empty body.
     pub(super) fn answer(&self, status: StatusCode, body: &Value) {
         let body = if body.is_null() { String::new() } else { body.to_string() };
         *self.0.lock().unwrap() = Exchange { request: None, answer: (status, body) };

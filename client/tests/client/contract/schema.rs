@@ -1,6 +1,6 @@
-//! Reads the schemas of the document: checks a request against one, and makes an answer from one.
+//! Validates requests against the OpenAPI schemas, and generates example responses from them.
 //!
-//! A member is named by its schema and its own name: `Order.email`.
+//! A field is identified by schema and field name: `Order.email`.
 
 use serde_json::{Map, Value, json};
 use std::collections::BTreeSet;
@@ -15,16 +15,16 @@ pub(super) struct Schema<'a> {
     name: String,
 }
 
-/// A value in an example: a member, an item of an array, or an entry of a map.
+/// A value in an example: an object field, an array item or a map entry.
 pub(super) struct ExampleValue {
     /// Where it is in the example, as a JSON pointer.
     pub(super) pointer: String,
     pub(super) name: String,
     pub(super) is_optional: bool,
     pub(super) is_nullable: bool,
-    /// Whether it is an object whose members the document leaves open.
+    /// Whether the value is a free-form object.
     pub(super) is_open: bool,
-    /// The values that it can have, if they are listed.
+    /// The allowed values, for an enum.
     pub(super) values: Vec<Value>,
 }
 
@@ -38,7 +38,7 @@ impl<'a> Schema<'a> {
         }
     }
 
-    /// The schemas of which a value fits one, without that of `null`.
+    /// The alternative schemas, excluding `null`.
     pub(super) fn forms(&self) -> Vec<Self> {
         if self.alternatives().is_empty() {
             return vec![self.clone()];
@@ -46,7 +46,7 @@ impl<'a> Schema<'a> {
         self.alternatives().iter().filter(|form| form.types() != ["null"]).flat_map(Self::forms).collect()
     }
 
-    /// The names of all members, at any depth.
+    /// The names of all fields, at any depth.
     pub(super) fn member_names(&self) -> BTreeSet<String> {
         let mut names: BTreeSet<_> = self.members().map(|(key, _)| self.name_of(key)).collect();
         let inner = self.members().map(|(_, member)| member).chain(self.item()).chain(self.alternatives());
@@ -54,7 +54,7 @@ impl<'a> Schema<'a> {
         names
     }
 
-    /// Checks a value, except against a `pattern`. Returns the names of the members that it sets, or why it is refused.
+    /// Validates a value, ignoring `pattern`. Returns the names of the fields that it sets.
     pub(super) fn validate(&self, value: &Value) -> Result<BTreeSet<String>, String> {
         if !self.alternatives().is_empty() {
             let (fit, unfit): (Vec<_>, Vec<_>) =
@@ -84,7 +84,7 @@ impl<'a> Schema<'a> {
         Ok(set)
     }
 
-    /// An example with every member, and all its spots. Nothing in it is `null`, empty, zero or `false`.
+    /// An example with every field, and the locations of all its values. No value is `null`, empty, zero or `false`.
     pub(super) fn example(&self) -> (Value, Vec<ExampleValue>) {
         let mut spots = Vec::new();
         (self.fill("", &mut spots), spots)
@@ -114,7 +114,7 @@ impl<'a> Schema<'a> {
                 for (key, member) in self.members() {
                     object.insert(key.clone(), inner(key, self.name_of(key), member, !self.requires(key)));
                 }
-                // A map gets one entry. Anything else gets a member that nobody knows, since bodies may grow.
+                // A map gets one entry. Other objects get an unknown field, since bodies may grow.
                 let entry = self.item().map(|entry| inner("other", format!("{}[]", self.name), entry, false));
                 object.insert("other".to_owned(), entry.unwrap_or(json!(1)));
                 object.into()
@@ -123,7 +123,7 @@ impl<'a> Schema<'a> {
         }
     }
 
-    /// Whether the type and the size of a value fit, whatever is inside it.
+    /// Checks a value's type and size, but not its contents.
     fn allows(&self, value: &Value) -> bool {
         let within = |size: f64, min: &str, max: &str| {
             self.json[min].as_f64().is_none_or(|min| size >= min)

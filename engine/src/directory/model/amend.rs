@@ -1,10 +1,10 @@
-//! Other starts, and profiles.
+//! Model of rescheduling and profile changes.
 
 use super::{Model, check_len, check_typed};
 use crate::*;
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_amend(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             DirectoryCommand::MoveShowtime(ask) => self.move_showtime(ask),
@@ -67,7 +67,7 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    /// What all changes of a profile come to.
+    /// The profile after all its changes.
     pub(super) fn profile(&self, of: ProfileOf) -> Profile {
         let is_deleted = matches!(of, ProfileOf::Event(id) if !self.events.contains_key(&id));
         let changes = self.profile_changes.iter().filter(|change| change.of == of && !is_deleted);

@@ -13,7 +13,7 @@ impl ModelVenue {
 }
 
 impl Model {
-    /// Every query about everything that exists, and about a few things that do not.
+    /// Every query for every existing entity, and for a few nonexistent ones.
     pub(super) fn questions(&self, dice: &mut SeededRng) -> Vec<DirectoryQuery> {
         let mut questions = vec![
             DirectoryQuery::Provisioning,
@@ -181,7 +181,7 @@ impl Model {
         }
     }
 
-    /// The whole catalogue as gateways copy it, and the events that have only drafts.
+    /// The whole catalogue as gateways cache it, and the events that have only drafts.
     pub(super) fn catalogue(&self) -> (Vec<CatalogueEvent>, Vec<EventId>) {
         let starts_of = |event: EventId| {
             let of_event = self.showtimes.iter().filter(|record| record.event == event);
@@ -243,7 +243,7 @@ impl Model {
     }
 }
 
-/// A filter that some events pass.
+/// A random filter that matches some events.
 fn filter(dice: &mut SeededRng) -> EventFilter {
     let text = |dice: &mut SeededRng| dice.pick(&[None, None, None, Some("a"), Some("É"), Some("")]).map(str::to_owned);
     EventFilter {

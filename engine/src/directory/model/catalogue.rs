@@ -13,7 +13,7 @@ fn index_of(number: u64) -> usize {
     (number as usize).wrapping_sub(1)
 }
 
-/// Uses the layout's own check, which has tests of its own.
+/// Reuses the layout's validation, which is tested separately.
 fn check_map(map: &SeatMap, level: Level) -> Result<(), Refusal> {
     map.check_by(Rules::at(level)).map_err(|error| bounds("plan", error.to_string()))
 }
@@ -49,7 +49,7 @@ pub(super) fn check_each_price(prices: &[Money]) -> Result<(), Refusal> {
 }
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_catalogue(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             DirectoryCommand::CreateOrganisation(ask) => self.create_organisation(ask),
@@ -203,7 +203,7 @@ impl Model {
     }
 
     pub(super) fn schedule_showtime(&mut self, ask: &ScheduleShowtime, said: &DeclaredOverlaps) -> Result<Outcome, Refusal> {
-        // The settings have a check of their own, with tests of its own.
+        // Reuses the settings' validation, which is tested separately.
         ask.sale.validate()?;
         check_each_price(&ask.prices)?;
         let venue = self.venues.get(index_of(ask.venue.0)).ok_or(Refusal::NoSuchVenue)?.record.clone();

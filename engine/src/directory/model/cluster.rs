@@ -12,7 +12,7 @@ fn check_key(key: &TokenKey) -> Result<(), Refusal> {
 }
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_cluster(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             DirectoryCommand::SetGroups(ask) => self.set_groups(ask),
@@ -92,7 +92,7 @@ impl Model {
     }
 
     pub(super) fn rotate_token_key(&mut self, ask: &RotateTokenKey) -> Result<Outcome, Refusal> {
-        // A key that exists already, equal in every field, is not a new one.
+        // Adding a key that is identical to an existing one is a no-op.
         let new = ask.add.as_ref().filter(|key| !self.keys.contains(key));
         let mut keys = self.keys.clone();
         if let Some(key) = new {

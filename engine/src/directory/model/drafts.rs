@@ -6,7 +6,7 @@ use super::{Model, bounds, check_len, check_room, check_version};
 use crate::*;
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_drafts(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             DirectoryCommand::PutDraft(ask) => self.put_draft(ask),

@@ -1,31 +1,31 @@
-//! What every group has: remembered requests, limits, sinks, and the events that are kept.
+//! Model of the state that every group has: idempotency records, limits, sinks and retained events.
 
 use super::{Model, bounds, check_len, check_room};
 use crate::*;
 
-/// A request that was answered.
+/// An idempotency record.
 #[derive(Debug, Clone)]
 pub(super) struct Answered {
     id: RequestId,
     at: Timestamp,
     command: DirectoryCommand,
     result: Result<Outcome, Refusal>,
-    /// Bytes of id, body and time, then of the result.
+    /// The size in bytes of the id, body, time and result.
     len: u64,
 }
 
-/// A reader of events.
+/// An event consumer.
 #[derive(Debug, Clone)]
 pub(super) struct ModelSink {
     acknowledged: Sequence,
-    /// Events that it has not acknowledged were forgotten.
+    /// Whether events were pruned before the sink acknowledged them.
     is_lapsed: bool,
 }
 
-/// Events are forgotten in pages of this many.
+/// Events are pruned in pages of this size.
 const PAGE: u64 = 256;
 
-/// The mean size in bytes of a request or an event. This times the highest number allowed limits their bytes.
+/// The mean size in bytes of a request or an event. The byte limit is this size times the count limit.
 const MEAN: u64 = 512;
 
 /// Indexes into [`Model::limits`].
@@ -34,7 +34,7 @@ const REQUEST_AGE_MAX: usize = 1;
 const EVENT_AGE_MIN: usize = 2;
 const EVENTS_MAX: usize = 3;
 
-/// The planned command by itself.
+/// Unwraps the planned command.
 fn planned(planned: &Planned) -> DirectoryCommand {
     match planned.clone() {
         Planned::Showtime(ask) => DirectoryCommand::ScheduleShowtime(ask),
@@ -69,7 +69,7 @@ fn is_same(one: &DirectoryCommand, other: &DirectoryCommand) -> bool {
 }
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_group(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             DirectoryCommand::Tick => Ok(Outcome::Done),
@@ -83,7 +83,7 @@ impl Model {
         result.map(Some)
     }
 
-    /// The remembered reply to a request that was answered before.
+    /// The stored reply, if the request is a retry.
     pub(super) fn replay_reply(&self, envelope: &Envelope<DirectoryCommand>) -> Option<Reply> {
         let index = self.answered.iter().rposition(|known| Some(known.id) == envelope.request)?;
         let known = self.answered.get(index).filter(|_| self.is_known(index))?;
@@ -101,7 +101,7 @@ impl Model {
         }
     }
 
-    /// Whether a request is still remembered: neither too old nor beyond the limits.
+    /// Whether an idempotency record is still valid: neither expired nor beyond the limits.
     fn is_known(&self, index: usize) -> bool {
         let rest = &self.answered[index..];
         let is_old = rest[0].at.0 + self.limits[REQUEST_AGE_MAX] <= self.now.0;
@@ -110,7 +110,7 @@ impl Model {
         !(is_old || rest.len() as u64 > max || len > max * MEAN)
     }
 
-    /// Forgets a few requests that are too old or too many.
+    /// Evicts a few idempotency records that have expired or exceed the limits.
     pub(super) fn forget_requests(&mut self) {
         for _ in 0..self.bounds.requests_evicted_max {
             if self.answered.is_empty() || self.is_known(0) {
@@ -120,9 +120,9 @@ impl Model {
         }
     }
 
-    /// Forgets events that are too old or too many.
+    /// Prunes events that are too old or exceed the limits.
     pub(super) fn forget(&mut self) {
-        // Page by page, as long as the oldest page is old and no sink needs it, or the limits are exceeded.
+        // Drop the oldest page while it is expired and no sink needs it, or while the limits are exceeded.
         loop {
             let end = (self.forgotten / PAGE + 1) * PAGE;
             let last = self.records.get(end as usize - 1);
@@ -224,7 +224,7 @@ impl Model {
         self.records.len() as u64
     }
 
-    /// Events from a number on, or the oldest number that is kept.
+    /// The events starting at `from`. If they were pruned, fails with the oldest retained sequence number.
     pub(super) fn events(&self, from: Sequence) -> Result<&[EventRecord], Sequence> {
         let skipped = from.saturating_sub(1);
         if skipped < self.forgotten {

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 fn check_email(email: &str) -> Result<(), Refusal> {
     check_len("email", email, 3, 254)?;
-    // An `@` with something before and after it, and nothing invisible.
+    // Requires an `@` with text on both sides, and no invisible characters.
     let is_inside = email.char_indices().any(|(index, letter)| {
         let (before, after) = (&email[..index], &email[index + letter.len_utf8()..]);
         letter == '@' && before.chars().any(|c| c != '@') && after.chars().any(|c| c != '@')
@@ -18,7 +18,7 @@ fn check_email(email: &str) -> Result<(), Refusal> {
 }
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_people(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             DirectoryCommand::CreateUser(ask) => self.create_user(ask),

@@ -2,7 +2,7 @@
 //! nothing derived and nothing counted in advance. After every command, replies, events, answers and audit of the
 //! machine must equal those of the model.
 //!
-//! The commands are sorted by topic into [`catalogue`], [`drafts`], [`overlap`], [`amend`], [`settings`], [`people`],
+//! The commands are sorted by topic into [`catalogue`], [`drafts`], [`overlap`], [`amend`], [`settings`], [`identity`],
 //! [`staff`], [`cluster`], [`groups`] and [`group`]. In tests, `answers` answers queries, and `random` plays random commands to machine and
 //! model side by side.
 
@@ -62,15 +62,15 @@ impl crate::model::Model for Model {
 /// The whole directory.
 #[derive(Debug, Clone)]
 pub struct Model {
-    /// Those of the machine that it is held against.
+    /// The bounds of the state machine under comparison.
     bounds: Bounds,
     pub(super) now: Timestamp,
     pub(super) groups: u32,
-    /// The number of groups that was asked for last.
+    /// The most recently requested group count.
     planned: u32,
-    /// Each time that a group was kept or given back, the newest last.
+    /// Every reservation or release of a group, newest last.
     kept: Vec<GroupReservation>,
-    /// Drafts whose showtimes got other ids, with those.
+    /// The draft id and showtime id of each draft that was published under a different id.
     renamed: Vec<(ShowtimeId, ShowtimeId)>,
     pub(super) keys: Vec<TokenKey>,
     pub(super) keys_version: u64,
@@ -80,16 +80,16 @@ pub struct Model {
     pub(super) organisations: Vec<OrganisationRecord>,
     pub(super) venues: Vec<ModelVenue>,
     pub(super) events: BTreeMap<EventId, EventEntry>,
-    /// The number of the event made last, removed or not.
+    /// The number of the most recently created event, even if it was deleted.
     pub(super) events_made: u64,
     pub(super) showtimes: Vec<ShowtimeRecord>,
     pub(super) drafts: Vec<DraftRecord>,
-    /// The hours of every showtime that was scheduled with them, active or not.
+    /// The accessible-seating hours of every showtime that was scheduled with them, active or not.
     accessible_hours: BTreeMap<ShowtimeId, u32>,
     originals: BTreeMap<ShowtimeId, ShowtimeId>,
-    /// Showtimes that were replaced, each with the one that took its place.
+    /// Replaced showtimes, each with its replacement.
     successors: Vec<(ShowtimeId, ShowtimeId)>,
-    /// Every move and every change of a profile, the newest last.
+    /// Every rescheduling and profile change, newest last.
     moves: Vec<(ShowtimeId, Move)>,
     profile_changes: Vec<ChangeProfile>,
     /// Every change of a setting, the newest last.
@@ -97,23 +97,23 @@ pub struct Model {
     /// New showtimes get higher numbers than this.
     showtimes_made: u64,
     pub(super) users: Vec<UserRecord>,
-    /// The machine's own: `people/tests` has its rules.
+    /// The production type, not a model: `identity/tests` covers its rules.
     roster: crate::identity::roster::Roster,
     pub(super) nodes: BTreeMap<NodeNumber, NodeRecord>,
     pub(super) placements: BTreeMap<GroupId, PlacementRecord>,
-    /// Remembered requests, oldest first.
+    /// Idempotency records, oldest first.
     answered: Vec<Answered>,
     limits: [u64; 5],
     sinks: BTreeMap<String, ModelSink>,
     /// All events ever recorded: event n is at index n - 1.
     records: Vec<EventRecord>,
-    /// The bytes that each event takes.
+    /// The size of each event in bytes.
     record_lens: Vec<u64>,
-    /// How many of them are no longer kept.
+    /// The number of pruned events.
     forgotten: u64,
     /// The level of the group.
     pub(crate) level: Level,
-    /// The name of the history, or 0.
+    /// The history id, or 0 if unset.
     pub(crate) history: u64,
 }
 
@@ -138,7 +138,7 @@ fn check_typed(level: Level, field: &str, text: &str, min: usize, max: usize) ->
     Ok(())
 }
 
-/// The same for a text that may be missing.
+/// Like `check_len`, for an optional text.
 fn check_given(field: &str, text: Option<&String>, min: usize, max: usize) -> Result<(), Refusal> {
     text.map_or(Ok(()), |text| check_len(field, text, min, max))
 }

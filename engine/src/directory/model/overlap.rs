@@ -1,9 +1,9 @@
-//! Showtimes of one venue at one time.
+//! Overlapping showtimes at one venue.
 
 use super::{Model, bounds};
 use crate::*;
 
-/// What a command says of other showtimes.
+/// The overlaps that a command declares.
 #[derive(Default)]
 pub(super) struct DeclaredOverlaps {
     is_strict: bool,
@@ -18,7 +18,7 @@ fn between(one: Timestamp, other: Timestamp) -> u64 {
 }
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_overlap(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             DirectoryCommand::ScheduleOverlapping(ask) => self.schedule_overlapping(ask),

@@ -1,8 +1,8 @@
-//! Random commands to machine and model; a failure shrinks to a short list.
+//! Model-based tests: applies random commands to the state machine and its model, and shrinks a failing run.
 //!
-//! Runs are short, so that reply, events, every answer and all invariants can be compared after every command. At
-//! random points the changes are drained into a store, as a checkpoint does, or the machine is rebuilt from that store
-//! and the commands since: it must be the same to the byte, and goes on.
+//! Runs are small, so that replies, events, query results and invariants can be compared after every command. At random
+//! points the changes are drained into a store, as in a checkpoint, or the machine is rebuilt from that store and the
+//! later commands. The rebuilt machine must be byte-identical, and the run continues with it.
 
 use super::Model;
 use crate::bounds::Bounds;
@@ -13,11 +13,11 @@ use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 
-/// This command has runs of its own, with these seeds.
+/// This command is tested in separate runs, with the seeds below.
 const STAFF: &str = "Staff";
 const STAFF_SEEDS: std::ops::Range<u64> = 10_000..10_040;
 
-/// One move of a run.
+/// One step of a run.
 #[derive(Debug, Clone)]
 enum Move {
     Apply(Timestamp, Box<Envelope<DirectoryCommand>>),
@@ -29,8 +29,7 @@ enum Move {
     Restart,
 }
 
-/// Counts what happened in the runs: commands granted, refusals by reason, and so on. What never happened was not
-/// tested.
+/// Coverage counters for commands, refusals and events. A case that never occurred was not tested.
 #[derive(Debug, Default)]
 struct Tally {
     commands: u64,
@@ -47,12 +46,12 @@ struct Tally {
 struct Pair {
     directory: Directory,
     model: Model,
-    /// The drained rows, and the moves since.
+    /// The drained rows, and the steps since the last drain.
     stored: DirtyRows,
     since: Vec<Move>,
-    /// A copy of the catalogue, as gateways keep it.
+    /// A catalogue cache like a gateway's.
     copy: CatalogueCopy,
-    /// Draws the queries.
+    /// The source of randomness for queries.
     dice: SeededRng,
 }
 
@@ -65,7 +64,7 @@ struct CatalogueCopy {
 }
 
 impl CatalogueCopy {
-    /// Takes over what has changed; everything, if the changes are not known any more.
+    /// Applies the changes, or reloads everything if they are no longer available.
     fn follow(&mut self, directory: &Directory) {
         loop {
             let query = DirectoryQuery::CatalogueSince { history: self.history, sequence: self.sequence };
@@ -187,7 +186,7 @@ impl Pair {
         Ok(())
     }
 
-    /// Compares the answers to all queries, and a copy of the catalogue, which must never miss a change.
+    /// Compares all query results, and the catalogue cache, which must never miss a change.
     fn compare_answers(&mut self, tally: &mut Tally) -> Result<(), String> {
         self.copy.follow(&self.directory);
         let (events, planned) = self.model.catalogue();
@@ -206,7 +205,7 @@ impl Pair {
     }
 }
 
-/// Shrinks a failing run: leaves moves out as long as it still fails.
+/// Shrinks a failing run by removing steps while it still fails.
 fn shrink(mut moves: Vec<Move>, mut reason: String, bounds: Bounds) -> (Vec<Move>, String) {
     let fails = |moves: &[Move]| {
         let (mut pair, mut tally) = (Pair::new(bounds), Tally::default());
@@ -234,7 +233,7 @@ fn shrink(mut moves: Vec<Move>, mut reason: String, bounds: Bounds) -> (Vec<Move
     }
 }
 
-/// A move as text, for the report of a failure. It includes private data of users, which `Debug` leaves out.
+/// Formats a step for a failure report. Includes users' private data, which `Debug` omits.
 fn describe(step: &Move) -> String {
     let Move::Apply(at, envelope) = step else { return format!("{step:?}") };
     let private = match &envelope.command {
@@ -247,18 +246,18 @@ fn describe(step: &Move) -> String {
     format!("{at} {:?} {:?}{private}", envelope.request.map(|id| id.0), envelope.command)
 }
 
-/// A key of each algorithm in turn.
+/// A key whose algorithm alternates with `number`.
 fn plain_key(number: usize) -> TokenKey {
     let algorithm = [KeyAlgorithm::Rs256, KeyAlgorithm::Ed25519][number % 2];
     TokenKey { kid: format!("k{number}"), algorithm, der: vec![1], created_at: Timestamp(1) }
 }
 
-/// Makes the commands of a run, one after the other.
+/// Generates the commands of a run.
 struct CommandGenerator {
     dice: SeededRng,
     at: u64,
     made: Vec<Envelope<DirectoryCommand>>,
-    /// Commands that come next, the last one first.
+    /// A stack of commands to issue next.
     planned: Vec<Envelope<DirectoryCommand>>,
     /// One of each command, and more copies of those that this run favours.
     kinds: Vec<DirectoryCommand>,
@@ -287,7 +286,7 @@ impl CommandGenerator {
             let acknowledge = |sequence| AcknowledgeEvents { sink: "sink 1".into(), sequence };
             planned.extend((1..=5).map(acknowledge).map(DirectoryCommand::AcknowledgeEvents));
         } else if !dice.one_in(4) {
-            // Most runs begin with an organisation, a venue and an event; now and then without groups.
+            // Most runs begin with an organisation, a venue and an event; occasionally without groups.
             let has_groups = !dice.one_in(12);
             let furniture = samples.iter().filter(|command| match command {
                 DirectoryCommand::SetGroups(_) => has_groups,
@@ -307,21 +306,21 @@ impl CommandGenerator {
         if is_long {
             like(|command| matches!(command, DirectoryCommand::AcknowledgeEvents(_)));
         } else if seed % 20 < 2 {
-            // So many sinks and keys that there is hardly room for another.
+            // Fill sinks and keys almost to their limits.
             let sink = |number| DirectoryCommand::RegisterSink(RegisterSink { sink: format!("full {number}") });
             planned.extend((0..98).map(sink));
             planned.push(DirectoryCommand::PutTokenKeys(PutTokenKeys { keys: (0..16).map(plain_key).collect() }));
             like(|command| matches!(command, DirectoryCommand::RegisterSink(_) | DirectoryCommand::RotateTokenKey(_)));
         } else if seed % 20 < 4 {
-            // Many nodes, for the same reason.
+            // Register many nodes, to reach their limit too.
             like(|command| matches!(command, DirectoryCommand::RegisterNode(_)));
         } else if seed % 20 >= 18 {
-            // Hot sales, which meet in the few groups.
+            // Hot sales, which compete for the few groups.
             like(|command| {
                 matches!(command, DirectoryCommand::KeepGroup(_) | DirectoryCommand::ScheduleOverlapping(_))
             });
         } else if seed % 80 < 6 {
-            // And many settings.
+            // Store many settings.
             like(|command| matches!(command, DirectoryCommand::PutSetting(_)));
         }
         let envelope = |(command, number)| Envelope { request: is_long.then_some(RequestId(number)), command };
@@ -374,10 +373,10 @@ impl CommandGenerator {
     }
 }
 
-/// Plays random commands from one seed. A failure panics with the shortest list that still fails.
+/// Runs random commands from one seed. On failure, panics with the shortest failing sequence.
 fn run(seed: u64, count: u64, tally: &mut Tally) {
     let mut maker = CommandGenerator::new(seed, count > 1_000);
-    // Some runs have the bounds of the product; the others reach theirs.
+    // Some runs use the production bounds. The others use bounds small enough to reach.
     let bounds = if seed % 50 >= 48 { Bounds::PRODUCTION } else { Bounds::SMALL };
     let mut pair = Pair::new(bounds);
     let mut moves = Vec::new();
@@ -419,19 +418,19 @@ fn run_seeds(seeds: impl Iterator<Item = u64>) -> Tally {
     tally
 }
 
-/// Half of the seeds; the halves run side by side. Together they play over 100,000 commands.
+/// Runs half of the seeds, so that two tests can run in parallel. Together they apply over 100,000 commands.
 fn half(number: u64) {
     let tally = run_seeds((number..2_200).step_by(2));
     assert!(tally.commands >= 50_000, "{} commands", tally.commands);
     assert_eq!(tally.granted.len() + 1, variants::<DirectoryCommand>().len(), "commands granted: {:?}", tally.granted);
     assert!(tally.granted.values().all(|&count| count >= 100), "some were hardly granted: {:?}", tally.granted);
-    // All but the two for copies of the catalogue.
+    // Every query was used, except the two that feed catalogue caches.
     assert_eq!(tally.questions.len() + 2, variants::<DirectoryQuery>().len(), "questions: {:?}", tally.questions);
-    // Every refusal that happened is in the table of precedence.
+    // Every observed refusal is in the precedence table.
     let refused: BTreeSet<_> = tally.refused.keys().cloned().collect();
     let unknown = crate::precedence::unknown(&refused, &precedence::reasons());
     assert!(unknown.is_empty(), "refusals that the table of precedence lacks: {unknown:?}");
-    // And every refusal of that table has happened.
+    // Every refusal in the precedence table was observed.
     let reused = tally.refused.iter().filter(|((_, refusal), _)| refusal == "RequestIdReused");
     assert!(reused.map(|(_, count)| count).sum::<u64>() >= 50, "{:?}", tally.refused);
     let hardly: Vec<_> = precedence::reasons()

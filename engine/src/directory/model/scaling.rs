@@ -1,13 +1,13 @@
-//! Groups that are planned or kept, and the group of each new showtime.
+//! Model of scaling: planned and reserved groups, and the choice of group for a new showtime.
 
 use super::{Model, bounds};
 use crate::*;
 
-/// The group of a new showtime, and whether it is kept for it.
+/// The group of a new showtime, and whether the group is reserved for that showtime.
 pub(super) type Choice = (GroupId, bool);
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_groups(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         match command {
             DirectoryCommand::PlanGroups(PlanGroups { count }) => {
@@ -39,7 +39,7 @@ impl Model {
         Ok(Some(Outcome::Done))
     }
 
-    /// How many groups there are, with the planned ones.
+    /// The number of groups, including planned ones.
     pub(in crate::directory) fn all_groups(&self) -> u32 {
         self.groups.max(self.planned)
     }
@@ -69,20 +69,20 @@ impl Model {
         self.showtimes.iter().filter(of_group).count() as u64
     }
 
-    /// The showtimes that have not begun and the drafts of a group, except one.
+    /// Counts a group's upcoming showtimes and drafts, excluding `except`.
     fn to_come(&self, group: GroupId, except: Option<ShowtimeId>) -> u64 {
         let ahead = self.showtimes.iter().filter(|it| it.state != ShowtimeState::Archived && it.starts_at > self.now);
         let all = ahead.map(|record| record.showtime).chain(self.drafts.iter().map(|draft| draft.showtime));
         all.filter(|id| id.group() == group && Some(*id) != except).count() as u64
     }
 
-    /// The drafts of a group without the one that is published, and the new showtimes that it has got so far.
+    /// Counts a group's drafts, except the one being published, plus the new showtimes assigned to it so far.
     fn more(&self, group: GroupId, draft: Option<ShowtimeId>, chosen: &[Choice]) -> usize {
         let drafts = self.drafts.iter().filter(|it| it.showtime.group() == group && Some(it.showtime) != draft);
         drafts.count() + chosen.iter().filter(|(other, _)| *other == group).count()
     }
 
-    /// The groups below their limit. Archived showtimes count for it.
+    /// The groups below their showtime limit, which includes archived showtimes.
     fn with_room(&self, draft: Option<ShowtimeId>, chosen: &[Choice]) -> Vec<GroupId> {
         let shown = |group| self.showtimes.iter().filter(|showtime| showtime.showtime.group() == group).count();
         let has_room =
@@ -99,14 +99,14 @@ impl Model {
         let kept = self.kept_with(chosen);
         let mut free = self.with_room(draft, chosen);
         free.retain(|group| !kept.contains(group) && kept.len() < self.groups as usize / 2);
-        // Only the first showtime is the draft.
+        // Only the first showtime corresponds to the draft.
         let own = draft.filter(|_| chosen.is_empty());
         free.reverse();
         free.sort_by_key(|&group| (self.to_come(group, own), own.is_none_or(|own| own.group() != group)));
         free.first().copied()
     }
 
-    /// The groups of the showtime of a draft, if there is one, and of `count` more, one after the other.
+    /// Chooses a group for the draft's showtime, if any, and then for each of `count` more showtimes.
     pub(super) fn free_groups(
         &self,
         draft: Option<ShowtimeId>,
@@ -133,7 +133,8 @@ impl Model {
         Ok(chosen)
     }
 
-    /// Keeps the group of a new showtime until a week after its opening, and no longer than until it begins.
+    /// Reserves a new showtime's group until a week after its sale opens, or until the showtime starts if that is
+    /// earlier.
     pub(super) fn keep_for(&mut self, record: &ShowtimeRecord) {
         let week_after = record.sale.opens_at.map_or(u64::MAX, |at| at.0.max(self.now.0).saturating_add(604_800_000));
         self.kept.push(GroupReservation { showtime: record.showtime, until: Timestamp(record.starts_at.0.min(week_after)) });

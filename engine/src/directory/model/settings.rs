@@ -1,11 +1,11 @@
-//! What houses have set up for themselves, and the starts of showtimes.
+//! Model of organisation settings and showtime start times.
 
 use super::{Model, check_len, check_version};
 use crate::*;
 use std::collections::BTreeMap;
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_settings(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let DirectoryCommand::PutSetting(ask) = command else { return Ok(None) };
         check_len("name", &ask.name, 1, 40)?;
@@ -22,7 +22,7 @@ impl Model {
         Ok(Some(Outcome::Stored { version: version_in(&all) }))
     }
 
-    /// What all changes of the settings of a house come to.
+    /// An organisation's settings after all their changes.
     pub(in crate::directory) fn settings(&self, id: OrganisationId) -> BTreeMap<String, Setting> {
         let mut all = BTreeMap::<String, Setting>::new();
         for change in self.setting_changes.iter().filter(|change| change.organisation == id) {

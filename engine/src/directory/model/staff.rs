@@ -1,11 +1,11 @@
-//! Teams and keys that turn: what the roster is told of the rest of the directory.
+//! Model of teams and key rotation: passes the roster the directory state that it needs.
 
 use super::Model;
 use crate::identity::roster::DirectoryContext;
 use crate::*;
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_staff(&mut self, command: &DirectoryCommand) -> Result<Option<Outcome>, Refusal> {
         let DirectoryCommand::Staff(ask) = command else { return Ok(None) };
         let has_organisation = &|organisation| self.organisations.iter().any(|record| record.organisation == organisation);

@@ -1,4 +1,4 @@
-//! Showtimes that move, and what is told of organisations, venues and events.
+//! Rescheduling, and the profiles of organisations, venues and events.
 
 use super::script::check;
 use expect_test::expect;

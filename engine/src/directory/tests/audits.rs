@@ -1,9 +1,9 @@
-//! The audit notices every kind of damage: each part of a directory is changed once.
+//! The invariant audit detects corruption: each test case corrupts one part of a directory.
 
 use super::commands::samples;
 use super::*;
 
-/// Something of everything: two showtimes of an event, a venue with an older layout, users with roles, placed nodes.
+/// A populated directory: two showtimes of an event, a venue with an older layout, users with roles, and placed nodes.
 fn full() -> Directory {
     let mut directory = Directory::with_bounds(GroupId::DIRECTORY, Bounds::SMALL);
     let more = [
@@ -99,7 +99,7 @@ fn audit_detects_corrupt_records() {
                 directory.showtimes.insert(showtime, ShowtimeRecord { showtime, ..record.clone() });
                 directory.counters.showtime = number;
             }
-            // One more than allowed: the first two are in two groups.
+            // Exceed the limit by one. The first two showtimes are in different groups.
             directory.audit_all().unwrap();
             let showtime = ShowtimeId::new(GroupId(1), 99);
             directory.showtimes.insert(showtime, ShowtimeRecord { showtime, ..record });
@@ -125,7 +125,7 @@ fn audit_detects_corrupt_records() {
         let mut directory = full();
         directory.audit().unwrap();
         bend(&mut directory);
-        // The index would notice most of it first.
+        // The index check would detect most of these corruptions first.
         if directory.audit_all().is_ok() {
             unseen.push(name);
         }

@@ -5,7 +5,7 @@ use crate::*;
 
 #[test]
 fn state_is_independent_of_hash_seeds_and_batching() {
-    // Every command, and then every command again.
+    // Apply every command twice.
     let log = || (1..).map(RequestId).zip(commands::samples());
     let log: Vec<_> =
         log().chain(log()).map(|(request, command)| Envelope { request: Some(request), command }).collect();

@@ -1,4 +1,4 @@
-//! The bytes of version 1: whatever was written once must be readable for ever.
+//! Golden tests of the stored encoding: released bytes must stay readable.
 
 use super::commands::{samples, samples_of_level};
 use super::*;
@@ -33,7 +33,7 @@ fn version_1_rows_load() {
     assert_eq!(directory.digest(), full().digest());
 }
 
-/// The rows of the tables that came after version 1, with those of later levels or without.
+/// The rows of tables added after version 1, optionally including those of later levels.
 fn later_rows(with_level_3: bool) -> Vec<String> {
     let mut directory = full();
     for command in (2..=if with_level_3 { 3 } else { 2 }).flat_map(samples_of_level) {
@@ -58,7 +58,7 @@ fn row_encoding_matches_level_3() {
     golden::check("directory-rows-v3.txt", fixture, &rows);
 }
 
-/// Version 1 has the first 26.
+/// The first 26 commands belong to version 1.
 #[test]
 fn commands_report_their_minimum_level() {
     for command in samples() {

@@ -1,4 +1,4 @@
-//! What every group has: remembered requests, limits and sinks.
+//! State common to all groups: idempotency records, limits and sinks.
 
 use super::script::check;
 use crate::*;
@@ -79,14 +79,14 @@ fn lagging_sinks_lapse() {
     "#]]);
 }
 
-/// A sink that lapses may have been the last to need older events: they are dropped at once, not with the next command.
+/// Events that only a lapsed sink needed are pruned immediately, not with the next command.
 #[test]
 fn event_pruning_after_a_lapse_is_independent_of_batching() {
     let limits = SetLimits { events_max: Some(1_000), event_age_min: Some(Millis(0)), ..SetLimits::default() };
     let register = |sink: &str| DirectoryCommand::RegisterSink(RegisterSink { sink: sink.into() });
     let mut commands = vec![DirectoryCommand::SetLimits(limits), register("lazy")];
     commands.extend((1..=1_000).map(|count| DirectoryCommand::SetGroups(SetGroups { count, expected_version: None })));
-    // Both show which events are kept: one in the state, the other in its reply.
+    // Both commands reveal which events are retained: one in the state, the other in its reply.
     commands.push(register("late"));
     commands.push(DirectoryCommand::AcknowledgeEvents(AcknowledgeEvents { sink: "lazy".into(), sequence: 500 }));
     let play = |batch_max: usize| {

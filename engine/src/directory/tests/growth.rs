@@ -1,4 +1,4 @@
-//! What the catalogue grows by, which a node with too little memory refuses.
+//! Detection of commands that grow the catalogue, which a node refuses when low on memory.
 
 use super::{create_event, create_venue, schedule};
 use crate::*;

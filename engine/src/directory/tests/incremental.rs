@@ -1,8 +1,8 @@
-//! However large the catalogue is, a search looks at little of it at a time, since commands wait meanwhile.
+//! Searches run incrementally in short steps, because commands wait during each step.
 
 use super::*;
 
-/// The most that a look may cost here.
+/// The cost limit of one step in these tests.
 const COST_MAX: usize = 200;
 const EVENTS: u64 = 2_000;
 
@@ -37,7 +37,7 @@ fn search_runs_in_short_steps() {
             }
         };
         assert_eq!(events.len(), found);
-        // To read an event costs two.
+        // Reading an event costs two units.
         assert!(looks >= 2 * EVENTS as usize / COST_MAX, "{looks} looks");
     }
 }

@@ -1,4 +1,4 @@
-//! Showtimes of one venue at one time.
+//! Overlapping showtimes at one venue.
 
 use super::script::{check, check_bounds};
 use expect_test::expect;

@@ -1,4 +1,4 @@
-//! Groups that are planned, left free and kept.
+//! Scaling: planned, spare and reserved groups.
 
 use super::script::{check, check_bounds};
 use expect_test::expect;

@@ -1,7 +1,7 @@
-//! Transcripts: a script in, a transcript out.
+//! The transcript test harness: runs a script and records the replies.
 //!
-//! A line is `time verb words…`; `c*N` in a word is N times the letter c. After every line the directory is audited,
-//! rebuilt from its rows, and its drained rows are compared with all its rows.
+//! A line is `time verb words…`; `c*N` in a word repeats the character c N times. After every line the directory is
+//! audited and rebuilt from its rows, and its drained rows are compared with all its rows.
 
 use super::{commands, load, map, new_map};
 use crate::bounds::Bounds;
@@ -17,7 +17,7 @@ pub(super) struct World {
     seen: Sequence,
 }
 
-/// The words of a line after its verb: `name=value` ones are options.
+/// The arguments after a line's verb. Those of the form `name=value` are options.
 pub(super) struct Words {
     pub(super) plain: Vec<String>,
     options: Vec<(String, String)>,
@@ -47,7 +47,7 @@ impl Words {
         self.option(name).map(|value| value.parse().unwrap_or_else(|_| panic!("{name}={value} is no number")))
     }
 
-    /// The number in the first word of this shape: `org2` with `org` is 2.
+    /// The number in the first word with this prefix: `org2` with the prefix `org` gives 2.
     pub(super) fn id(&self, prefix: &str) -> u64 {
         self.find_id(prefix).unwrap_or_else(|| panic!("a word like {prefix}1 is missing"))
     }
@@ -183,7 +183,7 @@ fn show_pass_keys(keys: &[PassKey]) -> String {
     show_list(keys, |key| format!("{}/{}", key.number, char::from(key.seed[0])))
 }
 
-/// An answer in few words.
+/// Formats an answer briefly.
 fn show(answer: &DirectoryAnswer) -> String {
     match answer {
         DirectoryAnswer::Venue(venue) => venue.as_ref().map_or("none".into(), |venue| {
@@ -321,12 +321,12 @@ impl World {
         assert_eq!(loaded.digest(), self.directory.digest());
     }
 
-    /// Plays one line.
+    /// Runs one line.
     fn run(&mut self, left: &str) -> String {
         let words: Vec<&str> = left.split_whitespace().collect();
         let (at, verb) = (millis(words[0]), words[1]);
         if verb == "repeat" {
-            // `0s repeat 3 found {}`: each number from 1 in place of the braces; the last answer counts.
+            // `0s repeat 3 found {}` substitutes 1, 2 and 3 for the braces, and returns the last answer.
             let count: u64 = words[2].parse().unwrap();
             let line = |number: u64| words[3..].join(" ").replace("{}", &number.to_string());
             return (1..=count).map(|number| self.run_once(at, &line(number))).last().unwrap_or_default();
@@ -419,8 +419,8 @@ impl World {
     }
 }
 
-/// Replays the left side of a transcript and compares the right, or rewrites it under `UPDATE_EXPECT=1`. The bounds of
-/// the product and small ones have to give the same answers.
+/// Replays the left side of a transcript and compares the right, or rewrites it under `UPDATE_EXPECT=1`. The production
+/// bounds and the small bounds must give the same answers.
 #[track_caller]
 pub(super) fn check(expect: Expect) {
     let [mut world, mut small] = [Bounds::PRODUCTION, Bounds::SMALL].map(World::with_bounds);
@@ -431,7 +431,7 @@ pub(super) fn check(expect: Expect) {
     });
 }
 
-/// The same for a transcript that reaches small bounds.
+/// Like `check`, for a transcript that reaches the small bounds.
 #[track_caller]
 pub(super) fn check_bounds(expect: Expect) {
     let mut world = World::with_bounds(Bounds::SMALL);

@@ -1,4 +1,4 @@
-//! What a house has set up for itself, and the starts that relays tell the shards.
+//! Organisation settings, and the start times that relays forward to shards.
 
 use super::script::{check, check_bounds};
 use expect_test::expect;

@@ -1,4 +1,4 @@
-//! What teams and keys need of the rest of the directory. Their own rules are in `people/tests`.
+//! Integration of teams and keys with the directory. `identity/tests` covers their own rules.
 
 use super::script::check;
 use expect_test::expect;

@@ -1,4 +1,4 @@
-//! Sessions, links, addresses, tries and second factors.
+//! Sessions, magic links, email addresses, login throttling and second factors.
 
 use super::*;
 use AccountChange::*;

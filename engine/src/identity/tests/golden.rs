@@ -1,10 +1,10 @@
-//! The bytes of every variant inside the commands, queries and answers about people, and of rows with every field set.
+//! Golden tests of every identity command, query and answer variant, and of rows with every field set.
 
 use super::*;
 use crate::golden::{check, check_complete, row_line, value_line};
 use serde::{Serialize, de::DeserializeOwned};
 
-/// A line for each value. No variant may be missing.
+/// Formats one line per value, and asserts that every variant is covered.
 fn all<T: Serialize + DeserializeOwned + std::fmt::Debug + PartialEq>(
     values: impl IntoIterator<Item = T>,
 ) -> Vec<String> {
@@ -89,7 +89,7 @@ fn identity_encoding_matches_level_3() {
             AccountGroups(7), Keys(Box::new(keys)), OperatorKey(Some(private)), OperatorSession(Some(at)), Team(Box::default()),
             Memberships(vec![(organisation, text(), rank)]), Deeds(vec![]), Houses([(organisation, summary)].into()), Erasures(vec![(at, erasure)]),
         ]) },
-        // Stored things are found by these.
+        // These values are the lookup keys of stored data.
         vec![format!("{:x} {:x} {:x} {:x}", AddressKey::of_mail("A+x@b").0, AddressKey::of_login("i", "s").0, ExactAddress::of("A+x@b").0, account_id(1).0)],
     ];
     check("people-v3.txt", include_str!("../../../tests/fixtures/people-v3.txt"), &lines.concat());

@@ -1,4 +1,4 @@
-//! Members, invitations, the log, erasures and keys.
+//! Members, invitations, the audit log, erasures and key rotation.
 
 use super::*;
 use crate::identity::audit_log::AuditLog;
@@ -16,7 +16,7 @@ fn invite(number: u128, rank: MemberRole) -> TeamChange {
 }
 
 impl Bench<Directory> {
-    /// A house whose admin is user 1.
+    /// An organisation whose admin is user 1.
     pub(super) fn organisation() -> Self {
         let mut bench = Self::of(GroupId::DIRECTORY);
         bench
@@ -59,7 +59,7 @@ impl Bench<Directory> {
         audit_entries.into_iter().map(|(_, audit_entry)| [vec![audit_entry.action], audit_entry.subjects].concat().join(" ")).collect()
     }
 
-    /// The names of former keys and operators' keys, each with the minute until which it is trusted.
+    /// The ids of retired keys and operator keys, each with the minute until which it is trusted.
     fn trusted(&self) -> String {
         let StaffAnswer::Keys(set) = self.look(StaffQuery::Keys) else { panic!() };
         let former = set.former.iter().map(|it| (&it.key.kid, Some(it.trusted_until)));
@@ -171,7 +171,7 @@ fn key_rotation_overlap_only_shrinks() {
     empty.keys[0].der.clear();
     assert!(matches!(turn_to(empty), Err(Refusal::OutOfBounds { .. })));
     assert_eq!(turn_to(turn(2, minutes(99))).unwrap(), "r0:10 e0:10 r1:100 e1:100 o0:10 o1:100 o2");
-    // A gateway was lost: places in line and codes go on working.
+    // A gateway was compromised: queue positions and codes remain valid.
     assert_eq!(turn_to(turn(3, minutes(0))).unwrap(), "r0:1 e0:1 r1:1 e1:1 r2:1 e2:1 o3");
     assert_eq!(turn_to(turn(4, None)).unwrap(), "o4");
     let (private, public) = turn(9, None).operator;

@@ -1,4 +1,4 @@
-//! `AwaitOpening`: a line that was opened early waits for its opening again.
+//! `AwaitOpening`: reverts an early opening, so that the queue waits for its opening again.
 
 use crate::group_state::Events;
 use crate::shard::Shard;
@@ -13,7 +13,7 @@ impl Shard {
         let is_drawn = showtime.sale().method == Method::Draw;
         match head.state {
             QueueState::Scheduled | QueueState::Prequeue if !head.awaits_beacon => return Ok(Outcome::Done),
-            // The result of a draw is final, and a time that has passed does not come again.
+            // An opening cannot be reverted after a draw, which is final, or once the scheduled time has passed.
             QueueState::Open | QueueState::Paused if !is_drawn && opens_at.is_none_or(|at| at > now) => {}
             _ => return Err(self.wrong_queue_state(id)),
         }
@@ -31,8 +31,8 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    /// Takes back what an early opening gave to those in line: calls, sessions and unpaid seats. They keep their places,
-    /// and are called first once the line opens. Whoever is paying stays inside.
+    /// Revokes the calls, sessions and unpaid holds that an early opening granted. The buyers keep their queue
+    /// positions and are called first when the queue opens. Buyers with a payment in progress stay admitted.
     fn undo_calls(&mut self, id: ShowtimeId, events: &mut Events) {
         let queued = self.holds.iter().filter(|(_, hold)| hold.showtime == id && hold.ticket.is_some());
         let holds: Vec<_> = queued.map(|(counter, hold)| (self.hold_id(counter), hold.user, hold.order)).collect();
@@ -76,8 +76,8 @@ impl Shard {
         }
     }
 
-    /// Lets a line wait for its opening, and for its time of joining if that is still to come. No deadline of either is
-    /// set. If the opening has passed, the line opens at once.
+    /// Schedules a queue's opening and, if still in the future, the start of joining. Neither deadline may be set yet.
+    /// If the opening time has passed, the queue opens immediately.
     pub(crate) fn wait_for_opening(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
         let showtime = self.showtime_mut(id);

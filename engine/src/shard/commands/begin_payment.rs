@@ -7,7 +7,7 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-/// A payment that was begun, until its result is known, even if its order has ended since.
+/// A payment in progress. It is tracked until its result is known, even if its order has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct PaymentUnderWay {
     pub(crate) payment: PaymentId,
@@ -24,7 +24,7 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    /// Refuses a payment that cannot begin. For one that is recorded already, gives the answer.
+    /// Refuses a payment that cannot begin. Returns the outcome if the payment is already recorded.
     pub(super) fn check_begin(&self, ask: &BeginPayment) -> Result<Option<Outcome>, Refusal> {
         let order = self.order_of(ask.order, ask.user)?;
         match self.known_payment(order, ask.payment) {
@@ -44,7 +44,7 @@ impl Shard {
     }
 
     pub(super) fn mark_payment_pending(&mut self, order: OrderId, payment: PaymentId) {
-        // A repeated command means that the provider is asked again, so the time starts again.
+        // A repeated command means a new request to the provider, so reset the start time.
         self.pending_payments.remove(order.counter());
         self.pending_payments.insert(order.counter(), PaymentUnderWay { payment, begun_at: self.state.now });
     }

@@ -5,10 +5,10 @@ use crate::shard::Shard;
 use crate::shard::seating::BLOCKS_MAX;
 use crate::{BlockSeats, Event, Outcome, Refusal, SeatId};
 
-/// The most seats that one command blocks or unblocks: replies and events name them all.
+/// The maximum number of seats that one command blocks or unblocks, because replies and events list them all.
 pub(crate) const SEATS_NAMED_MAX: usize = 10_000;
 
-/// The seats of a list in order, each once. Refused if there are none or too many.
+/// Sorts and deduplicates seats. Refuses an empty or oversized list.
 pub(crate) fn distinct_seats(seats: &[SeatId]) -> Result<Vec<SeatId>, Refusal> {
     if !(1..=SEATS_NAMED_MAX).contains(&seats.len()) {
         return Err(Refusal::out_of_bounds("seats", format!("{} is not between 1 and {SEATS_NAMED_MAX}", seats.len())));
@@ -29,7 +29,7 @@ impl Shard {
         Ok(Outcome::SeatsBlocked { taken })
     }
 
-    /// Blocks the seats that nobody has taken, and gives the others. With `wants_all` there may be no others.
+    /// Blocks the untaken seats and returns the taken ones. With `wants_all`, refuses if any seat is taken.
     fn block_untaken(
         &mut self,
         ask: &BlockSeats,

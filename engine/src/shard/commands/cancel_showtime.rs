@@ -1,7 +1,7 @@
-//! `CancelShowtime`, and the steps in which the group then pays everybody back.
+//! `CancelShowtime`: cancels a showtime, then refunds its orders in batches.
 //!
-//! How far it has come is part of the state, and the next step is a deadline. So no crash stops it half-way, and no step
-//! takes long, however many orders there are.
+//! Progress is part of the replicated state, and each step is scheduled as a deadline. The work therefore survives
+//! crashes, and each step is short regardless of the number of orders.
 
 use crate::group_state::{Events, check_user_text};
 use crate::shard::Shard;
@@ -16,23 +16,24 @@ use serde::{Deserialize, Serialize};
 /// The time between two steps.
 const STEP_PAUSE: Millis = Millis(20);
 
-/// A showtime that was called off, and how far its orders are dealt with.
+/// A showtime's cancellation and the progress of refunding its orders.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct CancellationProgress {
     pub(crate) cancellation: Cancellation,
-    /// So many orders, from the first on, are still to be dealt with. The newest come first: they may be about to be paid.
+    /// The number of orders still to process, counted from the oldest. The newest are processed first, because they may
+    /// be about to be paid.
     pub(crate) left: u64,
     /// When the next step is due, if any are left.
     pub(crate) step_at: Timestamp,
 }
 
 impl Showtime {
-    /// When more of its orders are paid back.
+    /// When the next batch of orders is refunded.
     pub(crate) fn repayment_due(&self) -> Option<Timestamp> {
         self.cancellation.as_ref().filter(|progress| progress.left > 0).map(|progress| progress.step_at)
     }
 
-    /// Refuses what a showtime that was called off cannot do.
+    /// Refuses if the showtime is cancelled.
     pub(crate) fn require_not_cancelled(&self) -> Result<(), Refusal> {
         if self.cancellation.as_ref().is_some() { Err(Refusal::ShowtimeCanceled) } else { Ok(()) }
     }
@@ -54,7 +55,7 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    /// Deals with the next orders of a showtime that was called off. The deadline is already removed.
+    /// Cancels or refunds the next batch of a cancelled showtime's orders. The caller has already removed the deadline.
     pub(crate) fn refund_next_batch(&mut self, id: ShowtimeId, events: &mut Events) {
         let showtime = &self.showtimes[&id];
         let progress = showtime.cancellation.as_ref().expect("only what was called off is repaid").clone();
@@ -84,7 +85,7 @@ impl Shard {
         self.deadlines.replace(None, due, Due::Repayment(id));
     }
 
-    /// Checks that nothing is sold any more where a cancellation has come by.
+    /// Verifies that a cancelled showtime is closed and that no processed order is still active.
     pub(crate) fn audit_cancellation(&self, showtime: &Showtime) -> Result<(), String> {
         let Some(progress) = showtime.cancellation.as_ref() else { return Ok(()) };
         let done = usize::try_from(progress.left).ok().and_then(|left| showtime.orders.get(left..));

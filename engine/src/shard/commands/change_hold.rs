@@ -46,7 +46,7 @@ impl Shard {
             return Err(Refusal::SeatsUnavailable { seats: unavailable });
         }
         if sale.prevent_orphans {
-            // Checked like a new hold with the resulting seats. Seats that are alone already do not count.
+            // Check the resulting seats like a new hold. Existing orphan seats do not count.
             let seats = sorted(&kept.seats, &added.seats);
             let mut alone = showtime.orphaned_by(&seats, channel, &removed.seats);
             alone.retain(|&seat| !showtime.is_orphan(seat, channel));
@@ -56,7 +56,7 @@ impl Shard {
         }
         if let Some(SeatChoice::Best(best)) = &ask.add {
             let seats = showtime.best_free_seats(best, channel, &removed.seats)?;
-            // The best seats may include some that the hold gives back.
+            // The best seats may include some that the hold is releasing.
             let is_back = |seat: &SeatId| seats.binary_search(seat).is_ok();
             added.seats = seats.iter().copied().filter(|seat| removed.seats.binary_search(seat).is_err()).collect();
             removed.seats.retain(|seat| !is_back(seat));
@@ -81,7 +81,7 @@ impl Shard {
         Ok(Outcome::Held { hold: Box::new(hold.view(ask.hold)) })
     }
 
-    /// Exchanges places of a hold. The caller has decided.
+    /// Applies a validated change to a hold.
     fn exchange(&mut self, ask: &ChangeHold, added: Places, removed: Places, events: &mut Events) {
         let hold = self.live_hold(ask.hold).expect("the caller found the hold");
         let (id, places) = (hold.showtime, exchanged(&hold.places, &added, &removed));
@@ -102,7 +102,7 @@ impl Shard {
     }
 }
 
-/// Refuses a change that no hold can have.
+/// Validates the parts of a change that do not depend on the hold.
 fn check_change(ask: &ChangeHold) -> Result<(), Refusal> {
     for (part, choice) in [("add", &ask.add), ("remove", &ask.remove)] {
         choice.as_ref().map_or(Ok(()), |choice| check_choice(choice).map_err(|refusal| prefix_field(part, refusal)))?;
@@ -121,7 +121,7 @@ fn check_change(ask: &ChangeHold) -> Result<(), Refusal> {
     if is_twice { Err(Refusal::out_of_bounds("remove", "the same is to be added")) } else { Ok(()) }
 }
 
-/// The refusal of a field that is part of another.
+/// Prefixes the field name in a refusal with its parent field.
 fn prefix_field(part: &str, refusal: Refusal) -> Refusal {
     match refusal {
         Refusal::OutOfBounds { field, reason } => Refusal::out_of_bounds(format!("{part}.{field}"), reason),

@@ -1,4 +1,4 @@
-//! `CountAddresses`: sets whether the limit for a buyer also holds for each e-mail address.
+//! `CountAddresses`: sets whether the per-buyer seat limit also applies to each email address.
 
 use crate::shard::Shard;
 use crate::{CountAddresses, Outcome, Refusal};

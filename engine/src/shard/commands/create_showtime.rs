@@ -16,7 +16,7 @@ pub(crate) fn check_prices(seat_map: &SeatMap, prices: &[Money]) -> Result<(), R
     check_each_price(prices)
 }
 
-/// Refuses prices that no seat map can have.
+/// Validates each price's currency and amount.
 pub(crate) fn check_each_price(prices: &[Money]) -> Result<(), Refusal> {
     let refuse = |reason: String| Err(Refusal::out_of_bounds("prices", reason));
     for price in prices {
@@ -70,7 +70,7 @@ impl Shard {
         Ok(Outcome::ShowtimeCreated { showtime: ask.showtime, commitment })
     }
 
-    /// Blocks the seats that the plan keeps back, before anybody can hold them.
+    /// Blocks the seats that the seating plan marks as blocked, before any buyer can hold them.
     fn block_plan_seats(&mut self, ask: &CreateShowtime, events: &mut Events) {
         let seats = ask.seat_map.seats().zip(0..).filter(|(seat, _)| seat.flags & SEAT_BLOCKED != 0);
         let seats: Vec<SeatId> = seats.map(|(_, id)| SeatId(id)).collect();

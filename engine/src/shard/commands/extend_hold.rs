@@ -12,7 +12,7 @@ impl Shard {
             return Err(Refusal::HoldHasOrder);
         }
         if hold.offer.is_some() {
-            // It is an offer of the waitlist, and others wait for these seats.
+            // A waitlist offer cannot be extended, because other buyers are waiting for these seats.
             return Err(Refusal::HoldTotalReached);
         }
         let sale = self.showtime(hold.showtime)?.sale();

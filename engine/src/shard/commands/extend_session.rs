@@ -1,5 +1,5 @@
-//! `ExtendSession`: gives a buyer inside more time to choose seats. While something is held, sessions go on by
-//! themselves, so that a buyer who needs long for one seat can add the next.
+//! `ExtendSession`: gives an admitted buyer more time to choose seats. A session with a live hold is extended
+//! automatically, so that a buyer who takes long over one seat can still add the next.
 
 use super::leave_queue::standing_of;
 use crate::group_state::Events;
@@ -33,8 +33,8 @@ impl Shard {
         Ok(Outcome::Claimed { ticket, expires_at: later })
     }
 
-    /// Lets a session that ends at `until` go on until `wanted`, or as long as it may. Gives its new end. The caller
-    /// moves the deadline.
+    /// Extends a session from `until` towards `wanted`, up to its limit, and returns the new end. The caller moves the
+    /// deadline.
     fn prolong_session(
         &mut self,
         id: ShowtimeId,
@@ -55,7 +55,8 @@ impl Shard {
         later
     }
 
-    /// Whether a session whose time is over goes on, because something is held with it. The deadline is already removed.
+    /// Extends an expiring session that still has a hold, and returns whether it did. The caller has already removed
+    /// the deadline.
     pub(crate) fn extend_session_for_hold(&mut self, id: ShowtimeId, ticket: TicketNumber, events: &mut Events) -> bool {
         let showtime = &self.showtimes[&id];
         let TicketStanding::Shopping { until } = showtime.queue.standing(ticket) else { return false };
@@ -75,7 +76,7 @@ impl Shard {
 }
 
 impl Showtime {
-    /// How much longer the session of a ticket may still become.
+    /// The remaining extension allowance of a ticket's session.
     fn more_time_for(&self, ticket: TicketNumber) -> Millis {
         let sale = self.sale();
         let (once, in_all) = (sale.hold_ttl.0, sale.hold_total_max.0);

@@ -15,7 +15,7 @@ impl Shard {
     pub(crate) fn hold_seats(&mut self, ask: &HoldSeats, events: &mut Events) -> Result<Outcome, Refusal> {
         self.refresh_best(ask);
 
-        // Decide. Every refusal happens here, so a refused command leaves no trace.
+        // Validate first, so that a refused command changes nothing.
         let channel = ask.channel.as_deref();
         check_choice(&ask.choice)?;
         check_text("channel", channel.unwrap_or_default(), 0, 100)?;
@@ -27,7 +27,7 @@ impl Shard {
         };
         let wanted = showtime.named_places(&ask.choice)?;
         self.check_may_hold(ask.showtime, standing, channel)?;
-        // A place in line shows that its owner has passed the gate. Who has the code of a channel needs none.
+        // A buyer with a queue ticket has already passed the gate. A buyer with a channel code is exempt.
         if sale.method == Method::Passthrough && channel.is_none() {
             self.check_gate(ask.showtime, ask.user)?;
         }
@@ -66,7 +66,7 @@ impl Shard {
             }
         }
 
-        // Change, and tell.
+        // Mutate and emit events.
         let ticket = ask.ticket.filter(|_| matches!(standing, Some(TicketStanding::Shopping { .. })));
         let ttl = sale.hold_ttl;
         let id = self.create_hold(ask.showtime, ask.user, ticket, places, ttl, events);
@@ -77,8 +77,7 @@ impl Shard {
         Ok(Outcome::Held { hold })
     }
 
-    /// Updates what is remembered of the best seats, before this command looks for some. That only makes the search
-    /// fast: no answer, event or row depends on it.
+    /// Refreshes the best-seat cache before a search. This only affects speed: no reply, event or row depends on it.
     fn refresh_best(&mut self, ask: &HoldSeats) {
         if let SeatChoice::Best(best) = &ask.choice
             && !best.accessible
@@ -89,7 +88,7 @@ impl Shard {
         }
     }
 
-    /// Refuses a buyer who may not hold anything now. In a sale with a line, `standing` is that of the ticket.
+    /// Refuses a buyer who may not hold seats now. In a sale with a queue, `standing` is the queue ticket's state.
     pub(crate) fn check_may_hold(
         &self,
         id: ShowtimeId,
@@ -106,7 +105,7 @@ impl Shard {
         match showtime.queue.head.state {
             QueueState::Open => {}
             QueueState::Paused if has_queue => {}
-            // The buyer was admitted before the early opening was taken back.
+            // The buyer was admitted before the early opening was reverted.
             QueueState::Prequeue if has_queue && is_shopping => {}
             _ => return Err(self.wrong_queue_state(id)),
         }
@@ -116,14 +115,13 @@ impl Shard {
 }
 
 impl Showtime {
-    /// Whether the seats of channels are held without a ticket. Nothing else is free then, so nobody in line is passed
-    /// over, and the line would never call those who have a code.
+    /// Whether buyers with a channel code may hold seats without a queue ticket. This applies only when no other seats
+    /// are free: no waiting buyer loses out, and the queue would never call the code holders.
     pub(crate) fn lets_codes_pass(&self) -> bool {
         self.queue.may_be_passed() && !self.has_free_seats()
     }
 
-    /// The places that a choice names. None for a search for the best seats: it runs once it is clear that the buyer
-    /// may have any.
+    /// The places that a choice names. Empty for a best-seat search, which runs only after the buyer is validated.
     pub(crate) fn named_places(&self, choice: &SeatChoice) -> Result<Places, Refusal> {
         match choice {
             SeatChoice::Named(seats) => {
@@ -156,7 +154,7 @@ impl Showtime {
         given_back: &[SeatId],
     ) -> Result<Vec<SeatId>, Refusal> {
         let seats = self.best_seats(best, channel, given_back)?;
-        // There may be other seats, but only the next offers, a moment later, show which.
+        // Other seats may fit, but which ones is known only after the next waitlist offers, a moment later.
         let promised = self.promised();
         if seats.iter().any(|&seat| self.is_promised(&promised, seat)) { Err(Refusal::NoSeatsFit) } else { Ok(seats) }
     }

@@ -1,4 +1,4 @@
-//! `JoinQueue`: takes a ticket in the line.
+//! `JoinQueue`: issues a queue ticket.
 
 use crate::group_state::Events;
 use crate::shard::Shard;
@@ -9,7 +9,7 @@ impl Shard {
         self.enqueue_buyer(ask, false, events)
     }
 
-    /// The same. `passes` says that the buyer passes the gate of the sale with this command.
+    /// Joins the queue. `passes` is true if this command also takes the buyer through the sale's gate.
     pub(crate) fn enqueue_buyer(&mut self, ask: &JoinQueue, passes: bool, events: &mut Events) -> Result<Outcome, Refusal> {
         let showtime = self.showtime(ask.showtime)?;
         match showtime.sale().method {

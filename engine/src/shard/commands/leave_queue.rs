@@ -7,7 +7,7 @@ use crate::shard::queue::TicketStanding;
 use crate::shard::showtime::Showtime;
 use crate::{Event, HoldId, LeaveQueue, Outcome, Refusal, TicketNumber, UserId};
 
-/// The standing of this buyer's ticket.
+/// The state of a queue ticket. Refuses unless `user` owns the ticket.
 pub(crate) fn standing_of(showtime: &Showtime, ticket: TicketNumber, user: UserId) -> Result<TicketStanding, Refusal> {
     match showtime.queue.owner(ticket) {
         Some(owner) if owner == user => Ok(showtime.queue.standing(ticket)),

@@ -1,5 +1,5 @@
-//! The commands of a shard, one file per command. `queue_state` has the four that open, pause, resume and close the
-//! line, and what the line does by itself when something is due.
+//! The shard's commands, one per file. `queue_state` has the four that open, pause, resume and close the queue, and the
+//! queue's scheduled transitions.
 
 mod await_opening;
 pub(crate) mod begin_payment;

@@ -1,5 +1,5 @@
-//! `NoteTransaction`, `SwapMemo`, `NoteWithdrawal`, `TakeLook`: what providers say besides an outcome, and who asks them
-//! next. None of them changes an order.
+//! `NoteTransaction`, `SwapMemo`, `NoteWithdrawal`, `TakeLook`: record provider data other than outcomes, and
+//! coordinate status polling. None of them changes an order.
 
 use super::record_payment::check_amount;
 use crate::group_state::check_text;
@@ -89,7 +89,7 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    /// Whether this is the payment under way of an order, or its planned refund.
+    /// The transaction kind, if `id` is the order's pending payment or scheduled refund.
     fn pending_kind(&self, order: OrderId, id: PaymentId) -> Option<Kind> {
         if self.pending_payments.get(order.counter()).is_some_and(|begun| begun.payment == id) {
             return Some(Kind::Payment);

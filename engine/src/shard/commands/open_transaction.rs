@@ -1,4 +1,4 @@
-//! `OpenPayment`, `OpenRefund`: a transaction is stored before a provider is asked for it.
+//! `OpenPayment`, `OpenRefund`: store a transaction before the request is sent to the provider.
 
 use super::record_payment::check_amount;
 use crate::shard::Shard;

@@ -1,4 +1,4 @@
-//! `PlaceOrder`: makes an order of a hold, whose seats stay held until the payment deadline.
+//! `PlaceOrder`: turns a hold into an order. The seats stay held until the payment deadline.
 
 use crate::group_state::{Events, check_email};
 use crate::shard::Shard;

@@ -1,5 +1,5 @@
-//! `OpenQueue`, `PauseQueue`, `ResumeQueue`, `CloseQueue`, `CloseUnused`, and what the line does by itself: opening
-//! and closing on time, calling the next places, ending claims and sessions.
+//! Queue state transitions: `OpenQueue`, `PauseQueue`, `ResumeQueue`, `CloseQueue` and `CloseUnused`. Also the
+//! scheduled work: opening, closing, calling the next buyers, and expiring claims and sessions.
 
 use crate::group_state::Events;
 use crate::shard::Shard;
@@ -20,7 +20,7 @@ impl Shard {
         match head.state {
             QueueState::Scheduled | QueueState::Prequeue if head.awaits_beacon => return Err(Refusal::BeaconMissing),
             QueueState::Scheduled | QueueState::Prequeue => {
-                // Who trusted the time would stand behind everybody drawn.
+                // An early draw would put buyers who relied on the announced time behind all entrants.
                 let keeps_time = sale.method == Method::Draw && self.state.rules().draws_on_time;
                 if let Some(opens_at) = sale.opens_at.filter(|&at| keeps_time && at > self.state.now) {
                     return Err(Refusal::DrawAnnounced { opens_at });
@@ -63,7 +63,7 @@ impl Shard {
         let now = self.state.now;
         let queue = &mut self.showtime_mut(ask.showtime).queue;
         queue.set_state(QueueState::Open);
-        // Nobody was called during the pause, so it must not count in the rate of the line.
+        // Exclude the pause, in which no buyer was called, from the measured admission rate.
         queue.reset_rate_samples(now);
         self.schedule_step(ask.showtime);
         events.push(ask.showtime, Event::QueueResumed);
@@ -93,7 +93,7 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    /// The refusal of a command that does not fit the state of the line.
+    /// The refusal for a command that is invalid in the queue's current state.
     pub(crate) fn wrong_queue_state(&self, id: ShowtimeId) -> Refusal {
         match self.showtimes.get(&id) {
             Some(showtime) => {
@@ -105,7 +105,7 @@ impl Shard {
         }
     }
 
-    /// Removes the deadlines of planned times that are still ahead.
+    /// Removes the pending deadlines for joining, opening and (unless `closing_stays`) closing.
     fn cancel_schedule(&mut self, id: ShowtimeId, closing_stays: bool) {
         let showtime = &self.showtimes[&id];
         let (state, sale) = (showtime.queue.head.state, showtime.sale());
@@ -134,14 +134,14 @@ impl Shard {
         events.push(id, Event::QueueOpened);
     }
 
-    /// Opens a closed line again. All tickets keep their places. A line that was closed before its draw opens like a
-    /// new one, and one that was closed before its announced opening waits for it.
+    /// Reopens a closed queue. All tickets keep their positions. A queue closed before its draw opens like a new one,
+    /// and a queue closed before its announced opening waits for that time.
     fn reopen_queue(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
         let showtime = self.showtime_mut(id);
         let mut sale = showtime.sale().clone();
         if sale.closes_at.is_some_and(|at| at <= now) {
-            // It has passed, and would close the line at once.
+            // A closing time in the past would close the queue again immediately.
             sale.closes_at = None;
             showtime.set_sale(sale.clone());
             events.push(id, Event::SaleUpdated);
@@ -200,7 +200,7 @@ impl Shard {
         }
     }
 
-    /// Opens the line at its time. The deadline is already removed.
+    /// Opens the queue at its scheduled time. The caller has already removed the deadline.
     pub(crate) fn open_on_time(&mut self, id: ShowtimeId, events: &mut Events) {
         let showtime = &self.showtimes[&id];
         if showtime.queue.head.state == QueueState::Scheduled {
@@ -210,8 +210,8 @@ impl Shard {
         self.open_or_await(id, events);
     }
 
-    /// Opens the line. If its draw lacks the randomness, this fixes the entrants, and the line opens when the
-    /// randomness is known.
+    /// Opens the queue. If its draw still needs the beacon, fixes the entrants instead, and the queue opens once the
+    /// beacon is recorded.
     fn open_or_await(&mut self, id: ShowtimeId, events: &mut Events) {
         let showtime = self.showtime_mut(id);
         if !showtime.lacks_beacon() {
@@ -230,15 +230,15 @@ impl Shard {
         }
     }
 
-    /// Closes the sale at its time. The deadline is already removed.
+    /// Closes the sale at its scheduled time. The caller has already removed the deadline.
     pub(crate) fn close_on_time(&mut self, id: ShowtimeId, events: &mut Events) {
         let closes_at = self.showtimes[&id].sale().closes_at;
         self.deadlines.replace(None, closes_at, Due::Closing(id));
         self.apply_closing(id, events);
     }
 
-    /// When the next step is due, by the state alone: a step of admission or, for a closed line, of ending its
-    /// waitlist.
+    /// When the next step is due, computed from the state alone. A step admits buyers or, in a closed queue, ends
+    /// waitlist entries.
     pub(crate) fn wanted_step(showtime: &Showtime) -> Option<Timestamp> {
         if showtime.queue.head.state == QueueState::Closed {
             return showtime.queue.after_last_step().filter(|_| showtime.waitlist.len() > 0);
@@ -249,7 +249,7 @@ impl Shard {
         }
     }
 
-    /// Updates the deadlines of the next step and of the lots, after anything that may have moved them.
+    /// Reschedules the next admission step and the lottery. Call this after any change that may affect them.
     pub(crate) fn schedule_step(&mut self, id: ShowtimeId) {
         let rules = self.state.rules();
         let showtime = self.showtimes.get_mut(&id).expect("the caller found the showtime");
@@ -260,7 +260,7 @@ impl Shard {
         self.deadlines.replace(lots_before, lots, Due::Lots(id));
     }
 
-    /// Calls the next places, if their time has come.
+    /// Runs an admission step if one is due.
     pub(crate) fn admit_if_due(&mut self, id: ShowtimeId, events: &mut Events) {
         if let Some(at) = self.showtimes[&id].step_due
             && at <= self.state.now
@@ -270,7 +270,8 @@ impl Shard {
         }
     }
 
-    /// Calls the next places, or ends the next entries of the waitlist. The deadline is already removed.
+    /// Calls the next buyers or, in a closed queue, ends the next waitlist entries. The caller has already removed the
+    /// deadline.
     pub(crate) fn admit(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
         let showtime = self.showtime_mut(id);
@@ -295,7 +296,7 @@ impl Shard {
         self.schedule_step(id);
     }
 
-    /// Removes the deadline of a call, if the ticket was called again and alone.
+    /// Removes the individual claim deadline of a ticket that was called again after a missed call.
     pub(crate) fn end_call_again(
         &mut self,
         id: ShowtimeId,
@@ -308,14 +309,14 @@ impl Shard {
         }
     }
 
-    /// Ends the time to claim of a buyer who was called again. The deadline is already removed.
+    /// Expires the claim window of a buyer who was called again. The caller has already removed the deadline.
     pub(crate) fn expire_claim_again(&mut self, id: ShowtimeId, ticket: TicketNumber, events: &mut Events) {
         let place = self.showtime_mut(id).queue.miss_again(ticket);
         events.push(id, Event::ClaimsMissed { from: place, to: place, count: 1 });
         self.schedule_step(id);
     }
 
-    /// Ends the time to claim for the places of one step. The deadline is already removed.
+    /// Expires the claim window of one segment. The caller has already removed the deadline.
     pub(crate) fn expire_claims(&mut self, id: ShowtimeId, number: u64, events: &mut Events) {
         let showtime = self.showtime_mut(id);
         let segment = showtime.queue.segment(number).expect("a live segment has a deadline");
@@ -327,7 +328,8 @@ impl Shard {
         self.schedule_step(id);
     }
 
-    /// Ends a session whose time is over. A ticket that has bought is done. The deadline is already removed.
+    /// Expires a session, or marks its ticket as done if the buyer made a purchase. The caller has already removed the
+    /// deadline.
     pub(crate) fn expire_session(&mut self, id: ShowtimeId, ticket: TicketNumber, events: &mut Events) {
         if self.extend_session_for_hold(id, ticket, events) {
             return;

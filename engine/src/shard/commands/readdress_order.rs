@@ -1,4 +1,4 @@
-//! `ReaddressOrder`: changes the e-mail address of an order.
+//! `ReaddressOrder`: changes the email address of an order.
 
 use crate::group_state::check_email;
 use crate::shard::Shard;

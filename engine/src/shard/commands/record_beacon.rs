@@ -1,10 +1,10 @@
-//! `RecordBeacon`: records the planned public randomness of the draw, which opens the line.
+//! `RecordBeacon`: records the draw's public randomness and opens the queue.
 
 use crate::group_state::Events;
 use crate::shard::Shard;
 use crate::{Outcome, QueueState, RecordBeacon, Refusal};
 
-/// The longest randomness, in bytes.
+/// The maximum length of the randomness, in bytes.
 const RANDOMNESS_LEN_MAX: usize = 256;
 
 impl Shard {
@@ -24,8 +24,8 @@ impl Shard {
         if let Some(beacon) = showtime.beacon() {
             return if *beacon == ask.randomness { Ok(Outcome::Done) } else { Err(Refusal::AlreadyExists) };
         }
-        // If the randomness were known while buyers can still join, somebody could choose entrants until the order
-        // suits them.
+        // If the randomness were known while buyers can still enter the draw, an attacker could add entrants until the
+        // order suited them.
         let head = &showtime.queue.head;
         if head.state != QueueState::Prequeue || !head.awaits_beacon {
             return Err(self.wrong_queue_state(ask.showtime));

@@ -8,7 +8,7 @@ use crate::{
     Event, Money, OrderId, OrderState, Outcome, PaymentOutcome, PaymentView, RecordPayment, Refusal, TransactionKind,
 };
 
-/// Refuses an amount that no payment, or no refund, can have. A refund is at least 1.
+/// Validates the currency and amount of a payment or refund. For refunds, `min` is 1.
 pub(crate) fn check_amount(amount: Money, min: i64) -> Result<(), Refusal> {
     if !amount.currency.is_valid() {
         return Err(Refusal::out_of_bounds("amount.currency", "it is no ISO 4217 code"));
@@ -20,13 +20,13 @@ pub(crate) fn check_amount(amount: Money, min: i64) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// What an order does with money that was taken for it.
+/// The effect of a captured payment on its order.
 enum PaymentEffect {
-    /// It is paid in time.
+    /// The order was paid in time.
     Complete,
-    /// It lost its hold, and its seats are still free.
+    /// The order lost its hold, but its seats are still free.
     Rebook,
-    /// All of it is due for refund.
+    /// The whole payment must be refunded, for this reason.
     Return(&'static str),
 }
 
@@ -35,7 +35,7 @@ impl Shard {
         self.book_payment(ask, false, events)
     }
 
-    /// Records a payment. If it `adds_up`, what the order owes counts towards its total too.
+    /// Records a payment. With `adds_up`, the order's outstanding refund amount also counts towards its total.
     pub(super) fn book_payment(
         &mut self,
         ask: &RecordPayment,
@@ -44,7 +44,7 @@ impl Shard {
     ) -> Result<Outcome, Refusal> {
         check_amount(ask.amount, 0)?;
         let order = self.order(ask.order)?;
-        // It would be due for refund, and a refund of 0 is refused, so it would stay due for ever.
+        // A mismatched payment of 0 would stay due for refund for ever, because a refund of 0 is refused.
         let is_zero = ask.outcome == PaymentOutcome::Succeeded && ask.amount.amount == 0;
         if is_zero && ask.amount != order.total {
             let reason = "0 pays for nothing but a free order, in its currency";
@@ -53,8 +53,8 @@ impl Shard {
         let (mut known, mut unremembered) = (None, None);
         if let Some((index, payment)) = self.known_payment(order, ask.payment) {
             known = index;
-            // A failure reported after the success, or either reported again, changes nothing. A success reported after
-            // the failure is new: the provider tried again under the same id.
+            // A duplicate report, or a failure reported after the success, changes nothing. A success reported after a
+            // failure is new: the provider retried under the same id.
             let is_new = payment.outcome == PaymentOutcome::Failed && ask.outcome == PaymentOutcome::Succeeded;
             let is_same = payment.amount == ask.amount;
             if payment.refund || !is_same && payment.outcome == ask.outcome {
@@ -64,7 +64,7 @@ impl Shard {
                 return Ok(Outcome::PaymentKnown { payment: ask.payment, order: Box::new(order.clone()) });
             }
         } else if ask.outcome == PaymentOutcome::Failed && is_at_failure_limit(order) {
-            // It is answered like the others, and leaves no trace.
+            // A failure beyond the limit gets the usual reply but is not stored.
             unremembered = Some(Box::new(order.clone()));
         }
         if ask.outcome == PaymentOutcome::Succeeded
@@ -91,7 +91,7 @@ impl Shard {
             }
         };
         if is_zero && matches!(purpose, PaymentEffect::Return(_)) {
-            // No money has moved. Like a failure beyond the limit, it is answered and leaves no trace.
+            // No money has moved, so reply without storing anything, as for a failure beyond the limit.
             return Ok(Outcome::Ordered { order: Box::new(order.clone()) });
         }
 
@@ -134,7 +134,8 @@ impl Shard {
         Ok(Outcome::Ordered { order: Box::new(self.order_mut(id).clone()) })
     }
 
-    /// A transfer has bought the seats with more than the total, or with less and what came before it.
+    /// Updates the refund after a bank transfer completed an order. `amount` is positive for an overpayment, and
+    /// negative if earlier payments covered the difference.
     fn record_surplus(&mut self, order: OrderId, amount: Money, events: &mut Events) {
         if amount.amount > 0 {
             let reason = "the amount is more than that of the order".to_owned();

@@ -9,9 +9,9 @@ use crate::{
     Event, OrderState, Outcome, PaymentOutcome, PaymentView, RecordRefund, Refusal, TransactionKind, TransactionState,
 };
 
-/// What a report about a refund changes, with the index at which the order lists the refund, if it does.
+/// The effect of a refund report, with the refund's index in the order's payment list if it is listed.
 enum RefundEffect {
-    /// Nothing: it was reported before, or the order remembers no more failures. This is the answer.
+    /// No change: the report is a duplicate, or the order's failure limit is reached. Holds the reply.
     None(Outcome),
     /// The refund succeeded or failed.
     Ended(Option<usize>),
@@ -35,7 +35,7 @@ impl Shard {
         Ok(outcome)
     }
 
-    /// Refuses a report as [`record_refund`](Self::record_refund) would.
+    /// Validates a report as [`record_refund`](Self::record_refund) would, without applying it.
     pub(super) fn check_refund(&self, ask: &RecordRefund) -> Result<(), Refusal> {
         self.refund_effect(ask).map(drop)
     }
@@ -44,7 +44,7 @@ impl Shard {
     fn refund_effect(&self, ask: &RecordRefund) -> Result<RefundEffect, Refusal> {
         check_amount(ask.amount, 1)?;
         let order = self.order(ask.order)?;
-        // Two gateways may hear of one refund, and the one that heard "done" before it bounced may come second.
+        // Two gateways may report the same refund, and a stale success may arrive after the bounce.
         let noted = self.transactions.get(ask.order, ask.refund).map(|it| (it.kind, it.state));
         if noted == Some((TransactionKind::Refund, TransactionState::Failed)) {
             return Ok(RefundEffect::None(Outcome::PaymentKnown { payment: ask.refund, order: Box::new(order.clone()) }));
@@ -53,7 +53,8 @@ impl Shard {
         if let Some((index, refund)) = self.known_payment(order, ask.refund) {
             (known, is_known) = (index, true);
             let has_bounced = self.has_bounced(ask.order, ask.refund);
-            // The provider tried again under the same id. For a refund that bounced this is an old report.
+            // A success after a failure means that the provider retried under the same id. For a bounced refund, the
+            // report is stale instead.
             let is_new =
                 refund.outcome == PaymentOutcome::Failed && ask.outcome == PaymentOutcome::Succeeded && !has_bounced;
             if !refund.refund || refund.amount != ask.amount && !is_new {
@@ -80,7 +81,7 @@ impl Shard {
         Ok(RefundEffect::Ended(known))
     }
 
-    /// Books a refund that succeeded, or notes that it failed.
+    /// Records a refund's success or failure.
     fn book_refund(&mut self, ask: &RecordRefund, known: Option<usize>, events: &mut Events) -> Outcome {
         let now = self.state.now;
         let refund =
@@ -108,7 +109,8 @@ impl Shard {
         Outcome::Ordered { order: Box::new(order.clone()) }
     }
 
-    /// The buyer's bank returned refunded money, days after the provider had sent it. The money is due as before.
+    /// Records that the buyer's bank returned a refund, possibly days after the provider sent it. The amount becomes
+    /// due again.
     fn bounce_refund(&mut self, ask: &RecordRefund, known: Option<usize>, events: &mut Events) -> Outcome {
         let (id, refund, amount, at) = (ask.order, ask.refund, ask.amount, self.state.now);
         self.record_refund_bounce(id, known, PaymentView { payment: refund, outcome: ask.outcome, amount, at, refund: true });

@@ -1,4 +1,4 @@
-//! `RefundOrder`, `RefundPart`: makes money due for refund, with or without taking back the seats.
+//! `RefundOrder`, `RefundPart`: mark an amount as due for refund, with or without releasing the seats.
 
 use crate::group_state::{Events, check_user_text};
 use crate::shard::Shard;
@@ -8,7 +8,7 @@ use crate::{
     Event, Money, OrderId, OrderPart, OrderState, OrderView, Outcome, Places, RefundOrder, RefundPart, Refusal,
 };
 
-/// A refund that can be made.
+/// A validated refund.
 pub(crate) struct Refund {
     /// The part of the order.
     part: Places,
@@ -26,7 +26,7 @@ impl Shard {
         self.refund_part(&RefundPart { order: ask.order, part, keeps_places: false, reason }, events)
     }
 
-    /// The refund for a part of an order, or why there can be none.
+    /// Validates and prices the refund for part of an order.
     pub(crate) fn refund_of(&self, ask: &RefundPart) -> Result<Refund, Refusal> {
         check_user_text(self.state.rules(), "reason", &ask.reason, 0, 200)?;
         check_part(&ask.part)?;
@@ -88,7 +88,7 @@ impl Shard {
         Places { seats, areas }
     }
 
-    /// Remembers for which places, kept by the buyer, the price was refunded.
+    /// Updates the set of places that were refunded but that the buyer keeps.
     fn change_paid_back(&mut self, order: OrderId, more: &Places, less: &Places) {
         if *more == Places::default() && *less == Places::default() {
             return;
@@ -119,7 +119,7 @@ impl Shard {
     }
 }
 
-/// Refuses a part that no order can have.
+/// Checks the bounds that do not depend on the order.
 fn check_part(part: &OrderPart) -> Result<(), Refusal> {
     match part {
         OrderPart::Seats(seats) if !(1..=1_000).contains(&seats.len()) => {
@@ -133,7 +133,7 @@ fn check_part(part: &OrderPart) -> Result<(), Refusal> {
     }
 }
 
-/// The places of a part, which the order has to have.
+/// Resolves a part to its places. Refuses places that the order does not have.
 fn places_of(order: &OrderView, part: &OrderPart) -> Result<Places, Refusal> {
     match part {
         OrderPart::Whole => Ok(order.places.clone()),

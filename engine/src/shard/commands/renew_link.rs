@@ -15,7 +15,7 @@ impl Shard {
         Ok(Outcome::Stored { version: u64::from(before + 1) })
     }
 
-    /// The generation of the link that opens an order.
+    /// The current generation of an order's ticket link.
     pub(crate) fn link_generation(&self, order: OrderId) -> Result<u8, Refusal> {
         self.order(order).map(|_| self.links.get(order.counter()).copied().unwrap_or(0))
     }

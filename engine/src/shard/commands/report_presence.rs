@@ -1,4 +1,4 @@
-//! `ReportPresence`: a gateway tells of whom inside it has heard.
+//! `ReportPresence`: a gateway reports which called or admitted buyers it has recently seen.
 
 use crate::shard::Shard;
 use crate::{HEARD_MAX, Outcome, Refusal, ReportPresence};

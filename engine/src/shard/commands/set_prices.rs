@@ -1,4 +1,4 @@
-//! `SetPrices`: changes prices while a showtime sells.
+//! `SetPrices`: changes prices during a sale.
 
 use super::create_showtime::{check_each_price, check_prices};
 use crate::group_state::Events;

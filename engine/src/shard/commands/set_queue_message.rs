@@ -1,4 +1,4 @@
-//! `SetQueueMessage`: shows a message to everybody in line.
+//! `SetQueueMessage`: shows a message to all buyers in the queue.
 
 use crate::group_state::{Events, check_user_text};
 use crate::shard::Shard;

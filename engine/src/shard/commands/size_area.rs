@@ -1,4 +1,4 @@
-//! `SizeArea`: changes the places of an area while it sells.
+//! `SizeArea`: changes an area's capacity during a sale.
 
 use crate::group_state::Events;
 use crate::shard::Shard;

@@ -1,4 +1,5 @@
-//! `OfferTransfer`, `AwaitTransfer`, `RecordTransfer`, `RecordOwnRefund`: money that moves without a provider.
+//! Bank transfers and manual refunds, which involve no payment provider: `OfferTransfer`, `AwaitTransfer`,
+//! `RecordTransfer`, `RecordOwnRefund`.
 
 use super::begin_payment::PaymentUnderWay;
 use super::record_payment::check_amount;
@@ -12,7 +13,7 @@ use crate::{
     TransactionKind, TransactionState, TransferTerms,
 };
 
-/// For how long a refund that a provider has not answered keeps the house from paying it itself.
+/// How long a refund request without a provider response blocks a manual refund by the organisation.
 const PROVIDER_REFUND_TIMEOUT: Millis = Millis(24 * 60 * 60 * 1_000);
 
 pub(crate) fn check_terms(terms: Option<TransferTerms>) -> Result<(), Refusal> {
@@ -96,7 +97,7 @@ impl Shard {
 
         let paid =
             RecordPayment { order: id, payment: ask.payment, outcome: PaymentOutcome::Succeeded, amount: ask.amount };
-        // Money that a provider may be sending back cannot buy seats.
+        // Money that a provider may already be refunding must not count towards the total.
         let outcome = self.book_payment(&paid, self.open_refund_of(id).is_none(), events)?;
         let booked = Transaction {
             state: TransactionState::Done,

@@ -23,7 +23,7 @@ impl Shard {
 
         let showtime = self.showtime_mut(ask.showtime);
         seats.iter().for_each(|&seat| showtime.unblock(seat));
-        // The others are held: they are not free now, but they will not fall under a block again.
+        // The other seats are held. They are not free yet, but will not be blocked again on release.
         seats.retain(|&seat| showtime.seats.state(seat) == SeatState::Available);
         if seats.is_empty() {
             return Ok(done);

@@ -20,7 +20,7 @@ impl Shard {
             (
                 "beacon",
                 sale.beacon != before.beacon,
-                // A line whose time has come waits for this round. Without it the line would never open.
+                // A queue past its opening time is waiting for this round, and would never open without it.
                 !is_ahead || head.joined > 0 || head.awaits_beacon || showtime.beacon().is_some(),
             ),
             ("prequeueAt", sale.prequeue_at != before.prequeue_at, head.state != QueueState::Scheduled),

@@ -1,13 +1,13 @@
-//! `SetGate`, `AddCodes` and `Qualify`: who may take part in a sale.
+//! Sale eligibility (gates) and invitation codes: `SetGate`, `AddCodes` and `Qualify`.
 
 use crate::group_state::{Events, check_text};
 use crate::identity::{check_capacity, split_u128};
 use crate::shard::Shard;
 use crate::{SaleAudience, CODES_AT_ONCE_MAX, Credentials, Denial, Gate, JoinQueue, Outcome, Refusal, ShowtimeId, UserId};
 
-/// The most invitation codes of a sale.
+/// The maximum number of invitation codes per sale.
 const CODES_MAX: usize = 200_000;
-/// The most people who have passed gates in a group, until their shows are forgotten.
+/// The maximum number of records of passed gates per group. Each counts until `Forget` purges its showtime.
 const PASSED_MAX: usize = 10_000_000;
 
 fn key(showtime: ShowtimeId, id: u128) -> [u64; 3] {
@@ -92,7 +92,7 @@ impl Shard {
         Ok(outcome)
     }
 
-    /// Refuses somebody who has not passed the gate of a sale, under any of their ids.
+    /// Refuses a user who has not passed the sale's gate under any of their ids.
     pub(crate) fn check_gate(&self, id: ShowtimeId, user: UserId) -> Result<(), Denial> {
         let Some(view) = self.identity.gates.get(&[id.0]).filter(|view| view.gate != Gate::default()) else {
             return Ok(());

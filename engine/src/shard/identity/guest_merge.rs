@@ -1,5 +1,5 @@
-//! `Adopt`: a guest who signs in stays who they were. An account and its former selves are a *family*, with one place and one
-//! limit in each sale.
+//! `Adopt`: merges a guest into the account to which they sign in. The guest's tickets, holds and orders keep their
+//! ids. An account and its merged guests share one queue position and one seat limit per sale.
 
 use super::IdentityState;
 use crate::group_state::Events;
@@ -11,17 +11,17 @@ use crate::shard::showtime::Showtime;
 use crate::{Denial, LeaveQueue, QueryStep, Outcome, PeopleAnswer, Refusal, ShardAnswer, ShowtimeId, ResourceId, UserId};
 use std::collections::BTreeSet;
 
-/// The most former selves of an account in one group.
+/// The maximum number of merged guests per account in one group.
 const MERGED_GUESTS_MAX: usize = 64;
 const TRACES_MAX: usize = 200;
 
 impl IdentityState {
-    /// The account that somebody has become, or else they themselves.
+    /// The account into which `user` was merged, or else `user`.
     pub(super) fn canonical_id(&self, user: UserId) -> UserId {
         self.merged_into.get(&user).copied().unwrap_or(user)
     }
 
-    /// Somebody, and who they were before.
+    /// `user`, followed by the guests merged into it.
     pub(crate) fn with_merged_guests(&self, user: UserId) -> impl Iterator<Item = UserId> {
         std::iter::once(user).chain(self.merged_guests.get(&split_u128(user.0)).into_iter().flatten().copied())
     }
@@ -32,12 +32,12 @@ impl IdentityState {
 }
 
 impl Showtime {
-    /// Whether somebody has a ticket that is not over.
+    /// Whether the user has an active queue ticket.
     pub(crate) fn has_active_ticket(&self, user: UserId) -> bool {
         self.queue.ticket_of(user).is_some_and(|number| !self.queue.standing(number).is_over())
     }
 
-    /// How much of a reason somebody has to act under this id: the lower, the more.
+    /// Ranks a user id by its progress in this sale. A buyer with several ids acts under the one with the lowest value.
     fn id_priority(&self, user: UserId) -> (u8, u64) {
         let (ticket, buyer) = (self.queue.ticket_of(user), self.buyers.get(&user));
         let place = ticket.map(|it| self.queue.public_place(it, self.sale().method).unwrap_or(u64::MAX / 2 + it.0));
@@ -92,7 +92,7 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    /// The places that somebody has in a showtime, held and bought, under all of their ids.
+    /// The number of places that a buyer holds or has bought in a showtime, across all of their ids.
     pub(crate) fn taken_by_linked_ids(&self, showtime: &Showtime, user: UserId) -> u32 {
         if self.identity.merged_into.is_empty() {
             return showtime.taken_by(user);
@@ -100,7 +100,7 @@ impl Shard {
         self.identity.linked_ids(user).map(|user| showtime.taken_by(user)).fold(0, u32::saturating_add)
     }
 
-    /// Refuses a second place for one person.
+    /// Refuses if `has_one` is true for another of the buyer's ids, so that one person cannot get two positions.
     pub(crate) fn check_one_place(&self, user: UserId, has_one: impl Fn(UserId) -> bool) -> Result<(), Denial> {
         let has_other = !self.identity.merged_into.is_empty() && self.identity.linked_ids(user).any(|it| it != user && has_one(it));
         if has_other { Err(Denial::HasPlace) } else { Ok(()) }
@@ -121,7 +121,8 @@ impl Shard {
         owner.filter(|owner| self.identity.canonical_id(*owner) == user).unwrap_or(user)
     }
 
-    /// Looks for the last of `users` behind `after`, and then for the others.
+    /// Incrementally finds the showtimes in which any of `users` took part. The scan resumes after `after` for the last
+    /// user, then covers the other users.
     pub(super) fn traces(
         &self,
         mut users: Vec<UserId>,

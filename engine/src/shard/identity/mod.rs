@@ -1,4 +1,5 @@
-//! What a shard knows of people: accounts, who may pass the `gates` of sales, who is `kin` to whom, and `privacy`.
+//! Identity data in a shard: accounts, sale eligibility (`gates`), merged guests (`guest_merge`) and data erasure
+//! (`privacy`).
 
 mod gates;
 mod guest_merge;
@@ -27,19 +28,21 @@ pub(super) struct IdentityState {
     register: AccountStore,
     /// By showtime.
     gates: StoredMap<1, GateView>,
-    /// By showtime and the halves of a code, mailbox or login: who has used it. `None` for a code that is free.
+    /// The user who claimed each invitation code, mailbox or login; `None` for an unused code. Keyed by showtime and
+    /// the credential's two 64-bit halves.
     claims: StoredMap<3, Option<UserId>>,
-    /// By showtime and the halves of a user: the version of the gate that they have passed.
+    /// The gate version that each user has passed, keyed by showtime and user id.
     passed: StoredMap<3, u64>,
-    /// By the halves of an account: who it was before.
+    /// The guests merged into each account.
     merged_guests: StoredMap<2, Vec<UserId>>,
-    /// The same the other way round. Derived.
+    /// The account into which each guest was merged. Derived.
     merged_into: BTreeMap<UserId, UserId>,
     /// By showtime.
     forgotten: StoredMap<1, ErasureLevel>,
-    /// For each order that has an address: some bits of that, some of its house, and its counter. Derived.
+    /// An index of orders by email address: truncated address hash, truncated organisation id and order counter.
+    /// Derived.
     by_address: BTreeSet<(u32, u32, u64)>,
-    /// How many of those each showtime has. Derived.
+    /// The number of orders per showtime that still have an email address. Derived.
     addressed: BTreeMap<ShowtimeId, u64>,
 }
 

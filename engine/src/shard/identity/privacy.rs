@@ -1,4 +1,5 @@
-//! `Erase` and `Forget`: names and addresses leave orders. Seats, sums and payments stay, so that the books do.
+//! Personal data erasure and retention: `Erase` and `Forget` remove names and email addresses from orders. Seats,
+//! amounts and payments are kept for accounting.
 
 use super::IdentityState;
 use crate::shard::Shard;
@@ -8,13 +9,13 @@ use crate::{
 };
 use std::collections::BTreeMap;
 
-/// The most orders or rows that one command changes.
+/// The maximum number of orders or rows that one command changes.
 const BATCH_LEN: usize = 256;
-/// The most orders that an erasure looks at.
+/// The maximum number of orders that one erasure command scans.
 const SCANNED_MAX: usize = 4 * BATCH_LEN;
 
 impl IdentityState {
-    /// Notes that an order has an address, or has it no longer.
+    /// Adds an order to the email address index, or removes it.
     pub(crate) fn index_order(&mut self, order: &OrderView, organisation: OrganisationId, is_indexed: bool) {
         if order.email != ERASED_ADDRESS {
             let entry = (ExactAddress::of(&order.email).0 as u32, organisation.0 as u32, order.order.counter());
@@ -27,7 +28,7 @@ impl IdentityState {
     }
 }
 
-/// Whether money may still move, so that its buyer must be reached.
+/// Whether a payment or refund is outstanding, so that the buyer must remain reachable.
 fn is_open(order: &OrderView) -> bool {
     order.state == OrderState::PendingPayment || crate::shard::order::owes(order)
 }
@@ -38,7 +39,7 @@ fn should_anonymise(order: &OrderView, what: ErasureLevel) -> bool {
 }
 
 impl Shard {
-    /// The newest first.
+    /// The orders with this email address, newest first.
     pub(super) fn orders_of_address(&self, address: ExactAddress) -> impl Iterator<Item = &OrderView> {
         let entries = self.identity.by_address.range((address.0 as u32, 0, 0)..=(address.0 as u32, u32::MAX, u64::MAX));
         let mut counters: Vec<u64> = entries.map(|entry| entry.2).collect();
@@ -83,7 +84,7 @@ impl Shard {
         let found: Vec<OrderId> =
             orders.filter(is_personal).filter(|it| should_anonymise(it, what)).map(|it| it.order).collect();
         found.into_iter().for_each(|order| self.anonymise_order(order));
-        // While an order was left out, or one may still come, the showtime is looked at again later.
+        // If an order was skipped or may still be placed, leave the showtime unmarked so that it is revisited.
         let is_left = what == ErasureLevel::All && self.identity.addressed.get(&id).is_some_and(|count| *count > 0);
         if to == len && !is_left && (what == ErasureLevel::Entries || self.showtimes[&id].live_holds == 0) {
             self.identity.forgotten.insert([id.0], what.max(self.identity.forgotten.get(&[id.0]).copied().unwrap_or(what)));
@@ -99,7 +100,7 @@ impl Shard {
             notes.into_iter().for_each(|note| self.append_order_note(id, note));
         }
         let &mut OrderView { showtime, user, .. } = self.order_mut(id);
-        // It is refused only if they never were in line.
+        // This is refused only if the buyer never joined the queue.
         let _ = self.put_contact(&PutContact { showtime, user, contact: None });
     }
 

@@ -1,19 +1,19 @@
-//! What changes while a showtime sells: its prices, whether it takes place, links and pictures.
+//! Model of changes during a sale: prices, cancellation, order links and pictures.
 
 use super::{Model, bounds, check_typed};
 use crate::*;
 
-/// A showtime that was called off.
+/// A cancelled showtime.
 #[derive(Debug, Clone)]
 pub(crate) struct ModelCancellation {
     pub(super) told: Cancellation,
-    /// The orders that no step has come to yet, the oldest first.
+    /// The orders not yet processed, oldest first.
     pub(super) left: Vec<OrderId>,
     pub(super) step_at: Timestamp,
 }
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_amend(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             ShardCommand::CancelShowtime(ask) => self.cancel_showtime(ask),
@@ -44,7 +44,7 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    /// One step of paying everybody back.
+    /// Refunds the next batch of orders.
     pub(super) fn refund_batch(&mut self, id: ShowtimeId) {
         self.told_before = self.records.len() as u64;
         let mut called_off = self.shows[&id].called_off.clone().unwrap();
@@ -138,7 +138,7 @@ impl Model {
         }
     }
 
-    /// What the seats of one category that are sold have cost their buyers.
+    /// The amount that buyers paid for the sold seats of a category.
     pub(super) fn revenue(&self, id: ShowtimeId, category: usize) -> i64 {
         let show = &self.shows[&id];
         let sold = self.orders.iter().filter(|order| order.showtime == id && order.state == OrderState::Completed);

@@ -1,36 +1,36 @@
-//! What belongs to no showtime: remembered requests, sinks, limits, and the events that are kept.
+//! Model of group-wide state: idempotency records, sinks, limits and retained events.
 
 use super::layout::Layout;
 use super::{Model, bounds, check_len};
 use crate::*;
 
-/// A request that was answered.
+/// An idempotency record.
 #[derive(Debug, Clone)]
 pub(super) struct Answered {
     id: RequestId,
     at: Timestamp,
     command: ShardCommand,
     result: Result<Outcome, Refusal>,
-    /// How many bytes it takes.
+    /// The record's size in bytes.
     len: u64,
 }
 
-/// A reader of events.
+/// An event consumer.
 #[derive(Debug, Clone)]
 pub(crate) struct ModelSink {
     pub(super) acknowledged: Sequence,
-    /// Events that it has not acknowledged were forgotten.
+    /// Whether events were pruned before the sink acknowledged them.
     pub(super) is_lapsed: bool,
 }
 
-/// Events are forgotten in pages of this many.
+/// Events are pruned in pages of this size.
 const PAGE: u64 = 256;
 
-/// The mean size in bytes of a request or an event. This times the highest number allowed limits their bytes.
+/// The mean size in bytes of a request or an event. The byte limit is this size times the count limit.
 const MEAN: u64 = 512;
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_group(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             ShardCommand::Tick => Ok(Outcome::Done),
@@ -57,7 +57,7 @@ impl Model {
         result.map(Some)
     }
 
-    /// The remembered reply to a request that was answered before.
+    /// The stored reply, if the request is a retry.
     pub(super) fn replay_reply(&self, envelope: &Envelope<ShardCommand>) -> Option<Reply> {
         let id = envelope.request?;
         let index = self.answered.iter().rposition(|known| known.id == id).filter(|&index| self.is_known(index))?;
@@ -77,7 +77,7 @@ impl Model {
         }
     }
 
-    /// Whether a request is still remembered: neither too old nor beyond the limits.
+    /// Whether an idempotency record is still valid: neither expired nor beyond the limits.
     fn is_known(&self, index: usize) -> bool {
         let rest = &self.answered[index..];
         rest.len() as u64 <= self.requests_max
@@ -85,7 +85,7 @@ impl Model {
             && rest[0].at + self.request_age_max > self.now
     }
 
-    /// Forgets a few requests that are too old or too many.
+    /// Evicts a few idempotency records that have expired or exceed the limits.
     pub(super) fn forget_requests(&mut self) {
         for _ in 0..self.bounds.requests_evicted_max {
             if self.answered.is_empty() || self.is_known(0) {
@@ -95,12 +95,12 @@ impl Model {
         }
     }
 
-    /// Forgets events that are too old or too many, until there are no more of them.
+    /// Prunes all events that are too old or exceed the limits.
     pub(super) fn forget(&mut self) {
         loop {
             let end = (self.forgotten / PAGE + 1) * PAGE;
             let is_full = end <= self.last_sequence();
-            // A page that is not full stays, however large it is.
+            // A partial page is retained, whatever its size.
             let is_over = self.last_sequence() - self.forgotten > self.events_max
                 || (self.kept_bytes() > self.events_max * MEAN && is_full);
             let is_wanted = self.sinks.values().any(|sink| !sink.is_lapsed && sink.acknowledged < end);
@@ -185,7 +185,7 @@ impl Model {
         if !self.sinks.contains_key(&ask.sink) && self.sinks.len() == 100 {
             return Err(Refusal::AtCapacity { what: "sinks".into() });
         }
-        // A sink that exists continues, and one that lapsed begins anew.
+        // An existing sink keeps its position, and a lapsed sink restarts.
         if self.sinks.get(&ask.sink).is_none_or(|sink| sink.is_lapsed) {
             self.sinks.insert(ask.sink.clone(), ModelSink { acknowledged: self.forgotten, is_lapsed: false });
         }
@@ -216,7 +216,7 @@ impl Model {
         self.records.len() as u64
     }
 
-    /// Events from a number on, or the oldest number that is kept.
+    /// The events starting at `from`. If they were pruned, fails with the oldest retained sequence number.
     pub(crate) fn events(&self, from: Sequence) -> Result<&[EventRecord], Sequence> {
         if from.saturating_sub(1) < self.forgotten {
             return Err(self.forgotten + 1);

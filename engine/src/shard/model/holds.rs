@@ -1,4 +1,4 @@
-//! Seats: who has them, holding them, releasing them, blocking them.
+//! Model of seat ownership, holds and blocks.
 
 use super::layout::{Need, Wanted};
 use super::show::{ModelTicketState, ModelBlock, Show};
@@ -12,14 +12,14 @@ pub(crate) struct ModelHold {
     pub(crate) user: UserId,
     pub(super) ticket: Option<TicketNumber>,
     pub(crate) places: Places,
-    /// The channel that it was made through.
+    /// The sales channel of the hold.
     pub(super) channel: Option<String>,
     pub(super) held_at: Timestamp,
     pub(super) expires_at: Timestamp,
     pub(crate) order: Option<OrderId>,
 }
 
-/// A list of seats in order, each once.
+/// The seats as a sorted list without duplicates.
 fn distinct(seats: &[SeatId]) -> Result<Vec<SeatId>, Refusal> {
     if seats.is_empty() {
         return Err(bounds("seats", "0 is not between 1 and 10000"));
@@ -30,7 +30,7 @@ fn distinct(seats: &[SeatId]) -> Result<Vec<SeatId>, Refusal> {
     Ok(seats)
 }
 
-/// Refuses a choice outside the bounds of any sale.
+/// Refuses a selection that exceeds the limits common to all sales.
 fn check_choice(part: &str, choice: &SeatChoice) -> Result<(), Refusal> {
     let (field, wanted) = match choice {
         SeatChoice::Named(seats) => ("seats", seats.len() as u32),
@@ -47,7 +47,7 @@ fn check_choice(part: &str, choice: &SeatChoice) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// The places that a choice names. Empty for a search for the best seats.
+/// The explicitly selected places. Empty for a best-available request.
 fn named(show: &Show, choice: &SeatChoice) -> Result<Places, Refusal> {
     let mut places = Places::default();
     match choice {
@@ -70,7 +70,7 @@ fn named(show: &Show, choice: &SeatChoice) -> Result<Places, Refusal> {
     Ok(places)
 }
 
-/// A request for the best seats, by numbers.
+/// Resolves the names in a best-available request to indices.
 fn wanted_of(show: &Show, best: &BestSeats) -> Result<Wanted, Refusal> {
     let (category, section) = show.best_named(best)?;
     let need = match best {
@@ -107,7 +107,7 @@ fn without_seats(one: &Places, other: &Places) -> Places {
 }
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_holds(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             ShardCommand::HoldSeats(ask) => self.hold(ask),
@@ -129,7 +129,7 @@ impl Model {
         result.map(Some)
     }
 
-    /// The state of a seat as everybody sees it.
+    /// The public state of a seat.
     pub(crate) fn seat_state(&self, id: ShowtimeId, seat: SeatId) -> SeatState {
         if self.holds.values().any(|hold| hold.showtime == id && hold.places.seats.contains(&seat)) {
             return SeatState::Held;
@@ -202,7 +202,7 @@ impl Model {
         }
     }
 
-    /// The free seats that are blocked for everybody but this channel.
+    /// The free seats that are reserved for this channel.
     pub(crate) fn kept_for(&self, id: ShowtimeId, channel: &String) -> Vec<SeatId> {
         let seats = (0..self.shows[&id].layout.spots.len() as u32).map(SeatId);
         let is_kept = |seat: &SeatId| !self.is_free(id, *seat, None) && self.is_free(id, *seat, Some(channel));
@@ -303,7 +303,7 @@ impl Model {
         self.level >= 3 && show.sells_openly && show.state == QueueState::Open && is_full()
     }
 
-    /// Whether this buyer may hold anything now, and with which ticket.
+    /// Checks that the buyer may hold seats now, and returns the queue ticket to use.
     fn admitted(
         &self,
         id: ShowtimeId,
@@ -379,7 +379,7 @@ impl Model {
         Ok(Outcome::Held { hold: Box::new(self.hold_view(ask.hold)) })
     }
 
-    /// Changes the places of a hold. Those that it gives back are free before the search for others.
+    /// Changes the places of a hold. Removed places are freed before the search for new ones.
     pub(super) fn change(&mut self, ask: &ChangeHold) -> Result<Outcome, Refusal> {
         for (part, choice) in [("add.", &ask.add), ("remove.", &ask.remove)] {
             if let Some(choice) = choice {
@@ -450,7 +450,7 @@ impl Model {
         let promised = self.promised(id);
         let free_places: Vec<u32> = more.areas.iter().map(|(area, _)| self.free_places(id, *area)).collect();
 
-        // From here on the places given back count as free. If the change is refused, the hold gets them back.
+        // From here on the removed places count as free. If the change is refused, they are restored to the hold.
         let set = |model: &mut Self, places: &Places| model.holds.get_mut(&ask.hold).unwrap().places = places.clone();
         let named = with(&Places { seats: kept.seats.clone(), areas: vec![] }, &more).seats;
         let pick: Vec<u32> = named.iter().map(|seat| seat.0).collect();
@@ -496,7 +496,7 @@ impl Model {
         let after = with(&kept, &more);
         if after != before {
             set(self, &after);
-            // Seats that were given back and found again count as neither.
+            // Seats that were removed and then selected again count as neither added nor removed.
             let (added, removed) = (without_seats(&more, &back), without_seats(&back, &more));
             self.emit_for(id, Event::HoldChanged { hold: ask.hold, user: ask.user, added, removed: removed.clone() });
             self.blocked_again(id, &removed);
@@ -504,7 +504,7 @@ impl Model {
         Ok(Outcome::Held { hold: Box::new(self.hold_view(ask.hold)) })
     }
 
-    /// Free seats without a free seat beside them.
+    /// Orphan seats: free seats without a free neighbour.
     fn alone_now(&self, id: ShowtimeId, channel: Option<&String>) -> Vec<SeatId> {
         let layout = &self.shows[&id].layout;
         let is_open = |seat: u32| self.is_free(id, SeatId(seat), channel);
@@ -513,7 +513,7 @@ impl Model {
         alone.map(SeatId).collect()
     }
 
-    /// Removes a hold, and remembers its buyer.
+    /// Removes a hold and records its buyer.
     pub(super) fn end_hold(&mut self, id: HoldId) -> ModelHold {
         let hold = self.holds.remove(&id).unwrap();
         if self.level >= 2 {
@@ -533,7 +533,7 @@ impl Model {
         self.end_admission(hold.showtime, hold.ticket);
     }
 
-    /// Ends a hold without an order whose time is over.
+    /// Expires a hold that has no order.
     pub(super) fn expire_hold(&mut self, id: HoldId) {
         let hold = self.end_hold(id);
         self.emit_for(hold.showtime, Event::HoldExpired { hold: id, places: hold.places.clone() });
@@ -544,7 +544,7 @@ impl Model {
         self.end_admission(hold.showtime, hold.ticket);
     }
 
-    /// Reports which seats fell under their blocks again, block by block in order of their first seats.
+    /// Emits events for the seats that are blocked again, one per block, ordered by first seat.
     pub(super) fn blocked_again(&mut self, id: ShowtimeId, places: &Places) {
         let mut left = places.seats.clone();
         while !left.is_empty() {
@@ -557,7 +557,7 @@ impl Model {
         }
     }
 
-    /// Blocks seats, and gives those that are taken. With `all`, none may be.
+    /// Blocks seats, and returns those that are already taken. With `all`, any taken seat causes a refusal.
     pub(super) fn block(&mut self, ask: &BlockSeats, all: bool) -> Result<Vec<SeatId>, Refusal> {
         let mut seats = distinct(&ask.seats)?;
         super::check_typed(self.level, "reason", &ask.reason, 1, 200)?;
@@ -590,7 +590,7 @@ impl Model {
         blocks.iter_mut().for_each(|block| block.seats.sort());
         blocks.sort_by_key(|block| block.seats[0]);
         seats.retain(|seat| self.seat_state(ask.showtime, *seat) == SeatState::Blocked);
-        // The block is lifted from all seats: those that are held do not fall under it again, either.
+        // Unblock held seats too, so that they are not blocked again on release.
         self.show_mut(ask.showtime).lift(&all);
         if !seats.is_empty() {
             let places = Places { seats: seats.into(), areas: Vec::new() };

@@ -1,4 +1,5 @@
-//! Gates, families, erasing and forgetting. Accounts are the machine's own register: `people/tests` has its rules.
+//! Model of eligibility, guest merging, erasure and retention. Accounts use the production store, which
+//! `identity/tests` covers.
 
 use super::show::{ModelTicketState, Show};
 use super::{Model, bounds, check_len};
@@ -13,13 +14,13 @@ const STEP: usize = 256;
 pub(super) struct ModelPeople {
     register: AccountStore,
     gates: BTreeMap<ShowtimeId, GateView>,
-    /// Who has used a code, mailbox or login. `None` for a code that is free.
+    /// The user who used each code, mailbox or login. `None` for an unused code.
     claims: BTreeMap<(ShowtimeId, u128), Option<UserId>>,
-    /// The version of the gate that each user has passed.
+    /// The version of the eligibility rules that each user has met.
     passed: BTreeMap<(ShowtimeId, u128), u64>,
-    /// Former selves with their accounts, in the order in which they came to them.
+    /// Merged guests with their accounts, in merge order.
     heirs: Vec<(UserId, UserId)>,
-    /// All that was ever forgotten to the end.
+    /// All completed retention purges.
     forgotten: Vec<(ShowtimeId, ErasureLevel)>,
 }
 
@@ -32,7 +33,7 @@ fn full(what: &str) -> Refusal {
 }
 
 impl Show {
-    /// The number and standing of somebody's last ticket.
+    /// The number and state of a user's latest queue ticket.
     fn last_ticket(&self, user: UserId) -> Option<(u64, &ModelTicketState)> {
         let index = self.tickets.iter().rposition(|ticket| ticket.user == user)?;
         Some((index as u64 + 1, &self.tickets[index].at))
@@ -44,7 +45,7 @@ impl Show {
 }
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_people(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let ShardCommand::People(ask) = command else { return Ok(None) };
         let result = match **ask {
@@ -139,7 +140,7 @@ impl Model {
         self.people.heirs.iter().find(|(former, _)| *former == user).map_or(user, |(_, heir)| *heir)
     }
 
-    /// Somebody, and who they were before.
+    /// A user and the guests merged into that user.
     pub(super) fn selves(&self, user: UserId) -> Vec<UserId> {
         let formers = self.people.heirs.iter().filter(|(_, heir)| *heir == user).map(|(former, _)| *former);
         [user].into_iter().chain(formers).collect()
@@ -153,7 +154,7 @@ impl Model {
         self.family(user).into_iter().map(|user| self.taken(id, user)).sum()
     }
 
-    /// The ids of an account, first that under which it has most reason to act in a showtime.
+    /// An account's user ids, with the most relevant one for this showtime first.
     fn by_urgency(&self, id: ShowtimeId, heir: UserId) -> Vec<UserId> {
         let (show, mut selves) = (&self.shows[&id], self.selves(heir));
         selves.sort_by_key(|&user| {
@@ -247,7 +248,7 @@ impl Model {
         Ok(Outcome::Mended { count, has_more })
     }
 
-    /// There are never so many traces or orders that some are left out.
+    /// Tests never have enough traces or orders for an answer to be truncated.
     pub(crate) fn answer_people(&self, query: &PeopleQuery) -> PeopleAnswer {
         let ModelPeople { register, gates, passed, forgotten, .. } = &self.people;
         match *query {

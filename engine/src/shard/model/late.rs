@@ -1,10 +1,10 @@
-//! More time for buyers inside, and the limit for an address.
+//! Model of session extensions and the seat limit per email address.
 
 use super::show::{ModelTicketState, Show};
 use super::{Model, size};
 use crate::*;
 
-/// An address without its tag, in lower case.
+/// An email address in lower case, without its `+tag`.
 fn mailbox(email: &str) -> String {
     let at = email.rfind('@').unwrap();
     let end = email[..at].find('+').filter(|end| *end > 0).unwrap_or(at);
@@ -12,7 +12,7 @@ fn mailbox(email: &str) -> String {
 }
 
 impl Show {
-    /// How much longer a session may become.
+    /// The remaining extension allowance of a session.
     fn time_left(&self, number: u64) -> u64 {
         let (hold, session) = (self.sale.hold_ttl.0, self.sale.admission.session_ttl.0);
         let in_all = session * self.sale.hold_total_max.0 / hold;
@@ -21,7 +21,7 @@ impl Show {
 }
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_late(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             ShardCommand::ExtendSession(ask) => self.extend_session(ask),
@@ -30,7 +30,7 @@ impl Model {
         result.map(Some)
     }
 
-    /// Moves the end of a session to a time, or as far as it goes.
+    /// Extends a session to `wanted`, or as far as allowed.
     fn prolong(&mut self, id: ShowtimeId, number: u64, wanted: Timestamp) {
         let show = self.show_mut(id);
         let left = show.time_left(number);
@@ -65,7 +65,7 @@ impl Model {
         Ok(Outcome::Claimed { expires_at: ticket.session_expires_at.unwrap(), ticket })
     }
 
-    /// Whether a session whose time is over goes on, because something is held with it.
+    /// Whether a session continues past its deadline because it has a hold.
     pub(super) fn goes_on(&mut self, id: ShowtimeId, number: u64) -> bool {
         let holds = self.holds.values().filter(|hold| hold.showtime == id && hold.order.is_none());
         let holds = holds.filter(|hold| hold.ticket == Some(TicketNumber(number)));
@@ -75,7 +75,7 @@ impl Model {
         self.shows[&id].tickets[number as usize - 1].extended > before
     }
 
-    /// The places that all orders with an address have, if the sale counts them.
+    /// Counts the places in all orders with this email address, if the sale has a limit per address.
     fn taken_by_address(&self, id: ShowtimeId, email: &str) -> u32 {
         let orders = self.orders.iter().filter(|order| {
             let counts = matches!(order.state, OrderState::PendingPayment | OrderState::Completed);

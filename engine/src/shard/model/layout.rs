@@ -1,33 +1,33 @@
-//! The seats and their neighbours. The best seats, and those left alone, are found by looking at every candidate.
+//! Model of seat adjacency. Best-available seats and orphan seats are found by exhaustive search.
 
 use crate::neighbours::{as_listed, by_position};
 use crate::*;
 
-/// A seat with everything about it that never changes.
+/// The immutable attributes of a seat.
 #[derive(Debug, Clone)]
 pub(crate) struct Spot {
     section: usize,
-    /// Counted over all rows.
+    /// The row's index across all sections.
     row: usize,
     x: i64,
     y: i64,
     pub(super) category: u16,
     pub(super) flags: u8,
-    /// How many seats stand before it.
+    /// The seat's index in physical order.
     place: usize,
-    /// Whether the next seat stands beside it.
+    /// Whether the next seat is adjacent.
     has_next: bool,
 }
 
 #[derive(Debug, Clone)]
 pub(crate) struct Layout {
-    /// By seat.
+    /// Indexed by seat id.
     pub(crate) spots: Vec<Spot>,
-    /// The seats in the order in which they stand.
+    /// The seats in physical order.
     order: Vec<u32>,
 }
 
-/// The special seats that must be in the answer.
+/// The accessible seats that the result must include.
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) enum Need {
     Nothing,
@@ -35,7 +35,7 @@ pub(super) enum Need {
     SpaceAndCompanion,
 }
 
-/// A request for the best seats, by numbers.
+/// A best-available request, with names resolved to indices.
 pub(super) struct Wanted {
     pub(super) quantity: u32,
     pub(super) category: Option<u16>,
@@ -45,7 +45,7 @@ pub(super) struct Wanted {
 }
 
 impl Layout {
-    /// With `seats_by_place`, seats are side by side if their positions are; without, if the plan lists them so.
+    /// With `seats_by_place`, adjacency follows the seats' coordinates; otherwise it follows their order in the plan.
     pub(super) fn new(map: &SeatMap, seats_by_place: bool) -> Self {
         let mut standing: Vec<(u32, Spot)> = Vec::new();
         let mut row = 0;
@@ -81,7 +81,7 @@ impl Layout {
         before.into_iter().chain(has_next.then(|| self.order[place + 1])).collect()
     }
 
-    /// Open seats beside this pick that would have no open neighbour after it.
+    /// The available seats that this selection would orphan.
     pub(super) fn alone_after(&self, pick: &[u32], is_open: &dyn Fn(u32) -> bool) -> Vec<SeatId> {
         let stays_open = |seat: u32| is_open(seat) && !pick.contains(&seat);
         let is_alone = |seat: &u32| {
@@ -93,7 +93,7 @@ impl Layout {
         self.ids().filter(is_alone).map(SeatId).collect()
     }
 
-    /// Whether any pick of `quantity` open seats leaves none alone. Every pick is tried.
+    /// Whether any selection of `quantity` available seats avoids orphans. Tries every selection.
     pub(super) fn can_spare(&self, quantity: usize, is_open: &dyn Fn(u32) -> bool) -> bool {
         let open: Vec<u32> = self.ids().filter(|seat| is_open(*seat)).collect();
         self.can_spare_from(&mut Vec::new(), &open, quantity, is_open)
@@ -117,7 +117,7 @@ impl Layout {
         })
     }
 
-    /// How far a seat is from the middle of the front.
+    /// A seat's distance from the front centre.
     fn distance(&self, seat: u32) -> u64 {
         let xs = || self.spots.iter().map(|spot| spot.x);
         let (least, most) = (xs().min().unwrap(), xs().max().unwrap());
@@ -127,7 +127,7 @@ impl Layout {
         (dx * dx + dy * dy).isqrt()
     }
 
-    /// Whether these seats have the special seats that are needed.
+    /// Whether these seats include the required accessible seats.
     fn serves(&self, seats: &[u32], need: Need) -> bool {
         let has = |seat: &u32, flag: u8| self.spots[*seat as usize].flags & flag != 0;
         let beside = |seat: &u32| self.neighbours(*seat).into_iter().filter(|other| seats.contains(other));
@@ -156,7 +156,7 @@ impl Layout {
             places.sort();
             places
         };
-        // Fitting seats side by side: the nearest first, then in the order in which they stand.
+        // Runs of adjacent matching seats, sorted by distance and then by physical order.
         let runs = |quantity: u32| {
             let mut runs: Vec<(u64, Vec<u32>)> = Vec::new();
             for first in 0..(self.spots.len() as u32 + 1).saturating_sub(quantity) {
@@ -182,7 +182,7 @@ impl Layout {
         if together {
             return None;
         }
-        // In two parts, in neighbouring rows of a section. One of them has the needed special seats.
+        // Split into two parts in adjacent rows of a section. One part has the required accessible seats.
         for larger in (quantity.div_ceil(2)..quantity).rev() {
             let mut splits = Vec::new();
             for large in runs(larger) {
@@ -200,7 +200,7 @@ impl Layout {
                 return ids(&seats);
             }
         }
-        // Anywhere: the needed special seats, then whatever is nearest.
+        // Fall back to scattered seats: the required accessible seats, then the nearest others.
         let mut picked = match need {
             Need::Nothing => Vec::new(),
             Need::Space => runs(1).into_iter().find(|(_, seats)| self.serves(seats, need))?.1,

@@ -3,7 +3,7 @@
 //! those of the model.
 //!
 //! [`show`] is one showtime in its simplest form, [`layout`] its seats. The commands are sorted by topic into [`group`],
-//! [`sale`], [`line`], [`holds`], [`money`], [`transactions`], [`amend`], [`waitlist`], [`post`], [`relays`] and
+//! [`sale`], [`queue`], [`holds`], [`money`], [`transactions`], [`amend`], [`waitlist`], [`post`], [`relays`] and
 //! [`people`]; [`views`] answers queries.
 
 #![allow(clippy::unwrap_used, reason = "a model that breaks fails whatever asked it")]
@@ -63,7 +63,7 @@ impl crate::model::Model for Model {
 #[derive(Debug, Clone)]
 pub struct Model {
     group: GroupId,
-    /// Those of the machine that it is held against.
+    /// The bounds of the state machine under comparison.
     bounds: Bounds,
     pub(crate) now: Timestamp,
     pub(crate) shows: BTreeMap<ShowtimeId, Show>,
@@ -79,23 +79,23 @@ pub struct Model {
     names: BTreeMap<OrderId, String>,
     /// The prices of every hold that was ever made.
     pub(crate) hold_prices: BTreeMap<HoldId, Vec<Money>>,
-    /// An order for each link that was replaced.
+    /// The order's id, once for each renewal of its link.
     renewed_links: Vec<OrderId>,
-    /// The last word on the picture of each event.
+    /// The latest picture command for each event.
     pub(crate) pictures: Vec<PutPicture>,
     /// Buyers of holds that have ended since level 2.
     pub(crate) past_holders: BTreeMap<HoldId, Holder>,
     /// Places that buyers keep although they were refunded: the seats, and the number of places in each area.
     pub(crate) gifts: BTreeMap<OrderId, (BTreeSet<SeatId>, BTreeMap<AreaId, u32>)>,
-    /// Payments under way, and when they began.
+    /// Payments in progress, and when they began.
     pub(crate) under_way: BTreeMap<OrderId, (PaymentId, Timestamp)>,
     /// The next refund of each order that owes money.
     pub(crate) due_refunds: BTreeMap<OrderId, DueRefund>,
     /// The transactions of each order that has any.
     pub(crate) payment_history: BTreeMap<OrderId, PaymentHistory>,
-    /// When gateways next ask about a payment under way or a planned refund, and whether it is a refund.
+    /// The next polling time of each payment in progress or planned refund. The flag is `true` for a refund.
     looks: BTreeMap<(OrderId, bool), Timestamp>,
-    /// The terms of sales that take transfers.
+    /// The terms of sales that accept bank transfers.
     pub(crate) transfers: BTreeMap<ShowtimeId, TransferTerms>,
     /// How many events there were before the current command.
     told_before: u64,
@@ -103,7 +103,7 @@ pub struct Model {
     entries_made: u64,
     /// How many more offers the current step may make.
     offers_left: usize,
-    /// Remembered requests, oldest first.
+    /// Idempotency records, oldest first.
     answered: Vec<Answered>,
     requests_max: u64,
     request_age_max: Millis,
@@ -111,26 +111,26 @@ pub struct Model {
     events_max: u64,
     tickets_max: u64,
     pub(crate) sinks: BTreeMap<String, ModelSink>,
-    /// The sinks that relays serve, all parked lanes in order, and the logs of all receivers.
+    /// The sinks that relays serve, all dead-lettered lanes in order, and the logs of all receivers.
     pub(crate) leases: BTreeMap<String, ModelLease>,
     pub(crate) lanes: Vec<ModelLane>,
     pub(crate) logs: Vec<ModelLog>,
-    /// The last word on the language of each order.
+    /// The current language of each order.
     languages: BTreeMap<OrderId, LanguageCode>,
     people: identity::ModelPeople,
     /// All events ever recorded: event n is at index n - 1.
     records: Vec<EventRecord>,
-    /// The bytes that each event takes.
+    /// The size of each event in bytes.
     record_lens: Vec<u64>,
-    /// How many of them are no longer kept.
+    /// The number of pruned events.
     forgotten: u64,
     /// The level of the group.
     pub(crate) level: Level,
-    /// The name of the history, or 0.
+    /// The history id, or 0 if unset.
     pub(crate) history: u64,
 }
 
-/// What falls due. Of several in the same millisecond, the first listed comes first, then the lower id.
+/// A timer. Timers in the same millisecond fire in variant order, then by ascending id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum ModelDue {
     Prequeue(ShowtimeId),
@@ -149,7 +149,7 @@ enum ModelDue {
     Post(ShowtimeId),
 }
 
-/// How many seats and places these are.
+/// Counts seats and standing places.
 fn size(places: &Places) -> u32 {
     places.seats.len() as u32 + places.areas.iter().map(|area| area.1).sum::<u32>()
 }
@@ -235,15 +235,15 @@ impl Model {
         self.shows.get_mut(&id).unwrap()
     }
 
-    /// Records an event: numbered, stamped and linked to the last one of its showtime.
+    /// Records an event with a sequence number, a timestamp and a hash link to its showtime's previous event.
     fn emit(&mut self, showtime: Option<ShowtimeId>, event: Event) {
         let sequence = self.records.len() as u64 + 1;
         let before = self.records.iter().rev().find(|record| record.showtime == showtime);
         let mut bytes = before.map_or([0; 32], |record| record.chain).to_vec();
         bytes.extend(codec::encode(&(sequence, self.now, showtime, &event)));
         let chain = Sha256::digest(&bytes).into();
-        // The stored event has as many bytes as were hashed, because each has one link: the old one before it, the new
-        // one behind.
+        // The stored and the hashed form have the same length: the hashed form starts with the previous link, and the
+        // stored form ends with the new one.
         self.record_lens.push(bytes.len() as u64);
         self.records.push(EventRecord { sequence, at: self.now, showtime, event, chain });
     }

@@ -1,4 +1,4 @@
-//! Orders and what was paid for them.
+//! Model of orders, payments and refunds.
 
 use super::show::ModelTicketState;
 use super::{Model, bounds, check_len, size};
@@ -23,7 +23,7 @@ pub(super) fn check_amount(amount: Money, least: i64) -> Result<(), Refusal> {
     Ok(())
 }
 
-/// Where the result of a payment is to be stored; `None` if it is known already.
+/// The index at which to store a payment result, or `None` if it is already recorded.
 fn slot(
     order: &OrderView,
     older: &[(OrderId, PaymentView)],
@@ -52,17 +52,17 @@ fn slot(
     Ok(is_news.then_some(index))
 }
 
-/// Stands for the place of a refund that its order no longer lists.
+/// The sentinel index of a refund that its order no longer lists.
 const OLDER: usize = usize::MAX;
 
-/// Whether it is a failure that an order does not know and has no room to remember. Only failures are limited.
+/// Whether this is a new failure beyond the order's limit. Only failures are limited.
 fn is_ignored(order: &OrderView, slot: usize, outcome: PaymentOutcome) -> bool {
     let is_failure = |outcome| outcome == PaymentOutcome::Failed;
     let failures = order.payments.iter().filter(|payment| is_failure(payment.outcome)).count();
     is_failure(outcome) && slot == order.payments.len() && failures >= 100
 }
 
-/// Stores that a refund bounced: for good with the older ones, and in the order if there is room.
+/// Records a bounced refund: permanently among the older payments, and in the order if there is room.
 fn keep_bounce(order: &mut OrderView, older: &mut Vec<(OrderId, PaymentView)>, slot: usize, refund: PaymentView) {
     older.retain(|(of, other)| (*of, other.payment) != (order.order, refund.payment));
     older.push((order.order, refund.clone()));
@@ -75,7 +75,7 @@ fn keep_bounce(order: &mut OrderView, older: &mut Vec<(OrderId, PaymentView)>, s
     }
 }
 
-/// Stores a reported payment. An order lists only its last successes.
+/// Stores a reported payment. An order lists only its latest successful payments.
 fn keep(
     order: &mut OrderView,
     older: &mut Vec<(OrderId, PaymentView)>,
@@ -105,7 +105,7 @@ fn check_buyer(level: Level, name: &str) -> Result<(), Refusal> {
 }
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_money(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             ShardCommand::PlaceOrder(ask) => self.order(ask),
@@ -147,7 +147,7 @@ impl Model {
         self.check_mailbox(hold.showtime, &ask.email, &hold.places)?;
         let show = &self.shows[&hold.showtime];
         let made = self.orders.iter().filter(|order| (order.showtime, order.user) == (hold.showtime, ask.user));
-        // One for each seat that the buyer may have, and a few more that may end unpaid.
+        // Allow one order per seat of the buyer's limit, plus a few that may end unpaid.
         if made.count() as u32 >= show.sale.seats_per_buyer_max + self.bounds.spare_orders_max as u32 {
             return Err(Refusal::AtCapacity { what: "orders of the buyer".into() });
         }
@@ -403,14 +403,14 @@ impl Model {
         older.chain(named).cloned().collect()
     }
 
-    /// Whether the seats of an order that lost them are free for it.
+    /// Whether an order's released seats are all still available to it.
     fn is_all_free(&self, order: &OrderView) -> bool {
         let id = order.showtime;
         self.in_the_way(id, &order.places.seats, order.channel.as_ref()).is_empty()
             && order.places.areas.iter().all(|(area, count)| *count <= self.free_places(id, *area))
     }
 
-    /// Whether the buyer may have this many more seats.
+    /// Whether the order's seats fit within the buyer's limit.
     fn may_have_more(&self, order: &OrderView) -> bool {
         let id = order.showtime;
         self.taken_by_family(id, order.user) + size(&order.places) <= self.shows[&id].sale.seats_per_buyer_max
@@ -423,10 +423,10 @@ impl Model {
         self.orders[index].state = OrderState::Completed;
         self.emit_for(showtime, Event::SeatsPurchased { order: id, places: before.places.clone() });
         self.emit_for(showtime, Event::OrderCompleted { order: id, user, places: before.places.clone(), total });
-        // Bought through its channel, a seat loses its block.
+        // A seat that is bought through its channel is unblocked.
         self.show_mut(showtime).lift(&before.places.seats);
         if let Some(number) = before.ticket {
-            // A late payment counts for no later session.
+            // A late payment does not count towards a later session.
             let ticket = &mut self.show_mut(showtime).tickets[number.0 as usize - 1];
             ticket.has_bought |= matches!(ticket.at, ModelTicketState::Shopping(_));
         }
@@ -436,7 +436,8 @@ impl Model {
         self.end_admission(showtime, before.ticket);
     }
 
-    /// Ends the admission of the ticket of a hold or an order that is over, if it shops, has bought, and holds nothing more.
+    /// Called when a hold or order ends. Ends the ticket's admission if the buyer is still admitted, has made a
+    /// purchase and has no holds left.
     pub(super) fn end_admission(&mut self, id: ShowtimeId, ticket: Option<TicketNumber>) {
         let Some(number) = ticket else { return };
         let holds = self.holds.values().any(|hold| (hold.showtime, hold.ticket) == (id, ticket));
@@ -447,7 +448,7 @@ impl Model {
         }
     }
 
-    /// Makes money due for refund for a part of an order, and takes that part back unless the buyer keeps it.
+    /// Marks part of an order as due for refund, and releases those places unless the buyer keeps them.
     pub(super) fn refund(
         &mut self,
         id: OrderId,
@@ -495,7 +496,7 @@ impl Model {
         }
         let showtime = order.showtime;
         let paid = order.captured.amount - order.refund_due.amount - order.refunded.amount;
-        // Places that were refunded before cost nothing now. Of an area, those that are still paid for go first.
+        // Places are not refunded twice. In an area, the places not yet refunded are taken first.
         let gifts = self.gifts.get(&id).cloned().unwrap_or_default();
         let mut gifts_after = gifts.clone();
         let mut paid_for = back.clone();

@@ -1,4 +1,4 @@
-//! Who is to be told what: circulars, reminders, contacts and single mails.
+//! Model of notifications: announcements, reminders, contacts and individual emails.
 
 use super::{Model, bounds, check_len, check_typed};
 use crate::*;
@@ -6,15 +6,15 @@ use std::collections::BTreeMap;
 
 const DAY: u64 = 86_400_000;
 
-/// The post of one showtime.
+/// The notification state of one showtime.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ModelNotifications {
-    /// The last word on its start.
+    /// The latest start time received.
     pub(crate) start: Option<SetStart>,
     is_to_remind: bool,
-    /// Each with the orders that no step has come to yet, the oldest first.
+    /// Announcements, each with its unprocessed orders, oldest first.
     announcements: Vec<(News, Vec<OrderId>)>,
-    /// No step is taken before this.
+    /// The earliest time of the next step.
     step_at: Timestamp,
     pub(crate) messages: Vec<HolderMessage>,
     pub(crate) contacts: BTreeMap<UserId, Contact>,
@@ -29,7 +29,7 @@ impl ModelNotifications {
         self.start.as_ref().map(|start| Timestamp(start.starts_at.0.saturating_add(DAY)))
     }
 
-    /// The times at which something is to be done.
+    /// The due times of pending work.
     pub(super) fn dues(&self) -> Vec<Timestamp> {
         let mut dues = Vec::from_iter(self.remind_at());
         if !self.announcements.is_empty() {
@@ -67,7 +67,7 @@ fn check_contact(contact: &Contact) -> Result<(), Refusal> {
 }
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_notifications(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         match command {
             ShardCommand::SetLanguage(ask) => {
@@ -84,7 +84,7 @@ impl Model {
                 }
                 OrderView { state, .. } => return Err(Refusal::WrongOrderState { state }),
             },
-            // The model keeps no notes of orders.
+            // The model does not store order notes.
             ShardCommand::NoteMailBounce(ask) => {
                 ask.address.iter().try_for_each(|address| check_len("address", address, 1, 254))?;
                 check_len("why", &ask.why, 0, 300)?;
@@ -164,7 +164,7 @@ impl Model {
         post.step_at = post.step_at.max(now);
     }
 
-    /// One step: the reminder begins, the first circular goes on, and contacts that are over are removed.
+    /// Runs one step: starts the reminder, continues the first announcement and removes expired contacts.
     pub(super) fn notify_batch(&mut self, id: ShowtimeId) {
         let (now, takes_place) = (self.now, self.require_not_cancelled(id).is_ok());
         let post = &mut self.show_mut(id).post;
@@ -204,7 +204,7 @@ impl Model {
         Addressee { bought: self.bought(order), language, link: self.link_of(order.order) }
     }
 
-    /// The tickets at these places whose buyers have left a contact, in order of place.
+    /// The tickets in this range of queue positions whose buyers left contact details, ordered by position.
     pub(crate) fn reachable(&self, id: ShowtimeId, from: u64, to: u64) -> Vec<TicketNumber> {
         let mut views = self.ticket_views(id);
         views.retain(|view| view.place.is_some_and(|place| from <= place && place <= to));

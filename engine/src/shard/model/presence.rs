@@ -1,11 +1,11 @@
-//! Who inside is still there, what is free for those in line, and outages.
+//! Model of buyer presence, seat availability for the queue, and outages.
 
 use super::show::{ModelTicketState, Show};
 use super::{Model, bounds, size};
 use crate::*;
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_inside(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             ShardCommand::ReportPresence(ask) => self.report_presence(ask),
@@ -14,7 +14,7 @@ impl Model {
         result.map(Some)
     }
 
-    /// Counts what is free for those in line, and who inside holds something.
+    /// Counts the seats available to the queue, and the admitted buyers with holds.
     pub(super) fn look_at_seats(&mut self) {
         if self.level < 3 {
             return;
@@ -50,7 +50,7 @@ impl Model {
         }
     }
 
-    /// Takes the report of a gateway.
+    /// Applies a gateway's presence report.
     pub(super) fn report_presence(&mut self, ask: &ReportPresence) -> Result<Outcome, Refusal> {
         if ask.heard.len() > 10_000 {
             return Err(bounds("heard", format!("{} tickets are more than 10000", ask.heard.len())));
@@ -71,7 +71,7 @@ impl Model {
         if show.marks.last().is_none_or(|mark| now.0 - mark.0.0 >= 5_000) {
             show.marks.push((now, show.steps_made));
         }
-        // Only who was silent since a report a minute ago, and before it, is gone.
+        // A buyer counts as gone only if inactive since before a report that is at least a minute old.
         let Some(&(at, steps)) = show.marks.iter().rfind(|mark| mark.0.0 + 60_000 <= now.0) else {
             return Ok(Outcome::Done);
         };
@@ -82,7 +82,7 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    /// Moves what ends for buyers, if something has been due for 5 s.
+    /// Extends buyers' deadlines if a timer is 5 s overdue.
     pub(super) fn bridge_outage(&mut self) {
         let Some(first) = self.next_due().filter(|_| self.level >= 3) else { return };
         if self.now.0 < first.0 + 5_000 {
@@ -91,7 +91,7 @@ impl Model {
         self.stand_still(None, first);
     }
 
-    /// Keeps what is held in a line that was closed by hand, and says whether it is one.
+    /// Preserves the holds of a manually closed queue. Returns whether the queue was closed manually.
     pub(super) fn is_kept_still(&mut self, id: ShowtimeId) -> bool {
         let show = &self.shows[&id];
         let is_still = show.still_since.is_some() && show.sale.closes_at.is_none_or(|at| self.now < at);
@@ -101,7 +101,7 @@ impl Model {
         is_still
     }
 
-    /// Moves what ends for the buyers of one showtime or of all, because time stood still.
+    /// Extends buyers' deadlines in one showtime, or in all, after a pause.
     pub(super) fn stand_still(&mut self, only: Option<ShowtimeId>, since: Timestamp) {
         let (by, earliest, now) = (self.now - since, self.now + Millis(30_000), self.now);
         let later = |at: Timestamp| (at + by).max(earliest);
@@ -127,7 +127,7 @@ impl Model {
 }
 
 impl Show {
-    /// Moves the ends of calls and sessions. Gives how many there are.
+    /// Moves the deadlines of calls and sessions, and returns their count.
     pub(super) fn move_ends(&mut self, to: impl Fn(Timestamp) -> Timestamp) -> usize {
         let calls = self.calls.iter_mut().map(|call| &mut call.claim_by).chain(self.calls_again.values_mut());
         let sessions = self.tickets.iter_mut().filter_map(|ticket| match &mut ticket.at {
@@ -143,7 +143,7 @@ impl Show {
         count
     }
 
-    /// Lets the tickets that are called know until when they can be claimed.
+    /// Updates the claim deadlines of called tickets.
     fn follow_calls(&mut self) {
         for call in self.calls.clone() {
             for place in call.from..=call.to {

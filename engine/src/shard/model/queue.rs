@@ -1,11 +1,11 @@
-//! Tickets: joining, leaving, being called, claiming.
+//! Model of queue tickets: joining, leaving, calling and claiming.
 
 use super::Model;
 use super::show::{ModelTicketState, CALL, Call, ModelTicket};
 use crate::*;
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_line(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             ShardCommand::JoinQueue(ask) => self.join(ask, false),
@@ -16,7 +16,7 @@ impl Model {
         result.map(Some)
     }
 
-    /// `passes` says that the buyer passes the gate with this command.
+    /// `passes` means that this command also proves the buyer's eligibility.
     pub(super) fn join(&mut self, ask: &JoinQueue, passes: bool) -> Result<Outcome, Refusal> {
         let (id, now, level) = (ask.showtime, self.now, self.level);
         let show = self.show(id)?;
@@ -143,7 +143,7 @@ impl Model {
         Ok(Outcome::Claimed { ticket: Box::new(self.ticket_view(id, ask.ticket.0)), expires_at })
     }
 
-    /// Calls the next places, as many as credit and room allow.
+    /// Calls as many queue positions as the rate credit and capacity allow.
     pub(super) fn admit(&mut self, id: ShowtimeId) {
         let (now, look_ups) = (self.now, self.bounds.look_ups_per_step);
         let show = self.show_mut(id);
@@ -192,7 +192,7 @@ impl Model {
         }
     }
 
-    /// Ends the time to claim of a ticket that was called again.
+    /// Expires the claim window of a ticket that was called again.
     pub(super) fn expire_call_again(&mut self, id: ShowtimeId, number: u64) {
         let show = self.show_mut(id);
         show.calls_again.remove(&number);
@@ -202,7 +202,7 @@ impl Model {
         self.emit_for(id, Event::ClaimsMissed { from: place, to: place, count: 1 });
     }
 
-    /// Ends the time to claim for the tickets that were called together.
+    /// Expires the claim window of a batch of called tickets.
     pub(super) fn expire_claims(&mut self, id: ShowtimeId, from: u64) {
         let show = self.show_mut(id);
         let index = show.calls.iter().position(|call| call.from == from).unwrap();

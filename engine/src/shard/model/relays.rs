@@ -1,4 +1,4 @@
-//! Sinks that relays serve: their leases, their parked lanes, and the logs of their receivers.
+//! Model of relay sinks: leases, dead-lettered lanes and delivery logs.
 
 use super::{Model, bounds, check_len};
 use crate::*;
@@ -8,30 +8,30 @@ use crate::*;
 pub(crate) struct ModelLease {
     pub(crate) owner: u128,
     until: Timestamp,
-    /// If it lapses, its gap begins here.
+    /// The start of the gap if the sink lapses.
     reached: Timestamp,
     gap: Option<Gap>,
-    /// Of two logs that are equally quiet, that of the sink with the lower number makes room.
+    /// Breaks ties in eviction: of two equally idle logs, the one with the lower sink number is evicted.
     number: usize,
 }
 
-/// A parked lane.
+/// A dead-lettered lane.
 #[derive(Debug, Clone)]
 pub(crate) struct ModelLane {
     pub(crate) sink: String,
     pub(crate) lane: Lane,
-    /// In order.
+    /// The messages in delivery order.
     pub(crate) messages: Vec<OutboxMessage>,
     failures: u32,
     failure: DeliveryFailure,
 }
 
-/// The log of a receiver.
+/// A receiver's delivery log.
 #[derive(Debug, Clone)]
 pub(crate) struct ModelLog {
     pub(crate) sink: String,
     pub(crate) receiver: u64,
-    /// The oldest first.
+    /// The delivery attempts, oldest first.
     pub(crate) tries: Vec<DeliveryAttempt>,
 }
 
@@ -49,7 +49,7 @@ impl ModelLane {
         (self.failures, self.failure.next_at) = (0, Some(now));
     }
 
-    /// The room that its parcels take.
+    /// The total size of the lane's messages.
     fn size(&self) -> usize {
         self.messages.iter().map(|message| codec::encode(message).len().max(256)).sum()
     }
@@ -65,7 +65,7 @@ fn check_count(field: &str, count: usize) -> Result<(), Refusal> {
 }
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_relays(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             ShardCommand::LeaseSink(ask) => self.lease(ask),
@@ -96,7 +96,7 @@ impl Model {
             self.sinks.get_mut(&ask.sink).unwrap().acknowledged = old.max(self.forgotten);
         }
         if let Some(lapsed) = before.filter(|sink| sink.is_lapsed) {
-            // A gap that is still open grows.
+            // Extend the gap if one is still open.
             let (sequence, from) =
                 lease.gap.map_or((lapsed.acknowledged + 1, lease.reached), |it| (it.sequence, it.from));
             lease.gap = Some(Gap { sequence, from, to: self.time_after(self.forgotten).unwrap_or(self.now) });
@@ -109,7 +109,7 @@ impl Model {
         Ok(Outcome::Leased { lease: Box::new(told) })
     }
 
-    /// When the event after this one happened.
+    /// The time of the event that follows `sequence`.
     fn time_after(&self, sequence: Sequence) -> Option<Timestamp> {
         self.records.get(sequence as usize).map(|record| record.at)
     }
@@ -183,7 +183,8 @@ impl Model {
         Ok(Outcome::Parked { parked: ask.lanes.iter().map(|lane| self.park(&ask.sink, lane)).collect() })
     }
 
-    /// Parks everything, and undoes that if the receiver has more than half of the bytes or lanes that the others leave.
+    /// Dead-letters all the messages. Rolls back if the receiver then uses more than half of the bytes or lanes left by
+    /// other receivers.
     fn park(&mut self, sink: &str, ask: &ParkDelivery) -> bool {
         let before = self.lanes.clone();
         let is_it = |parked: &ModelLane| parked.is_among(sink, Lanes::One(ask.lane));
@@ -291,7 +292,7 @@ impl Model {
         self.lanes.iter().filter(is_wanted).take(filter.limit.min(500) as usize).map(view).collect()
     }
 
-    /// The front of a lane. Parcels are never so large here that an answer leaves some out.
+    /// The first messages of a lane. Test messages are too small for the answer to be truncated.
     pub(crate) fn parked_view(&self, sink: &str, lane: Lane, limit: u32) -> ParkedView {
         let parked = self.lanes.iter().find(|parked| parked.is_among(sink, Lanes::One(lane)));
         parked.map_or_else(ParkedView::default, |parked| ParkedView {

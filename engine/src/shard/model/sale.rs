@@ -1,4 +1,4 @@
-//! Showtimes: how they are made, their settings, and how their lines open and close.
+//! Model of showtime creation, sale settings, and opening and closing the queue.
 
 use super::show::ModelTicket;
 use super::{ModelTicketState, Model, Show, bounds};
@@ -6,7 +6,7 @@ use crate::*;
 use sha2::{Digest, Sha256};
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_sale(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             ShardCommand::CreateShowtime(ask) => self.create(ask),
@@ -161,7 +161,7 @@ impl Model {
         self.emit_for(id, Event::PrequeueStarted);
     }
 
-    /// Starts joining at once for a draw that sets no time for it.
+    /// Starts the prequeue immediately for a draw that has no prequeue time.
     fn join_at_once(&mut self, id: ShowtimeId) {
         let show = &self.shows[&id];
         let is_it = show.sale.method == Method::Draw && show.sale.prequeue_at.is_none();
@@ -170,7 +170,7 @@ impl Model {
         }
     }
 
-    /// Opens a closed line again.
+    /// Opens a closed queue again.
     fn reopen(&mut self, id: ShowtimeId) {
         let now = self.now;
         let show = self.show_mut(id);
@@ -209,7 +209,7 @@ impl Model {
         }
     }
 
-    /// Goes back to before the opening, and before the time of joining if that is still to come.
+    /// Returns the queue to the prequeue state, or to the scheduled state if the prequeue is not due yet.
     fn wait_for_opening(&mut self, id: ShowtimeId) {
         let now = self.now;
         let show = self.show_mut(id);
@@ -218,7 +218,7 @@ impl Model {
         if joins_now { self.start_prequeue(id) } else { self.emit_for(id, Event::QueueScheduled) }
     }
 
-    /// Opens the line at its time.
+    /// Opens the queue at its scheduled time.
     pub(super) fn open_on_time(&mut self, id: ShowtimeId) {
         let closed_at = self.closing_time(id);
         let show = self.show_mut(id);
@@ -282,7 +282,7 @@ impl Model {
         Ok(Outcome::Done)
     }
 
-    /// Takes back calls, sessions and unpaid seats.
+    /// Revokes calls and sessions, and releases unpaid seats.
     fn undo_calls(&mut self, id: ShowtimeId) {
         let now = self.now;
         for hold in self.holds.keys().copied().collect::<Vec<_>>() {
@@ -321,7 +321,7 @@ impl Model {
         }
     }
 
-    /// Fixes the places, and calls the first burst.
+    /// Assigns the queue positions and calls the first burst.
     fn open(&mut self, id: ShowtimeId) {
         let now = self.now;
         let has_lots = self.shows[&id].lots_at(self.level).is_some();
@@ -345,7 +345,7 @@ impl Model {
         self.emit_for(id, Event::QueueOpened);
     }
 
-    /// When a list that is closed now counts as closed: at its planned time, if nothing has happened since.
+    /// The effective closing time of an entrant list that closes now: its planned time, if nothing has happened since.
     fn closing_time(&self, id: ShowtimeId) -> Option<Timestamp> {
         let (sale, now) = (&self.shows[&id].sale, self.now);
         let mut planned: Vec<Timestamp> = sale.opens_at.into_iter().collect();
@@ -357,7 +357,7 @@ impl Model {
         Some(planned.map_or(now, |at| at.max(last))).filter(|_| self.level >= 3)
     }
 
-    /// Draws the places of the entrants.
+    /// Draws the entrants' queue positions.
     pub(super) fn draw_places(&mut self, id: ShowtimeId) {
         let closed_at = self.closing_time(id);
         let show = self.show_mut(id);
@@ -412,13 +412,13 @@ impl Model {
 }
 
 impl Show {
-    /// The leaf of an entrant, counted from 0.
+    /// The Merkle leaf of the entrant at this zero-based index.
     pub(super) fn leaf(&self, index: u64) -> [u8; 32] {
         let subject = merkle::subject_hash(self.tickets[index as usize].user);
         merkle::leaf_hash(&merkle::leaf_data(TicketNumber(index + 1), &subject))
     }
 
-    /// The root over `count` leaves, by the definition of RFC 6962.
+    /// The Merkle root of `count` leaves, as defined in RFC 6962.
     fn root(&self, from: u64, count: u64) -> [u8; 32] {
         match count {
             0 => merkle::empty_root(),
@@ -430,7 +430,7 @@ impl Show {
         }
     }
 
-    /// The entrants of the draw, once nobody can be added.
+    /// The entrants of the draw, once the list is final.
     pub(crate) fn fixed(&self) -> Option<Entrants> {
         let count = self.entrants;
         (self.awaits_beacon || self.bundle.is_some()).then(|| Entrants { count, merkle_root: self.root(0, count) })

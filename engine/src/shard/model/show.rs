@@ -1,14 +1,14 @@
-//! One showtime in its simplest form.
+//! Model of one showtime.
 
 use super::layout::Layout;
 use crate::*;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The standing of a ticket.
+/// The state of a queue ticket.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) enum ModelTicketState {
     InLine,
-    /// In line again, after a missed call.
+    /// Queued again after a missed call.
     Back,
     Called(Timestamp),
     Shopping(Timestamp),
@@ -26,15 +26,15 @@ pub(crate) struct ModelTicket {
     pub(crate) at: ModelTicketState,
     /// Whether a hold of this ticket was bought.
     pub(super) has_bought: bool,
-    /// The step of admission that called it first, counted from 0.
+    /// The zero-based admission step that first called the ticket.
     pub(super) step: u64,
-    /// When a gateway has heard of the buyer, who is inside.
+    /// When a gateway last reported activity of this admitted buyer.
     pub(super) heard_at: Option<Timestamp>,
-    /// Whether the buyer is inside and takes no room.
+    /// Whether the buyer is admitted but no longer counts against capacity.
     pub(super) is_gone: bool,
-    /// Whether something is held with it.
+    /// Whether the ticket has a hold.
     pub(super) is_holding: bool,
-    /// By how many milliseconds its session was extended.
+    /// The total extension of the session, in milliseconds.
     pub(super) extended: u64,
 }
 
@@ -48,13 +48,13 @@ impl ModelTicket {
         matches!(self.at, ModelTicketState::Called(_) | ModelTicketState::Shopping(_))
     }
 
-    /// The buyer is no longer inside, or is called again.
+    /// Sets the state when the buyer's admission ends or the buyer is called again.
     pub(super) fn put(&mut self, at: ModelTicketState) {
         (self.at, self.heard_at, self.is_gone) = (at, None, false);
     }
 }
 
-/// A step of admission whose time to claim is not over.
+/// An admission step whose claim window is still open.
 #[derive(Debug, Clone)]
 pub(super) struct Call {
     pub(super) from: u64,
@@ -72,7 +72,7 @@ pub(super) struct ModelBlock {
 #[derive(Debug, Clone)]
 pub(crate) struct Show {
     pub(super) created: CreateShowtime,
-    /// Those for new holds, and those before each change.
+    /// The prices for new holds. `earlier_prices` has the prices before each change.
     pub(crate) prices: Vec<Money>,
     pub(super) earlier_prices: Vec<EarlierPrices>,
     pub(super) called_off: Option<super::amend::ModelCancellation>,
@@ -82,64 +82,64 @@ pub(crate) struct Show {
     pub(crate) state: QueueState,
     pub(super) message: Option<String>,
     pub(crate) beacon: Option<Vec<u8>>,
-    /// Whether the line is due to open and waits for the randomness. Buyers who join now are not drawn.
+    /// Whether the queue is due to open and waits for the randomness. Buyers who join now are not drawn.
     pub(crate) awaits_beacon: bool,
     pub(super) bundle: Option<DrawBundle>,
     pub(super) entrants: u64,
-    /// Ticket numbers by place, once places are known.
+    /// Ticket numbers by queue position, once positions are assigned.
     pub(super) line: Vec<u64>,
     pub(crate) tickets: Vec<ModelTicket>,
     pub(super) cursor: u64,
-    /// Entrants who gave up before the draw, and whose places no step has computed yet.
+    /// Entrants who left before the draw and whose positions have not been computed yet.
     pub(super) unplaced: BTreeSet<u64>,
     pub(super) calls: Vec<Call>,
-    /// Tickets that were called again, and until when they can be claimed.
+    /// The claim deadlines of tickets that were called again.
     pub(super) calls_again: BTreeMap<u64, Timestamp>,
-    /// Steps that called somebody for the first time.
+    /// The number of steps that called a ticket for the first time.
     pub(super) steps_made: u64,
     pub(super) called: u64,
     pub(super) claimed: u64,
     /// How many calls were missed.
     pub(super) missed: u64,
-    /// When gateways reported who is there.
+    /// The times of gateways' presence reports.
     pub(super) reports: Vec<Timestamp>,
-    /// Some of those reports since the last pause, and the steps made before each.
+    /// A sample of the presence reports since the last pause, each with the number of steps before it.
     pub(super) marks: Vec<(Timestamp, u64)>,
-    /// How many seats are free for those in line.
+    /// How many seats are free for those in the queue.
     pub(super) free: u64,
-    /// Whether seats were on sale for everybody since the line opened.
+    /// Whether any seats have been on public sale since the queue opened.
     pub(super) sells_openly: bool,
     pub(super) credit: u128,
     pub(super) credit_at: Timestamp,
     pub(super) stepped_at: Option<Timestamp>,
-    /// When entries of the waitlist were last ended because the sale is closed.
+    /// When waitlist entries were last removed because the sale is closed.
     pub(super) ended_at: Timestamp,
     /// When the next offers to the waitlist are due, if the last step left some.
     pub(super) offers_due: Option<Timestamp>,
-    /// Since when calls are counted for waiting times, and every step since: its time, and the count before it.
+    /// The start of the measurement for wait estimates. `steps` has each later step's time and the count before it.
     pub(super) counted_since: Option<Timestamp>,
     pub(super) steps: Vec<(Timestamp, u64)>,
-    /// Since when calls are recorded, and each step: its time, and how many were called.
+    /// The start of the call history, and each step's time and number of calls.
     pub(super) counted_calls: Option<(Timestamp, Vec<(Timestamp, u64)>)>,
     pub(super) blocks: Vec<ModelBlock>,
-    /// Whether tickets that were given up are left out of the counts.
+    /// Whether abandoned tickets are excluded from the counts.
     pub(super) skips_leavers: bool,
-    /// Until how many hours before the show wheelchair spaces are reserved.
+    /// Wheelchair spaces are reserved until this many hours before the show.
     pub(crate) accessible_hours: Option<u32>,
-    /// How many joined in the first minute of a line in join order. Their places are drawn.
+    /// The number of buyers who joined a FIFO queue in its first minute. Their positions are drawn.
     pub(super) by_lot: u64,
-    /// When the entrants of the draw were fixed.
+    /// When the draw's entrant list became final.
     pub(super) closed_at: Option<Timestamp>,
-    /// The openings that were announced before this one, and when it changed last.
+    /// The previously announced opening times, and when the opening time last changed.
     pub(super) announced: Vec<Timestamp>,
     pub(super) announced_at: Timestamp,
-    /// Whether the limit for a buyer also holds for each address.
+    /// Whether the limit per buyer also applies per email address.
     pub(crate) counts_addresses: bool,
     /// Every change of an area, the newest last.
     pub(crate) sized: Vec<(AreaId, AreaSize)>,
-    /// Whether the line was closed before its opening.
+    /// Whether the queue was closed before its opening.
     pub(super) closed_ahead: bool,
-    /// Since when time stands still for those called and inside, because the line is closed.
+    /// When closing the queue paused the deadlines of called and admitted buyers.
     pub(super) still_since: Option<Timestamp>,
 }
 
@@ -198,14 +198,14 @@ impl Show {
         }
     }
 
-    /// Whether somebody who joins now gets a place by lot, although the line is in join order.
+    /// Whether a buyer who joins now gets a random position although the queue is FIFO.
     pub(super) fn joins_by_lot(&self, level: Level) -> bool {
         let is_first = self.state == QueueState::Prequeue && self.by_lot == self.tickets.len() as u64;
         let is_undrawn = self.sale.method == Method::Fifo && self.bundle.is_none();
         level >= 3 && is_first && is_undrawn && self.sale.prequeue_at.is_some()
     }
 
-    /// When the places of those who joined first are drawn.
+    /// When the positions of the earliest joiners are drawn.
     pub(super) fn lots_at(&self, level: Level) -> Option<Timestamp> {
         let is_wanted = self.joins_by_lot(level) && !self.tickets.is_empty();
         self.sale.prequeue_at.filter(|_| is_wanted).map(|at| at + Millis(60_000))
@@ -222,7 +222,7 @@ impl Show {
         matches!(self.state, QueueState::Scheduled | QueueState::Prequeue)
     }
 
-    /// Whether the line is open, or this ticket was admitted when it was.
+    /// Whether the queue is open, or this ticket was admitted while it was open.
     pub(super) fn lets_hold(&self, ticket: Option<TicketNumber>) -> bool {
         let found = ticket.and_then(|ticket| self.tickets.get((ticket.0 as usize).wrapping_sub(1)));
         let is_inside = found.is_some_and(|ticket| matches!(ticket.at, ModelTicketState::Shopping(_)));
@@ -286,7 +286,7 @@ impl Show {
         u128::from(self.sale.admission.rate_per_minute / 60).max(1) * CALL
     }
 
-    /// Counts the credit up to now.
+    /// Accrues admission credit up to `now`.
     pub(super) fn count_credit(&mut self, now: Timestamp) {
         let grown = u128::from((now - self.credit_at).0) * u128::from(self.sale.admission.rate_per_minute);
         self.credit += grown;
@@ -294,7 +294,7 @@ impl Show {
         self.clamp_credit();
     }
 
-    /// Less than one call above a burst.
+    /// Caps the credit just below one burst plus one call.
     pub(super) fn clamp_credit(&mut self) {
         self.credit = self.credit.min(self.burst() + CALL - 1);
     }
@@ -303,19 +303,19 @@ impl Show {
         (self.credit, self.credit_at) = (self.burst(), now);
     }
 
-    /// Buyers inside who take room.
+    /// The number of admitted buyers who count against capacity.
     pub(super) fn active(&self) -> u64 {
         self.tickets.iter().filter(|ticket| ticket.is_inside() && !ticket.is_gone).count() as u64
     }
 
-    /// For how many more buyers there is room and a free seat.
+    /// How many more buyers can be admitted, given the capacity and the free seats.
     pub(super) fn room(&self) -> u64 {
         let holding = self.tickets.iter().filter(|ticket| ticket.is_holding).count() as u64;
         let room = u64::from(self.sale.admission.active_max).saturating_sub(self.active());
         room.min(self.free.saturating_sub(self.active() - holding))
     }
 
-    /// Tickets that wait to be called again, in order of place.
+    /// Tickets waiting to be called again, ordered by position.
     pub(super) fn back(&self) -> Vec<u64> {
         self.line.iter().copied().filter(|number| self.tickets[*number as usize - 1].at == ModelTicketState::Back).collect()
     }
@@ -324,15 +324,15 @@ impl Show {
         self.tickets.iter().filter(|ticket| ticket.at == at).count() as u64
     }
 
-    /// Places that wait to be called, in order.
+    /// Queue positions waiting to be called, in order.
     pub(super) fn waiting(&self) -> Vec<u64> {
         let places =
             self.line.iter().zip(1..).filter(|(number, _)| self.tickets[**number as usize - 1].at == ModelTicketState::InLine);
         places.map(|(_, place)| place).collect()
     }
 
-    /// The places that the next step calls, at most `count`. They are fewer if many gave up before the draw, because a
-    /// step computes only `look_ups` places.
+    /// The positions that the next step calls, at most `count`. There are fewer if many entrants left before the draw,
+    /// because a step computes only `look_ups` positions.
     pub(super) fn next_called(&mut self, count: usize, look_ups: usize) -> Vec<u64> {
         let mut called = self.waiting();
         let count = count.min(called.len());
@@ -361,7 +361,7 @@ impl Show {
         called
     }
 
-    /// How many tickets are called before this place.
+    /// The number of tickets to be called before this position.
     pub(super) fn ahead(&self, place: u64) -> u64 {
         let number = self.line.get(place as usize - 1).copied().unwrap_or(place);
         if let Some(index) = self.back().iter().position(|other| *other == number) {
@@ -384,7 +384,7 @@ impl Show {
         }
     }
 
-    /// The count from which the speed of the line is measured.
+    /// The count from which the speed of the queue is measured.
     pub(super) fn pace(&self) -> u64 {
         if self.skips_leavers { self.called } else { self.cursor }
     }
@@ -394,22 +394,21 @@ impl Show {
         &mut self.tickets[number as usize - 1]
     }
 
-    /// When the next places can be called.
+    /// The time of the next admission step.
     pub(super) fn step_at(&self) -> Option<Timestamp> {
         let nobody_waits = self.waiting().is_empty() && self.back().is_empty();
         if !self.has_queue() || self.state != QueueState::Open || self.room() == 0 || nobody_waits {
             return None;
         }
-        // The first millisecond at which the credit is there.
+        // The first millisecond with enough credit.
         let missing = CALL.saturating_sub(self.credit).div_ceil(u128::from(self.sale.admission.rate_per_minute));
         let at = self.credit_at + Millis(missing as u64);
         Some(self.stepped_at.map_or(at, |stepped| at.max(stepped + Millis(20))))
     }
 
-    /// The place of a ticket, once places are known.
+    /// A ticket's queue position, once positions are assigned.
     pub(super) fn place_of(&self, number: u64) -> Option<u64> {
-        // A line that was closed without ever opening is in join order. But if it should have been drawn, it has no
-        // places.
+        // A queue that closed without ever opening is in join order, unless it needed a draw: then it has no positions.
         let place = self.line.iter().position(|other| *other == number).map_or(number, |index| index as u64 + 1);
         (self.bundle.is_some() || !self.is_ahead() && self.sale.method != Method::Draw).then_some(place)
     }
@@ -422,13 +421,14 @@ impl Show {
         }
     }
 
-    /// Starts counting calls for waiting times anew.
+    /// Restarts the measurement for wait estimates.
     pub(super) fn count_anew(&mut self, now: Timestamp) {
         self.counted_since = Some(now);
         self.steps.clear();
     }
 
-    /// A mark is set where counting begins, and before each step that comes 5 s or more after the last mark.
+    /// Samples of the queue's progress: one at the start of the measurement, and one before each step that is at least
+    /// 5 s after the previous sample.
     fn marks_of_pace(&self) -> Vec<(Timestamp, u64)> {
         let Some(since) = self.counted_since else { return Vec::new() };
         let first = self.steps.first().map_or(self.pace(), |step| step.1);
@@ -441,19 +441,19 @@ impl Show {
         marks
     }
 
-    /// The seconds since the last mark, if they are 90 or more.
+    /// The seconds since the last sample, if at least 90.
     pub(super) fn stood(&self, now: Timestamp, level: Level) -> Option<u64> {
         self.marks_of_pace().last().map(|mark| (now.0 - mark.0.0) / 1_000).filter(|secs| level >= 3 && *secs >= 90)
     }
 
-    /// The milliseconds since the thirteenth mark from the end, and the places called in them.
+    /// The milliseconds since the thirteenth most recent sample, and the number of positions called in that time.
     fn counted(&self, now: Timestamp) -> (u64, u64) {
         let marks = self.marks_of_pace();
         let Some(&(at, pace)) = marks.get(marks.len().saturating_sub(13)) else { return (0, 0) };
         (now.0 - at.0, self.pace() - pace)
     }
 
-    /// The calls over time, in at most 120 steps, and those of the last minute.
+    /// The call history in at most 120 intervals, and the calls of the last minute.
     pub(crate) fn calls_counted(&self) -> Option<Calls> {
         let (since, calls) = self.counted_calls.as_ref()?;
         let last = calls.last().map_or(*since, |call| call.0);
@@ -472,14 +472,14 @@ impl Show {
         Some(Calls { since: *since, step: Millis(step), counts, late })
     }
 
-    /// Places a minute, never more than the rate.
+    /// Positions called per minute, capped at the configured rate.
     pub(super) fn rate_achieved(&self, now: Timestamp) -> u32 {
         let (millis, called) = self.counted(now);
         (called * 60_000 / millis.max(1)).min(u64::from(self.sale.admission.rate_per_minute)) as u32
     }
 
-    /// The first whole second by which `ahead` places are called, at the measured speed and within the rate. If nobody
-    /// was called yet, somebody counts as called right now.
+    /// The whole seconds until `ahead` positions are called, at the measured speed and within the configured rate. If
+    /// there has been no call yet, assumes one right now.
     pub(super) fn eta(&self, ahead: u64, now: Timestamp) -> u64 {
         let (millis, called) = match self.counted(now) {
             (millis, 0) => (millis, 1),

@@ -1,4 +1,4 @@
-//! What providers call payments and refunds, who asks them next, and money that moves without them.
+//! Model of provider transactions, status polling and bank transfers.
 
 use super::money::check_amount;
 use super::show::ModelTicketState;
@@ -10,7 +10,7 @@ use crate::*;
 const DAY: u64 = 86_400_000;
 
 impl Model {
-    /// Executes a command, if it is of this topic. It works on a copy, so that a refusal may come at any point.
+    /// Executes the command if this module handles it. It works on a copy, so that a refusal may come at any point.
     pub(super) fn execute_transactions(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let mut after = self.clone();
         let outcome = match command {
@@ -66,7 +66,7 @@ impl Model {
         Ok(Outcome::Transacted { transaction: Box::new(transaction) })
     }
 
-    /// Ends the transaction of a payment that is given up. Gives whether it may be.
+    /// Ends the transaction of an abandoned payment. Returns whether abandoning it is allowed.
     pub(super) fn may_give_up(&mut self, order: OrderId, id: PaymentId) -> bool {
         match self.find(order, id).filter(|known| known.kind == Payment && known.is_under_way()) {
             Some(known) if !known.reference.is_empty() => false,
@@ -75,7 +75,7 @@ impl Model {
         }
     }
 
-    /// Gives a transaction the outcome that was recorded.
+    /// Applies the recorded outcome to a transaction.
     pub(super) fn conclude(&mut self, order: OrderId, of: (PaymentId, bool), outcome: PaymentOutcome, amount: Money) {
         let kind = if of.1 { Refund } else { Payment };
         let Some(mut known) = self.find(order, of.0).filter(|known| known.kind == kind) else { return };
@@ -124,7 +124,7 @@ impl Model {
         self.store(ask.order, Transaction { of: ask.of, ..fresh })
     }
 
-    /// Whether somebody should ask about it, and if so whether it is a refund.
+    /// `Some` if the transaction needs polling: `true` for a refund.
     fn is_asked_about(&self, order: OrderId, id: PaymentId) -> Option<bool> {
         let payment = self.under_way.get(&order).filter(|begun| begun.0 == id).map(|_| false);
         payment.or(self.due_refunds.get(&order).filter(|due| due.refund == id).map(|_| true))
@@ -243,7 +243,7 @@ impl Model {
         Ok(Outcome::Ordered { order: Box::new(self.orders[index].clone()) })
     }
 
-    /// The planned refund, if a provider was asked for it.
+    /// The planned refund, if it was submitted to a provider.
     fn asked_refund(&self, order: OrderId) -> Option<Transaction> {
         self.find(order, self.due_refunds.get(&order)?.refund).filter(Transaction::is_under_way)
     }
@@ -322,7 +322,7 @@ impl Model {
         }
     }
 
-    /// What gateways should ask about now.
+    /// The transactions that are due for polling.
     pub(crate) fn money_due(&self) -> Vec<MoneyView> {
         let is_due = |order: &OrderView, is_refund| self.looks.get(&(order.order, is_refund)) <= Some(&self.now);
         let due = self.orders.iter().map(|order| {

@@ -67,7 +67,7 @@ impl Model {
         }
     }
 
-    /// Orders with a payment or refund under way.
+    /// Orders with a payment or refund in progress.
     pub(crate) fn payments_under_way(&self) -> Vec<MoneyUnderWay> {
         let views = self.orders.iter().map(|order| MoneyUnderWay {
             order: order.clone(),
@@ -83,7 +83,7 @@ impl Model {
         BoughtView { order: order.clone(), refunded, name: self.names.get(&order.order).cloned() }
     }
 
-    /// The orders that match, the newest first, whatever the limit.
+    /// All matching orders, newest first, ignoring the limit.
     pub(crate) fn orders_found(&self, filter: &OrderFilter) -> Vec<BoughtView> {
         let is_wanted = |order: &&OrderView| {
             let has_seat =
@@ -100,7 +100,7 @@ impl Model {
         self.orders.iter().rev().filter(is_wanted).map(|order| self.bought(order)).collect()
     }
 
-    /// What was sold, seat by seat, of orders placed on each of these days.
+    /// Sales, counted seat by seat, of the orders placed on each of these days.
     pub(crate) fn sales(&self, id: ShowtimeId, days: &[Timestamp]) -> SalesView {
         let show = &self.shows[&id];
         let mut sales = SalesView::default();
@@ -170,7 +170,7 @@ impl Model {
         self.holds_made
     }
 
-    /// The buyer of a hold, live or ended not too long ago.
+    /// The buyer of an active or recently ended hold.
     pub(crate) fn holder(&self, id: HoldId) -> Option<Holder> {
         let live = self.holds.get(&id).map(|hold| Holder { showtime: hold.showtime, user: hold.user });
         let is_new = id.counter() + self.bounds.past_holders_max > self.holds_made;
@@ -213,7 +213,7 @@ impl Model {
         }
     }
 
-    /// Everything that a buyer has in all showtimes. There are never so many orders that some are left out.
+    /// A buyer's holdings in all showtimes. Tests never have enough orders for the answer to be truncated.
     pub(crate) fn holdings(&self, user: UserId) -> BuyerHoldings {
         let is_there = |id: ShowtimeId, user: UserId| {
             let ticket = self.ticket_views(id).into_iter().rfind(|ticket| ticket.user == user);
@@ -312,7 +312,7 @@ impl Model {
         }
     }
 
-    /// The public randomness for draws of lines that have not opened yet.
+    /// The public randomness for draws of queues that have not opened yet.
     pub(crate) fn planned_beacons(&self) -> Vec<PlannedBeacon> {
         let shows = self.shows.iter().filter(|(_, show)| show.is_ahead() && show.lacks_beacon());
         let mut planned: Vec<_> = shows
@@ -337,7 +337,7 @@ impl Show {
         <sha2::Sha256 as sha2::Digest>::digest(self.created.draw_secret).into()
     }
 
-    /// Whether this is the right proof that a ticket takes part in the draw.
+    /// Whether this is the correct inclusion proof for a ticket in the draw.
     pub(crate) fn check_inclusion(&self, number: TicketNumber, inclusion: Option<&Inclusion>) -> bool {
         match (self.fixed().filter(|entrants| number.0 <= entrants.count), inclusion) {
             (Some(Entrants { count, merkle_root }), Some(found)) => {

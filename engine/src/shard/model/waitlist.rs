@@ -1,4 +1,4 @@
-//! The waitlist: who waits, and what is offered.
+//! Model of waitlist entries and offers.
 
 use super::layout::{Need, Wanted};
 use super::{Model, bounds};
@@ -22,7 +22,7 @@ pub(super) struct Wish {
 }
 
 impl Model {
-    /// Executes a command, if it is of this topic.
+    /// Executes the command if this module handles it.
     pub(super) fn execute_waitlist(&mut self, command: &ShardCommand) -> Result<Option<Outcome>, Refusal> {
         let result = match command {
             ShardCommand::JoinWaitlist(ask) => self.join_waitlist(ask),
@@ -45,7 +45,7 @@ impl Model {
         show.sale.waitlist && show.sale.method != Method::Reject && is_on
     }
 
-    /// Free seats for a wish, or else places of the first area that has enough.
+    /// Finds free seats for a request, or else standing places in the first area that has enough.
     fn satisfy(&self, id: ShowtimeId, wish: Wish) -> Option<Places> {
         let Wish { quantity, category, together } = wish;
         let wanted = Wanted { quantity, category, section: None, need: Need::Nothing, together };
@@ -66,8 +66,8 @@ impl Model {
         quantity <= sale.seats_per_hold_max && self.taken(id, user) + quantity <= sale.seats_per_buyer_max
     }
 
-    /// Categories that are reserved for the waitlist, because not everything free was offered yet. `None` stands for
-    /// all.
+    /// Categories reserved for the waitlist because some free seats are still to be offered. `None` means all
+    /// categories.
     pub(super) fn promised(&self, id: ShowtimeId) -> Vec<Option<u16>> {
         let is_due = self.shows[&id].offers_due.is_some() && self.offers(id);
         let waits = |entry: &&ModelEntry| is_due && entry.showtime == id && entry.hold.is_none();
@@ -77,7 +77,7 @@ impl Model {
         self.entries.iter().filter(waits).filter(could_have).map(|entry| entry.wish.category).collect()
     }
 
-    /// Offers free seats to the first entry that they satisfy, again and again, up to the limit of a step.
+    /// Repeatedly offers free seats to the first entry that they satisfy, up to the limit per step.
     pub(super) fn offer(&mut self) {
         loop {
             let first = self.entries.iter().find_map(|entry| {
@@ -112,13 +112,13 @@ impl Model {
         self.entries.iter().any(|entry| entry.showtime == id && entry.hold.is_none())
     }
 
-    /// The oldest hold that is an offer, and whose it is.
+    /// The oldest offered hold and its buyer.
     #[cfg(test)]
     pub(crate) fn first_offer(&self) -> Option<(HoldId, UserId)> {
         self.entries.iter().find_map(|entry| Some((entry.hold?, entry.user)))
     }
 
-    /// Ends the first waiting entries, because the sale is closed.
+    /// Removes the next batch of waiting entries after the sale has closed.
     pub(super) fn end_waiting(&mut self, id: ShowtimeId) {
         for _ in 0..self.bounds.ended_per_step {
             let waits = |entry: &ModelEntry| entry.showtime == id && entry.hold.is_none();
@@ -129,7 +129,7 @@ impl Model {
         }
     }
 
-    /// How many wait before this entry.
+    /// The number of waiting entries ahead of this one.
     pub(super) fn ahead(&self, showtime: ShowtimeId, id: OfferId) -> u64 {
         let before = |entry: &&ModelEntry| entry.showtime == showtime && entry.hold.is_none() && entry.id < id;
         self.entries.iter().filter(before).count() as u64

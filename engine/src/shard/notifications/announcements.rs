@@ -1,7 +1,7 @@
-//! `SetStart` and `WriteToHolders`: news for everybody who has tickets.
+//! Announcements and reminders to ticket holders: `SetStart` and `WriteToHolders`.
 //!
-//! The group goes through the orders by itself, some at a time, and makes an event for each. So a relay needs no memory of
-//! how far it has come, and one address that fails holds up no other.
+//! The group scans the orders in batches and emits one event per order. A relay therefore needs no progress state, and
+//! a failing address does not delay the others.
 
 use super::{DAY, Notifications};
 use crate::group_state::{Events, check_user_text};
@@ -13,13 +13,13 @@ use crate::{
 use serde::{Deserialize, Serialize};
 use std::collections::VecDeque;
 
-/// What the ticket holders of a showtime are still to hear.
+/// A showtime's pending announcements and reminder.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(super) struct NotificationSchedule {
-    /// When the show begins, and the version with which that was told.
+    /// The showtime's start, and the version of the `SetStart` that set it.
     start: Option<(Timestamp, u64)>,
     pub(super) remind_at: Option<Timestamp>,
-    /// The first is under way.
+    /// Pending announcements. The first is in progress.
     pub(super) announcements: VecDeque<Announcement>,
     /// No step is taken before this.
     pub(super) step_at: Timestamp,
@@ -28,17 +28,17 @@ pub(super) struct NotificationSchedule {
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 pub(super) struct Announcement {
     news: News,
-    /// So many orders, from the first on, are still to be looked at.
+    /// The number of orders still to process, counted from the oldest.
     pub(super) left: u64,
 }
 
 impl NotificationSchedule {
-    /// When the contacts of those in line are removed.
+    /// When the contact details of queued buyers are removed.
     pub(super) fn contacts_end(&self) -> Option<Timestamp> {
         self.start.map(|(starts_at, _)| Timestamp(starts_at.0.saturating_add(DAY.0)))
     }
 
-    /// Plans news for the orders that there are. If the same is under way, it begins again.
+    /// Schedules an announcement for the existing orders. An identical pending announcement is restarted.
     fn add(&mut self, news: News, orders: usize, now: Timestamp) {
         self.announcements.retain(|announcement| announcement.news != news);
         self.announcements.extend((orders > 0).then_some(Announcement { news, left: orders as u64 }));
@@ -69,7 +69,7 @@ impl Shard {
         let before = schedule.start.replace((starts_at, ask.version)).map(|(before, _)| before);
         if before != Some(starts_at) {
             schedule.remind_at = starts_at.0.checked_sub(DAY.0).map(Timestamp).filter(|at| *at > now);
-            // A reminder that is under way is of the old start.
+            // A reminder in progress refers to the old start time.
             schedule.announcements.retain(|announcement| announcement.news != News::Reminder);
         }
         if let Some(before) = before.filter(|before| *before != starts_at && showtime.require_not_cancelled().is_ok()) {
@@ -98,7 +98,7 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    /// Begins the reminder, if its time has come and the show is still ahead.
+    /// Starts sending the reminder if it is due and the showtime is still upcoming.
     pub(super) fn remind(&self, id: ShowtimeId, schedule: &mut NotificationSchedule, events: &mut Events) {
         let (now, showtime) = (self.state.now, &self.showtimes[&id]);
         if schedule.remind_at.take_if(|at| *at <= now).is_some()
@@ -109,10 +109,10 @@ impl Shard {
         }
     }
 
-    /// Takes the first circular to its next orders, the newest first. A move also concerns those who have yet to pay, and a
-    /// message about a show that is called off those whose money goes back.
+    /// Emits the first announcement for its next batch of orders, newest first. Rescheduling is also announced to
+    /// unpaid orders, and a message about a cancelled showtime also goes to refunded orders.
     pub(super) fn announce_next_batch(&self, id: ShowtimeId, schedule: &mut NotificationSchedule, events: &mut Events) {
-        // When a show begins is no news once it is called off.
+        // The start time is irrelevant once the showtime is cancelled.
         let is_cancelled = self.showtimes[&id].require_not_cancelled().is_err();
         if is_cancelled {
             schedule.announcements.retain(|announcement| matches!(announcement.news, News::Message(_)));

@@ -1,4 +1,4 @@
-//! `PutContact`: how those in line want to hear of their turn.
+//! `PutContact`: contact details for notifying queued buyers of their turn.
 
 use super::orders::check_language;
 use crate::group_state::{check_email, check_text};
@@ -43,7 +43,7 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    /// Removes some contacts of a showtime.
+    /// Removes one batch of a showtime's contacts.
     pub(super) fn erase_contacts(&mut self, id: ShowtimeId) {
         let some = self.notifications.contacts.with_prefix(&[id.0]).take(self.state.bounds.ended_per_step);
         some.map(|(key, _)| *key).collect::<Vec<_>>().into_iter().for_each(|key| _ = self.notifications.contacts.remove(key));

@@ -1,5 +1,5 @@
-//! Who is to be told what: `circulars` to all who have tickets, `contacts` of those in line, and `orders` with their
-//! languages and bounces. All of it ends in events, on which relays act.
+//! Notifications: `announcements` to ticket holders, `contacts` of queued buyers, and the languages and email bounces
+//! of `orders`. The shard only emits events; relays deliver the messages.
 
 mod announcements;
 mod contacts;
@@ -30,14 +30,14 @@ pub(super) struct Notifications {
     schedules: StoredMap<1, NotificationSchedule>,
     /// By showtime and index.
     messages: StoredMap<2, HolderMessage>,
-    /// By showtime, and the halves of the user.
+    /// By showtime and user id.
     contacts: StoredMap<3, Contact>,
-    /// By the counters of their orders, where it is not the usual one.
+    /// Non-default languages, by order counter.
     languages: Table<LanguageCode>,
 }
 
 impl Notifications {
-    /// When the next thing is due in a showtime: its reminder, a step of a circular, or the end of its contacts.
+    /// A showtime's next deadline: its reminder, an announcement batch, or the removal of its contacts.
     fn due(&self, id: ShowtimeId) -> Option<Timestamp> {
         let schedule = self.schedules.get(&[id.0])?;
         let announcement = schedule.announcements.front().map(|_| schedule.step_at);
@@ -45,7 +45,7 @@ impl Notifications {
         [schedule.remind_at, announcement, contacts].into_iter().flatten().min()
     }
 
-    /// The same of all showtimes.
+    /// The next notification deadline of every showtime.
     pub(super) fn deadlines(&self) -> impl Iterator<Item = (Timestamp, Due)> {
         self.schedules.keys().filter_map(|&[id]| Some((self.due(ShowtimeId(id))?, Due::Notifications(ShowtimeId(id)))))
     }
@@ -75,14 +75,14 @@ impl Notifications {
 }
 
 impl Shard {
-    /// Makes a change, and moves the deadline of the showtime to where it belongs then.
+    /// Applies `change` and reschedules the showtime's notification deadline.
     fn update_notifications(&mut self, id: ShowtimeId, change: impl FnOnce(&mut Notifications)) {
         let before = self.notifications.due(id);
         change(&mut self.notifications);
         self.deadlines.replace(before, self.notifications.due(id), Due::Notifications(id));
     }
 
-    /// Does what is due in a showtime, a little of each. The deadline is already removed.
+    /// Runs one batch of each due notification task of a showtime. The caller has already removed the deadline.
     pub(super) fn process_notifications(&mut self, id: ShowtimeId, events: &mut Events) {
         let now = self.state.now;
         let mut schedule = self.notifications.schedules[&[id.0]].clone();
@@ -96,7 +96,7 @@ impl Shard {
         self.deadlines.replace(None, self.notifications.due(id), Due::Notifications(id));
     }
 
-    /// Checks that all of it belongs to something that exists.
+    /// Verifies that all notification state refers to existing showtimes and orders.
     pub(super) fn audit_notifications(&self) -> Result<(), String> {
         let Notifications { schedules, messages, contacts, languages } = &self.notifications;
         let ids = schedules.keys().map(|key| key[0]).chain(messages.keys().map(|key| key[0]));

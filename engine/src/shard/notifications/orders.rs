@@ -1,4 +1,4 @@
-//! `SetLanguage`, `ResendTickets`, `NoteMailBounce` and `AskErrand`: single mails, and what became of them.
+//! Individual emails and their bounces: `SetLanguage`, `ResendTickets`, `NoteMailBounce` and `AskErrand`.
 
 use crate::group_state::{Events, check_email, check_text};
 use crate::shard::Shard;

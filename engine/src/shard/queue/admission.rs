@@ -1,23 +1,23 @@
-//! Admission: an exact leaky bucket, the room for active buyers, and one segment per step.
+//! Admission control: an exact leaky-bucket rate limit and a cap on active buyers. Each step records one segment.
 
 use super::ticket::Flag;
 use super::{Queue, Segment};
 use crate::{Calls, Millis, QueueState, Sale, TicketNumber, Timestamp};
 
-/// The least time between two steps of admission. Without it a slow line would need a step for every buyer.
+/// The minimum interval between admission steps. Without it, a slow queue would need a step for every buyer.
 const ADMISSION_STEP_MIN: Millis = Millis(20);
 
-/// The credit that one call costs. Credit grows by the rate per minute every millisecond.
+/// The credit cost of one call. Credit grows by `rate_per_minute` every millisecond.
 const CALL_COST: u64 = 60_000;
 
-/// The least time between two samples of the cursor.
+/// The minimum interval between samples of the queue's progress.
 const SAMPLE_EVERY: Millis = Millis(5_000);
-/// The most samples kept.
+/// The maximum number of samples kept.
 const SAMPLES_MAX: usize = 13;
-/// A line that has called nobody for so long stands still. The slowest one calls once a minute.
+/// A queue counts as stalled after this long without a call. The lowest rate is one call per minute.
 const STANDSTILL_MIN: Millis = Millis(90_000);
 
-/// The most credit: less than one call above a burst, so that a step made late loses nothing of the rate.
+/// The credit cap: just under one call more than a burst, so that a late step does not lower the rate.
 pub(super) fn credit_max(sale: &Sale) -> u64 {
     burst(sale) + CALL_COST - 1
 }
@@ -27,18 +27,18 @@ pub(super) fn burst(sale: &Sale) -> u64 {
     u64::from(sale.admission.rate_per_minute / 60).max(1) * CALL_COST
 }
 
-/// Whom a step of admission called.
+/// The buyers called by one admission step.
 pub(crate) struct Step {
     /// Tickets that had missed a call.
     pub(crate) again: Vec<TicketNumber>,
-    /// The segment of the others.
+    /// The segment of the tickets called for the first time.
     pub(crate) segment: Option<u64>,
-    /// Until when all of them can claim.
+    /// The claim deadline for all of these tickets.
     pub(crate) claim_by: Timestamp,
 }
 
 impl Queue {
-    /// Counts the credit up to `now`, before the rate changes.
+    /// Accrues credit up to `now`. Call this before changing the rate.
     pub(crate) fn count_credit(&mut self, now: Timestamp, sale: &Sale) {
         let grown = u128::from((now - self.head.credit_at).0) * u128::from(sale.admission.rate_per_minute);
         let grown = u64::try_from(grown).unwrap_or(u64::MAX);
@@ -53,13 +53,13 @@ impl Queue {
         self.head_dirty = true;
     }
 
-    /// How many more buyers there is room for, with so many free seats: as many as find a seat if each takes one.
+    /// How many more buyers can be called, limited by `active_max` and so that each can get one of the `free` seats.
     fn room(&self, sale: &Sale, free: u64) -> u64 {
         let room = u64::from(sale.admission.active_max).saturating_sub(self.present());
         room.min(free.saturating_sub(self.empty_handed()))
     }
 
-    /// When the next step of admission can be made, if one can: a function of the state alone.
+    /// When the next admission step can run, if at all. Depends only on the state.
     pub(crate) fn next_step(&self, sale: &Sale, free: u64) -> Option<Timestamp> {
         let head = &self.head;
         if head.state != QueueState::Open || self.waiting() == 0 || self.room(sale, free) == 0 {
@@ -70,8 +70,8 @@ impl Queue {
         Some(head.stepped_at.map_or(at, |stepped| at.max(stepped + ADMISSION_STEP_MIN)))
     }
 
-    /// Calls the next buyers, as many as credit, room and free seats allow: first those who missed a call and came back,
-    /// then the next places.
+    /// Calls as many buyers as credit, capacity and free seats allow. Buyers who returned after a missed call go first,
+    /// then the next queue positions.
     pub(crate) fn step(&mut self, now: Timestamp, sale: &Sale, free: u64) -> Step {
         let claim_by = now + sale.admission.claim_ttl;
         if self.next_step(sale, free).is_none_or(|at| at > now) {
@@ -99,9 +99,9 @@ impl Queue {
         Step { again, segment, claim_by }
     }
 
-    /// Calls the next places in one segment. Gives its number.
+    /// Calls the next `count` tickets as one segment, and returns the segment's number.
     fn call_next(&mut self, count: u64, claim_by: Timestamp) -> u64 {
-        // The last place called is that of the last ticket called: gaps before it are passed over.
+        // The segment ends at the last ticket called and includes any gaps before it.
         let from = self.head.cursor + 1;
         let to = self.gaps.pass(self.head.cursor, count);
         self.head.cursor = to;
@@ -112,7 +112,7 @@ impl Queue {
         number
     }
 
-    /// Records the calls of a step. For a line that opened before its group recorded calls, the record begins now.
+    /// Adds a step to the call history. If the queue opened before its group recorded calls, the history starts now.
     fn count_calls(&mut self, now: Timestamp, count: u64) {
         if self.rules.counts_calls {
             self.calls.get_or_insert_with(|| Calls::new(now)).add(now, count);
@@ -120,11 +120,11 @@ impl Queue {
         }
     }
 
-    /// Finds out which of the next `wanted` tickets in line were given up. Gives for how many of them this is known.
+    /// Determines which of the next `wanted` tickets were abandoned. Returns how many tickets are known to be callable.
     ///
-    /// The places of tickets that were given up before the draw have to be computed. If those tickets are few, all
-    /// their places are computed. If they are many, the step looks up the tickets at the next places instead, so that
-    /// calling does not wait, and spends what is left of its look-ups on the others.
+    /// Tickets abandoned before the draw need their positions computed. If there are few, all are computed now. If
+    /// there are many, the step looks up the tickets at the next positions instead, so that admission is not delayed,
+    /// and spends its remaining look-up budget on the backlog.
     fn find_gaps(&mut self, wanted: u64) -> u64 {
         let (mut left, mut known) = (self.look_ups_per_step, wanted);
         if self.unplaced.len() > self.look_ups_per_step {
@@ -148,13 +148,13 @@ impl Queue {
         known
     }
 
-    /// Records the place of a ticket that was given up before the draw.
+    /// Records the position of a ticket that was abandoned before the draw.
     fn place_gap(&mut self, number: TicketNumber, place: u64) {
         self.gaps.insert(place);
         self.ticket_mut(number).set(Flag::Left, place);
     }
 
-    /// Records a step that calls nobody, after the line has closed.
+    /// Records a step of a closed queue, which calls no buyers.
     pub(crate) fn record_step(&mut self, now: Timestamp) {
         self.head.stepped_at = Some(now);
         self.head_dirty = true;
@@ -165,18 +165,19 @@ impl Queue {
         self.head.stepped_at.map(|stepped| stepped + ADMISSION_STEP_MIN)
     }
 
-    /// Starts measuring the speed of the line anew, because the earlier speed says nothing about the next minutes.
+    /// Restarts the rate measurement, for when the past rate no longer predicts the next minutes.
     pub(crate) fn reset_rate_samples(&mut self, now: Timestamp) {
         self.head.samples = vec![(now, self.counted())];
         self.head_dirty = true;
     }
 
-    /// What is measured: the calls or, without the rule, the cursor, which also passes over tickets that were given up.
+    /// The measure of progress: the number of calls or, without the `skips_leavers` rule, the cursor, which also counts
+    /// abandoned tickets.
     fn counted(&self) -> u64 {
         if self.rules.skips_leavers { self.head.report.called } else { self.head.cursor }
     }
 
-    /// Starts measuring anew after a change of rules, if the line is measured.
+    /// Restarts a running rate measurement after the rules change.
     pub(crate) fn measure_by_rules(&mut self, now: Timestamp) {
         if !self.head.samples.is_empty() {
             self.reset_rate_samples(now);
@@ -194,19 +195,19 @@ impl Queue {
         }
     }
 
-    /// How long the line was measured, in milliseconds, and how many were called in that time.
+    /// The length of the measurement window in milliseconds, and the number of buyers called in it.
     fn measured(&self, now: Timestamp) -> Option<(u64, u64)> {
         let &(from, counted) = self.head.samples.first()?;
         Some(((now - from).0, self.counted().saturating_sub(counted)))
     }
 
-    /// For how many seconds the line has stood still, if it does.
+    /// How many seconds the queue has been stalled, or `None` if it is not stalled.
     fn standstill_secs(&self, now: Timestamp) -> Option<u64> {
         let stood = now - self.head.samples.last()?.0;
         (self.rules.tells_standstill && stood >= STANDSTILL_MIN).then_some(stood.0 / 1_000)
     }
 
-    /// Places called per minute recently, never more than the rate allows; 0 if nobody was called.
+    /// The recent number of calls per minute, capped at the configured rate. 0 if no buyer was called.
     pub(crate) fn rate_achieved(&self, now: Timestamp, sale: &Sale) -> u32 {
         let Some((elapsed, called)) = self.measured(now).filter(|_| self.standstill_secs(now).is_none()) else {
             return 0;
@@ -215,9 +216,9 @@ impl Queue {
         u32::try_from(rate).unwrap_or(u32::MAX).min(sale.admission.rate_per_minute)
     }
 
-    /// Estimated seconds until `ahead` places are called, at the recent speed but no faster than the rate. If nobody
-    /// was called since measuring began, the next call is assumed to come now, so the estimate grows while none comes.
-    /// `None` unless the line is open.
+    /// Estimated seconds until `ahead` buyers are called at the recent rate, capped at the configured rate. If no buyer
+    /// was called since measuring began, the next call is assumed to happen now, so the estimate grows until one does.
+    /// `None` unless the queue is open.
     pub(crate) fn eta_secs(&self, ahead: u64, now: Timestamp, sale: &Sale) -> Option<u64> {
         let (elapsed, called) = self.measured(now)?;
         if self.head.state != QueueState::Open {

@@ -1,4 +1,4 @@
-//! The audit of a line.
+//! Consistency checks for a queue.
 
 use super::admission::credit_max;
 use super::drawing::leaf_of;
@@ -22,7 +22,7 @@ impl Queue {
             }
             next = segment.to.saturating_add(1);
         }
-        // A head from damaged rows may count backwards.
+        // In a head loaded from corrupt rows, the range may be inverted.
         let count = head.next_segment.checked_sub(head.first_segment);
         if next != head.cursor + 1 || count != Some(self.segments.len()) {
             return Err("the segments do not end at the cursor".into());
@@ -30,12 +30,12 @@ impl Queue {
         Ok(())
     }
 
-    /// Checks that the record of calls fits this line.
+    /// Checks the call history against the queue's counters.
     pub(super) fn check_calls(&self) -> Result<(), String> {
         self.calls.as_ref().map_or(Ok(()), |calls| calls.check(self.head.report.called))
     }
 
-    /// Recounts everything that is counted. `secret` and `beacon` are those that a draw, if there was one, had to use.
+    /// Recomputes and verifies all counters. If there was a draw, it must have used `secret` and `beacon`.
     pub(crate) fn audit(&self, sale: &Sale, secret: &[u8; 32], beacon: Option<&Vec<u8>>) -> Result<(), String> {
         let head = &self.head;
         let mut report = QueueReport { joined: head.joined, ..QueueReport::default() };
@@ -43,7 +43,7 @@ impl Queue {
         let mut called_in = BTreeMap::new();
         let (mut gaps, mut unplaced) = (Gaps::default(), BTreeSet::new());
         for (number, ticket) in self.tickets() {
-            // A buyer who joined again is known by the later ticket.
+            // A buyer who rejoined is indexed by the later ticket.
             let known = self.ticket_of(ticket.user());
             if known != Some(number) && (known < Some(number) || !self.standing(number).is_over()) {
                 return Err(format!("ticket {number} is not found by its owner"));
@@ -93,10 +93,10 @@ impl Queue {
                 TicketStanding::Expired => report.missed += 1,
             }
         }
-        // Who came back had been called, and had missed the call.
+        // Every return implies an earlier missed call.
         report.missed += self.returned.count;
-        // A ticket that was called has or had a session, waits for its claim, missed it, or was given up before or
-        // after it.
+        // A called ticket has or had a session, is still claimable, missed its call, or was abandoned after the call
+        // (counted above).
         report.called += active + report.done + report.expired + report.missed;
         if report != head.report {
             return Err(format!("the line counts {:?}, recounted {report:?}", head.report));
@@ -109,7 +109,7 @@ impl Queue {
                 self.waiting()
             ));
         }
-        // A line that was opened early, and waits for its opening again, has a record of calls.
+        // A queue whose early opening was reverted still has a call history.
         let has_opened = self.is_drawn() || self.calls.is_some();
         let are_fixed = head.awaits_beacon || head.draw.is_some();
         if (head.active > 0 || head.entrants > 0 && !are_fixed || head.cursor > 0) && !has_opened {
@@ -142,7 +142,7 @@ impl Queue {
         let drawn_of = match sale.method {
             Method::Draw | Method::Fifo if are_fixed => head.entrants,
             Method::Draw => head.joined,
-            // Those who joined first wait for their lots.
+            // The earliest buyers are still waiting for the lottery.
             Method::Fifo if frontier.count() > 0 => head.joined,
             Method::Fifo | Method::Passthrough | Method::Reject => 0,
         };
@@ -156,7 +156,7 @@ impl Queue {
         Ok(())
     }
 
-    /// Checks the roots over two pages, four, and so on against those over one.
+    /// Checks the Merkle roots over 2, 4, … pages against the per-page roots.
     fn has_roots_above(&self) -> bool {
         let mut below: Vec<Hash> = self.roots.iter().map(|(_, root)| *root).collect();
         for above in &self.roots_above {
@@ -168,7 +168,7 @@ impl Queue {
         below.len() < 2
     }
 
-    /// Checks the draw against the recounted tree over the entrants.
+    /// Checks the draw against the recomputed Merkle tree of entrants.
     fn audit_draw(
         &self,
         frontier: &Frontier,

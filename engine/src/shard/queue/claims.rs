@@ -1,4 +1,4 @@
-//! What follows a call: the claim, the session, and the end of either.
+//! Claims and shopping sessions of called tickets, and their expiry.
 
 use super::ticket::Flag;
 use super::{Queue, TicketStanding};
@@ -14,7 +14,7 @@ impl Queue {
         self.mark_seen(number, now);
     }
 
-    /// A called ticket is claimed or given up.
+    /// Ends a ticket's call because it was claimed or abandoned.
     pub(super) fn end_call(&mut self, number: TicketNumber, segment: Option<u64>) {
         match segment {
             Some(segment) => {
@@ -39,19 +39,19 @@ impl Queue {
         self.ticket_mut(number).set(flag, until.0);
     }
 
-    /// Moves the time to claim of those called in one step.
+    /// Moves a segment's claim deadline.
     pub(crate) fn move_claims(&mut self, segment: u64, claim_by: Timestamp) {
         self.segments.get_mut(segment).expect("a live segment has a deadline").claim_by = claim_by;
     }
 
-    /// Records a purchase made in a session, if the session goes on.
+    /// Records a purchase, if the ticket's session is still active.
     pub(crate) fn mark_bought(&mut self, number: TicketNumber) {
         if let TicketStanding::Shopping { until } = self.standing(number) {
             self.ticket_mut(number).set(Flag::ShoppingBought, until.0);
         }
     }
 
-    /// Whether a purchase was made in a session that goes on.
+    /// Whether the ticket has an active session with a purchase.
     pub(crate) fn has_bought(&self, number: TicketNumber) -> bool {
         self.ticket(number).is_some_and(|ticket| ticket.flag() == Flag::ShoppingBought)
     }
@@ -62,13 +62,13 @@ impl Queue {
         self.head.report.done += 1;
     }
 
-    /// Ends a session whose time is over and in which nothing was bought.
+    /// Expires a session without a purchase.
     pub(crate) fn expire_session(&mut self, number: TicketNumber) {
         self.end_session(number, Flag::Expired);
         self.head.report.expired += 1;
     }
 
-    /// Ends the time to claim in a segment. Gives how many missed it.
+    /// Closes a segment's claim window. Returns how many buyers missed it.
     pub(crate) fn end_segment(&mut self, number: u64) -> u64 {
         self.untrack_calls(number);
         let segment = self.segments.get_mut(number).expect("a live segment has a deadline");

@@ -1,4 +1,4 @@
-//! Opening the line, and the proofs that the draw was fair.
+//! Opening the queue, running the draw, and the Merkle proofs that the draw was fair.
 
 use super::admission::burst;
 use super::{Drawn, Queue, PAGE_LEN};
@@ -6,18 +6,18 @@ use crate::draw::{self, Shuffle};
 use crate::merkle::{self, Hash};
 use crate::{Calls, Entrants, Inclusion, QueueState, Receipt, Sale, TicketNumber, Timestamp, UserId};
 
-/// The leaf of an entrant.
+/// The Merkle leaf of an entrant.
 pub(super) fn leaf_of(number: TicketNumber, user: UserId) -> Hash {
     merkle::leaf_hash(&merkle::leaf_data(number, &merkle::subject_hash(user)))
 }
 
 impl Queue {
-    /// Whether everybody in line can take part in a draw, and whoever joins now as well.
+    /// Whether every ticket so far is a draw entrant, so that a buyer who joins now can be one too.
     pub(crate) fn takes_entrants(&self) -> bool {
         self.head.frontier.count() == self.head.joined
     }
 
-    /// Draws the places of the entrants: of everybody who has joined, unless they were fixed earlier.
+    /// Draws the entrants' queue positions. All tickets are entrants, unless the entrants were fixed earlier.
     pub(crate) fn draw(&mut self, secret: &[u8; 32], beacon: Option<&Vec<u8>>) {
         if !self.head.awaits_beacon {
             self.head.entrants = self.head.joined;
@@ -30,7 +30,7 @@ impl Queue {
         self.head_dirty = true;
     }
 
-    /// Opens the line: places are fixed, and the first burst may be called at once. If places are drawn, they are drawn
+    /// Opens the queue: positions become final, and the first burst may be called immediately. Any draw must have run
     /// already.
     pub(crate) fn open(&mut self, now: Timestamp, sale: &Sale) {
         if self.head.draw.is_none() {
@@ -45,7 +45,7 @@ impl Queue {
         self.set_state(QueueState::Open);
     }
 
-    /// Takes the line back to before its opening. All tickets keep their places, called ones too.
+    /// Reverts the queue's opening. All tickets, including called ones, keep their positions.
     pub(crate) fn await_opening(&mut self, now: Timestamp) {
         if self.head.draw.is_none() {
             self.head.entrants = 0;
@@ -56,8 +56,8 @@ impl Queue {
         self.set_state(QueueState::Prequeue);
     }
 
-    /// Fixes the entrants: the line opens as soon as the public randomness is known. Buyers who join until then are
-    /// placed behind the entrants. Otherwise somebody who knows the randomness could choose the order by adding
+    /// Fixes the entrants. The queue opens as soon as the beacon is recorded, and buyers who join in the meantime are
+    /// placed behind the entrants. Otherwise an attacker who knew the randomness could choose the order by adding
     /// entrants.
     pub(crate) fn await_beacon(&mut self) {
         self.head.entrants = self.head.joined;
@@ -65,7 +65,7 @@ impl Queue {
         self.head_dirty = true;
     }
 
-    /// Adds the root over the next full page of entrants to those over two pages, four, and so on.
+    /// Propagates the Merkle root of a newly filled page to the cached roots over 2, 4, … pages.
     pub(super) fn add_root_above(&mut self, page: u64, root: Hash) {
         let (mut node, mut index) = (root, page);
         for level in 0.. {
@@ -85,7 +85,8 @@ impl Queue {
         }
     }
 
-    /// The root over a power of two of entrants, if it is known: over full pages, and at the end of the tree.
+    /// The cached Merkle root over `count` entrants (a power of two). Roots are cached for full pages and for the
+    /// tree's frontier.
     pub(crate) fn known_root(&self, from: u64, count: u64) -> Option<Hash> {
         if let Some(root) = self.head.frontier.subtree(from, count) {
             return Some(root);
@@ -107,7 +108,8 @@ impl Queue {
         is_fixed.then(|| Entrants { count: self.head.entrants, merkle_root: self.head.frontier.root() })
     }
 
-    /// The proof that a ticket takes part in the draw. It hashes the leaves of one page; every other root is known.
+    /// The Merkle inclusion proof of a ticket in the draw. It hashes only one page of leaves; all other roots are
+    /// cached.
     pub(crate) fn inclusion(&self, number: TicketNumber) -> Option<Inclusion> {
         let Entrants { count, merkle_root } = self.entrants()?;
         let user = self.owner(number).filter(|_| number.0 <= count)?;
@@ -125,7 +127,7 @@ impl Queue {
         })
     }
 
-    /// The same proof with the place that was drawn.
+    /// A ticket's inclusion proof together with its drawn position.
     pub(crate) fn receipt(&self, number: TicketNumber) -> Option<Receipt> {
         self.head.draw.as_ref()?;
         let Inclusion { number, subject_hash, leaf, proof, merkle_root } = self.inclusion(number)?;

@@ -1,13 +1,13 @@
-//! Places ahead of the cursor whose tickets were given up, counted by page: passing over many of them costs little more
-//! than passing over none.
+//! Gaps: queue positions beyond the cursor whose tickets were abandoned. They are counted per page, so skipping many is
+//! cheap.
 
 use std::collections::BTreeMap;
 
-/// Places per page.
+/// Queue positions per page.
 const PAGE_LEN: u64 = 1_024;
 const WORDS: usize = PAGE_LEN as usize / 64;
 
-/// Places whose tickets were given up, each a bit of its page.
+/// A paged bitset of abandoned queue positions.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Gaps {
     /// The pages with gaps.
@@ -22,7 +22,7 @@ struct Page {
 }
 
 impl Page {
-    /// Removes the gaps of a word that are among these bits, and gives how many there were.
+    /// Clears `bits` in a word, and returns how many gaps that removed.
     fn clear(&mut self, word: usize, bits: u64) -> u64 {
         let forgotten = u64::from((self.bits[word] & bits).count_ones());
         self.bits[word] &= !bits;
@@ -32,12 +32,11 @@ impl Page {
 }
 
 impl Gaps {
-    /// How many there are.
     pub(super) fn len(&self) -> u64 {
         self.len
     }
 
-    /// Adds a place that is not a gap yet.
+    /// Adds a position that is not a gap yet.
     pub(super) fn insert(&mut self, place: u64) {
         let page = self.pages.entry(place / PAGE_LEN).or_default();
         let (word, bit) = ((place % PAGE_LEN / 64) as usize, place % 64);
@@ -47,7 +46,7 @@ impl Gaps {
         self.len += 1;
     }
 
-    /// How many gaps are before this place.
+    /// The number of gaps before `place`.
     pub(super) fn before(&self, place: u64) -> u64 {
         let (number, word, bit) = (place / PAGE_LEN, (place % PAGE_LEN / 64) as usize, place % 64);
         let whole: u64 = self.pages.range(..number).map(|(_, page)| page.count).sum();
@@ -58,7 +57,7 @@ impl Gaps {
         whole + u64::from(part)
     }
 
-    /// Removes the gaps up to this place, and gives them.
+    /// Removes and returns the gaps up to and including `last`.
     pub(super) fn take_until(&mut self, last: u64) -> Vec<u64> {
         let mut taken = Vec::new();
         for (number, page) in std::mem::take(self).pages {
@@ -71,7 +70,7 @@ impl Gaps {
         taken
     }
 
-    /// The next place behind this one that is not a gap.
+    /// The first position after `place` that is not a gap.
     pub(super) fn next_taken(&self, place: u64) -> u64 {
         let mut next = place + 1;
         while let Some(page) = self.pages.get(&(next / PAGE_LEN)) {
@@ -89,8 +88,8 @@ impl Gaps {
         next
     }
 
-    /// Passes over `count` places behind `place` that are not gaps, and gives the last of them. The gaps in between are
-    /// removed; up to `place` there are none any more. `count` is at least 1.
+    /// Advances over `count` occupied positions after `place`, removes the gaps in between, and returns the last
+    /// position. There must be no gaps up to `place`, and `count` must be at least 1.
     pub(super) fn pass(&mut self, place: u64, count: u64) -> u64 {
         let (mut place, mut left) = (place, count);
         while let Some(mut entry) = self.pages.first_entry() {
@@ -148,7 +147,7 @@ mod tests {
         };
         for round in 0..200 {
             let (mut gaps, mut list, mut cursor) = (Gaps::default(), BTreeSet::new(), 0);
-            // From few and far between to hardly anybody left.
+            // Vary the gaps from sparse to dense.
             let density = 1 + round % 20;
             for _ in 0..60 {
                 for place in cursor + 1..cursor + 1 + 5_000 {

@@ -1,4 +1,4 @@
-//! Taking a ticket, and giving it up.
+//! Joining and leaving the queue.
 
 use super::drawing::leaf_of;
 use super::ticket::{Flag, Ticket};
@@ -12,11 +12,12 @@ pub(super) fn hash_of(user: UserId) -> u64 {
 }
 
 impl Queue {
-    /// Takes a new ticket. The caller has decided: the buyer has no ticket that is not over, and there is room.
+    /// Issues a new ticket. The caller has checked that the buyer has no active ticket and that the queue is not full.
     pub(crate) fn join(&mut self, user: UserId, is_drawn: bool, now: Timestamp) -> TicketNumber {
         self.head_dirty = true;
         if self.waiting() == 0 {
-            // While nobody waited, the line was as fast as buyers came, which says nothing about its speed now.
+            // While the queue was empty, the samples measured the arrival rate, which does not predict the admission
+            // rate.
             self.reset_rate_samples(now);
         }
         self.head.joined += 1;
@@ -40,7 +41,7 @@ impl Queue {
         number
     }
 
-    /// Makes this the ticket of its owner in the index. Gives the one that was there before.
+    /// Indexes a ticket by its owner. Returns the owner's previous ticket.
     pub(super) fn put_index(&mut self, number: u32, user: UserId) -> Option<TicketNumber> {
         let pages = &self.pages;
         let owner = |&number: &u32| {
@@ -53,8 +54,8 @@ impl Queue {
         before.map(|number| TicketNumber(u64::from(number)))
     }
 
-    /// Forgets the places of tickets that were given up while the line was closed before its draw: the draw decides
-    /// them.
+    /// Clears the positions of tickets abandoned while the queue was closed before its draw, because the draw will
+    /// assign them.
     pub(crate) fn clear_undrawn_places(&mut self) {
         for number in self.gaps.take_until(self.head.frontier.count()) {
             self.unplaced.insert(number);
@@ -62,18 +63,18 @@ impl Queue {
         }
     }
 
-    /// Gives up a ticket. Returns the end of its session, if it had one.
+    /// Abandons a ticket. Returns the end of its session, if it had one.
     pub(crate) fn leave(&mut self, number: TicketNumber) -> Option<Timestamp> {
         let mut place = self.place_of(number);
         let mut flag = Flag::Left;
         let mut session = None;
         match self.standing(number) {
             TicketStanding::Prequeue if number.0 <= self.head.frontier.count() && self.head.draw.is_none() => {
-                // The draw decides its place.
+                // The draw will assign the ticket's position.
                 self.unplaced.insert(number.0);
                 place = 0;
             }
-            // It came back after a missed call.
+            // The buyer had returned after a missed call.
             TicketStanding::Prequeue | TicketStanding::Waiting if place <= self.head.cursor => self.end_return(number),
             TicketStanding::Prequeue | TicketStanding::Waiting => {
                 self.gaps.insert(place);

@@ -1,13 +1,13 @@
-//! The line of a showtime: tickets by number, a cursor over places, and the buyers admitted.
+//! A showtime's queue (waiting room): numbered tickets, a cursor over queue positions, and the admitted buyers.
 //!
-//! A ticket's place never changes once the line is open, so admission is a cursor: a step calls the next places and
-//! records one segment, whatever their number. What has become of a ticket follows from its flag, its place and the
-//! segments. Nothing is stored or timed for those who only wait.
+//! A ticket's position (`place`) never changes once the queue is open, so admission only advances a cursor. Each step
+//! calls the next positions and records one segment, however many they are. A ticket's state follows from its flag, its
+//! position and the segments. Waiting buyers need no further writes and no timers.
 //!
-//! One file per topic: [`ticket`] (what is stored of one), [`joining`] (taking a ticket and giving it up), [`drawing`]
-//! (opening, and the proofs of the draw), [`admission`] (credit and steps), [`gaps`] (places given up), [`claims`]
-//! (sessions and missed claims), [`returned`] (who missed a claim and came back), [`presence`] (who inside is still
-//! there), [`progress`] (how far tickets got), [`rows`] and [`audit`].
+//! One file per topic: [`ticket`] (stored format), [`joining`] (joining and leaving), [`drawing`] (opening and draw
+//! proofs), [`admission`] (rate limit and steps), [`gaps`] (abandoned positions), [`claims`] (sessions and missed
+//! claims), [`returned`] (buyers who return after a missed call), [`presence`] (idle detection), [`progress`] (funnel
+//! stages), [`rows`] and [`audit`].
 
 pub(super) mod admission;
 mod audit;
@@ -42,54 +42,54 @@ pub(crate) use rows::QueueTables;
 /// Tickets per page.
 const PAGE_LEN: usize = 1_024;
 
-/// Places called in one step.
+/// The range of queue positions called in one step.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Segment {
-    /// First place.
+    /// The first position.
     pub(crate) from: u64,
-    /// Last place.
+    /// The last position, inclusive.
     pub(crate) to: u64,
-    /// Until when they can be claimed.
+    /// The claim deadline.
     pub(crate) claim_by: Timestamp,
     /// How many are called and have neither claimed nor left.
     pub(crate) called: u64,
-    /// Whether the time to claim is over.
+    /// Whether the claim deadline has passed.
     pub(crate) is_over: bool,
 }
 
-/// The cursor and the counters: everything of a line that is small. Stored as one row.
+/// A queue's cursor, counters and other small fields. Stored as one row.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct QueueHead {
     pub(crate) state: QueueState,
-    /// Tickets taken.
+    /// The number of tickets issued.
     pub(crate) joined: u64,
-    /// Tickets that were in line when it was time to open.
+    /// The number of tickets in the queue at the opening time.
     pub(crate) entrants: u64,
-    /// The last place called.
+    /// The last position called.
     pub(crate) cursor: u64,
-    /// Up to this place every segment is over and dropped.
+    /// All segments up to this position have expired and been dropped.
     dropped_to: u64,
     first_segment: u64,
     next_segment: u64,
     /// Credit for calls at `credit_at`. One call costs `CALL_COST`, see [`admission`].
     credit: u64,
     credit_at: Timestamp,
-    /// The last step of admission; once the line is closed, the last one that ended entries of the waitlist.
+    /// The time of the last admission step or, in a closed queue, of the last step that ended waitlist entries.
     stepped_at: Option<Timestamp>,
     /// Buyers called or shopping.
     pub(crate) active: u64,
     pub(crate) report: QueueReport,
-    /// The tree over the entrants, while and after they join a line that is drawn.
+    /// The frontier of the Merkle tree of draw entrants.
     frontier: Frontier,
-    /// The draw, once the line is open.
+    /// The result of the draw, once it has run.
     pub(crate) draw: Option<Drawn>,
-    /// Whether the line waits for the public randomness, and opens as soon as it is known.
+    /// Whether the queue is waiting for the beacon, and opens as soon as it is recorded.
     pub(crate) awaits_beacon: bool,
-    /// What [`Line::counted`] gave when measuring began and at a few moments of the last minute, oldest first.
+    /// Samples of [`Queue::counted`] from the start of the measurement and over the last minute, oldest first.
     samples: Vec<(Timestamp, u64)>,
 }
 
-/// A draw that was made: places 1 to `entrants` are shuffled.
+/// A completed draw, which shuffles positions 1 to `entrants`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Drawn {
     pub(crate) merkle_root: Hash,
@@ -97,33 +97,33 @@ pub(crate) struct Drawn {
     pub(crate) seed: [u8; 32],
 }
 
-/// The line of a showtime.
+/// A showtime's queue.
 pub(crate) struct Queue {
     pub(crate) head: QueueHead,
     pages: Vec<Vec<Ticket>>,
     /// Ticket numbers by owner. Only looked up, never iterated.
     index: Index<u32>,
     segments: Table<Segment>,
-    /// Places ahead of the cursor whose tickets were given up.
+    /// Positions beyond the cursor whose tickets were abandoned.
     gaps: Gaps,
-    /// Tickets given up before the draw, whose places are not computed yet.
+    /// Tickets abandoned before the draw whose positions are not computed yet.
     unplaced: BTreeSet<u64>,
-    /// Roots over full pages of entrants.
+    /// The Merkle root of each full page of entrants.
     roots: Table<Hash>,
-    /// Roots over two full pages, over four, and so on, so that no receipt hashes all of them again. Derived.
+    /// Cached Merkle roots over 2, 4, … full pages, so that receipts need not rehash them. Derived.
     roots_above: Vec<Vec<Hash>>,
     /// The shuffle of the draw, ready to be used. Derived.
     shuffle: Option<Shuffle>,
-    /// The calls over time, since the line opened.
+    /// The call history since the queue opened.
     pub(crate) calls: Option<Calls>,
     calls_dirty: bool,
     presence: Presence,
     returned: Returned,
-    /// Whether some seats were on sale for everybody, not only for a channel, since the line opened.
+    /// Whether any seats have been on public sale, not only through a channel, since the queue opened.
     sells_openly: bool,
     attendance_dirty: bool,
-    /// Those of the group. Derived.
-    /// The rules up to level 3, since later raises do not visit the queue. Newer rules must be read from the group's state.
+    /// The group's rules up to level 3, because later level changes do not visit the queue. Newer rules must be read
+    /// from the group's state. Derived.
     rules: Rules,
     /// See [`Bounds::look_ups_per_step`].
     look_ups_per_step: usize,
@@ -131,20 +131,20 @@ pub(crate) struct Queue {
     dirty: BTreeSet<u64>,
 }
 
-/// Where a ticket stands: its state, with what belongs to the state.
+/// A queue ticket's state, with the associated deadlines.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum TicketStanding {
     /// Before the opening.
     Prequeue,
-    /// In line and not called yet.
+    /// Queued and not called yet.
     Waiting,
-    /// Called in this segment or, after a missed call, again and alone.
+    /// Called in `segment`, or individually (`None`) after a missed call.
     Called { segment: Option<u64>, claim_by: Timestamp },
     /// Admitted.
     Shopping { until: Timestamp },
     /// Bought.
     Done,
-    /// Given up.
+    /// Abandoned by the buyer.
     Left,
     /// Not claimed in time, or nothing bought in time.
     Expired,
@@ -170,7 +170,7 @@ impl TicketStanding {
 }
 
 impl Queue {
-    /// The latest time that the line has recorded.
+    /// The latest timestamp that the queue has recorded.
     pub(crate) fn last_moment(&self) -> Timestamp {
         let sampled = self.head.samples.iter().map(|&(at, _)| at);
         sampled.chain(self.head.stepped_at).fold(self.head.credit_at, Timestamp::max)
@@ -240,30 +240,30 @@ impl Queue {
         self.index.find(hash_of(user), same).map(|&number| TicketNumber(u64::from(number)))
     }
 
-    /// Whether places are known.
+    /// Whether queue positions are known.
     fn is_drawn(&self) -> bool {
         !matches!(self.head.state, QueueState::Scheduled | QueueState::Prequeue)
     }
 
-    /// The place of a ticket; it must exist. Before the opening it is not final. A ticket that was not drawn has its
-    /// own number as its place.
+    /// The position of a ticket, which must exist. Not final before the opening. A ticket outside the draw has its
+    /// number as its position.
     fn place_of(&self, number: TicketNumber) -> u64 {
         let drawn = self.shuffle.as_ref().and_then(|shuffle| shuffle.position_of(number.0.checked_sub(1)?));
         drawn.map_or(number.0, |position| position + 1)
     }
 
-    /// Whether places may be shown. A line that was closed before its draw has no drawn places.
+    /// Whether positions may be shown. A queue that was closed before its draw has none.
     fn has_places(&self, method: Method) -> bool {
         self.head.draw.is_some() || self.is_drawn() && method != Method::Draw
     }
 
-    /// The place of a ticket, if its owner may know it.
+    /// A ticket's position, if it may be shown to its owner.
     pub(crate) fn public_place(&self, number: TicketNumber, method: Method) -> Option<u64> {
         self.has_places(method).then(|| self.place_of(number))
     }
 
-    /// How many tickets are called before this place. Some that were given up before the draw are counted as well,
-    /// until a step has computed their places.
+    /// How many tickets are called before this position. Tickets abandoned before the draw are included until a step
+    /// has computed their positions.
     pub(crate) fn ahead(&self, place: u64) -> u64 {
         if let Some(ahead) = self.returned_until(place) {
             return ahead;
@@ -275,24 +275,24 @@ impl Queue {
         }
     }
 
-    /// Follows these rules from now on.
     pub(crate) fn set_rules(&mut self, rules: Rules) {
         self.rules = rules.up_to_level_3();
     }
 
-    /// The ticket at a place, once places are known: drawn among the entrants, in join order behind them.
+    /// The ticket at a position, once positions are known. Entrants are in drawn order, and later tickets in join
+    /// order.
     pub(crate) fn ticket_at(&self, place: u64, method: Method) -> Option<TicketNumber> {
         let is_known = self.has_places(method) && (1..=self.head.joined).contains(&place);
         is_known.then(|| self.number_at(place))
     }
 
-    /// The ticket at a place; it must exist. Before the opening it is not final.
+    /// The ticket at a position, which must exist. Not final before the opening.
     fn number_at(&self, place: u64) -> TicketNumber {
         let drawn = self.shuffle.as_ref().and_then(|shuffle| shuffle.index_at(place.checked_sub(1)?));
         TicketNumber(drawn.map_or(place, |index| index + 1))
     }
 
-    /// The standing of a ticket, which must exist.
+    /// The state of a ticket, which must exist.
     pub(crate) fn standing(&self, number: TicketNumber) -> TicketStanding {
         let ticket = self.ticket(number).expect("the caller found the ticket");
         match ticket.flag() {
@@ -320,7 +320,7 @@ impl Queue {
         }
     }
 
-    /// The segment in which a place was called, unless it is over and dropped.
+    /// The segment in which a position was called, unless the segment has been dropped.
     fn segment_of(&self, place: u64) -> Option<(u64, &Segment)> {
         if place <= self.head.dropped_to {
             return None;
@@ -338,7 +338,7 @@ impl Queue {
         self.segments.get(low).filter(|segment| segment.from <= place).map(|segment| (low, segment))
     }
 
-    /// Notes that seats are on sale for everybody while the line is open.
+    /// Records that seats are on public sale, if the queue is open.
     pub(crate) fn record_public_sale(&mut self) {
         if self.head.state == QueueState::Open && !self.sells_openly {
             (self.sells_openly, self.attendance_dirty) = (true, true);
@@ -374,7 +374,7 @@ impl Queue {
         self.segments.get(number)
     }
 
-    /// Segments whose places can still be claimed.
+    /// Segments whose claim window is still open.
     pub(crate) fn live_segments(&self) -> impl Iterator<Item = (u64, &Segment)> {
         self.segments.iter().filter(|(_, segment)| !segment.is_over)
     }

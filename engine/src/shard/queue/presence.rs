@@ -1,8 +1,10 @@
-//! Who is still there. Buyers inside of whom no gateway has heard for a while, and who hold nothing, leave their room to
-//! others. They stay inside, and take room again as soon as they are heard.
+//! Presence tracking (idle detection) for called and admitted buyers.
 //!
-//! Only a report makes buyers count as gone: while no gateway reports, nobody does. Nothing is stored for buyers who were
-//! called and never heard of, however many a step calls: those are counted by segment.
+//! A buyer who holds nothing and whom no gateway has seen for a while is absent, and stops counting against capacity.
+//! The buyer stays admitted and counts again when next seen.
+//!
+//! Only a gateway's report marks buyers as absent, so none become absent while no gateway reports. Buyers who were
+//! called but never seen are counted per segment and need no storage, however many a step calls.
 
 use super::{Queue, TicketStanding};
 use crate::table::Table;
@@ -10,49 +12,49 @@ use crate::{Millis, TicketNumber, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How long buyers may be silent.
+/// The idle timeout after which a buyer counts as absent.
 const IDLE_TIMEOUT: Millis = Millis(60_000);
-/// After a longer pause between two reports, everybody's silence is counted anew.
+/// A longer gap between two reports restarts every buyer's idle timer.
 const PAUSE_MAX: Millis = Millis(45_000);
-/// The least time between two reports that are remembered.
+/// The minimum interval between entries of `Reports::marks`.
 const MARK_EVERY: Millis = Millis(5_000);
 
-/// The reports of gateways.
+/// The timing of recent presence reports from gateways.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Reports {
     last: Timestamp,
     /// Reports of the last minute, and the number of the next segment at each, oldest first.
     marks: Vec<(Timestamp, u64)>,
-    /// Who was called in a segment before this one counts as gone until heard of.
+    /// Buyers called in earlier segments count as absent until they are seen.
     silent_before: u64,
 }
 
-/// A buyer inside of whom a gateway has heard.
+/// When a gateway last saw a called or admitted buyer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct LastSeen {
     at: Timestamp,
     is_gone: bool,
 }
 
-/// Who of the buyers inside is still there.
+/// Which called and admitted buyers are still present.
 #[derive(Debug, Default)]
 pub(super) struct Presence {
     pub(super) reports: Reports,
     /// By ticket number.
     pub(super) heard: Table<LastSeen>,
     counts: Counts,
-    /// Tickets inside with which something is held. Derived.
+    /// Admitted tickets that have a hold. Derived.
     holders: BTreeSet<u64>,
 }
 
-/// Derived from the rest.
+/// Indexes and counters derived from the stored presence data.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct Counts {
-    /// Those heard of who take room, by the time when they were heard last.
+    /// Seen buyers who count against capacity, ordered by when they were last seen.
     there: BTreeSet<(Timestamp, u64)>,
-    /// Those heard of who have not claimed yet, by segment.
+    /// Seen buyers who have not claimed yet, by segment.
     called: BTreeMap<u64, BTreeSet<u64>>,
-    /// How many buyers inside count as gone.
+    /// The number of absent buyers.
     gone: u64,
 }
 
@@ -67,7 +69,7 @@ impl Counts {
 }
 
 impl Presence {
-    /// A buyer who is called, in this segment if the call was the first, or who shops.
+    /// Marks a called or shopping buyer as seen. `segment` is set for a buyer's first call.
     fn mark_seen(&mut self, number: u64, segment: Option<u64>, now: Timestamp) {
         let fresh = LastSeen { at: now, is_gone: false };
         match self.heard.get_mut(number) {
@@ -86,7 +88,7 @@ impl Presence {
         self.counts.there.insert((now, number));
     }
 
-    /// A buyer claims, or gives up a ticket that was called.
+    /// Updates the counts when a called ticket is claimed or abandoned.
     fn end_call(&mut self, number: u64, segment: u64) {
         let called = self.counts.called.get_mut(&segment);
         if called.is_none_or(|called| !called.remove(&number)) {
@@ -96,7 +98,7 @@ impl Presence {
         }
     }
 
-    /// A buyer is no longer inside.
+    /// Stops tracking a buyer who is no longer called or admitted.
     fn remove(&mut self, number: u64) {
         self.holders.remove(&number);
         if let Some(heard) = self.heard.remove(number) {
@@ -106,17 +108,17 @@ impl Presence {
 }
 
 impl Queue {
-    /// Buyers inside who take room.
+    /// The number of called and admitted buyers who count against capacity.
     pub(crate) fn present(&self) -> u64 {
         self.head.active - self.presence.counts.gone
     }
 
-    /// Buyers inside who take room and hold nothing yet.
+    /// The number of present buyers without a hold.
     pub(super) fn empty_handed(&self) -> u64 {
         self.present() - self.presence.holders.len() as u64
     }
 
-    /// Notes that a buyer is there. Of those outside nothing is noted.
+    /// Marks a buyer as seen. Ignores buyers who are neither called nor admitted.
     pub(crate) fn mark_seen(&mut self, number: TicketNumber, now: Timestamp) {
         if !self.rules.notices_absence {
             return;
@@ -132,7 +134,7 @@ impl Queue {
         self.presence.mark_seen(number.0, segment, now);
     }
 
-    /// Notes that something is held with a ticket. Who holds something takes room.
+    /// Records that a ticket has a hold. A buyer with a hold always counts against capacity.
     pub(crate) fn record_hold(&mut self, number: TicketNumber, now: Timestamp) {
         if !matches!(self.standing(number), TicketStanding::Shopping { .. }) {
             return;
@@ -143,29 +145,29 @@ impl Queue {
         }
     }
 
-    /// The same while the state is loaded: everything else is there already.
+    /// Records that a ticket has a hold during loading, when the rest of the presence state is already restored.
     pub(crate) fn load_holder(&mut self, number: TicketNumber) {
         if self.ticket(number).is_some() && matches!(self.standing(number), TicketStanding::Shopping { .. }) {
             self.presence.holders.insert(number.0);
         }
     }
 
-    /// Notes that nothing is held with a ticket any more.
+    /// Records that a ticket's last hold has ended.
     pub(crate) fn record_last_hold_ended(&mut self, number: TicketNumber) {
         self.presence.holders.remove(&number.0);
     }
 
-    /// A ticket that was called in this segment is claimed or given up.
+    /// Updates presence when a ticket called in `segment` is claimed or abandoned.
     pub(super) fn untrack_call(&mut self, number: TicketNumber, segment: u64) {
         self.presence.end_call(number.0, segment);
     }
 
-    /// A buyer is no longer inside.
+    /// Stops tracking a buyer who is no longer called or admitted.
     pub(super) fn untrack_presence(&mut self, number: TicketNumber) {
         self.presence.remove(number.0);
     }
 
-    /// The time to claim is over for everybody who is still called in this segment.
+    /// Stops tracking a segment's unclaimed tickets when its claim window closes.
     pub(super) fn untrack_calls(&mut self, segment: u64) {
         let heard = self.presence.counts.called.remove(&segment).unwrap_or_default();
         if segment < self.presence.reports.silent_before {
@@ -175,8 +177,8 @@ impl Queue {
         heard.into_iter().for_each(|number| self.presence.remove(number));
     }
 
-    /// Takes the report of a gateway: it has heard of these buyers since its last one. Whoever has been silent for a
-    /// minute, while gateways listened, counts as gone.
+    /// Applies a gateway's report of the buyers seen since its previous report. Buyers unseen during a minute of
+    /// continuous reporting become absent.
     pub(crate) fn report(&mut self, heard: &[TicketNumber], now: Timestamp) {
         for &number in heard {
             if self.ticket(number).is_some() {
@@ -213,7 +215,7 @@ impl Queue {
         }
     }
 
-    /// Derives who is there from what is stored.
+    /// Computes the counts from the stored data.
     fn count_present(&self) -> Result<Counts, String> {
         let mut counts = Counts::default();
         for (number, heard) in self.presence.heard.iter() {
@@ -242,13 +244,13 @@ impl Queue {
         Ok(counts)
     }
 
-    /// Rebuilds what is derived.
+    /// Rebuilds the derived state.
     pub(super) fn load_presence(&mut self) -> Result<(), String> {
         self.presence.counts = self.count_present()?;
         Ok(())
     }
 
-    /// Checks what is derived. `holders` are the tickets with which something is held.
+    /// Verifies the derived state. `holders` are the tickets that have a hold.
     pub(crate) fn audit_presence(&self, holders: &BTreeSet<u64>) -> Result<(), String> {
         let is_inside = |number: &&u64| matches!(self.standing(TicketNumber(**number)), TicketStanding::Shopping { .. });
         if !holders.iter().filter(is_inside).eq(&self.presence.holders) {

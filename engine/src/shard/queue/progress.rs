@@ -1,13 +1,14 @@
-//! How far tickets got, as far as their flags say. No place is computed for this, so a million are read in milliseconds.
+//! The funnel stage of each queue ticket, read from its flag. No positions are computed, so a million tickets take
+//! milliseconds.
 
 use super::Queue;
 use super::ticket::Flag;
 use crate::{TicketNumber, UserId};
 
-/// How far a ticket got.
+/// The funnel stage that a ticket has reached.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Progress {
-    /// It waits, is called, or missed its call: see [`Line::split_unclaimed`].
+    /// The ticket is waiting, is called, or missed its call: see [`Queue::split_unclaimed`].
     Unclaimed,
     LeftWaiting,
     LeftCalled,
@@ -18,7 +19,7 @@ pub(crate) enum Progress {
 }
 
 impl Queue {
-    /// How far a ticket got; `None` if it does not exist.
+    /// A ticket's funnel stage, or `None` if the ticket does not exist.
     pub(crate) fn progress(&self, number: TicketNumber) -> Option<Progress> {
         let ticket = self.ticket(number)?;
         let claimed = |is_inside| Progress::Claimed { by: ticket.user(), is_inside };
@@ -31,11 +32,11 @@ impl Queue {
         })
     }
 
-    /// How many of so many unclaimed tickets wait, are called, and missed their call. The three add up, also if some were
-    /// counted a moment ago.
+    /// Splits `count` unclaimed tickets into waiting, called and missed. The three add up to `count`, even if it is
+    /// slightly stale.
     pub(crate) fn split_unclaimed(&self, count: u64) -> [u64; 3] {
         let waiting = self.waiting().min(count);
-        // Who came back after a missed call waits again, or got further.
+        // Buyers who returned after a missed call are waiting again or have progressed.
         let missed = self.head.report.missed.saturating_sub(self.returned.count).min(count - waiting);
         [waiting, count - waiting - missed, missed]
     }

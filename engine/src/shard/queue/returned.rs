@@ -1,29 +1,29 @@
-//! Buyers who missed their call and came back. They keep their places, and are called before the others.
+//! Buyers who return after missing their call. They keep their queue positions and are called first.
 
 use super::{Queue, TicketStanding};
 use crate::table::Table;
 use crate::{TicketNumber, Timestamp};
 use std::collections::BTreeMap;
 
-/// Who missed a call and came back.
+/// The tickets that returned after a missed call.
 #[derive(Debug, Default)]
 pub(super) struct Returned {
-    /// By ticket number: until when it can be claimed, once it is called again.
+    /// The claim deadline by ticket number; `None` until the ticket is called again.
     pub(super) tickets: Table<Option<Timestamp>>,
-    /// How often somebody came back.
+    /// The total number of returns.
     pub(super) count: u64,
-    /// Those who wait to be called again, by place. Derived.
+    /// Tickets waiting to be called again, by position. Derived.
     waiting: BTreeMap<u64, TicketNumber>,
 }
 
 impl Queue {
-    /// Whether this ticket was called and not claimed in time. Its place is kept.
+    /// Whether this ticket was called and not claimed in time. Such a ticket keeps its position.
     pub(crate) fn has_missed_call(&self, number: TicketNumber) -> bool {
         let is_unclaimed = self.ticket(number).is_some_and(|ticket| ticket.flag() == super::Flag::InLine);
         is_unclaimed && self.standing(number) == TicketStanding::Expired
     }
 
-    /// Puts a ticket that missed its call back in line. The caller has decided.
+    /// Requeues a ticket that missed its call. The caller has validated the request.
     pub(crate) fn come_back(&mut self, number: TicketNumber, now: Timestamp) {
         if self.waiting() == 0 {
             self.reset_rate_samples(now);
@@ -40,13 +40,13 @@ impl Queue {
         self.returned.waiting.len() as u64
     }
 
-    /// How many of them are called up to this place and with it, if it is one of theirs.
+    /// The 1-based rank of `place` among the waiting returned tickets, if it is one of them.
     pub(super) fn returned_until(&self, place: u64) -> Option<u64> {
         let is_one = self.returned.waiting.contains_key(&place);
         is_one.then(|| self.returned.waiting.range(..=place).count() as u64)
     }
 
-    /// Calls the first of them again, at most `count`.
+    /// Calls up to `count` returned tickets, in order of position.
     pub(super) fn call_again(&mut self, count: u64, claim_by: Timestamp, now: Timestamp) -> Vec<TicketNumber> {
         let mut called = Vec::new();
         while (called.len() as u64) < count
@@ -60,7 +60,7 @@ impl Queue {
         called
     }
 
-    /// Ends the return of a ticket: it claims, misses its call again, or is given up.
+    /// Removes a returned ticket when it is claimed, missed again or abandoned.
     pub(super) fn end_return(&mut self, number: TicketNumber) {
         if self.returned.tickets.remove(number.0) == Some(None) {
             let place = self.place_of(number);
@@ -68,7 +68,7 @@ impl Queue {
         }
     }
 
-    /// Ends the time to claim of a ticket that was called again. Gives its place.
+    /// Expires the claim window of a ticket that was called again. Returns its position.
     pub(crate) fn miss_again(&mut self, number: TicketNumber) -> u64 {
         self.end_return(number);
         self.untrack_presence(number);
@@ -78,7 +78,7 @@ impl Queue {
         self.place_of(number)
     }
 
-    /// Undoes the calls of one step. Gives the tickets, which wait to be called again.
+    /// Reverts the calls of one segment. Returns the tickets, which now wait to be called again.
     pub(crate) fn undo_calls(&mut self, segment: u64, now: Timestamp) -> Vec<TicketNumber> {
         let called = self.segments.get(segment).map_or(0..=0, |segment| segment.from..=segment.to);
         let is_called = |number: &TicketNumber| matches!(self.standing(*number), TicketStanding::Called { .. });
@@ -94,7 +94,7 @@ impl Queue {
         self.come_back(number, now);
     }
 
-    /// Undoes the call of a ticket that was claimed. The step that called it is over.
+    /// Reverts the call of a claimed ticket. Its segment must have ended already.
     pub(crate) fn undo_session(&mut self, number: TicketNumber, now: Timestamp) {
         self.end_session(number, super::Flag::InLine);
         self.head.report.claimed -= 1;
@@ -108,7 +108,7 @@ impl Queue {
         called.filter_map(|(number, claim_by)| Some((TicketNumber(number), (*claim_by)?)))
     }
 
-    /// Moves the time to claim a ticket that was called again.
+    /// Moves the claim deadline of a ticket that was called again.
     pub(crate) fn move_call_again(&mut self, number: TicketNumber, claim_by: Timestamp) {
         *self.returned.tickets.get_mut(number.0).expect("it was called again") = Some(claim_by);
     }
@@ -128,13 +128,13 @@ impl Queue {
         Ok(waiting)
     }
 
-    /// Rebuilds what is derived.
+    /// Rebuilds the derived state.
     pub(super) fn load_returned(&mut self) -> Result<(), String> {
         self.returned.waiting = self.places_returned()?;
         Ok(())
     }
 
-    /// Checks what is derived.
+    /// Verifies the derived state.
     pub(super) fn audit_returned(&self) -> Result<(), String> {
         match self.places_returned()? == self.returned.waiting {
             true => Ok(()),

@@ -1,4 +1,4 @@
-//! The line as rows, and back.
+//! Serialises a queue to storage rows and loads it from them.
 
 use super::gaps::Gaps;
 use super::presence::Reports;
@@ -11,7 +11,7 @@ use crate::row::{CorruptRow, ROW_VERSION, Row, RowWriter, row_key, row_value};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-/// The tables in which a line is stored.
+/// The tables in which a queue is stored.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct QueueTables {
     pub(crate) tickets: u8,
@@ -23,7 +23,7 @@ pub(crate) struct QueueTables {
     pub(crate) returned: u8,
 }
 
-/// What is small and not in the head, because the head cannot grow.
+/// Small fields stored in their own row, because the head's stored format cannot be extended.
 #[derive(Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Attendance {
     reports: Reports,
@@ -55,7 +55,7 @@ impl Queue {
         self.returned.tickets.write_all(tables.returned, &[showtime], rows);
     }
 
-    /// Lines without any have no such row, as those below level 3.
+    /// Omits the row if all fields have their defaults, as they do below level 3.
     fn write_attendance(&self, tables: QueueTables, showtime: u64, rows: &mut RowWriter) {
         let reports = self.presence.reports.clone();
         let attendance = Attendance { reports, returned: self.returned.count, sells_openly: self.sells_openly };
@@ -130,7 +130,7 @@ impl Queue {
         self.returned.tickets.load_page(page, row)
     }
 
-    /// Rebuilds what is derived, once head, tickets and segments are loaded.
+    /// Rebuilds the derived state once the head, tickets and segments are loaded.
     pub(crate) fn finish_load(&mut self) -> Result<(), String> {
         let count = self.tickets().count() as u64;
         if count != self.head.joined || count > TICKETS_MAX {

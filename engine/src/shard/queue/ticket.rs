@@ -1,28 +1,29 @@
-//! A ticket as it is stored.
+//! The stored format of a queue ticket.
 
 use crate::UserId;
 
-/// A stored ticket: its owner, a flag, and a time or a place. 24 bytes.
+/// A stored ticket: its owner, a flag, and a time or queue position. 24 bytes.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Ticket {
     pub(super) user: [u8; 16],
-    /// The flag in the low three bits; above, by flag: nothing, the end of the session, or the place given up.
+    /// The low three bits are the flag. Depending on the flag, the rest are zero, the session's end or the abandoned
+    /// position.
     pub(super) packed: u64,
 }
 
-/// The stored part of a ticket's state. The rest follows from its place and the segments.
+/// The stored part of a ticket's state. The rest follows from its position and the segments.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Flag {
     /// Waiting, called, or not claimed in time.
     InLine = 0,
     Shopping = 1,
     Done = 2,
-    /// Given up before it was called.
+    /// Abandoned before the call.
     Left = 3,
     Expired = 4,
-    /// Given up between call and claim.
+    /// Abandoned between call and claim.
     LeftCalled = 5,
-    /// Given up during its session.
+    /// Abandoned during the session.
     LeftShopping = 6,
     /// Shopping, with a purchase made: the session ends with the last hold.
     ShoppingBought = 7,
@@ -50,7 +51,7 @@ impl Ticket {
         }
     }
 
-    /// End of the session, or the place given up.
+    /// The session's end or the abandoned position, depending on the flag.
     pub(super) fn detail(&self) -> u64 {
         self.packed >> 3
     }

@@ -1,4 +1,4 @@
-//! The logs of receivers: what was sent to each lately, and what came back. `Redeliver` sends one of those again.
+//! Delivery attempt logs: the recent messages to each receiver, with its responses. `Redeliver` resends one of them.
 
 use super::{Relays, encoded_len};
 use crate::bounds::Bounds;
@@ -7,11 +7,12 @@ use crate::shard::Shard;
 use crate::{Event, Lane, Outcome, ParkDelivery, Redeliver, Refusal, DeliveryFailure, DeliveryAttempt};
 use std::collections::BTreeMap;
 
-/// The most bytes of a log. Its newest try stays, however long it is.
+/// The maximum size of a log, in bytes. The newest attempt is kept regardless of its size.
 const LOG_LEN_MAX: usize = 64 << 10;
 
 impl Relays {
-    /// Adds tries to the logs of their receivers. The oldest make room, and so does the log that has been quiet longest.
+    /// Appends attempts to their receivers' logs. At the limits, evicts the oldest attempts and the least recently
+    /// updated log.
     pub(super) fn record_attempts(&mut self, sink: u64, attempts: &[DeliveryAttempt], bounds: &Bounds) {
         let mut by_receiver: BTreeMap<u64, Vec<DeliveryAttempt>> = BTreeMap::new();
         attempts.iter().for_each(|attempt| by_receiver.entry(attempt.receiver).or_default().push(attempt.clone()));
@@ -33,7 +34,7 @@ impl Relays {
         }
     }
 
-    /// The log of a receiver, the oldest first.
+    /// A receiver's delivery attempts, oldest first.
     pub(crate) fn attempts_of(&self, sink: &str, receiver: u64) -> &[DeliveryAttempt] {
         self.number(sink).and_then(|sink| self.attempts.get(&[sink, receiver])).map_or(&[], Vec::as_slice)
     }

@@ -1,4 +1,4 @@
-//! Dead letters: lanes that wait for another try, so that their sink can go on for everybody else.
+//! The dead-letter queue: failed lanes wait here for a retry, so that their sink can keep delivering the other lanes.
 
 use super::{check_count, check_response_text, encoded_len};
 use crate::bounds::Bounds;
@@ -12,9 +12,9 @@ use crate::{
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// What a parcel counts for at least, so that the bounds on bytes hold for its memory, and for the number of parcels.
+/// The minimum size charged per message, so that the byte limits also bound memory use and the number of messages.
 const QUOTA_SIZE_MIN: usize = 256;
-/// No more parcels are added to an answer that has so many bytes.
+/// The size in bytes at which a query answer stops adding messages.
 const ANSWER_LEN: usize = 256 << 10;
 
 /// The number of the sink, the receiver, the showtime or 0, and the key.
@@ -23,15 +23,15 @@ type LaneKey = [u64; 4];
 #[derive(Debug, Default)]
 pub(super) struct DeadLetterQueue {
     pub(super) lanes: StoredMap<4, ParkedLane>,
-    /// By their lane and their id.
+    /// Messages by lane and id.
     pub(super) messages: StoredMap<6, OutboxMessage>,
-    /// The bytes that the parcels count for. Derived.
+    /// The bytes charged for the messages. Derived.
     bytes: QuotaUsage,
-    /// The lanes. Derived.
+    /// The number of lanes. Derived.
     lane_counts: QuotaUsage,
 }
 
-/// How much of some room is taken: by each receiver of each sink, and in all.
+/// The usage of a shared quota, per receiver of each sink and in total.
 #[derive(Debug, Default, PartialEq, Eq)]
 struct QuotaUsage {
     each: BTreeMap<[u64; 2], usize>,
@@ -39,7 +39,7 @@ struct QuotaUsage {
 }
 
 impl QuotaUsage {
-    /// No receiver gets more than half of the room that the others have left.
+    /// Whether `more` fits. A receiver may use at most half of the quota that the other receivers leave.
     fn has_room(&self, [sink, receiver, ..]: LaneKey, more: usize, max: usize) -> bool {
         let own = self.each.get(&[sink, receiver]).copied().unwrap_or(0);
         2 * (own + more) + (self.all - own) <= max
@@ -59,7 +59,7 @@ impl QuotaUsage {
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct ParkedLane {
-    /// How many parcels it has: at least one.
+    /// The number of messages in the lane, at least one.
     len: u64,
     failures: u32,
     failure: DeliveryFailure,
@@ -77,7 +77,7 @@ fn message_key([sink, receiver, showtime, key]: LaneKey, (sequence, part): Outbo
     [sink, receiver, showtime, key, sequence, part]
 }
 
-/// How the keys of these lanes begin.
+/// The key prefix that selects `lanes`.
 fn prefix(sink: u64, lanes: Lanes) -> Vec<u64> {
     match lanes {
         Lanes::All => vec![sink],
@@ -91,10 +91,10 @@ fn quota_size(message: &OutboxMessage) -> usize {
 }
 
 impl DeadLetterQueue {
-    /// Parks all of the parcels, or none.
+    /// Dead-letters all of the messages, or none if they exceed a quota.
     pub(super) fn park(&mut self, sink: u64, ask: &ParkDelivery, bounds: &Bounds) -> bool {
         let lane = key_of(sink, ask.lane);
-        // Of two with the same id, the first counts.
+        // If two messages have the same id, the first wins.
         let mut new: BTreeMap<_, _> = ask.parcels.iter().rev().map(|it| (message_key(lane, it.id()), it)).collect();
         new.retain(|key, _| !self.messages.contains_key(key));
         if new.is_empty() {
@@ -118,7 +118,7 @@ impl DeadLetterQueue {
         true
     }
 
-    /// Takes a parcel out of its lane. Gives whether it was there.
+    /// Removes a message from its lane. Returns whether it was present.
     fn take(&mut self, lane: LaneKey, id: OutboxMessageId) -> bool {
         let Some(message) = self.messages.remove(message_key(lane, id)) else { return false };
         self.bytes.remove(lane, quota_size(&message));
@@ -131,7 +131,7 @@ impl DeadLetterQueue {
         true
     }
 
-    /// Makes a lane due now, if it is parked, and forgets its failures.
+    /// Schedules a dead-lettered lane for an immediate retry and resets its failure count.
     pub(super) fn make_due(&mut self, sink: u64, lane: Lane, now: Timestamp) {
         if let Some(parked) = self.lanes.get_mut(key_of(sink, lane)) {
             (parked.failures, parked.failure.next_at) = (0, Some(now));
@@ -151,7 +151,7 @@ impl DeadLetterQueue {
         }
     }
 
-    /// Of a sink: how many parcels are parked, how many of them are given up, and when the next lane is due.
+    /// Returns a sink's number of dead-lettered messages, the number with no retry scheduled, and the next retry time.
     pub(super) fn stats(&self, sink: u64) -> (u64, u64, Option<Timestamp>) {
         self.lanes.with_prefix(&[sink]).fold((0, 0, None), |(all, given_up, first), (_, parked)| {
             match parked.failure.next_at {
@@ -165,7 +165,7 @@ impl DeadLetterQueue {
         (self.bytes, self.lane_counts) = self.recount();
     }
 
-    /// The bytes and the lanes.
+    /// Recomputes the usage of the byte quota and the lane quota.
     fn recount(&self) -> (QuotaUsage, QuotaUsage) {
         let (mut bytes, mut lanes) = (QuotaUsage::default(), QuotaUsage::default());
         self.messages.iter().for_each(|(&[lane @ .., _, _], message)| bytes.add(lane, quota_size(message)));

@@ -1,4 +1,5 @@
-//! `LeaseSink` and `AcknowledgeLeased`: one relay at a time serves a sink, and the next goes on where it has stopped.
+//! Sink leases: `LeaseSink` and `AcknowledgeLeased`. One relay at a time serves a sink, and its successor resumes from
+//! the last acknowledged event.
 
 use super::{check_count, check_response_text};
 use crate::group_state::check_text;
@@ -9,18 +10,18 @@ use crate::{
 };
 use serde::{Deserialize, Serialize};
 
-/// A new sink gets the events of this span. A quiet group may still have some that are months old, and nobody wants mail
-/// about those.
+/// How far back a new sink starts. An idle group may still have events that are months old, which must not trigger
+/// emails.
 const LOOK_BACK: Millis = Millis::from_secs(60 * 60);
 
-/// A sink that relays serve.
+/// The lease on a sink that relays serve.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(super) struct SinkLease {
     pub(super) sink: String,
-    /// Who has it, or had it last.
+    /// The relay that holds the lease, or held it last.
     owner: u128,
     until: Timestamp,
-    /// No event that the sink has yet to acknowledge is older.
+    /// A lower bound on the timestamps of the sink's unacknowledged events.
     reached: Timestamp,
     gap: Option<Gap>,
 }
@@ -87,7 +88,8 @@ impl Shard {
         Ok(Outcome::Done)
     }
 
-    /// The number of a sink that nobody has taken since `owner` did. A lease that has run out still counts until then.
+    /// Returns a sink's number if `owner` is its latest leaseholder. An expired lease stays valid until another relay
+    /// takes it.
     pub(super) fn leased_by(&self, sink: &str, owner: u128) -> Result<u64, Refusal> {
         let number = self.relays.number(sink).ok_or(Refusal::NoSuchSink)?;
         if self.relays.leases[&[number]].owner == owner { Ok(number) } else { Err(Refusal::NotLeased) }

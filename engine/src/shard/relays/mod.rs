@@ -1,4 +1,5 @@
-//! What relays keep in a group: `leases` of sinks, `parking` for what they could not deliver, and the logs of their `tries`.
+//! Outbox delivery state that relays store in a group: sink `leases`, the dead-letter queue (`dead_letters`) and the
+//! logs of delivery `attempts`.
 
 mod leases;
 mod dead_letters;
@@ -18,12 +19,12 @@ const TABLE_MESSAGES: u8 = 0x44;
 const TABLE_ATTEMPTS: u8 = 0x45;
 pub(super) const TABLES: std::ops::RangeInclusive<u8> = TABLE_LEASES..=TABLE_ATTEMPTS;
 
-/// All of it. A sink has a number here, with which the keys of its rows begin.
+/// A group's outbox delivery state. Each sink has a number, which prefixes the keys of its rows.
 #[derive(Debug, Default)]
 pub(super) struct Relays {
     leases: StoredMap<1, SinkLease>,
     dead_letters: DeadLetterQueue,
-    /// By sink and receiver, the oldest first.
+    /// Delivery attempts by sink and receiver, oldest first.
     attempts: StoredMap<2, Vec<DeliveryAttempt>>,
 }
 
@@ -62,7 +63,7 @@ impl Relays {
 }
 
 impl Shard {
-    /// Checks that all that relays keep belongs to a sink, and recounts it.
+    /// Verifies that all relay state belongs to a sink and that its counters are correct.
     pub(super) fn audit_relays(&self) -> Result<(), String> {
         let Relays { leases, dead_letters, attempts } = &self.relays;
         for (&[number], leased) in leases.iter() {
@@ -79,12 +80,12 @@ impl Shard {
     }
 }
 
-/// Refuses words of a receiver that are too long.
+/// Refuses a receiver's response text if it is too long.
 pub(super) fn check_response_text(field: &str, said: &str) -> Result<(), Refusal> {
     check_text(field, said, 0, RESPONSE_TEXT_LEN_MAX)
 }
 
-/// Refuses a command with too many parcels.
+/// Refuses a command with too many outbox messages.
 fn check_count(field: &str, count: usize) -> Result<(), Refusal> {
     match crate::MESSAGES_PER_COMMAND_MAX {
         max if count > max => Err(Refusal::out_of_bounds(field, format!("{count} are more than {max}"))),
@@ -92,7 +93,7 @@ fn check_count(field: &str, count: usize) -> Result<(), Refusal> {
     }
 }
 
-/// The bytes of something as it is stored.
+/// The encoded size of a value, in bytes.
 fn encoded_len(value: &impl serde::Serialize) -> usize {
     crate::codec::encode(value).len()
 }

@@ -1,7 +1,7 @@
-//! The best run of seats in each stretch, remembered until a seat of the stretch changes. Most requests for the best
-//! seats are for few seats and nothing special, and most stretches have not changed since the request before.
+//! A cache of the best run of seats in each stretch, invalidated when a seat in the stretch changes. Most best-seat
+//! requests are for a few ordinary seats, and most stretches do not change between requests.
 
-/// The most seats of a request for which runs are remembered.
+/// The largest quantity for which runs are cached.
 pub(crate) const CACHED_QUANTITY_MAX: u32 = 8;
 
 /// Seats side by side, with the sum of their distances. The lowest is the best.
@@ -11,22 +11,22 @@ pub(crate) struct Run {
     pub(crate) first: u32,
 }
 
-/// The best runs of one quantity, by stretch, the nearest stretch first, of seats anybody may have. Derived.
+/// The best run of publicly available seats in each stretch, for one quantity. The nearest stretch is first. Derived.
 #[derive(Debug)]
 pub(crate) struct BestRuns {
     pub(crate) quantity: u32,
-    /// Whether they leave no free seat alone.
+    /// Whether the runs must leave no orphan seat.
     pub(crate) avoid_orphans: bool,
-    /// The distance of each run; the highest number if there is none.
+    /// The distance of each run, or `u64::MAX` if the stretch has none.
     distances: Vec<u64>,
     /// The first spot of each run.
     firsts: Vec<u32>,
-    /// A bit for each stretch that has changed since.
+    /// A bit for each stretch that changed since the last refresh.
     stale: Vec<u64>,
 }
 
 impl BestRuns {
-    /// Begins without any known run.
+    /// Creates a cache in which every stretch is stale.
     pub(crate) fn new(quantity: u32, avoid_orphans: bool, stretches: usize) -> Self {
         let mut runs = Self {
             quantity,
@@ -58,7 +58,7 @@ impl BestRuns {
         }
     }
 
-    /// The distances of the best runs, 64 stretches at a time, and which of these have changed since.
+    /// The distances of the best runs in chunks of 64 stretches, each with its stale bits.
     pub(crate) fn chunks(&self) -> impl Iterator<Item = (&[u64], u64)> {
         self.distances.chunks(64).zip(self.stale.iter().copied())
     }
@@ -68,7 +68,7 @@ impl BestRuns {
         Run { distance: self.distances[stretch], first: self.firsts[stretch] }
     }
 
-    /// Compares what is remembered with a new search.
+    /// Verifies the cache against a fresh search.
     pub(crate) fn check(&self, find: impl Fn(usize) -> Option<Run>) -> Result<(), String> {
         for stretch in (0..self.distances.len()).filter(|stretch| self.stale[stretch / 64] >> (stretch % 64) & 1 == 0) {
             let known = Some(self.run(stretch)).filter(|run| run.distance != u64::MAX);

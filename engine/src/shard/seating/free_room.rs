@@ -1,23 +1,23 @@
-//! How many seats are free, and how many of them side by side, kept up to date stretch by stretch. So if ten thousand
-//! seats come free one after the other, the search does not go through all seats each time.
+//! A cache of the free-seat count and the longest free run. It is updated per stretch, so that releasing ten thousand
+//! seats one by one does not rescan all seats each time.
 
 use std::collections::BTreeMap;
 
-/// The free seats of one category, or of all, among those that anybody may have. Derived.
+/// Counts of publicly available seats, in one category or in all. Derived.
 #[derive(Debug)]
 pub(crate) struct FreeRoom {
-    /// By stretch, the nearest first: how many are free, and the most side by side.
+    /// The free-seat count and longest free run of each stretch, nearest first.
     stretches: Vec<(u32, u32)>,
     seats: u32,
     /// How many stretches have a longest run of this length.
     runs: BTreeMap<u32, u32>,
-    /// A bit for each stretch that has changed since.
+    /// A bit for each stretch that changed since the last refresh.
     stale: Vec<u64>,
     is_stale: bool,
 }
 
 impl FreeRoom {
-    /// Begins with every stretch to be looked at.
+    /// Creates a cache in which every stretch is stale.
     pub(crate) fn new(stretches: usize) -> Self {
         let mut room = Self {
             stretches: vec![(0, 0); stretches],
@@ -37,7 +37,7 @@ impl FreeRoom {
         self.is_stale = true;
     }
 
-    /// Looks at the stretches that have changed.
+    /// Recomputes the stale stretches.
     pub(crate) fn refresh(&mut self, look: impl Fn(usize) -> (u32, u32)) {
         if !std::mem::take(&mut self.is_stale) {
             return;
@@ -60,7 +60,7 @@ impl FreeRoom {
         }
     }
 
-    /// How many seats are free, and the most of them side by side; `None` while stretches have changed.
+    /// The free-seat count and the longest free run, or `None` if the cache is stale.
     pub(crate) fn get(&self) -> Option<(u32, u32)> {
         let longest = self.runs.last_key_value().map_or(0, |(&longest, _)| longest);
         (!self.is_stale).then_some((self.seats, longest))

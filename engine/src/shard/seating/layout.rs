@@ -1,8 +1,8 @@
-//! What never changes about the seats of a showtime, laid out for searching: stretches of adjacent seats, and how far
-//! each seat is from the focus, where the view is best.
+//! The immutable seat geometry of a showtime, indexed for searching: stretches of adjacent seats, and each seat's
+//! distance from the focus (the point with the best view).
 //!
-//! A search goes by *spots*: seats numbered in the order in which they stand, so that neighbours have consecutive
-//! numbers. Usually that is the order of their ids.
+//! Searches use *spots*, which number the seats in physical order so that neighbours have consecutive numbers. This is
+//! usually also the order of the seat ids.
 
 use crate::neighbours::{as_listed, by_position};
 use crate::{SEAT_COMPANION, SEAT_WHEELCHAIR, SeatId, SeatMap};
@@ -14,13 +14,13 @@ pub(crate) struct Stretch {
     pub(crate) first: u32,
     /// How many seats.
     pub(crate) len: u32,
-    /// Where its bits begin, in words: no two stretches share a word.
+    /// The index of the stretch's first word in the seat bitmaps. No two stretches share a word.
     pub(crate) word: u32,
     /// How many stretches are nearer.
     pub(crate) rank: u32,
     /// Its section, by position in the map.
     pub(crate) section: u16,
-    /// Its row, counted over the whole map as the rows stand.
+    /// The row's index across the whole map, in physical order.
     pub(crate) row: u32,
     /// The category of all its seats, if they share one.
     pub(crate) category: Option<u16>,
@@ -49,7 +49,7 @@ impl Stretch {
 pub(crate) struct Layout {
     /// In order of spots.
     pub(crate) stretches: Vec<Stretch>,
-    /// The same, the nearest first, then in order of spots.
+    /// The stretches sorted by distance, then by spot.
     pub(crate) by_distance: Vec<Stretch>,
     /// Which seat is at which spot; `None` if spots are numbered like seats.
     order: Option<Order>,
@@ -59,19 +59,19 @@ pub(crate) struct Layout {
     pub(crate) categories: Vec<u16>,
     /// Flags of each spot.
     pub(crate) flags: Vec<u8>,
-    /// Sums of distances: spots `a..b` are `sums[b] - sums[a]` away together.
+    /// Prefix sums of distances: spots `a..b` have a total distance of `sums[b] - sums[a]`.
     sums: Vec<u64>,
-    /// The number of words in a bit map with one bit per seat.
+    /// The number of words in a bitmap with one bit per seat.
     pub(crate) words: usize,
-    /// Wheelchair spaces and companion seats, which are only chosen for buyers who ask, as such a bit map.
+    /// A bitmap of wheelchair spaces and companion seats, which are assigned only on request.
     pub(crate) reserved: Vec<u64>,
-    /// Wheelchair spaces, as such a bit map.
+    /// A bitmap of wheelchair spaces.
     pub(crate) spaces: Vec<u64>,
-    /// The first seat of each pair of a wheelchair space and a companion seat side by side, as such a bit map.
+    /// A bitmap of the first seat in each adjacent pair of a wheelchair space and a companion seat.
     pub(crate) pairs: Vec<u64>,
     /// Indexes in `by_distance` of the stretches that have a wheelchair space.
     pub(crate) with_space: Vec<u32>,
-    /// Indexes of those that have a wheelchair space beside a companion seat.
+    /// Indexes in `by_distance` of the stretches that have a wheelchair space beside a companion seat.
     pub(crate) with_pair: Vec<u32>,
 }
 
@@ -96,7 +96,8 @@ impl Order {
 pub(crate) const RESERVED: u8 = SEAT_WHEELCHAIR | SEAT_COMPANION;
 
 impl Layout {
-    /// With `seats_by_place`, seats are side by side if their positions are; without, if the plan lists them so.
+    /// Builds the layout. Adjacency follows the seats' coordinates with `seats_by_place`, and the plan's listing order
+    /// otherwise.
     pub(crate) fn new(map: &SeatMap, seats_by_place: bool) -> Self {
         let (focus_x, focus_y) = focus(map);
         let distance = |x: i32, y: i32| {
@@ -157,7 +158,7 @@ impl Layout {
         layout.order = Order::new(seat_at);
         let mut order: Vec<u32> = (0..layout.stretches.len() as u32).collect();
         order.sort_by_key(|&number| (layout.stretches[number as usize].nearest, number));
-        // Bits lie in the order in which the search walks.
+        // Store the bits in the order in which the search visits them.
         for (number, rank) in order.into_iter().zip(0..) {
             let stretch = &mut layout.stretches[number as usize];
             stretch.rank = rank;
@@ -210,7 +211,7 @@ impl Layout {
         self.stretch(spot).bit(spot)
     }
 
-    /// The spots beside one.
+    /// The spots adjacent to `spot`.
     pub(crate) fn beside(&self, spot: u32) -> impl Iterator<Item = u32> {
         let spots = self.stretch(spot).spots();
         [spot.checked_sub(1), spot.checked_add(1)].into_iter().flatten().filter(move |other| spots.contains(other))

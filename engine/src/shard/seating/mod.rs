@@ -1,10 +1,12 @@
-//! The seats of a showtime, packed in pages, with counts by category.
+//! The seat states of a showtime, stored in pages, with counts by category.
 //!
 //! ```text
-//!   available ──hold──▶ held ──sell──▶ sold        A block lies over an available seat; held through
-//!       ▲                 │              │         its channel, the block comes back with the seat.
+//!   available ──hold──▶ held ──sell──▶ sold
+//!       ▲                 │              │
 //!       └─────release─────┴───take back──┘
 //! ```
+//!
+//! A block overlays an available seat. A seat held through the block's channel is blocked again when released.
 
 pub(crate) mod best_runs;
 mod free_room;
@@ -21,10 +23,10 @@ use std::sync::Arc;
 /// Seats per page.
 pub(crate) const PAGE_LEN: usize = 256;
 
-/// Number of a block of its showtime; 0 means none.
+/// A block's number within its showtime; 0 means no block.
 pub(crate) type BlockId = u16;
 
-/// The most blocks of a showtime: what fits beside the state.
+/// The maximum number of blocks per showtime, limited by the 14 bits beside a seat's state.
 pub(crate) const BLOCKS_MAX: usize = (1 << 14) - 1;
 
 /// A seat: its state in the low two bits (available, held, sold), its block above.
@@ -71,7 +73,7 @@ impl Counts {
         self.0[state as usize] += count;
     }
 
-    /// An area has another number of places on sale.
+    /// Adjusts the available count after an area's capacity changes.
     pub(crate) fn resize(&mut self, before: u32, after: u32) {
         let available = &mut self.0[SeatState::Available as usize];
         *available = *available + after - before;
@@ -95,7 +97,7 @@ pub(crate) struct Seats {
     dirty: PageSet,
     /// The best runs of each quantity that was requested.
     best_runs: Vec<BestRuns>,
-    /// The free room of all categories together, then of each, where it was requested.
+    /// Lazily built free-seat caches: first for all categories together, then one per category.
     rooms: Vec<Option<Box<FreeRoom>>>,
 }
 
@@ -117,7 +119,7 @@ impl Seats {
         seats
     }
 
-    /// Takes another layout of the same seats.
+    /// Replaces the layout with another for the same seats.
     pub(crate) fn lay_out(&mut self, layout: Arc<Layout>) {
         self.layout = layout;
         self.best_runs.clear();
@@ -151,7 +153,7 @@ impl Seats {
         self.layout.flags[self.layout.spot(seat) as usize]
     }
 
-    /// The state of a seat as everybody sees it.
+    /// A seat's publicly visible state.
     pub(crate) fn state(&self, seat: SeatId) -> SeatState {
         self.seats[seat.0 as usize].state()
     }
@@ -161,7 +163,7 @@ impl Seats {
         self.seats[seat.0 as usize].block()
     }
 
-    /// Whether nobody holds or has bought it; a block may lie over it.
+    /// Whether a seat is neither held nor sold. It may be blocked.
     pub(crate) fn is_untaken(&self, seat: SeatId) -> bool {
         self.seats[seat.0 as usize].raw() == Seat::AVAILABLE
     }
@@ -174,7 +176,7 @@ impl Seats {
         self.dirty.insert(index / PAGE_LEN);
     }
 
-    /// Sets a seat, and updates everything that is counted or remembered of it.
+    /// Sets a seat's state and updates the counters and caches.
     fn set(&mut self, index: usize, after: Seat) {
         let before = std::mem::replace(&mut self.seats[index], after);
         let spot = self.layout.spot(SeatId(index as u32));
@@ -219,12 +221,12 @@ impl Seats {
         self.best_runs.push(runs);
     }
 
-    /// The free room of a category, or of all, if it is up to date.
+    /// The cached free-seat count and longest run of a category (`None` for all), if up to date.
     pub(super) fn free_room(&self, category: Option<u16>) -> Option<(u32, u32)> {
         self.rooms[room_of(category)].as_ref()?.get()
     }
 
-    /// Takes the free room of a category, or of all, out, to be updated and put back.
+    /// Takes a category's free-seat cache (`None` for all), for the caller to refresh and put back.
     pub(super) fn take_free_room(&mut self, category: Option<u16>) -> Box<FreeRoom> {
         let room = self.rooms[room_of(category)].take();
         room.unwrap_or_else(|| Box::new(FreeRoom::new(self.layout.by_distance.len())))
@@ -245,7 +247,7 @@ impl Seats {
         Ok(())
     }
 
-    /// The caller has decided. A seat that is taken here is our bug, not the buyer's.
+    /// Holds a seat. Panics if the seat is taken, because the caller must have checked it.
     pub(crate) fn hold(&mut self, seat: SeatId) {
         self.change(seat, Seat::AVAILABLE, |seat| seat.with_raw(Seat::HELD));
     }
@@ -265,7 +267,7 @@ impl Seats {
         self.change(seat, Seat::SOLD, |_| Seat(Seat::AVAILABLE));
     }
 
-    /// Lays a block over an untaken seat.
+    /// Blocks an untaken seat.
     pub(crate) fn set_block(&mut self, seat: SeatId, block: BlockId) {
         self.change(seat, Seat::AVAILABLE, |_| Seat(block << 2));
     }
@@ -366,7 +368,7 @@ impl PageSet {
         self.0.iter().all(|&word| word == 0)
     }
 
-    /// Empties the set; its pages in order.
+    /// Empties the set and returns its pages in order.
     fn take(&mut self) -> Vec<u64> {
         let mut pages = Vec::new();
         for (word, first) in self.0.iter_mut().zip((0..).step_by(64)) {

@@ -1,4 +1,4 @@
-//! The line: joining, calling, claiming, leaving, pausing.
+//! Queue admission: joining, calling, claiming, leaving and pausing.
 
 use super::check;
 use expect_test::expect;
@@ -191,7 +191,7 @@ fn late_payment_that_rebooks_ends_admission() {
         15s ann release h2                  => done
         15s ann show ticket                 => #1 done, place 1, 0 ahead
     "#]]);
-    // An offer of the waitlist is not bought with the ticket, whether paid early or late.
+    // A waitlist offer does not count as the ticket's purchase, whether it is paid on time or late.
     check(expect![[r#"
         0s org sale fifo room=2 payment=10s waitlist=yes perhold=8 perbuyer=10 => created 1
         0s ann join                                                            => #1 called, place 1, 0 ahead, claim by 120s

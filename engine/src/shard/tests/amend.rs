@@ -1,4 +1,4 @@
-//! What is on sale can be corrected, or called off.
+//! Changing or cancelling a showtime that is on sale.
 
 use super::*;
 use expect_test::expect;

@@ -1,11 +1,10 @@
-//! The audit notices every kind of damage: each count is changed once.
+//! The invariant audit detects corruption: each test case corrupts one counter.
 
 use super::*;
 use crate::shard::commands::begin_payment::PaymentUnderWay;
 use crate::shard::showtime::{Showtime, TABLE_PROGRESS};
 
-/// A drawn line with tickets that wait, were called, missed the call, shop, have bought, ran out of time, and were
-/// given up at each of these stages.
+/// A drawn queue with waiting, called, missed, shopping, done and expired tickets, and tickets abandoned at each stage.
 fn busy() -> World {
     let mut world = World::with_bounds(Bounds::SMALL);
     for line in [
@@ -44,7 +43,7 @@ const LATER: Timestamp = Timestamp(1 << 40);
 
 type Bend = fn(&mut Shard);
 
-/// Damages a shard in each of these ways. The audit has to notice every one.
+/// Applies each corruption to a shard, and asserts that the audit detects it.
 fn assert_audit_detects(shard: &Shard, bends: &[(&str, Bend)]) {
     let mut unseen = Vec::new();
     for (name, bend) in bends {
@@ -94,8 +93,8 @@ fn audit_checks_queue_and_draw() {
     }
 }
 
-/// A showtime with a hold through a channel, a paid order with money of another currency, a pending order, places of an
-/// area, and a waiting buyer.
+/// A showtime with a channel hold, a paid order with a foreign-currency payment, a pending order, standing places and a
+/// waiting buyer.
 pub(super) fn sold() -> World {
     let mut world = World::with_bounds(Bounds::SMALL);
     for line in [
@@ -142,7 +141,7 @@ fn audit_checks_holdings_and_payments() {
         ("foreign captured", |shard| order(shard).foreign[0].captured.amount += 1),
         ("foreign refunded", |shard| order(shard).foreign[0].refunded.amount = 301),
         ("more back than taken", |shard| {
-            // With a payment for each, so that only the comparison of the two can fail.
+            // Both totals match their payments, so that only the comparison between the totals can fail.
             let order = order(shard);
             let mut refund = order.payments.iter().find(|payment| payment.refund).unwrap().clone();
             (refund.payment, refund.amount) = (PaymentId(5), Money { amount: 301, currency: Currency(*b"USD") });
@@ -217,7 +216,7 @@ fn audit_checks_totals_and_timestamps() {
         ("a partly refunded order's total", |shard| order(shard, 4).total.amount -= 1),
         ("a refunded order's total", |shard| order(shard, 5).total.amount += 1),
         ("a payment twice", |shard| {
-            // This order lists few payments, so that their number is no reason to fail.
+            // This order lists few payments, so that the payment count cannot cause the failure.
             let order = order(shard, 4);
             order.captured.amount += 6_000;
             order.refund_due.amount += 6_000;
@@ -349,7 +348,7 @@ fn corrupt_queue_header_never_panics() {
         for bend in [0, 1, 7, 249, rows[heads[0]].value[byte] ^ 0x40] {
             let mut bent = rows.clone();
             bent[heads[0]].value[byte] = bend;
-            // A change that still loads is found by the checksum that the storage keeps for each row.
+            // Corruption that still loads is detected by the storage layer's per-row checksum.
             let _ = load(Bounds::SMALL, bent);
         }
     }
@@ -360,7 +359,7 @@ fn orphaned_relay_and_notification_rows_fail_to_load() {
     let mut world = World::with_bounds(Bounds::SMALL);
     commands::script(&mut world, "0s one lease mail 30s; 0s one park mail r1:1,2; 0s one reached mail 0 tried=r1:1");
     let rows = world.shard.rows();
-    // The lease, the lane, and each of its parcels.
+    // The lease, the lane and each of its messages.
     let needed: Vec<&Row> = rows.iter().filter(|row| (0x42..=0x44).contains(&row.key[0])).collect();
     assert_eq!(needed.len(), 4);
     for lost in needed {

@@ -1,4 +1,4 @@
-//! The best seats, and seats left alone.
+//! Best-available seat selection and orphan seats.
 
 use super::check;
 use expect_test::expect;

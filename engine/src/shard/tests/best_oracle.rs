@@ -1,10 +1,10 @@
-//! Compares the search for the best seats with one that looks at every candidate, on small random venues.
+//! Compares the best-available search with an exhaustive search, on small random venues.
 
 use super::*;
 use rand_chacha::ChaCha8Rng;
 use rand_chacha::rand_core::{RngCore, SeedableRng};
 
-/// One seat as the naive search sees it: neighbours follow each other.
+/// A seat in the exhaustive search. Adjacent seats are consecutive in the list.
 struct Place {
     seat: SeatId,
     section: usize,
@@ -35,9 +35,8 @@ fn shuffle<T>(things: &mut [T], dice: &mut Dice<'_>) {
     }
 }
 
-/// A random seat map, and its seats in the order in which they stand. If the order of the plan counts, positions
-/// sometimes contradict it. If positions count, the plan lists some rows and seats in any order, and marks no aisles
-/// there.
+/// A random seat map, and its seats in physical order. If adjacency follows plan order, the coordinates sometimes
+/// contradict it. If it follows coordinates, the plan shuffles some rows and seats and marks no aisles there.
 fn draw_venue(by_place: bool, dice: &mut Dice<'_>) -> (SeatMap, Vec<Place>) {
     let category = |name: &str| Category { name: name.into(), color: String::new() };
     let (mut places, mut guid, mut part) = (Vec::new(), 0, 0);
@@ -48,7 +47,7 @@ fn draw_venue(by_place: bool, dice: &mut Dice<'_>) -> (SeatMap, Vec<Place>) {
             // Sometimes a row is longer than a word of the bit map.
             let is_long = dice(40) == 0;
             let len = if is_long { 60 + dice(80) } else { 1 + dice(9) };
-            // Long rows are mostly in one piece.
+            // Long rows rarely have gaps.
             let gap_one_in = if is_long { 150 } else { 6 };
             let whole = (dice(2) == 0).then(|| dice(2));
             let reserved_one_in = 3 + dice(12);
@@ -108,7 +107,7 @@ fn draw_venue(by_place: bool, dice: &mut Dice<'_>) -> (SeatMap, Vec<Place>) {
     let (min, max) = (xs().min().unwrap(), xs().max().unwrap());
     let focus = (i64::from(min) + i64::from(max - min) / 2, i64::from(map.seats().map(|seat| seat.y).min().unwrap()));
     for (seat, id) in map.seats().zip(0..) {
-        // They are numbered in the order in which they stand.
+        // The GUIDs number the seats in physical order.
         let place = &mut places[seat.guid.parse::<usize>().unwrap() - 1];
         let (dx, dy) = (i64::from(seat.x) - focus.0, i64::from(seat.y) - focus.1);
         (place.seat, place.distance) = (SeatId(id), ((dx * dx + dy * dy) as u64).isqrt());
@@ -278,7 +277,7 @@ fn best_seats_match_exhaustive_search() {
                     // Refused before any search.
                     continue;
                 }
-                // No block is for the second channel.
+                // The second channel has no block.
                 let channel = [Some("press"), Some("club"), None][dice(3) as usize];
                 let got = showtime.best_seats(&best, channel, &[]).ok();
                 let found_seats = naive(&places, &best, channel == Some("press"));

@@ -1,4 +1,4 @@
-//! Remembered requests and kept events are limited in bytes, too, and so are the seats that one command names.
+//! Byte limits on idempotency records and retained events, and the limit on seats per command.
 
 use super::*;
 use crate::shard::model::Model;
@@ -10,7 +10,7 @@ struct Pair {
 }
 
 impl Pair {
-    /// A group that remembers 1,000 requests and keeps 1,000 events, with a showtime of 1,200 seats.
+    /// A group that retains 1,000 idempotency records and 1,000 events, with a showtime of 1,200 seats.
     fn new() -> Self {
         let seat = |n: usize| Seat {
             number: n.to_string(),
@@ -97,7 +97,7 @@ fn idempotency_records_are_limited_in_bytes() {
     for request in 900 - fit..900 {
         assert!(pair.apply(Some(request), block(first(500))).replayed, "{request} of 900, {fit} fit");
     }
-    // This one is remembered as new, so the oldest of the others is forgotten.
+    // This request is recorded as new, which evicts the oldest record.
     assert!(!pair.apply(Some(899 - fit), block(first(500))).replayed);
     assert!(!pair.apply(Some(900 - fit), block(first(500))).replayed);
     assert!(pair.apply(Some(902 - fit), block(first(500))).replayed);
@@ -119,7 +119,7 @@ fn retained_events_are_limited_in_bytes() {
             dropped_at.push(pair.shard.last_sequence());
         }
     }
-    // A block of 500 seats takes somewhat more than 1 kB: 512,000 bytes hold less than 500 of them, a page 256.
+    // Blocking 500 seats takes just over 1 kB, so 512,000 bytes hold fewer than 500 such events. A page holds 256.
     assert_eq!(dropped_at.len(), 3, "{dropped_at:?}");
     assert!((480..500).contains(&dropped_at[0]), "{dropped_at:?}");
     assert!((250..=256).contains(&(dropped_at[2] - dropped_at[1])), "{dropped_at:?}");

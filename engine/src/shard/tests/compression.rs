@@ -1,18 +1,18 @@
-//! What is old is packed, and nobody can tell.
+//! Compression of old data has no observable effect.
 
 use super::random::log;
 use super::*;
 
 const DAY: u64 = 86_400_000;
-/// Orders of the old show: two full pages and more.
+/// The old showtime's order count, which is more than two full pages.
 const ORDERS: u64 = 150;
 
-/// Packs everything that may be packed, and drops what reading has unpacked.
+/// Compresses everything eligible, and drops the data that reads decompressed.
 pub(super) fn compress_all(shard: &mut Shard) {
     tidy(shard, Timestamp(u64::MAX));
 }
 
-/// Two rounds: a showtime that was read is dropped in the second.
+/// Runs two passes, because a recently read showtime is evicted only in the second.
 fn tidy(shard: &mut Shard, before: Timestamp) {
     (0..2).for_each(|_| while shard.tidy(before) {});
 }
@@ -70,7 +70,7 @@ fn old_show_at(level: crate::Level) -> Shard {
     shard
 }
 
-/// How many showtimes and pages of orders take all their memory.
+/// The number of uncompressed showtimes and order pages.
 fn unpacked(shard: &Shard) -> (usize, usize) {
     (shard.showtimes.unpacked(), shard.orders.pages_uncompressed())
 }

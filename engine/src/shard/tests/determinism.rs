@@ -1,12 +1,11 @@
-//! Machines that apply the same log are equal, byte for byte, whatever the seeds of their look-up maps, and however the
-//! commands are cut into batches.
+//! Determinism: machines that apply the same log are byte-identical, regardless of hash seeds and batching.
 
 use super::random::{Step, log};
 use super::*;
 use crate::lookup::{hasher, with_other_seeds};
 use std::hash::BuildHasher;
 
-/// Everything that playing a log produces.
+/// All output of applying a log.
 #[derive(Debug, PartialEq)]
 struct Given {
     replies: Vec<Reply>,
@@ -16,7 +15,7 @@ struct Given {
     digest: [u8; 32],
 }
 
-/// Plays a log in batches of at most `batch_max` commands. Gives the result, and the buyers in the order of their map.
+/// Applies a log in batches of at most `batch_max` commands. Returns the result, and the buyers in hash map order.
 fn play(steps: &[Step], batch_max: usize) -> (Given, Vec<UserId>) {
     let mut shard = Shard::with_bounds(GROUP, Bounds::SMALL);
     let mut given = Given { replies: vec![], events: vec![], drained: vec![], rows: vec![], digest: [0; 32] };
@@ -29,7 +28,7 @@ fn play(steps: &[Step], batch_max: usize) -> (Given, Vec<UserId>) {
         }
     }
     shard.audit().unwrap();
-    // Only the events that are still kept. The chains over all of them are in the rows.
+    // Read only the retained events. The rows contain the hash chains over all events.
     let oldest = shard.events(1, 1).err().unwrap_or(1);
     given.events = shard.events(oldest, usize::MAX).unwrap();
     given.drained = stored.0.into_iter().filter_map(|(key, value)| Some(Row { key, value: value? })).collect();
@@ -61,7 +60,7 @@ fn state_is_independent_of_hash_seeds_and_batching() {
             reordered += u32::from(got_buyers != buyers);
         }
     }
-    // The seeds really made a difference, and enough happened.
+    // Check that the test is meaningful: the seeds had an effect, and the log did enough work.
     let hash = |other| with_other_seeds(other, || hasher(7).hash_one(1_u128));
     assert_ne!(hash(0), hash(1));
     assert!(reordered >= 30 && replayed >= 100, "{reordered} reordered, {replayed} replayed");

@@ -1,4 +1,4 @@
-//! The draw: who joined before the opening is drawn by lot, and can prove it.
+//! The draw: buyers who join before the opening get random, verifiable queue positions.
 
 use super::*;
 use expect_test::expect;
@@ -251,7 +251,7 @@ fn queue_without_entrants_is_fifo() {
     "#]]);
 }
 
-/// Opens a line of `count` entrants. Every `leaver`th of them gave up before.
+/// Opens a queue of `count` entrants, of whom one in every `leaver` has already left.
 fn opened(count: u64, leaver: u64, bounds: Bounds) -> Shard {
     let showtime = showtime_id();
     let mut shard = Shard::with_bounds(GROUP, bounds);
@@ -307,7 +307,8 @@ fn inclusion_proofs_span_pages() {
 
 #[test]
 fn a_receipt_hashes_no_more_than_the_leaves_of_its_page() {
-    // 35 full pages and a part of the next: roots over one, two, four and so on up to 32 pages, and those of the part.
+    // 35 full pages and a partial one: this covers Merkle roots over 1, 2, 4 and up to 32 pages, and within the partial
+    // page.
     let count = 35 * 1_024 + 300;
     let mut shard = opened(count, count, Bounds::PRODUCTION);
     shard.apply(Timestamp(10_000), &[]);
@@ -322,7 +323,7 @@ fn a_receipt_hashes_no_more_than_the_leaves_of_its_page() {
             let receipt = line.receipt(number).unwrap();
             let root = line.head.draw.as_ref().unwrap().merkle_root;
             assert!(merkle::verify(&receipt.leaf, number.0 - 1, count, &receipt.proof, &root), "{number}");
-            // Computes the same proof, and counts the hashes that are not known.
+            // Recompute the proof, counting the hashes that are not cached.
             let mut unknown = 0;
             let proof = merkle::proof(number.0 - 1, count, &mut |from, count| {
                 let known = line.known_root(from, count);
@@ -340,8 +341,8 @@ fn a_receipt_hashes_no_more_than_the_leaves_of_its_page() {
     }
 }
 
-/// With small bounds a step computes four places: two by looking up the next places, as long as more than four are
-/// missing.
+/// With small bounds a step computes four positions. While more than four are missing, it finds two of them by looking
+/// up the next positions.
 #[test]
 fn departed_entrants_are_located_incrementally() {
     let mut shard = opened(300, 2, Bounds::SMALL);

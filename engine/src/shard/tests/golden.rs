@@ -1,4 +1,4 @@
-//! The bytes of version 1: whatever was written once must be readable for ever.
+//! Golden tests of the stored encoding: released bytes must stay readable.
 
 use super::commands::{created, samples};
 use super::*;
@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 /// The rows of a state with full pages.
 const ROWS: &str = include_str!("../../../tests/fixtures/shard-rows-v1.txt");
-/// The rows of a state that has a little of everything, in full.
+/// The complete rows of a small state with every kind of data.
 const STATE: &str = include_str!("../../../tests/fixtures/shard-state-v1.txt");
 
 /// The rows of a state with offers still to be made.
@@ -24,7 +24,7 @@ fn full() -> Shard {
     commands.push(ShardCommand::OpenQueue(OpenQueue { showtime }));
     let blocked = BlockSeats { showtime, seats: vec![SeatId(7)], reason: "camera".into(), channel: None };
     commands.push(ShardCommand::BlockSeats(blocked));
-    // All other seats are blocked, so that somebody waits.
+    // Block all other seats, so that a buyer can join the waitlist.
     let others = BlockSeats { showtime, seats: (0..16).map(SeatId).collect(), reason: "closed".into(), channel: None };
     commands.push(ShardCommand::BlockSeats(others));
     let wait = |user| JoinWaitlist {
@@ -75,7 +75,7 @@ fn small() -> Shard {
         "11s dan claim",
         "11s eve claim",
         "11s fay claim",
-        // Paid too often, refunded in part, and done.
+        // An order that is overpaid, partly refunded and completed.
         "12s ann hold A1 A2 key=a2",
         "12s ann order h1",
         "12s ann pay o1 p1 ok 10000 key=a3",
@@ -85,24 +85,24 @@ fn small() -> Shard {
         "12s ann pay o1 p5 ok 10000",
         "12s ann repay o1 r6 ok 9000",
         "12s org refund o1 A2",
-        // Waits for its payment; money came in another currency.
+        // A pending order that received a payment in another currency.
         "13s bob hold A7 via=press",
         "13s bob order h2",
         "13s bob pay o2 p1 no 5000",
         "13s bob pay o2 p2 ok 5000 USD",
         "13s bob repay o2 r3 ok 1000 USD",
-        // Canceled, with money due for refund.
+        // A cancelled order with a refund due.
         "14s cat hold A3",
         "14s cat order h3",
         "14s cat pay o3 p1 ok 4999",
         "14s cat cancel o3",
-        // Refunded.
+        // A refunded order.
         "15s dan hold floor x3",
         "15s dan order h4",
         "15s dan pay o4 p1 ok 3000",
         "15s org refund o4",
         "15s org repay o4 r2 ok 3000",
-        // Held. One buyer has left, some wait, and one has an offer.
+        // A hold. One buyer has left, some are waiting, and one has an offer.
         "16s eve hold B1",
         "16s eve hold floor x2",
         "16s fay leave",
@@ -120,7 +120,7 @@ fn small() -> Shard {
     world.shard
 }
 
-/// A shard that has more to offer to the waitlist than one step offers.
+/// A shard with more pending waitlist offers than one step can make.
 fn offering() -> Shard {
     let mut world = World::with_bounds(Bounds::SMALL);
     for line in [
@@ -163,7 +163,7 @@ fn version_1_rows_load() {
     }
 }
 
-/// Version 1 has the first 28.
+/// The first 28 commands belong to version 1.
 #[test]
 fn commands_report_their_minimum_level() {
     for command in samples() {
@@ -179,7 +179,7 @@ fn level_encoding_matches_level_2() {
     world.run("1s org raise 2 300");
     let row = Row { key: vec![0x03], value: vec![1, 2, 1, 1, 251, 44, 1] };
     assert!(world.shard.rows().contains(&row) && world.shard.drain_dirty().0.contains_key(&row.key));
-    // A group that is restored from a backup begins a history without a name, which the next raise gives it.
+    // A group restored from a backup starts a new history, which gets its id from the next `RaiseLevel`.
     let row = begin_history(row, 5).unwrap();
     assert_eq!(row.value, [1, 2, 2, 1, 251, 44, 1, 5, 0]);
 }
@@ -192,7 +192,7 @@ fn refund_encoding_matches_level_2() {
         "1s ann hold A1 A2 A3",
         "1s ann order h1",
         "1s ann pay o1 p1 ok 15000",
-        // Nothing is known of places that were refunded before level 2.
+        // Places refunded before level 2 are not recorded.
         "2s org refund o1 A3",
         "3s org raise 2",
         "4s org refund o1 A2",

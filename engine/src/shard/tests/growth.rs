@@ -1,4 +1,4 @@
-//! What a line grows by, which a node with too little memory refuses.
+//! Detection of commands that grow a queue, which a node refuses when low on memory.
 
 use super::{GROUP, eur, showtime_id, small_venue, user_id};
 use crate::*;

@@ -45,7 +45,7 @@ fn holds_are_extended_up_to_their_maximum_lifetime() {
     "#]]);
 }
 
-/// A buyer who needs more time extends the hold when its end is near. The session in the line ends long before.
+/// A buyer who needs more time extends the hold when its end is near. The session in the queue ends long before.
 #[test]
 fn lifetime_of_eleven_ttls_allows_ten_extensions() {
     check(expect![[r#"
@@ -236,7 +236,7 @@ fn hold_change_cannot_orphan_a_seat() {
     "#]]);
 }
 
-/// The sale allowed it when the hold was made.
+/// The sale allowed orphan seats when the hold was created.
 #[test]
 fn existing_orphan_does_not_prevent_a_hold_change() {
     check(expect![[r#"
@@ -250,7 +250,7 @@ fn existing_orphan_does_not_prevent_a_hold_change() {
     "#]]);
 }
 
-/// Places given back count as free in the search for the best seats. If that finds none, the hold stays as it is.
+/// Removed places count as free in the best-available search. If the search fails, the hold is unchanged.
 #[test]
 fn best_seats_may_include_those_removed_from_the_hold() {
     check(expect![[r#"

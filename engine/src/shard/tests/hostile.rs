@@ -1,4 +1,4 @@
-//! Nothing that decodes makes the machine panic or breaks an invariant.
+//! Hostile input: no decodable command makes the machine panic or breaks an invariant.
 
 use super::commands::{created, samples};
 use super::*;
@@ -14,7 +14,7 @@ fn shard(method: Method) -> Shard {
 fn mutated_commands_never_panic() {
     let (samples, mut decoded) = (samples(), 0);
     for (method, stride) in [(Method::Fifo, 1), (Method::Passthrough, 3), (Method::Draw, 7)] {
-        // Every sample with one byte changed, after the samples before it.
+        // Apply each sample with one byte mutated, after the samples that precede it.
         for (index, sample) in samples.iter().enumerate() {
             let bytes = codec::encode(&Envelope { request: Some(RequestId(1_000)), command: sample.clone() });
             for position in (index % stride..bytes.len()).step_by(stride) {

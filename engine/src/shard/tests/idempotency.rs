@@ -1,4 +1,4 @@
-//! A request is answered once, and its retries get the same reply.
+//! Idempotency: a request runs once, and its retries get the same reply.
 
 use super::check;
 use expect_test::expect;
@@ -83,7 +83,7 @@ fn idempotency_record_is_retained_for_a_day() {
     "#]]);
 }
 
-/// In tests one command forgets four requests. An expired request is ignored at once.
+/// In tests one command evicts four idempotency records. An expired record is ignored even before eviction.
 #[test]
 fn idempotency_records_are_evicted_in_batches() {
     check(expect![[r#"

@@ -1,4 +1,4 @@
-//! Gates, families, erasing and forgetting. The rules of accounts are in `people/tests`.
+//! Eligibility, guest merging, erasure and retention. `identity/tests` covers accounts.
 
 use super::*;
 use expect_test::expect;

@@ -1,11 +1,11 @@
-//! However much there is, a query looks at little of it at a time, since commands wait meanwhile.
+//! Queries run incrementally in short steps, because commands wait during each step.
 
 use super::*;
 use crate::table::READS;
 
-/// Orders of each of two showtimes.
+/// The number of orders in each of two showtimes.
 const ORDERS: u64 = 1_500;
-/// The most that a look may cost here, and so the most values that it may read.
+/// The cost limit of one step, which also limits the values that it reads.
 const COST_MAX: usize = 200;
 
 /// Two showtimes with many orders each.
@@ -27,7 +27,7 @@ fn busy() -> Shard {
     world.shard
 }
 
-/// Answers a query. Returns how many looks that took.
+/// Runs a query. Returns the number of steps and the answer.
 fn looks(shard: &Shard, query: &ShardQuery) -> (usize, ShardAnswer) {
     READS.set(0);
     let mut look = shard.look(query);

@@ -1,8 +1,8 @@
-//! Transcripts: a script in, a transcript out.
+//! The transcript test harness: runs a script and records the replies.
 //!
 //! A line is `time who verb words…`; [`check`] replays the left side of every line and compares the right, or rewrites
-//! it under `UPDATE_EXPECT=1`. After every line the machine is audited, rebuilt from its rows, and its drained rows are
-//! compared with all its rows. Then it packs all that it can.
+//! it under `UPDATE_EXPECT=1`. After every line the machine is audited and rebuilt from its rows, and its drained rows
+//! are compared with all its rows. Then all eligible data is compressed.
 
 mod admission;
 mod amend;
@@ -130,7 +130,7 @@ struct World {
     seen: Sequence,
     /// Whether more repetitions of a line follow: audit and storage are checked after the last one.
     is_repeating: bool,
-    /// Whether audit and storage are checked after every step. Not if a test builds the state by hand.
+    /// Whether audit and storage are checked after every step. False if a test builds the state by hand.
     is_checked: bool,
 }
 
@@ -189,7 +189,7 @@ impl World {
         "restarted".into()
     }
 
-    /// Runs a line many times, with each number from 1 in place of `{}`. Gives the last answer.
+    /// Runs a line many times, with each number from 1 in place of `{}`. Returns the last answer.
     fn repeat(&mut self, left: &str) -> String {
         let (head, rest) = left.split_once(" repeat ").unwrap();
         let (count, rest) = rest.split_once(' ').unwrap();
@@ -253,7 +253,7 @@ impl World {
         }
     }
 
-    /// `find b.example A1`: a text that the box office types, and a seat that it may mean.
+    /// `find b.example A1`: a box office search text, and a seat that the text may refer to.
     fn find(&self, words: &[&str]) -> String {
         let seats = words.get(1).map(|label| (showtime_id(), seat_id(label)));
         let filter = OrderFilter {
@@ -645,8 +645,8 @@ fn outcome_text(outcome: &Outcome) -> String {
     }
 }
 
-/// Replays the left side of a transcript and compares the right, or rewrites it under `UPDATE_EXPECT=1`. The bounds of
-/// the product and small ones have to give the same answers.
+/// Replays the left side of a transcript and compares the right, or rewrites it under `UPDATE_EXPECT=1`. The production
+/// bounds and the small bounds must give the same answers.
 #[track_caller]
 fn check(expect: Expect) {
     let (mut world, mut small) = (World::new(), World::with_bounds(Bounds::SMALL));
@@ -657,7 +657,7 @@ fn check(expect: Expect) {
     });
 }
 
-/// The same for a transcript that reaches small bounds.
+/// Like `check`, for a transcript that reaches the small bounds.
 #[track_caller]
 fn check_bounds(expect: Expect) {
     let mut world = World::with_bounds(Bounds::SMALL);

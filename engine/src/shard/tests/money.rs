@@ -113,7 +113,7 @@ fn refunds_are_full_or_per_seat() {
     "#]]);
 }
 
-/// Even if the order no longer lists the refund, and even after a restart.
+/// This also applies after a restart, and when the order no longer lists the refund.
 #[test]
 fn bounced_refund_is_due_again() {
     check(expect![[r#"
@@ -152,7 +152,7 @@ fn bounced_refund_is_due_again() {
     "#]]);
 }
 
-/// However many failures an order lists, a bounced refund is booked and known for good.
+/// A bounced refund is recorded permanently, however many failures the order lists.
 #[test]
 fn bounced_refund_is_recorded_after_any_number_of_failures() {
     check_bounds(expect![[r#"
@@ -214,7 +214,7 @@ fn late_payment_rebooks_through_the_original_channel() {
     "#]]);
 }
 
-/// Failures are limited. Money that has moved is not: it is always booked.
+/// Only failures are limited. A successful payment is always recorded.
 #[test]
 fn payment_is_recorded_after_any_number_of_failures() {
     check(expect![[r#"
@@ -277,7 +277,7 @@ fn refund_records_its_reason() {
         ("3s bob release h2", ""),
         ("3s ann hold B1 B2", ""),
         ("3s ann pay o1 p3 ok 5000", "the buyer has as many seats as the sale allows"),
-        // The seats come first, because a buyer at the limit could not get them anyway.
+        // Unavailable seats take precedence as the reason, because a buyer at the limit could not get them anyway.
         ("4s bob hold A1", ""),
         ("4s ann pay o1 p4 ok 5000", "the seats were gone"),
         ("4s bob release h4", ""),
@@ -302,7 +302,7 @@ fn refund_records_its_reason() {
     assert_eq!(world.run("7s ann repay o1 r8 no 0"), nothing);
 }
 
-/// An order lists few of its payments. The others are known as well, up to a number that no provider reaches.
+/// An order lists only a few of its payments. The others are stored separately, up to a limit that no provider reaches.
 #[test]
 fn order_size_is_bounded_under_repeated_payments() {
     check_bounds(expect![[r#"
@@ -423,7 +423,8 @@ fn no_refund_is_due_if_nothing_was_captured() {
     "#]]);
 }
 
-/// A success under the id of a failure is new: it is listed as the newest, and outlasts the payments before it.
+/// A success that reuses a failure's id counts as new: it is listed as the newest, and stays listed longer than earlier
+/// payments.
 #[test]
 fn payment_that_succeeds_after_failing_is_listed_as_newest() {
     let mut world = World::with_bounds(Bounds::SMALL);

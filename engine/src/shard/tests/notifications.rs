@@ -1,10 +1,10 @@
-//! Who is told what: reminders, moves, messages, contacts and single mails. A day has 86400s.
+//! Notifications: reminders, rescheduling, announcements, contacts and individual emails. A day is 86400s.
 
 use super::*;
 use expect_test::expect;
 
 impl World {
-    /// The news since the last look, who can be reached, or what is known of the mails of the first order.
+    /// Renders the notifications since the last call, the reachable buyers, or the email status of the first order.
     pub(super) fn show_post(&mut self, what: &str) -> String {
         let order = OrderId::new(GROUP, 1);
         match what {
@@ -38,7 +38,7 @@ impl World {
     }
 }
 
-/// A transcript that begins with five orders, in steps of two. All are paid but `o3`.
+/// Runs a transcript that starts with five orders, processed two per step. All but `o3` are paid.
 #[track_caller]
 fn check_sold(expect: Expect) {
     let mut world = World::with_bounds(Bounds::SMALL);

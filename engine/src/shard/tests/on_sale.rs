@@ -1,4 +1,4 @@
-//! What people were told on the day of an on-sale is what happens.
+//! On-sale scenarios: announced times and rules hold, and organiser mistakes can be undone.
 
 use super::*;
 use expect_test::expect;

@@ -1,4 +1,4 @@
-//! Time stands still for buyers while there is no leader.
+//! Buyers' deadlines are paused while there is no leader.
 
 use super::*;
 use expect_test::expect;
@@ -43,7 +43,7 @@ fn short_leader_delay_extends_no_deadline() {
     "#]]);
 }
 
-/// What is read during an outage says what will be true after it.
+/// A read during an outage already shows the extended deadlines.
 #[test]
 fn read_during_an_outage_shows_extended_deadlines() {
     let mut world = World::new();

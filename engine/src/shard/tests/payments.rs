@@ -5,7 +5,7 @@ use super::*;
 
 const TABLE: &str = include_str!("../../../../docs/engine/payments.md");
 
-/// The events of the table, and one more: another buyer takes a seat if it is free.
+/// The events in the table, plus one in which another buyer takes a free seat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum News {
     Success(u64),
@@ -19,10 +19,10 @@ enum News {
     RefundConfirmed,
     RefundOfOtherCurrency,
     RefundFailed,
-    /// Of the refunds that are confirmed, the last one bounces.
+    /// The most recently confirmed refund bounces.
     RefundBounces,
     SeatTaken,
-    /// A refund of this amount under this id, whatever is due.
+    /// A refund with this id and amount, regardless of the amount due.
     Refund(u64, PaymentOutcome, i64),
 }
 
@@ -43,8 +43,8 @@ const ALL: [News; 14] = [
     News::SeatTaken,
 ];
 
-/// Reports of refunds under repeated ids: one id with two amounts, one that is the payment's, and one that a payment
-/// can have as well.
+/// Refund reports that reuse ids: one id with two amounts, the payment's own id, and an id that a later payment may
+/// use.
 const REFUNDS: [News; 11] = [
     News::Refund(20, PaymentOutcome::Succeeded, SEAT_PRICE),
     News::Refund(20, PaymentOutcome::Succeeded, PRICE),
@@ -63,10 +63,10 @@ const REFUNDS: [News; 11] = [
 const PRICE: i64 = 5_000;
 const SEAT_PRICE: i64 = PRICE / 2;
 
-/// The states of an order, which a row of the table names or calls `any`.
+/// All order states. `any` in the table stands for this list.
 const STATES: &str = "pendingPayment, completed, canceled, expired, refundDue, refunded";
 
-/// The table by state and event: the next state, and the money.
+/// Maps each state and event to the next state and the effect on amounts.
 fn table() -> BTreeMap<(String, String), (String, String)> {
     let rows = TABLE.lines().filter(|line| line.starts_with("| ") && !line.starts_with("| order is"));
     let mut table = BTreeMap::new();
@@ -86,18 +86,18 @@ fn table() -> BTreeMap<(String, String), (String, String)> {
 /// The answer to a report.
 #[derive(Debug, Clone, PartialEq, Eq)]
 enum Reply {
-    /// The order, in this state.
+    /// Accepted, leaving the order in this state.
     Order(String),
-    /// It was known before.
+    /// The report is a duplicate.
     Known,
     Done,
-    /// The order is in this state.
+    /// Refused because the order is in this state.
     WrongState(String),
-    /// Less than this is due for refund.
+    /// The refund exceeds the amount due.
     MoreThanDue,
     /// The id was used for something else.
     IdReused,
-    /// The table does not cover it: it is about another buyer, or about an order without seats.
+    /// The table does not apply: the event concerns another buyer, or an order without seats.
     OfNoConcern,
 }
 
@@ -115,7 +115,7 @@ impl Reply {
     }
 }
 
-/// What the table expects of an order: its state, its money, and the reports so far.
+/// The expected state, amounts and reports of an order, according to the table.
 #[derive(Debug, Clone)]
 struct Expected {
     state: String,
@@ -129,12 +129,12 @@ struct Expected {
     was_canceled: bool,
     succeeded: Vec<u64>,
     failed: Vec<u64>,
-    /// The last report of each refund that is reported by its id.
+    /// The latest report of each refund that has an explicit id.
     refunds: BTreeMap<u64, (PaymentOutcome, i64)>,
     /// Refunds that failed after they had succeeded.
     bounced: Vec<u64>,
-    /// The amount of the last refund that was reported under an id of its own, and whether it was in the other
-    /// currency, until it bounces.
+    /// The amount of the last refund reported under a fresh id, and whether it was in the foreign currency. Cleared
+    /// when it bounces.
     confirmed: Option<(i64, bool)>,
 }
 
@@ -158,7 +158,7 @@ impl Expected {
         }
     }
 
-    /// The answer to a refund report that changes nothing, if it is one.
+    /// The reply to a refund report if the report changes nothing, otherwise `None`.
     fn no_news(&self, id: u64, outcome: PaymentOutcome, amount: i64) -> Option<Reply> {
         if self.succeeded.contains(&id) || self.failed.contains(&id) {
             return Some(Reply::IdReused);
@@ -172,10 +172,10 @@ impl Expected {
         }
     }
 
-    /// Applies a report, and gives the expected answer.
+    /// Applies a report, and returns the expected answer.
     fn tell(&mut self, table: &BTreeMap<(String, String), (String, String)>, news: News) -> Reply {
         if news == News::TimeRunsOut {
-            // The time of the other buyer's hold runs out as well.
+            // The other buyer's hold expires too.
             self.seat_is_free |= std::mem::take(&mut self.other_has_it);
         }
         let is_lost = !matches!(self.state.as_str(), "pendingPayment" | "completed");
@@ -307,9 +307,9 @@ impl Expected {
 struct Played {
     shard: Shard,
     at: u64,
-    /// The channel through which everybody holds; the seats are blocked for all others.
+    /// The channel that all holds use. The seats are blocked for other channels.
     channel: Option<&'static str>,
-    /// The last refund that was reported under an id of its own, until it bounces.
+    /// The last refund reported under a fresh id. Cleared when it bounces.
     confirmed: Option<(PaymentId, Money)>,
 }
 
@@ -435,7 +435,7 @@ impl Played {
     }
 }
 
-/// Plays one sequence, and compares after its last step. Its beginnings are sequences of their own.
+/// Runs one sequence, and compares only after its last step: each prefix is tested as a separate sequence.
 fn play(table: &BTreeMap<(String, String), (String, String)>, sequence: &[News], channel: Option<&'static str>) {
     let mut played = Played::new(channel);
     let mut expected = Expected::new();
@@ -457,7 +457,7 @@ fn play(table: &BTreeMap<(String, String), (String, String)>, sequence: &[News],
     assert_eq!((played.order(), played.shard.last_sequence()), (order, sequence_len), "{sequence:?}");
 }
 
-/// Plays every sequence of these events, each after a beginning.
+/// Runs every sequence of these events, each after the prefix `beginning`.
 fn play_all(beginning: &[News], news: &[News], len_max: u32, channel: Option<&'static str>) {
     let table = table();
     assert!(table.len() > 30, "the table was not found");

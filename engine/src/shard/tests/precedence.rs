@@ -1,4 +1,4 @@
-//! Every command, every reason to refuse it, and every two of them at once.
+//! Refusal precedence: tests every refusal of every command, alone and in pairs.
 
 use super::commands::{ask, base, cases};
 use crate::precedence::check as check_precedence;

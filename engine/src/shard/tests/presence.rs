@@ -1,9 +1,9 @@
-//! Buyers who left without a word, who missed their call, and who would find no free seat.
+//! Presence: idle buyers, missed calls, and admission while no seat is free.
 
 use super::*;
 use expect_test::expect;
 
-/// Gus is called and never heard of; Ann claims and falls silent; Bob falls silent with a seat.
+/// Gus is called but never appears; Ann claims and goes idle; Bob goes idle while holding a seat.
 #[test]
 fn idle_buyer_stops_counting_against_capacity() {
     check(expect![[r#"
@@ -123,8 +123,7 @@ fn admission_pauses_while_no_seat_is_free() {
     "#]]);
 }
 
-/// In a sale for members everything is behind a code. What a few seats behind a code are in other sales, it is all there
-/// is in this one.
+/// In a members' sale every seat needs a code, so those seats count as available to the queue.
 #[test]
 fn code_only_sale_still_calls_buyers() {
     let mut world = World::new();
@@ -144,7 +143,7 @@ fn code_only_sale_still_calls_buyers() {
     let seats = "A1 A2 A3 A4 A5 A6 A7 A8 B1 B2 B3 B4 B5 B6 B7";
     answers(&["0s org raise 3", &format!("1s org block {seats} via=club"), "1s org block B8", "5s ann join"]);
     assert!(answers(&["5s ann show ticket"]).starts_with("#1 called"));
-    // Once everybody may buy, the seats behind the code are for a few again.
+    // Once a seat is on public sale, code-only seats no longer count as available to the queue.
     answers(&["6s org unblock A1", "6s ann claim", "6s ann hold A1", "6s bob join"]);
     assert!(answers(&["7s bob show ticket"]).starts_with("#2 waiting"));
 }

@@ -1,4 +1,4 @@
-//! What is refused, and which reason comes first.
+//! Refusals and their precedence.
 
 use super::check;
 use expect_test::expect;
@@ -85,7 +85,7 @@ fn out_of_bounds_refusal_names_the_field() {
     "#]]);
 }
 
-/// Every reason to refuse a hold, while all reasons that come after it apply as well.
+/// Triggers each hold refusal while all lower-precedence refusals also apply.
 #[test]
 fn hold_refusals_follow_precedence() {
     check(expect![[r#"

@@ -1,10 +1,10 @@
-//! Relays take turns at a sink, and park what they cannot deliver. `commands/relays.rs` explains the words.
+//! Sink leases and dead letters. `commands/relays.rs` explains the transcript syntax.
 
 use super::*;
 use expect_test::expect;
 
 impl World {
-    /// What is known of the sink `mail`, of its parked lanes, or of the logs of its receivers.
+    /// Renders the sink `mail`, its dead-lettered lanes or its delivery logs.
     pub(super) fn show_relays(&self, what: &str) -> String {
         let sink = || "mail".to_owned();
         let numbers = |messages: Vec<OutboxMessage>| list(messages.iter().map(|it| it.record.sequence.to_string()), ",");

@@ -1,4 +1,4 @@
-//! The sinks that read the events, and what happens to those that fall behind.
+//! Event sinks: acknowledgement, retention, and the lapse of sinks that fall behind.
 
 use super::commands::created;
 use super::{GROUP, check, showtime_id};
@@ -80,8 +80,7 @@ fn lagging_sink_lapses_and_is_notified() {
     "#]]);
 }
 
-/// A lapse is an event like any other: which sinks lapse, and when, must not depend on how commands are cut into
-/// batches.
+/// A lapse is an ordinary event: which sinks lapse, and when, must not depend on batching.
 #[test]
 fn sink_lapses_are_independent_of_batching() {
     let showtime = showtime_id();
@@ -126,7 +125,7 @@ fn sink_lapses_are_independent_of_batching() {
     }
 }
 
-/// A sink that lapses may have been the last to need older events: they are dropped at once, not with the next command.
+/// Events that only a lapsed sink needed are pruned immediately, not with the next command.
 #[test]
 fn event_pruning_after_a_lapse_is_independent_of_batching() {
     let showtime = showtime_id();
@@ -141,7 +140,7 @@ fn event_pruning_after_a_lapse_is_independent_of_batching() {
         let text = Some(number.to_string());
         commands.push(ShardCommand::SetQueueMessage(SetQueueMessage { showtime, text }));
     }
-    // Both show which events are kept: one in the state, the other in its reply.
+    // Both commands reveal which events are retained: one in the state, the other in its reply.
     commands.push(register("late"));
     commands.push(ShardCommand::AcknowledgeEvents(AcknowledgeEvents { sink: "lazy".into(), sequence: 500 }));
     let play = |batch_max: usize| {

@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// A long script with a little of everything, as commands with their times.
+/// A long, varied sequence of timestamped commands.
 fn mixed() -> Vec<(Timestamp, Envelope<ShardCommand>)> {
     let showtime = showtime_id();
     let mut commands = vec![(
@@ -88,7 +88,7 @@ fn corrupt_rows_are_detected() {
     }
 }
 
-/// Every table has keys of one form: a table with one row per showtime has no pages, and a page belongs to a showtime.
+/// Each table has one key format: a table with one row per showtime has no pages, and a page belongs to a showtime.
 #[test]
 fn malformed_row_keys_are_detected() {
     let mut shard = Shard::with_bounds(GROUP, Bounds::SMALL);
@@ -130,7 +130,7 @@ fn a_flipped_bit_never_panics() {
         for bit in (0..rows[index].value.len() * 8).step_by(97) {
             let mut flipped = rows.clone();
             flipped[index].value[bit / 8] ^= 1 << (bit % 8);
-            // A change that still loads is found by the checksum that the storage keeps for each row.
+            // Corruption that still loads is detected by the storage layer's per-row checksum.
             let _ = Shard::load(GROUP, flipped.into_iter());
         }
     }
@@ -196,7 +196,7 @@ fn event_retention_respects_sinks_age_and_limits() {
     assert_eq!(shard.events(513, 2).map(|events| events.len()), Ok(2));
     let loaded = Shard::load(GROUP, shard.rows().into_iter()).unwrap();
     assert_eq!(loaded.events(1, 1), Err(513));
-    // Acknowledged, but too young.
+    // Acknowledged, but too recent.
     ask(&mut shard, 20_001, message(1_000_000)).unwrap();
     ask(&mut shard, 20_001, acknowledge(1_000)).unwrap();
     for number in 0..300 {

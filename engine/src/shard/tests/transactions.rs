@@ -1,4 +1,4 @@
-//! Payments on a provider's page, refunds that take their time, transfers, and the ledger.
+//! Hosted-page payments, asynchronous refunds, bank transfers and the ledger.
 
 use super::*;
 use expect_test::expect;
@@ -11,7 +11,7 @@ pub(super) fn text(transaction: &Transaction) -> String {
 }
 
 impl World {
-    /// `asked`: what gateways should ask about now. `ledger`: all money that has moved.
+    /// Renders `asked`, the transactions due for polling, or `ledger`, all movements of money.
     pub(super) fn show_money(&self, what: &str) -> String {
         let all: Vec<String> = if what == "asked" {
             let filter = MoneyFilter { due_at: Some(self.shard.now()), ..MoneyFilter::default() };

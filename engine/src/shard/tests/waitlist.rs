@@ -1,4 +1,4 @@
-//! The waitlist: first come, nobody overtakes.
+//! The waitlist: first come, first served.
 
 use super::{check, check_bounds};
 use expect_test::expect;
@@ -32,8 +32,8 @@ fn freed_seats_go_to_the_first_entry_they_satisfy() {
     "#]]);
 }
 
-/// In tests a step makes three offers. Seats that are still to be offered are for nobody else: neither for buyers in
-/// the line nor for an order that is paid late.
+/// In tests a step makes three offers. Seats still to be offered are unavailable both to queued buyers and to late
+/// payments.
 #[test]
 fn freed_seats_are_offered_in_batches() {
     check_bounds(expect![[r#"
@@ -303,7 +303,7 @@ fn offer_never_mixes_seats_and_standing_places() {
     "#]]);
 }
 
-/// In tests a step ends three entries.
+/// In tests a step removes three entries.
 #[test]
 fn closing_removes_waiting_entries_in_batches() {
     check_bounds(expect![[r#"
@@ -335,7 +335,7 @@ fn closing_removes_waiting_entries_in_batches() {
         4s cat show w1                                                        => w1 offered h3
         4s cat order h3                                                       => o1 pendingPayment until 604s: floor x1, 1000
     "#]]);
-    // The line closes on time. The last waiting entry leaves, and the next step goes with it.
+    // The queue closes on schedule. The last waiting entry leaves, which cancels the next step.
     check_bounds(expect![[r#"
         0s org sale fifo waitlist=yes perhold=10 perbuyer=10 closes=50s room=1 => created 1
         0s ann join                                                            => #1 called, place 1, 0 ahead, claim by 120s
@@ -355,7 +355,7 @@ fn closing_removes_waiting_entries_in_batches() {
 
 #[test]
 fn buyer_over_the_limit_is_skipped_but_keeps_the_position() {
-    // The organiser lowers the limit below what some wait for, and raises it again later.
+    // The organiser lowers the seat limit below some entries' quantities, and later raises it again.
     check(expect![[r#"
         0s org sale passthrough waitlist=yes perhold=10 perbuyer=10 => created 1
         0s ann hold floor x9                                        => h1 of ann: floor x9, 9000 until 300s
@@ -389,7 +389,7 @@ fn buyer_over_the_limit_is_skipped_but_keeps_the_position() {
     "#]]);
 }
 
-/// Places that a hold gives back go to the waitlist. An offer cannot be changed, only accepted or declined.
+/// Places removed from a hold go to the waitlist. An offer cannot be changed, only accepted or declined.
 #[test]
 fn places_removed_from_a_hold_go_to_the_waitlist() {
     check(expect![[r#"

@@ -1,8 +1,8 @@
-//! What can change about a showtime while it sells, and how the gateway's copy of it stays current.
+//! Caches the parts of a showtime that can change during a sale.
 //!
-//! When and where it takes place is the directory's to say, and is read again every few seconds while somebody asks. Prices
-//! and a cancellation are its group's: they are read again when the public status hints at a change, or when a hold's total
-//! does not add up.
+//! The schedule (time and venue) is stored in the directory, and is refreshed on access every few seconds. The terms
+//! (prices and cancellation) are stored in the showtime's group. They are refreshed when the public status suggests a
+//! change, or when a hold's total does not match the cached prices.
 
 use super::Showtime;
 use crate::common::error::ServiceError;
@@ -17,13 +17,13 @@ use vestibule_engine::{
     VenueDetails,
 };
 
-/// From this age on, a copy is read again.
+/// A value this old is refreshed.
 const REFRESH_AFTER: Duration = Duration::from_secs(10);
-/// From this age on, whoever asks waits for that, but not for longer than [`WAIT_MAX`].
+/// Beyond this age, callers wait up to [`WAIT_MAX`] for the refresh.
 const STALE_AFTER: Duration = Duration::from_secs(15);
 const WAIT_MAX: Duration = Duration::from_millis(300);
 
-/// A copy, and when it was read. It begins as what the showtime was scheduled with.
+/// A cached value and its read time. The initial value comes from the showtime's record.
 struct Cached<T> {
     value: Arc<T>,
     read_at: Option<Instant>,
@@ -59,7 +59,7 @@ impl MutableDetails {
     }
 }
 
-/// What is true of a showtime of which nothing has changed.
+/// The terms of a showtime as first scheduled.
 pub(in crate::cache) fn initial_terms(record: &ShowtimeRecord) -> ShowtimeTerms {
     let (prices, updated_at) = (record.prices.clone(), Timestamp(0));
     ShowtimeTerms {
@@ -74,7 +74,7 @@ pub(in crate::cache) fn initial_terms(record: &ShowtimeRecord) -> ShowtimeTerms 
 }
 
 impl Showtime {
-    /// When and where it takes place.
+    /// The showtime's time and venue.
     pub(crate) fn schedule(&self) -> Arc<ShowtimeSchedule> {
         Arc::clone(&self.mutable.schedule.lock().value)
     }
@@ -83,12 +83,11 @@ impl Showtime {
         self.mutable.schedule.lock().value.starts_at
     }
 
-    /// Its prices and whether it takes place, as of the last [status](Self::status).
+    /// The prices and cancellation state, as of the last [status](Self::status).
     pub(crate) fn terms(&self) -> Arc<ShowtimeTerms> {
         Arc::clone(&self.mutable.terms.lock().value)
     }
 
-    /// Reads the billing again if it is old.
     pub(in crate::cache) async fn refresh_schedule_if_stale(self: &Arc<Self>) {
         let age = self.mutable.schedule.lock().age();
         if age < REFRESH_AFTER || self.cluster.is_silent(GroupId::DIRECTORY) {
@@ -98,7 +97,7 @@ impl Showtime {
         let read = || async move { showtime.read_schedule(Consistency::AppliedMin(0)).await };
         let pending = self.mutable.reading_schedule.start((), read);
         if age > STALE_AFTER && tokio::time::timeout(WAIT_MAX, pending.wait()).await.is_err() {
-            // What is known is better than nothing. Nobody else waits for this attempt.
+            // Keep the stale value, and spare other callers the wait for this attempt.
             self.mutable.schedule.lock().read_at = Some(Instant::now());
         }
     }
@@ -115,7 +114,7 @@ impl Showtime {
         Ok(())
     }
 
-    /// Whoever asks next reads the billing again.
+    /// Forces a schedule refresh on the next access.
     pub(in crate::cache) fn invalidate_schedule(&self) {
         self.mutable.schedule.lock().read_at = None;
     }
@@ -131,7 +130,7 @@ impl Showtime {
         Ok(())
     }
 
-    /// Reads the particulars unless they are fresh. A change of a showtime that stands still is not followed otherwise.
+    /// Refreshes stale terms. Nothing else picks up changes to an idle showtime.
     pub(crate) async fn refresh_terms_if_stale(&self) -> Result<(), ServiceError> {
         let is_fresh = {
             let copy = self.mutable.terms.lock();
@@ -140,7 +139,7 @@ impl Showtime {
         if is_fresh { Ok(()) } else { self.read_terms(Consistency::AppliedMin(0)).await }
     }
 
-    /// Reads the particulars again if this status, which reflects `index`, hints that they have changed.
+    /// Refreshes the terms if this status, read at log index `index`, suggests that they changed.
     pub(super) async fn refresh_terms_if_changed(&self, view: &ShowtimeView, index: u64) -> Result<(), ServiceError> {
         let may_differ = {
             let copy = self.mutable.terms.lock();
@@ -153,8 +152,8 @@ impl Showtime {
         if may_differ { self.read_terms(Consistency::AppliedMin(index)).await } else { Ok(()) }
     }
 
-    /// Makes sure that the prices of a hold or an order are known. If its places do not add up to its total, either prices
-    /// have changed or a part was refunded.
+    /// Ensures that the prices of a hold or order are cached. A total that does not match means that prices changed or
+    /// that part was refunded.
     pub(crate) async fn ensure_prices(self: &Arc<Self>, hold: HoldId, places: &Places, total: Money) {
         // The first read may have begun before the hold was made.
         for _ in 0..2 {
@@ -163,7 +162,7 @@ impl Showtime {
             }
             let showtime = Arc::clone(self);
             let read = || async move { showtime.read_terms(Consistency::Linearizable).await };
-            // The total is right in any case, and the command is done: only the price of each seat may be an old one.
+            // The command succeeded and the total is correct. Only per-seat prices may be stale.
             if self.mutable.reading_terms.join((), read).await.is_err() {
                 return;
             }

@@ -1,4 +1,4 @@
-//! One's own account, and all of its buttons.
+//! The account settings page and its actions.
 
 use super::two_factor::{add_passkey, new_passkey, render_recovery_codes, required_auth_step};
 use super::shared::{
@@ -21,12 +21,12 @@ use std::cmp::Reverse;
 use vestibule_engine::{OrganisationId, MemberRole, AuthLevel};
 use vestibule_web::views::{AccountView, Forms, Listed, Topic};
 
-/// What a button has done.
+/// The result of an action on the account page.
 enum ActionOutcome {
-    /// What the account's page then says.
+    /// The confirmation message to show on the account page.
     Message(&'static str),
     RecoveryCodes(Vec<String>),
-    /// The address of another service, and what the browser keeps meanwhile.
+    /// The URL of an identity provider, and the login state to keep in a cookie.
     ProviderRedirect(String, String),
     Closed,
 }
@@ -53,7 +53,7 @@ pub(crate) async fn handle_action(mut visit: Visit, headers: HeaderMap, form: Fo
         Ok(ActionOutcome::RecoveryCodes(codes)) => render_recovery_codes(visit, codes).await,
         Ok(ActionOutcome::ProviderRedirect(url, kept)) => {
             visit.add_cookie(account_cookies::login_state_cookie(&app, &kept)?);
-            // After a form, browsers follow no redirect to another site.
+            // The CSP forbids a form from redirecting to another site, so use an interstitial page.
             visit.render_step("leaving", form_with_values(&[("url", &url)])).await
         }
         Ok(ActionOutcome::Closed) => {
@@ -148,7 +148,7 @@ async fn render_page(mut visit: Visit, mut forms: Forms) -> PageResult {
             .iter()
             .map(|key| line(key.id.to_string(), &key.device, key.added_at, false))
             .collect(),
-        // A device that has made a passkey keeps it, so the proof has to come before.
+        // Require reauthentication first: a device keeps a passkey that it created even if the server then rejects it.
         passkey: match app.require_recent_auth(caller).await {
             Ok(_) => Some(new_passkey(&app, caller, &account).await?),
             Err(_) => None,

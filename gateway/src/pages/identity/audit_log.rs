@@ -1,4 +1,4 @@
-//! The audit log of a house.
+//! The audit log page of an organisation.
 
 use super::shared::PageResult;
 use crate::services::AppState;
@@ -14,12 +14,12 @@ use vestibule_engine::{Actor, AuditEntry, OrderId, OrganisationId, ShowtimeId};
 use vestibule_web::views::{AuditEntryRow, Forms, Topic};
 
 const PAGE_LEN: usize = 50;
-/// How many of the subjects of an entry are named.
+/// Maximum number of subjects listed for an entry.
 const SUBJECTS_MAX: usize = 5;
-/// After this long the remaining shows stand there by their ids: a group may be dead.
+/// Timeout for looking up names, since a group may be down. After it, the remaining showtimes are shown by id.
 const NAME_LOOKUP_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// An entry without its subjects, with its time in this zone.
+/// Builds an entry's row, without its subjects and with its time in `zone`.
 pub(crate) fn row(audit_entry: AuditEntry, zone: Option<&str>) -> AuditEntryRow {
     let (actor, name) = match audit_entry.by {
         Actor::Person(_, name) => ("person", name),
@@ -52,7 +52,7 @@ pub(crate) async fn show(caller: Caller, visit: Visit, query: Query) -> PageResu
     visit.render_identity_page(Topic::Log { deeds: audit_entries, older }, Forms::default()).await
 }
 
-/// What something is called, and its page.
+/// Resolves a subject's id to its display name and the path of its page.
 async fn resolve_subject(app: &AppState, organisation: OrganisationId, id: &str) -> (String, Option<String>) {
     if let Ok(order) = id.parse::<OrderId>() {
         return (order_number(order), Some(format!("/organiser/orders/{order}")));
@@ -62,7 +62,7 @@ async fn resolve_subject(app: &AppState, organisation: OrganisationId, id: &str)
         && showtime.info.organisation == organisation
         && let Some(cached_event) = load_event(app, &showtime).await
     {
-        // All who may read the log may see the report.
+        // Every role that can read the audit log can also see the report.
         return (cached_event.event.details.title.clone(), Some(format!("/organiser/showtimes/{id}/report")));
     }
     (id.to_owned(), None)

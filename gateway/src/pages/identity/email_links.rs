@@ -1,4 +1,5 @@
-//! The pages behind the links in mails. Opening one changes nothing, since programs open links too.
+//! Pages for emailed links: email confirmation, magic link, password reset and email change. A GET changes nothing,
+//! because link scanners also open links.
 
 use super::shared::{ACCOUNT, PageResult, SIGN_IN, form_with_error, password, to_credential_error};
 use crate::http::problem::Problem;
@@ -34,7 +35,7 @@ async fn show(token: &str, purpose: Purpose, visit: Visit) -> PageResult {
     visit.render_step(step, Forms::default()).await
 }
 
-/// Shows a step again with what is wrong, or says that its link is over.
+/// Shows a step again with its error, or reports that the link has expired.
 async fn render_step_error(visit: Visit, step: &'static str, form: &Form, problem: Problem) -> PageResult {
     if problem.code() == Code::NoSuchSignIn {
         return visit.render_expired_link(problem).await;
@@ -47,7 +48,7 @@ pub(crate) async fn show_confirm(Path(token): Path<String>, visit: Visit) -> Pag
     show(&token, Purpose::Confirm, visit).await
 }
 
-/// `POST /account/confirm/{token}`. Whoever shows the password for it is signed in too.
+/// `POST /account/confirm/{token}`. A user who confirms with their password is also signed in.
 pub(crate) async fn confirm(Path(token): Path<String>, mut visit: Visit, headers: HeaderMap, form: Form) -> PageResult {
     let (app, password) = (visit.app.clone(), password(&form));
     let (user, account) = match with_retry(|| app.verify_email_link(&token, Purpose::Confirm)).await {
@@ -66,7 +67,7 @@ pub(crate) async fn confirm(Path(token): Path<String>, mut visit: Visit, headers
     sign_in(visit, &headers, &form, &account.email.unwrap_or_default(), "confirmed").await
 }
 
-/// Signs in with the password that a form has just used. If that fails, what the form has done still stands.
+/// Signs in with the password just submitted. If that fails, the form's change remains in effect.
 async fn sign_in(visit: Visit, headers: &HeaderMap, form: &Form, email: &str, written: &str) -> PageResult {
     let arrival = visit.login_context(headers, form).await?;
     match visit.app.log_in_by_password(email, &password(form), None, &arrival).await {

@@ -1,4 +1,5 @@
-//! Who may take part in a sale: a house says it, and buyers show it.
+//! Entry gates: the page where organisers restrict who may take part in a sale, and the page where buyers prove their
+//! eligibility.
 
 use super::shared::{PageResult, form_with_confirmation, form_with_values, form_with_error, unknown_action, providers, with_next_param, to_field_error};
 use crate::services::identity::GateProofs;
@@ -79,7 +80,7 @@ pub(crate) async fn show_entry(Id(id): Id<ShowtimeId>, visit: Visit, query: Quer
     render_entry(id, visit, forms).await
 }
 
-/// `POST /showtimes/{id}/entry`: passes the gate, and joins the line if that takes people.
+/// `POST /showtimes/{id}/entry`: passes the gate, and joins the queue if joining has begun.
 pub(crate) async fn pass_gate(Id(id): Id<ShowtimeId>, mut visit: Visit, mut form: Form) -> PageResult {
     let (app, caller) = (visit.app.clone(), visit.caller_or_new_guest(&form).await?);
     let [code, altcha] = ["invitation", "altcha"].map(|name| Some(form.text(name)).filter(|text| !text.is_empty()));
@@ -97,7 +98,7 @@ pub(crate) async fn pass_gate(Id(id): Id<ShowtimeId>, mut visit: Visit, mut form
     queue_forms::join(Id(id), visit, form).await
 }
 
-/// What the visitor has to do elsewhere before they can pass a gate.
+/// The step that the visitor must complete elsewhere before passing the gate, if any.
 async fn missing_requirement(visit: &Visit, gate: &Gate, organisation: OrganisationId) -> Result<Option<&'static str>, Problem> {
     let account = match visit.signed_in().filter(|_| matches!(gate.admits, SaleAudience::Confirmed | SaleAudience::Provider(_))) {
         Some(caller) => Some(with_retry(|| visit.app.get_own_account(caller)).await?.2),
@@ -120,7 +121,7 @@ async fn render_entry(id: ShowtimeId, mut visit: Visit, mut forms: Forms) -> Pag
     let showtime = app.cache.showtime(id).await?;
     let mut gate = with_retry(|| app.get_gate(id, false)).await?.gate;
     if gate == Gate::default() {
-        // Who was just refused must not be sent back by what this gateway remembers.
+        // Bypass the cache, so that a stale entry cannot redirect a visitor back to the page that just refused them.
         gate = with_retry(|| app.get_gate(id, true)).await?.gate;
     }
     if gate == Gate::default() {

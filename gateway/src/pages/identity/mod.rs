@@ -1,14 +1,14 @@
-//! The pages about people.
+//! Pages for authentication, accounts and teams.
 //!
 //! | For | Modules |
 //! |---|---|
-//! | buyers | `sign_in`, `links` from mails, `factors`, `account`, `others`: other services and programs |
-//! | staff | `work`: the way into a house; `team` with keys and privacy; `log` |
+//! | buyers | `sign_in`, `email_links`, `two_factor`, `account`, `sso` |
+//! | staff | `staff_access`, `team` (with API keys and privacy), `audit_log` |
 //! | both | `entry`: who may take part in a sale |
 //! | operators | `organisations` |
 //!
-//! `sheet` has what they share. A form that makes a secret answers with a page, and not with a redirect: no address may show a
-//! secret twice.
+//! `shared` has their helpers. A form that creates a secret responds with a page instead of a redirect, so that no URL
+//! can show the secret again.
 
 pub(super) mod account;
 pub(super) mod entry;

@@ -1,4 +1,4 @@
-//! Operators make, rename and close organisations, and invite their first admin.
+//! The page where operators create, rename and close organisations, and invite their first admin.
 
 use super::shared::{PageResult, form_with_confirmation, form_with_error, unknown_action, to_field_error};
 use crate::http::extract::Query;

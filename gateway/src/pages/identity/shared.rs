@@ -1,4 +1,4 @@
-//! What the pages about people share: their forms, what is wrong with them, and where they lead.
+//! Helpers shared by the identity pages: form state, validation errors and redirects.
 
 use crate::services::AppState;
 use crate::services::identity::{SignInContext, Assertion, IssuedSession};
@@ -19,7 +19,7 @@ use vestibule_web::{Language, View};
 pub(super) const ACCOUNT: &str = "/account";
 pub(super) const SIGN_IN: &str = "/account/sign-in";
 pub(super) const VERIFY: &str = "/account/verify";
-/// What `?done=` can say.
+/// The accepted values of `?done=`.
 const DONE: [&str; 12] = [
     "saved",
     "removed",
@@ -34,45 +34,45 @@ const DONE: [&str; 12] = [
     "erasing",
     "nobody",
 ];
-/// The longest address to which a step leads on.
+/// Maximum length of the `?next=` redirect target.
 const NEXT_LEN_MAX: usize = 2_000;
 
-/// The answer of a handler.
 pub(super) type PageResult = Result<Response, Problem>;
 
-/// Whether a browser stays on this site when it follows this.
+/// Whether a redirect target stays on this site. Prevents open redirects.
 fn is_local_path(path: &str) -> bool {
     let is_plain = path.len() <= NEXT_LEN_MAX && path.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'\\');
     is_plain && path.starts_with('/') && !path.starts_with("//")
 }
 
-/// A path that leads on to `next`.
+/// Appends `next` to a path as its `?next=` parameter.
 pub(super) fn with_next_param(path: &str, next: &str) -> String {
     format!("{path}?next={}", form_urlencoded::byte_serialize(next.as_bytes()).collect::<String>())
 }
 
-/// Fields with these values.
+/// Builds form state with these values.
 pub(super) fn form_with_values(values: &[(&str, &str)]) -> Forms {
     let mut forms = Forms::default();
     forms.values = values.iter().map(|&(name, value)| (name.to_owned(), value.to_owned())).collect();
     forms
 }
 
-/// No fields, and what the last form has done.
+/// Builds empty form state with the confirmation message from `?done=`.
 pub(super) fn form_with_confirmation(query: &Query) -> Forms {
     let mut forms = Forms::default();
     forms.done = query.text("done").filter(|written| DONE.contains(written)).map(str::to_owned);
     forms
 }
 
-/// These fields as they were typed, and what is wrong: with a field, or with the `page`.
+/// Builds form state with the submitted values of the `kept` fields and one error. The field name `page` marks an error
+/// of the whole form.
 pub(super) fn form_with_error(form: &Form, kept: &[&str], (field, why): (&str, &'static str)) -> Forms {
     let mut forms = form_with_values(&kept.iter().map(|&name| (name, form.text(name))).collect::<Vec<_>>());
     forms.wrong.insert(field.to_owned(), why);
     forms
 }
 
-/// The field that a problem is about, and its text. One that no form can explain is passed on.
+/// Maps a problem to a field name and an error key. Returns the problem itself if no form can display it.
 pub(super) fn to_field_error(problem: Problem) -> Result<(&'static str, &'static str), Problem> {
     let member = |name| problem.member(name).and_then(|value| value.as_str()).unwrap_or_default();
     Ok(match (problem.code(), member("field")) {
@@ -104,7 +104,8 @@ pub(super) fn to_field_error(problem: Problem) -> Result<(&'static str, &'static
     })
 }
 
-/// The same for a form that shows a password, a code or a passkey. `refusal` is what it says if that was not accepted.
+/// Like [`to_field_error`], for a form that submits a password, code or passkey. `refusal` is the error for rejected
+/// credentials.
 pub(super) fn to_credential_error(
     problem: Problem,
     refusal: (&'static str, &'static str),
@@ -112,7 +113,7 @@ pub(super) fn to_credential_error(
     if matches!(problem.code(), Code::WrongCredentials | Code::NoSuchSignIn) { Ok(refusal) } else { to_field_error(problem) }
 }
 
-/// The password in a form. Spaces at its ends belong to it.
+/// The submitted password. Leading and trailing spaces are preserved.
 pub(super) fn password(form: &Form) -> String {
     form.all("password").into_iter().next().unwrap_or_default()
 }
@@ -127,24 +128,24 @@ pub(super) fn assertion(form: &Form) -> Assertion<'_> {
     Assertion { challenge, id, client_data, authenticator_data, signature, user }
 }
 
-/// The services at which people can sign in: their names in paths, and for people.
+/// Lists the identity providers as pairs of URL name and display label.
 pub(super) fn providers(app: &AppState) -> Vec<(String, String)> {
     app.identity_state.providers().iter().map(|provider| (provider.name.clone(), provider.label.clone())).collect()
 }
 
-/// A button that no page has.
+/// The error for a missing or unknown form action.
 pub(super) fn unknown_action() -> Problem {
     Problem::malformed("the form does not say what to do").with("field", "do")
 }
 
 impl Visit {
-    /// Where this step leads, if its address says so.
+    /// The `?next=` redirect target, if it is present and local.
     pub(super) fn next_param(&self) -> Option<String> {
         let (_, next) = language::pairs(self.path.split_once('?')?.1).find(|(name, _)| name == "next")?;
         is_local_path(&next).then(|| next.into_owned())
     }
 
-    /// The same, or else the account.
+    /// The `?next=` redirect target, or the account page by default.
     pub(super) fn next_path(&self) -> String {
         self.next_param().unwrap_or_else(|| ACCOUNT.to_owned())
     }
@@ -154,43 +155,43 @@ impl Visit {
         self.caller.filter(|caller| caller.session().is_ok())
     }
 
-    /// Redirects.
+    /// Redirects without a confirmation message.
     pub(super) fn redirect_to(self, path: &str) -> PageResult {
         self.redirect(path, None, None)
     }
 
-    /// Redirects to a step that leads back here.
+    /// Redirects to another step, which then returns to this page.
     pub(super) fn redirect_via(self, step: &str) -> PageResult {
         let path = with_next_param(step, &self.path);
         self.redirect_to(&path)
     }
 
-    /// The visitor as somebody who signs in with this form.
+    /// Builds the login context for the visitor who submitted this form.
     pub(super) async fn login_context(&self, headers: &HeaderMap, form: &Form) -> Result<SignInContext, Problem> {
         let arrival = account_cookies::sign_in_context(&self.app, headers, form.key.clone(), true).await?;
         Ok(SignInContext { language: self.language, ..arrival })
     }
 
-    /// Gives the browser a session that has begun.
+    /// Sets the cookies of a new session.
     pub(super) async fn set_session_cookies(&mut self, entered: &IssuedSession) -> Result<(), Problem> {
         account_cookies::after_sign_in(&self.app, entered).await?.into_iter().for_each(|cookie| self.add_cookie(cookie));
         Ok(())
     }
 
-    /// The same, and leads on: by way of the second step, if the session waits for it.
+    /// Sets the session cookies and redirects to `next`, via 2FA verification if the session requires it.
     pub(super) async fn complete_login(mut self, entered: &IssuedSession, next: &str) -> PageResult {
         self.set_session_cookies(entered).await?;
         if entered.strength == AuthLevel::Half { self.redirect_to(&with_next_param(VERIFY, next)) } else { self.redirect_to(next) }
     }
 
-    /// Renders one of these pages.
+    /// Renders an identity page.
     pub(super) async fn render_identity_page(self, topic: Topic, forms: Forms) -> PageResult {
         let status = if forms.wrong.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
         let next = self.next_param();
         self.render_identity_page_with(status, topic, forms, next.as_deref()).await
     }
 
-    /// The same with this status, and with links that lead on to `next`.
+    /// Renders an identity page with this status. Its links carry `next`.
     pub(super) async fn render_identity_page_with(
         mut self,
         status: StatusCode,
@@ -207,7 +208,7 @@ impl Visit {
             topic,
             Topic::Step { step: "mailed" } | Topic::Account(_) | Topic::Team { .. } | Topic::Organisations { .. }
         ) {
-            // Relays serve all groups alike.
+            // Relays serve all groups, so checking any one group is enough.
             self.details.relayed = self.app.cached_relay_capabilities(GroupId(1)).await;
         }
         let onward = next.map(|next| with_next_param("", next)).unwrap_or_default();
@@ -219,7 +220,7 @@ impl Visit {
         self.render_identity_page(Topic::Step { step }, forms).await
     }
 
-    /// Says that a link is used or over, if that is the problem.
+    /// Renders the page for a used or expired link. Returns any other problem as an error.
     pub(super) async fn render_expired_link(self, problem: impl Into<Problem>) -> PageResult {
         match problem.into() {
             problem if problem.code() != Code::NoSuchSignIn => Err(problem),

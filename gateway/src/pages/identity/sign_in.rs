@@ -1,4 +1,4 @@
-//! Signing in and out, registering, and asking for a new password.
+//! Sign-in, sign-out, registration and password reset requests.
 
 use super::shared::{PageResult, assertion, form_with_confirmation, form_with_values, form_with_error, password, providers, to_field_error, to_credential_error};
 use crate::http::account_cookies;
@@ -76,7 +76,7 @@ pub(crate) async fn request_password_reset(visit: Visit, form: Form) -> PageResu
     }
 }
 
-/// Ends the sessions of this browser, and removes all that it keeps of their owner.
+/// Ends this browser's sessions and clears its stored user data.
 pub(crate) async fn sign_out(visit: &mut Visit, headers: &HeaderMap) -> Result<(), Problem> {
     let app = visit.app.clone();
     for caller in [visit.signed_in(), account_cookies::pending_session(&app, headers).await].into_iter().flatten() {
@@ -85,7 +85,7 @@ pub(crate) async fn sign_out(visit: &mut Visit, headers: &HeaderMap) -> Result<(
     clear_browser_data(visit)
 }
 
-/// Removes what this browser keeps of whoever was signed in.
+/// Clears the signed-in user's cookies and browser storage.
 pub(super) fn clear_browser_data(visit: &mut Visit) -> Result<(), Problem> {
     account_cookies::signed_out(&visit.app)?.into_iter().for_each(|cookie| visit.add_cookie(cookie));
     visit.clears_storage = true;

@@ -1,4 +1,5 @@
-//! Other services: signing in at one, telling a program who one is, and coming from the shop of a house.
+//! Single sign-on (SSO): login through an identity provider, OAuth consent for API clients, and handover from an
+//! organisation's own shop.
 
 use super::shared::{PageResult, SIGN_IN, form_with_values};
 use crate::services::identity::SignInContext;
@@ -25,7 +26,7 @@ pub(crate) async fn start_login(Path(provider): Path<String>, mut visit: Visit) 
     }
 }
 
-/// `GET /account/with/{provider}/back`. It counts only in the browser that has left from here.
+/// `GET /account/with/{provider}/back`: the OAuth callback. It is valid only in the browser that started the login.
 pub(crate) async fn handle_callback(
     Path(provider): Path<String>,
     mut visit: Visit,
@@ -67,7 +68,8 @@ pub(crate) async fn show_consent(visit: Visit, query: Query) -> PageResult {
     visit.render_step("authorize", form_with_values(&[("program", &asked.client_name), ("house", &asked.organisation), ("email", &email)])).await
 }
 
-/// `POST /account/authorize`. After a form, browsers follow no redirect to another site, so a page leads there.
+/// `POST /account/authorize`. The CSP forbids a form from redirecting to another site, so this renders an interstitial
+/// page.
 pub(crate) async fn submit_consent(visit: Visit, query: Query, form: Form) -> PageResult {
     let asked = visit.app.parse_authorization_request(|name| query.text(name)).await?;
     let Some(caller) = visit.signed_in() else { return visit.redirect_via(SIGN_IN) };

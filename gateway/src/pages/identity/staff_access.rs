@@ -1,4 +1,4 @@
-//! The way into a house: by an invitation once, and with two factors every day.
+//! Staff access to an organisation: accepting an invitation, and the daily sign-in with two factors.
 
 use super::account::membership_row;
 use super::two_factor::required_auth_step;
@@ -22,12 +22,12 @@ fn staff_access_url(organisation: OrganisationId) -> String {
     format!("{STAFF_ACCESS_PATH}?house={organisation}")
 }
 
-/// `GET /account/work`. It stores nothing: the cookie that it sets follows from the visitor's session.
+/// `GET /account/work`. Changes no server state: the cookie that it sets is derived from the visitor's session.
 pub(crate) async fn show(visit: Visit, query: Query) -> PageResult {
     start_staff_session(visit, query.parsed("house").ok().flatten()).await
 }
 
-/// `POST /account/work`: one house of several.
+/// `POST /account/work`: selects one of the user's organisations.
 pub(crate) async fn choose(mut visit: Visit, form: Form) -> PageResult {
     let organisation = form.parsed("id");
     visit.path = organisation.map_or_else(|| STAFF_ACCESS_PATH.to_owned(), staff_access_url);
@@ -69,7 +69,7 @@ async fn start_staff_session(mut visit: Visit, wanted: Option<OrganisationId>) -
     visit.redirect_to(&next)
 }
 
-/// The step that an invitation is for this visitor.
+/// Selects the invitation page that applies to this visitor.
 async fn invitation_step(visit: &Visit, invited: &VerifiedInvitation) -> Result<&'static str, Problem> {
     let Some(caller) = visit.signed_in() else {
         return Ok(if invited.has_account { "invited-known" } else { "invited-new" });

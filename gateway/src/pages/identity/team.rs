@@ -1,4 +1,4 @@
-//! What the admins of a house look after: members, API keys, and for how long names are kept.
+//! Organisation admin pages: team members, API keys, and retention and erasure of personal data.
 
 use super::shared::{PageResult, form_with_confirmation, form_with_values, parse_language, form_with_error, unknown_action, to_field_error};
 use crate::services::identity::{KeyId, ApiKeyParams};
@@ -19,7 +19,7 @@ use vestibule_web::views::{Forms, KeyRow, Listed, Topic};
 const TEAM: &str = "/organiser/team";
 const KEYS: &str = "/organiser/keys";
 const PRIVACY: &str = "/organiser/privacy";
-/// For how long a new key is offered, in milliseconds: with the rest of its last day that is a year.
+/// Default lifetime of an API key, in milliseconds. The key expires at the end of its last day, which makes up a year.
 const DEFAULT_KEY_TTL_MS: u64 = 364 * 24 * 60 * 60 * 1_000;
 
 /// `GET /organiser/team`
@@ -45,12 +45,12 @@ pub(crate) async fn change_team(caller: Caller, visit: Visit, form: Form) -> Pag
         _ => return Err(unknown_action()),
     };
     match changed {
-        // Who has given up being an admin cannot see this page any more.
+        // An admin who demoted themselves can no longer see this page.
         Ok(()) if member().is_ok_and(|user| user == caller.user) && rank().is_ok_and(|rank| rank != MemberRole::Admin) => {
             visit.redirect_to("/organiser")
         }
         Ok(()) => visit.redirect_to(&format!("{TEAM}?done={written}")),
-        // Somebody else was faster.
+        // The member or invitation was removed concurrently.
         Err(problem) if matches!(problem.code(), Code::NoSuchUser | Code::NoSuchSignIn) => visit.redirect_to(TEAM),
         Err(problem) => {
             let kept: &[&str] = if form.has("email") { &["email", "role", "language"] } else { &[] };
@@ -150,7 +150,7 @@ pub(crate) async fn show_privacy(caller: Caller, visit: Visit, query: Query) -> 
 
 /// `POST /organiser/privacy`
 pub(crate) async fn set_retention(caller: Caller, visit: Visit, form: Form) -> PageResult {
-    // What is no number is out of bounds, as 0 is.
+    // Treat non-numeric input as 0, which is rejected as out of bounds.
     let months = Some(form.parsed("months").unwrap_or(0)).filter(|_| !form.text("months").is_empty());
     match with_retry(|| visit.app.change_team(caller, TeamChange::SetRetention(months))).await {
         Ok(()) => visit.redirect_to(&format!("{PRIVACY}?done=saved")),
@@ -158,7 +158,7 @@ pub(crate) async fn set_retention(caller: Caller, visit: Visit, form: Form) -> P
     }
 }
 
-/// `POST /organiser/privacy/erase`: it asks first.
+/// `POST /organiser/privacy/erase`: erases a person's data after confirmation.
 pub(crate) async fn erase(caller: Caller, visit: Visit, form: Form) -> PageResult {
     match validation::parse_email(form.text("email")).map_err(Problem::from) {
         Ok(email) if form.has("sure") => {

@@ -1,4 +1,4 @@
-//! Second factors: showing one, and setting one up.
+//! Two-factor authentication (2FA): verifying and enrolling passkeys and TOTP authenticator apps.
 
 use super::shared::{
     ACCOUNT, PageResult, SIGN_IN, VERIFY, assertion, form_with_values, form_with_error, password, with_next_param, to_field_error, to_credential_error,
@@ -16,7 +16,7 @@ use vestibule_api::Code;
 use vestibule_engine::Account;
 use vestibule_web::views::{Forms, NewPasskey, Topic};
 
-/// The session that is to show a factor: one that waits for it, or else that of the visitor.
+/// The session to verify: a pending login that awaits its second factor, or else the visitor's current session.
 async fn session_to_verify(visit: &Visit, headers: &HeaderMap) -> Result<Option<(Caller, Box<Account>)>, Problem> {
     for caller in [account_cookies::pending_session(&visit.app, headers).await, visit.signed_in()].into_iter().flatten() {
         match with_retry(|| visit.app.get_authenticating_account(caller)).await {
@@ -62,7 +62,7 @@ async fn render_verify(visit: Visit, caller: Caller, account: &Account, forms: F
     visit.render_identity_page(Topic::Verify { has_factor: account.has_factor(), has_app, has_password, challenge }, forms).await
 }
 
-/// The step that has to come first, if that is the problem.
+/// Maps an authentication problem to the path of the step that resolves it. Returns other problems as errors.
 pub(super) fn required_auth_step(problem: Problem) -> Result<&'static str, Problem> {
     match problem.code() {
         Code::SignInAgain | Code::SecondFactorRequired => Ok(VERIFY),
@@ -71,7 +71,8 @@ pub(super) fn required_auth_step(problem: Problem) -> Result<&'static str, Probl
     }
 }
 
-/// The visitor and their account if they have just shown that it is theirs, or else the step that has to come first.
+/// Returns the visitor and their account if they authenticated recently, or else the path of the step that they must
+/// complete first.
 async fn require_recent_auth(visit: &Visit) -> Result<Result<(Caller, Box<Account>), &'static str>, Problem> {
     let Some(caller) = visit.signed_in() else { return Ok(Err(SIGN_IN)) };
     match with_retry(|| visit.app.require_recent_auth(caller)).await {
@@ -80,7 +81,7 @@ async fn require_recent_auth(visit: &Visit) -> Result<Result<(Caller, Box<Accoun
     }
 }
 
-/// Under which devices and apps list an account.
+/// The name under which devices and authenticator apps list the account.
 fn label(account: &Account) -> &str {
     account.email.as_deref().unwrap_or(&account.wishes.name)
 }
@@ -90,7 +91,7 @@ pub(super) async fn new_passkey(app: &AppState, caller: Caller, account: &Accoun
     Ok(NewPasskey { challenge, user, name: label(account).to_owned() })
 }
 
-/// Shows recovery codes if there are new ones, and leads on.
+/// Shows new recovery codes, or redirects to the next page if there are none.
 pub(super) async fn render_recovery_codes(visit: Visit, codes: Vec<String>) -> PageResult {
     let next = visit.next_param().unwrap_or_else(|| format!("{ACCOUNT}?done=saved"));
     if codes.is_empty() {
@@ -100,7 +101,7 @@ pub(super) async fn render_recovery_codes(visit: Visit, codes: Vec<String>) -> P
     }
 }
 
-/// Adds the passkey in a form. Gives recovery codes if it is the first factor.
+/// Registers the passkey submitted in a form. Returns recovery codes if it is the account's first factor.
 pub(super) async fn add_passkey(
     app: &AppState,
     caller: Caller,
@@ -112,7 +113,7 @@ pub(super) async fn add_passkey(
     with_retry(|| app.add_passkey(caller, &answer, account_cookies::device(headers), &form.key)).await
 }
 
-/// `GET /account/factor`: staff choose their first.
+/// `GET /account/factor`: staff without 2FA choose a factor to enrol.
 pub(crate) async fn show_choice(visit: Visit) -> PageResult {
     render_choice(visit, Forms::default()).await
 }
@@ -139,7 +140,7 @@ async fn render_choice(visit: Visit, forms: Forms) -> PageResult {
     }
 }
 
-/// `GET /account/authenticator`. Its secret is stored only once the app has made a code from it.
+/// `GET /account/authenticator`. The TOTP secret is stored only after the user submits a valid code for it.
 pub(crate) async fn show_totp_setup(visit: Visit) -> PageResult {
     let secret = visit.app.generate_totp_secret();
     match require_recent_auth(&visit).await? {

@@ -1,4 +1,4 @@
-//! What buyers read of an event, of its venue, and of who sells. The fields are named as in the API, and checked alike.
+//! Forms for the public profiles of an event, its venue and its seller. Field names and validation match the API.
 
 use super::change::field_of;
 use super::edited_fields::{RejectedForm, FieldErrors, edited_value, form_state};
@@ -32,7 +32,7 @@ pub(crate) async fn show_page(
     render_page(id, caller, visit, query.text("done"), None, None).await
 }
 
-/// The texts of a profile that were edited. Notes all that are wrong, and those of the `needed` fields that are empty.
+/// Parses the edited fields of a profile. Also returns an error for each invalid field and each empty `needed` field.
 pub(super) fn parse_profile_form(form: &Form, kinds: &[(&str, ProfileFieldKind)], needed: &[&str]) -> (Profile, FieldErrors) {
     let empty = needed.iter().filter(|name| form.text(name).is_empty());
     let (mut texts, mut wrong) = (Profile::new(), empty.map(|&name| (name.to_owned(), "needed")).collect::<FieldErrors>());
@@ -74,7 +74,7 @@ pub(crate) async fn save_show(
     redirect_or_render(id, caller, visit, "show", RejectedForm { form: &form, errors: wrong }, saved).await
 }
 
-/// Stores what was edited. If the picture is refused, it says why, and the rest is stored all the same.
+/// Saves the edited fields. If the image is rejected, the other fields are still saved and the reason is returned.
 async fn store_show(
     app: &AppState,
     caller: Caller,

@@ -1,4 +1,4 @@
-//! Moves a showtime, changes its prices, or calls it off. Once it is called off, the page shows how far the refunds are.
+//! Reschedules, reprices or cancels a showtime. After a cancellation, the page shows the progress of the refunds.
 
 use super::cancelled::path_of;
 use super::edited_fields::{RejectedForm, FieldErrors, edited_value, form_state};
@@ -23,7 +23,7 @@ use vestibule_web::{View, minor_digits};
 /// How often the page reloads while refunds are under way.
 const REFRESH_SECS: u32 = 5;
 
-/// What a page says was done while it asks whether to cancel.
+/// The `done` value that makes the page ask for confirmation of a cancellation.
 const CONFIRM_CANCEL: &str = "asked";
 
 /// `GET /organiser/showtimes/{id}/change`
@@ -85,7 +85,7 @@ pub(crate) async fn reprice(
     redirect_or_render(id, caller, visit, &form, "prices", changed).await
 }
 
-/// `POST /organiser/showtimes/{id}/change/cancel`: without `sure` it only asks a last time.
+/// `POST /organiser/showtimes/{id}/change/cancel`: without `sure`, only asks for confirmation.
 pub(crate) async fn cancel(
     Id(id): Id<ShowtimeId>,
     caller: Caller,

@@ -1,5 +1,5 @@
-//! One showtime while it sells: its figures, and the controls of its line. Changes that can be undone need no
-//! confirmation; the next page offers to undo them, and has the previous values in its address.
+//! The live dashboard of a sale: statistics and queue controls. Reversible changes need no confirmation; the next page
+//! offers an undo and carries the previous values in its URL.
 
 use super::sales_chart::build_sales_chart;
 use super::stats::sale_stats;
@@ -21,13 +21,13 @@ use vestibule_web::views::{Console, QueueAction, SavedField, Undo};
 /// The value of `?did=` after a sale was published.
 pub(super) const PUBLISHED: &str = "publish";
 
-/// What a page shows besides the sale: what the last form did, or why it did nothing.
+/// The result of the last form submission, shown alongside the sale.
 #[derive(Default)]
 struct Extras<'a> {
     undo: Option<Undo>,
     is_new: bool,
     refused: Option<Problem>,
-    /// What somebody else has changed since the page was opened, and the form that was sent from it.
+    /// Changes that another user saved after the page was loaded, and the form that conflicts with them.
     conflicts: Option<(Vec<SavedField>, &'a Form)>,
 }
 
@@ -37,7 +37,7 @@ impl Extras<'_> {
     }
 }
 
-/// The fields of the speed, and of the message.
+/// The fields of the admission rate form and of the message form.
 fn fields(view: &ShowtimeView) -> (Vec<Field>, Vec<Field>) {
     let admission = &view.sale.admission;
     let (rate, inside) = (admission.rate_per_minute.to_string(), admission.active_max.to_string());
@@ -45,8 +45,8 @@ fn fields(view: &ShowtimeView) -> (Vec<Field>, Vec<Field>) {
     (vec![Field::new("rate", &rate), Field::new("inside", &inside)], vec![Field::new("text", &message)])
 }
 
-/// Whether an order still means what it meant on its page: the sale is in the state that the page showed, or the order
-/// was carried out already. A page of an older version does not say its state.
+/// Whether a queue action is still valid: the sale is in the state that the page showed, or the action has already
+/// taken effect. Pages from older versions do not submit a state.
 fn is_action_current(form: &Form, given: QueueAction, state: QueueState) -> bool {
     let is_done = match given {
         QueueAction::Pause => state == QueueState::Paused,
@@ -91,13 +91,13 @@ async fn render_page(
         return visit.redirect(&path, None, None);
     }
     let cached_event = load_event(&app, &showtime).await;
-    // Read from the leader: organisers who control a sale need current figures.
+    // Read from the leader: organisers who control a sale need current statistics.
     let status = with_retry(|| showtime.status_now()).await?;
     let figures = with_retry(|| sale_stats(&app, caller, &showtime, cached_event.as_deref(), &status)).await?;
     // If this fails, only the curve of admissions is missing.
     let calls = app.get_queue_call_history(id).await.ok().flatten();
     let zone = cached_event.as_deref().and_then(|cached_event| cached_event.zone(showtime.info.venue));
-    // If this fails, the page has no curves, but figures and controls.
+    // If this fails, the page omits the chart but keeps its statistics and controls.
     let course = build_sales_chart(&app, &showtime, &status, &figures, calls.as_ref(), zone).await.ok().flatten();
     let venue = (showtime.layout.index.seat_count() > 0).then(|| showtime.info.venue.to_string());
     let let_in = calls.map_or(0, |calls| calls.in_last_minute(app.clock.now()));
@@ -139,14 +139,14 @@ async fn render_page(
     visit.render(status, &view, settings).await
 }
 
-/// Whether a sale was opened early and can wait for its opening again, and for which time: see [`AwaitOpening`].
+/// If a sale was opened early and can return to waiting, returns its scheduled opening time. See [`AwaitOpening`].
 fn restorable_opening(view: &ShowtimeView, now: Timestamp) -> Option<Option<Timestamp>> {
     let is_open = matches!(view.state, QueueState::Open | QueueState::Paused);
     let opens_at = view.sale.opens_at;
     (is_open && view.sale.method != Method::Draw && opens_at.is_none_or(|at| at > now)).then_some(opens_at)
 }
 
-/// The last change, from the address that [`done`] wrote.
+/// Parses the last change from the URL that [`redirect_with_undo`] built.
 fn undo(query: &Query) -> Option<Undo> {
     let number = |name| query.parsed(name).ok().flatten();
     match query.text("did")? {
@@ -168,7 +168,7 @@ fn parse_queue_action(name: &str) -> Option<QueueAction> {
 /// Redirects to the page, which offers to undo the change.
 fn redirect_with_undo(visit: Visit, form: &Form, id: ShowtimeId, index: u64, undo: &[(&str, &str)]) -> Result<Response, Problem> {
     let mut path = path_of(id);
-    // An undone change is not offered for undoing again.
+    // An undo cannot itself be undone.
     if form.text("undo").is_empty() && !undo.is_empty() {
         path = format!("{path}?{}", form_urlencoded::Serializer::new(String::new()).extend_pairs(undo).finish());
     }
@@ -195,7 +195,7 @@ pub(crate) async fn control_queue(
     let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
     let before = with_retry(|| showtime.status_now()).await?.view.state;
     if !is_action_current(&form, given, before) {
-        // A colleague has ended the sale, or opened it: this order was meant for another state.
+        // Another user has closed or opened the sale, so this action was meant for a different state.
         return render_page(id, caller, visit, Extras { conflicts: Some((Vec::new(), &form)), ..Extras::default() }).await;
     }
     match with_retry(|| app.control_queue(caller, id, &form.key, queue_control.clone())).await {
@@ -253,7 +253,7 @@ pub(crate) async fn set_queue_message(
     form: Form,
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
-    // Forms send a line break as two characters.
+    // Browsers submit line breaks as CRLF.
     let text = form.text("text").replace("\r\n", "\n");
     let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
     let view = with_retry(|| showtime.status_now()).await?.view;

@@ -1,4 +1,4 @@
-//! The figures that help to decide: those of one showtime, and those of several side by side.
+//! Demand statistics: the conversion funnel of one showtime, and a comparison of several.
 
 use crate::services::{COMPARED_MAX, AppState, DemandReport};
 use crate::http::extract::Id;
@@ -14,12 +14,12 @@ use vestibule_engine::{Demand, OrganisationId, QueueState, ShowtimeId, Timestamp
 use vestibule_web::View;
 use vestibule_web::views::{Comparison, ShowtimeListPage, FunnelStep, ShowChoice, ShowtimeStatsView};
 
-/// How many events, and how many of their showtimes, can be chosen from: those nearest to today.
+/// Maximum numbers of events and showtimes offered for comparison. The showtimes nearest to today are offered.
 const EVENTS_MAX: u32 = 100;
 const CHOICES_MAX: usize = 200;
-/// How many are compared before any are chosen.
+/// How many showtimes are compared by default.
 const DEFAULT_COMPARED: usize = 5;
-/// How many showtimes are asked at once.
+/// How many showtimes are queried concurrently.
 const CONCURRENCY: usize = 4;
 
 /// `GET /organiser/showtimes/{id}/figures`
@@ -34,7 +34,8 @@ pub(crate) async fn show_one(Id(id): Id<ShowtimeId>, caller: Caller, mut visit: 
     render_page(visit, found.showtime.info.organisation).await
 }
 
-/// `GET /organiser/figures`, with `show` for each showtime. One that gives no answer is named, and the others are shown.
+/// `GET /organiser/figures`, with one `show` parameter per showtime. If a showtime is unavailable, the page shows the
+/// others and is marked as incomplete.
 pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): RawQuery) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let organisation = caller.organiser()?.organisation()?;
@@ -66,13 +67,13 @@ pub(crate) async fn compare(caller: Caller, mut visit: Visit, RawQuery(query): R
     render_page(visit, organisation).await
 }
 
-/// The details choose the page.
+/// The template is selected by `visit.details`, not by the view.
 async fn render_page(visit: Visit, organisation: OrganisationId) -> Result<Response, Problem> {
     let settings = FrameSettings { heading: visit.app.organisation_name(organisation).await, ..FrameSettings::default() };
     visit.render(StatusCode::OK, &View::Evenings(ShowtimeListPage::default()), settings).await
 }
 
-/// The showtimes of a house, past and coming, the nearest to today first.
+/// Lists an organisation's past and upcoming showtimes, nearest to today first.
 async fn choices(app: &AppState, organisation: OrganisationId) -> Result<Vec<(ShowtimeId, ShowChoice)>, Problem> {
     let mut all = Vec::new();
     for event in app.list_organisation_events(organisation, None, EVENTS_MAX).await?.0 {
@@ -118,7 +119,7 @@ async fn demand_stats(found: &DemandReport) -> ShowtimeStatsView {
     }
 }
 
-/// Rounded, but 100 only for all.
+/// A rounded percentage that reaches 100 only if `part` equals `all`.
 fn percent(part: u64, all: u64) -> u64 {
     let rounded = (part * 100 + all / 2).checked_div(all).unwrap_or(0);
     if part < all { rounded.min(99) } else { rounded }

@@ -1,6 +1,6 @@
-//! Two people may change the same thing. So a form has a short hash of each field as its page showed it. If somebody
-//! else has saved a field since, the page is shown again with their change, and keeps what was typed. Nothing is saved
-//! until the form is sent again.
+//! Optimistic concurrency control for forms. A form carries a short hash of each field's original value. If another
+//! user has since saved a field, the page is shown again with both that change and the submitted values. Nothing is
+//! saved until the form is resubmitted.
 
 use crate::common::idempotency::digest;
 use crate::pages::form::Form;
@@ -8,13 +8,13 @@ use std::collections::BTreeMap;
 use vestibule_api::hex::hex;
 use vestibule_web::views::SavedField;
 
-/// A field of a form, as it is saved now.
+/// A form field with its currently saved value.
 pub(super) struct Field {
     name: String,
     value: String,
-    /// What the field belongs to, if several have this name: the category of a price.
+    /// Distinguishes fields of the same kind, such as the category of a price.
     group: Option<String>,
-    /// How people read the value.
+    /// The value formatted for display.
     shown: String,
 }
 
@@ -23,7 +23,7 @@ impl Field {
         Self { name: name.to_owned(), value: value.to_owned(), group: None, shown: value.to_owned() }
     }
 
-    /// A time in the format of form fields, or several, one a line.
+    /// A field with one or more times in form input format, one per line.
     pub(super) fn time(name: &str, value: &str) -> Self {
         Self { shown: value.replace('T', " ").replace('\n', ", "), ..Self::new(name, value) }
     }
@@ -53,13 +53,13 @@ pub(super) fn field_fingerprints(fields: &[Field]) -> String {
     marks.collect::<Vec<_>>().join(" ")
 }
 
-/// What others have saved since the page of this form was opened. Fields that were not edited there get the saved
-/// values.
+/// Returns the changes that other users saved after the page was loaded. Form fields that were not edited take the
+/// saved values.
 pub(super) fn merge_concurrent_changes(fields: Vec<Field>, form: &mut Form) -> Vec<SavedField> {
     let seen = form.text("seen").to_owned();
     let marks: BTreeMap<&str, &str> = seen.split(' ').filter_map(|word| word.split_once(':')).collect();
     if marks.is_empty() {
-        // The page is of an older version.
+        // The page was rendered by an older version.
         return Vec::new();
     }
     let mut conflicts = Vec::new();
@@ -73,7 +73,7 @@ pub(super) fn merge_concurrent_changes(fields: Vec<Field>, form: &mut Form) -> V
         if mark == now || typed == field.value {
             continue;
         }
-        // A value that was typed for another group does not count, such as a price for a category of another venue.
+        // Discard a value entered for a different group, such as a price for another venue's category.
         if mark == field.fingerprint(&typed) || mark.get(..8) != now.get(..8) {
             let several = field.name == "date";
             let values = if several { field.value.split('\n').map(str::to_owned).collect() } else { vec![field.value] };

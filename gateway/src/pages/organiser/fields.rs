@@ -8,12 +8,12 @@ use vestibule_web::views::PlannerFieldError;
 /// Errors by field.
 pub(super) type FieldErrors = BTreeMap<String, PlannerFieldError>;
 
-/// The value of a field: as typed, or else as saved.
+/// The submitted value of a field, or the saved value if no form was submitted.
 pub(super) fn submitted_or_saved(form: Option<&Form>, name: &str, kept: impl FnOnce() -> String) -> String {
     form.map_or_else(kept, |form| form.text(name).to_owned())
 }
 
-/// A whole number from a form, within bounds.
+/// Parses an integer in `1..=max`. On failure, records a field error and returns 1.
 pub(super) fn parse_number_field(form: &Form, name: &str, max: u32, wrong: &mut FieldErrors) -> u32 {
     match whole(form.text(name)).filter(|number| (1..=max).contains(number)) {
         Some(number) => number,

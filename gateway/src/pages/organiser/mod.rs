@@ -1,13 +1,14 @@
-//! The pages of organisers. They show an organiser's own house, and nothing of others.
+//! The back office pages. Organisers see only their own organisation's data.
 //!
-//! `sign_in`: from a link to a session. `evenings`: the list of showtimes. `planner`: a new sale, step by step.
-//! `console`: one showtime while it sells, with its `course` over time. `orders`: finds orders, and `order`: shows one
-//! of them, with the `question` before a refund. `report`: sales and guests. `seats`: blocked seats. `terms`: the
-//! settings of a sale that can be changed later. `seen`: tells of changes that somebody else has made meanwhile.
-//! `change`: moves, reprices or cancels a showtime, and `about`: what buyers read of it; both send only what was `edited`.
-//! `called_off`: where pages lead after a cancellation. `demand`: how far buyers got and how fast shows sold.
-//! `money`: the ledger, and what staff book. `order_books`: the money of one order. `transfer_terms`: how long orders wait.
-//! `post`: mail and webhooks.
+//! - `sign_in` exchanges a link for a session. `showtimes` is the start page, and `planner` the wizard for a new sale.
+//! - Running a sale: `console` with its `sales_chart`, `seats` (blocked seats), `terms` (settings) and `transfer_terms`
+//!   (bank transfer deadlines).
+//! - Changing a showtime: `change` (reschedule, reprice, cancel), `about` (public profiles) and `cancelled`
+//!   (redirects).
+//! - Orders: `orders` (search), `order`, `order_transactions` and `refund_confirmation`.
+//! - Reporting: `report` (sales and guest list), `demand` and `finance` (ledger and manual bookings).
+//! - `notifications` manages emails and webhooks.
+//! - `edit_conflicts` and `edited_fields` handle concurrent edits.
 
 pub(super) mod about;
 mod cancelled;

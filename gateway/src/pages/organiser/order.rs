@@ -1,4 +1,4 @@
-//! One order, for organisers who help its buyer: its history, refunds, another address, a link to the tickets.
+//! The back office page of one order: history, refunds, changing the email address, and the ticket link.
 
 use super::edited_fields::RejectedForm;
 use super::order_transactions::transactions_view;
@@ -26,7 +26,7 @@ use vestibule_web::views::{
     OrderHistoryEvent, FieldProblem, OrderHistoryEntry, OrganiserOrder, Moment, OrderNoteView, OrderDone, SavedField, TicketLink, FormField,
 };
 
-/// How many entries of the audit log the page of an order shows, and how long it waits for them.
+/// Maximum number of audit log entries on an order's page, and the timeout for loading them.
 const AUDIT_ENTRIES_MAX: u32 = 50;
 const AUDIT_ENTRIES_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(1);
 
@@ -34,21 +34,21 @@ pub(super) fn path_of(id: OrderId) -> String {
     format!("/organiser/orders/{id}")
 }
 
-/// What a page shows besides the order itself.
+/// The result of the last form submission, shown alongside the order.
 #[derive(Default)]
 pub(super) struct Extras<'a> {
     done: Option<OrderDone>,
     link: Option<TicketLink>,
-    /// Address and name as they were typed, if they were not saved.
+    /// The submitted email address and name, if they were not saved.
     typed: Option<(String, String)>,
-    /// What somebody else has changed since the page was opened.
+    /// Changes that another user saved after the page was loaded.
     conflicts: Option<Vec<SavedField>>,
     /// Whether something was refunded since the page was opened.
     is_outdated: bool,
     refused: Option<Problem>,
-    /// A form that books money, if it was refused.
+    /// A manual booking form that was rejected.
     rejected_booking: Option<RejectedForm<'a>>,
-    /// What has become of such a form: the end of the id of a text that begins with `book-done-`.
+    /// The result of a manual booking, as the suffix of a `book-done-` Fluent key.
     booked: Option<&'a str>,
 }
 
@@ -83,7 +83,7 @@ pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
         refused = Some(Problem::new(Code::NothingChosen, "no seat was ticked"));
     }
     if refused.is_none() && form.text("sure").is_empty() {
-        // Places of an area have no names, so only the amount tells that a colleague was faster.
+        // Standing places have no ids, so only the remaining amount reveals a concurrent refund.
         let (here, _) = with_retry(|| app.get_organisation_order(caller, id)).await?;
         if form.parsed::<i64>("left").is_some_and(|seen| left_of(&here.order).amount < seen) {
             return render_order(id, caller, visit, Extras { is_outdated: true, ..Extras::default() }).await;
@@ -94,7 +94,7 @@ pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
             Err(problem) => render_order(id, caller, visit, Extras { refused: Some(problem), ..Extras::default() }).await,
         };
     }
-    // Each part is a refund of its own. If one is refused, the earlier ones stay, and the page shows it.
+    // Each part is a separate refund. If one is refused, the earlier ones remain in effect and appear on the page.
     for (number, part) in parts.into_iter().enumerate() {
         let key = form.key.step(&number.to_string());
         let refund = || app.refund_order(caller, id, part.clone(), keeps_places, form.text("reason").to_owned(), &key);
@@ -157,8 +157,8 @@ pub(crate) async fn change_buyer(
     }
 }
 
-/// `POST /organiser/orders/{order}/link`: with `renew`, replaces the link to the tickets. Without, shows a link with which
-/// the buyer goes on with an unpaid order on another device.
+/// `POST /organiser/orders/{order}/link`: with `renew`, replaces the ticket link. Otherwise shows a link that lets the
+/// buyer continue an unpaid order on another device.
 pub(crate) async fn link(Id(id): Id<OrderId>, caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     if !form.text("renew").is_empty() {
@@ -179,7 +179,7 @@ pub(crate) async fn resend(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
     }
 }
 
-/// What the mail server said, unless the order has had another address or another mail since.
+/// The reason for the last email bounce, unless the address was changed or the email was resent afterwards.
 fn last_bounce(notes: &[OrderNote], email: &str) -> Option<String> {
     let is_former = |address: &str| {
         let was = |note: &OrderNote| matches!(&note.change, OrderChanged::Readdressed { from } if from.eq_ignore_ascii_case(address));
@@ -221,7 +221,7 @@ pub(super) async fn render_order(
     let at = |at: Timestamp| moment(at, zone.as_deref());
     let returned = format_places(&refunded, &showtime.layout);
     let mut history = order_history(&order, returned, &at);
-    // A part payment counts as owed until the rest has come.
+    // A partial payment counts as a refund due until the rest arrives, so hide that entry.
     history.retain(|happened| found.transfer.is_none() || !matches!(happened.what, OrderHistoryEvent::Due { .. }));
     let is_unbooked = extras.rejected_booking.is_some();
     visit.details.office.books = Some(transactions_view(&found, zone.as_deref(), extras.rejected_booking, extras.booked));
@@ -254,7 +254,7 @@ pub(super) async fn render_order(
     let notice = extras.refused.as_ref().filter(|_| !is_beside).and_then(error_notice);
     visit.details.seen = field_fingerprints(&fields(&order.email, name.as_deref()));
     visit.details.theirs = extras.conflicts;
-    // An order can be seen while the directory, which keeps the log, does not answer.
+    // The page must work while the directory, which stores the audit log, is unavailable.
     let audit_entries = app.list_audit_entries(showtime.info.organisation, None, Some(id.to_string()), AUDIT_ENTRIES_MAX);
     if let Ok(Ok(audit_entries)) = tokio::time::timeout(AUDIT_ENTRIES_TIMEOUT, audit_entries).await {
         visit.details.deeds = audit_entries.into_iter().rev().map(|(_, audit_entry)| audit_log::row(audit_entry, zone.as_deref())).collect();
@@ -294,13 +294,13 @@ pub(super) async fn render_order(
     visit.render(status, &View::HouseOrder(view), settings).await
 }
 
-/// What can still be refunded; `None` if the order is not paid, or has nothing left.
+/// The refundable amount; `None` if the order is unpaid or has no places left.
 fn refundable_amount(order: &OrderView) -> Option<Money> {
     let has_places = order.places != Places::default();
     (order.state == OrderState::Completed && has_places).then(|| left_of(order))
 }
 
-/// A note, and its place in the history: before the money that it has sent back, and after the purchase.
+/// Converts a note and positions it in the history: after the purchase, and before any refund that it caused.
 fn note_view(note: OrderNote, history: &[OrderHistoryEntry], at: &dyn Fn(Timestamp) -> Moment) -> Option<OrderNoteView> {
     let (what, amount, text) = match note.change {
         OrderChanged::Refunded { amount, reason } => ("refunded", Some(money(amount)), reason),

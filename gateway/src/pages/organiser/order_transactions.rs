@@ -1,4 +1,4 @@
-//! The money of one order, as its house sees it.
+//! The payments and refunds of one order, as shown to staff.
 
 use super::edited_fields::{RejectedForm, form_state};
 use super::planner::prices::format_amount;
@@ -15,13 +15,13 @@ pub(super) fn order_id_and_number(order: OrderId) -> (String, String) {
     (order.to_string(), order_number(order))
 }
 
-/// How much was booked. Forms send it back, so that two colleagues do not book the same money.
+/// A fingerprint of the amounts booked so far. Forms submit it, so that two users cannot book the same payment twice.
 pub(super) fn booking_fingerprint(found: &OrderPaymentStatus) -> String {
     let order = &found.view.order;
     format!("{}-{}-{}", order.captured.amount, order.refunded.amount, order.foreign.len())
 }
 
-/// What the house can book as paid back.
+/// The amount that staff can record as refunded manually.
 pub(super) fn outstanding_refund(found: &OrderPaymentStatus) -> Option<Money> {
     match found.repayment? {
         NextRefundStatus::Manual(amount) => Some(amount),

@@ -1,4 +1,4 @@
-//! The orders of a house: searched by what buyers say on the phone, and refunded several at once.
+//! Order search for the box office, and bulk refunds.
 
 use super::refund_confirmation::{render_refund_confirmation, empty_row, refund_row};
 use crate::services::{AppState, OrderWithShowtime, OrderSearch, RefundSelection, format_places};
@@ -23,18 +23,18 @@ use vestibule_web::views::{FoundOrder, FoundOrders, Outcome, Search, OrderStatus
 
 /// The number of orders on a page.
 const PAGE_LEN: u32 = 50;
-/// The most orders that are refunded at once.
+/// Maximum number of orders in one bulk refund.
 const TICKED_MAX: usize = 500;
 /// How many refunds run at the same time.
 const CONCURRENCY: usize = 4;
 
-/// What a page shows besides the orders that are found.
+/// The pagination cursor, selection and refund results to show with the search results.
 #[derive(Default)]
 struct Extras {
     cursor: Option<String>,
-    /// On this page and on earlier ones.
+    /// The orders selected on this page and earlier ones.
     ticked: Vec<OrderId>,
-    /// Whether all of this page are ticked as well.
+    /// Whether to also select all orders on this page.
     ticks_all: bool,
     outcomes: Vec<Outcome>,
     refused: Option<Problem>,
@@ -48,8 +48,8 @@ pub(crate) async fn list(caller: Caller, visit: Visit, query: Query) -> Result<R
     render_page(caller, visit, search, Extras { cursor, ..Extras::default() }).await
 }
 
-/// `POST /organiser/orders/refunds`: asks for confirmation first. Then each order is refunded by itself, and has its
-/// own result. The buttons that tick all, untick all and show more send the same form, so that no tick is lost.
+/// `POST /organiser/orders/refunds`: asks for confirmation, then refunds each order separately and reports each result.
+/// The buttons to select all, clear and show more submit the same form, which preserves the selection.
 pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let typed = |name: &str| form.text(name).to_owned();
@@ -97,7 +97,7 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
     render_page(caller, visit, search, Extras { outcomes, ..Extras::default() }).await
 }
 
-/// The address of this list.
+/// The URL of this search.
 fn list_path(search: &Search, cursor: Option<&str>) -> String {
     let pairs = [("q", &*search.q), ("showtime", &search.showtime), ("state", &search.state)];
     let pairs = pairs.into_iter().chain(cursor.map(|cursor| ("cursor", cursor))).filter(|(_, value)| !value.is_empty());
@@ -183,7 +183,7 @@ async fn row(app: &AppState, here: &OrderWithShowtime) -> FoundOrder {
 pub(super) fn order_status_view(order: &OrderView) -> OrderStatusView {
     match order.state {
         OrderState::PendingPayment => OrderStatusView::ToPay,
-        // What was paid too much and goes back is no refund of the order.
+        // Refunding an overpayment does not make the order partially refunded.
         OrderState::Completed if crate::services::left_of(order).amount < order.total.amount => OrderStatusView::PartBack,
         OrderState::Completed => OrderStatusView::Paid,
         OrderState::Canceled => OrderStatusView::Canceled,

@@ -1,4 +1,4 @@
-//! Asks for confirmation before a refund, since money that was sent cannot be fetched back.
+//! The confirmation page for refunds, which cannot be undone.
 
 use crate::services::{AppState, OrderWithShowtime, RefundPreview, format_places};
 use crate::http::problem::Problem;
@@ -13,7 +13,7 @@ use vestibule_engine::Places;
 use vestibule_web::View;
 use vestibule_web::views::{Money, RefundQuestion, RefundRow};
 
-/// Shows what would be refunded, and asks. The confirmation is the same form again, with the field `sure`.
+/// Shows what would be refunded. Confirming resubmits the same form with the field `sure`.
 pub(super) async fn render_refund_confirmation(
     caller: Caller,
     mut visit: Visit,
@@ -43,12 +43,12 @@ fn total(rows: &[RefundRow]) -> Option<Money> {
     })
 }
 
-/// The refund of one order.
+/// The row for one order's refund.
 pub(super) async fn refund_row(app: &AppState, plan: RefundPreview) -> RefundRow {
     row(app, &plan.loaded, &plan.places, Some(money(plan.amount))).await
 }
 
-/// An order of which nothing can be refunded.
+/// The row for an order with nothing to refund.
 pub(super) async fn empty_row(app: &AppState, here: &OrderWithShowtime) -> RefundRow {
     row(app, here, &here.order.places, None).await
 }

@@ -1,4 +1,4 @@
-//! The sales of a showtime by category, day and channel; and its guest list, to be printed for the door.
+//! A showtime's sales report by category, day and channel, and its printable guest list.
 
 use super::seat_plan;
 use super::seats::area_places;
@@ -15,7 +15,7 @@ use vestibule_engine::{BlockView, PLAN_BLOCK_REASON, ShowtimeId, Timestamp};
 use vestibule_web::View;
 use vestibule_web::views::{RevenueRow, RevenueTables, Guest, GuestList, GuestMarks, HeldSeats, Moment, SalesReport, SoldBy};
 
-/// The most orders on a printed guest list. The file for spreadsheets has more.
+/// Maximum number of orders on a printed guest list. The spreadsheet export holds more.
 const PRINTED_MAX: usize = 10_000;
 
 /// `GET /organiser/showtimes/{id}/report`
@@ -29,7 +29,7 @@ pub(crate) async fn show_sales(Id(id): Id<ShowtimeId>, caller: Caller, mut visit
     visit.add_schedule_change(&showtime, cached_event.as_deref());
     visit.details.books = Some(app.file_pool.run(move || sales_breakdown(&movements)).await?);
     let view = SalesReport {
-        // The books take their place.
+        // Superseded by `details.books`.
         categories: Vec::new(),
         days: Vec::new(),
         channels: Vec::new(),
@@ -102,7 +102,7 @@ fn guest_list(ShowtimeGuestList { showtime, cached_event, list, is_complete: is_
     }
 }
 
-/// What the door looks for in each line of the list.
+/// The parts of each row that are highlighted for door staff: the last name and any wheelchair spaces.
 fn guest_highlights(guests: &ShowtimeGuestList) -> Vec<GuestMarks> {
     let wheelchairs = wheelchair_spaces(&guests.showtime.layout);
     let marks = guests.list.iter().take(PRINTED_MAX).map(|guest| {
@@ -115,7 +115,7 @@ fn guest_highlights(guests: &ShowtimeGuestList) -> Vec<GuestMarks> {
     marks.collect()
 }
 
-/// The seats that organisers hold for somebody, by name. They come without an order.
+/// Seats that organisers have blocked for named guests, sorted by name. These seats have no order.
 fn reserved_seats(mut blocks: Vec<BlockView>, guests: &ShowtimeGuestList) -> Vec<HeldSeats> {
     blocks.retain(|block| ![PLAN_BLOCK_REASON, SOLD_BEFORE].contains(&block.reason.as_str()));
     blocks.sort_by_cached_key(|block| vestibule_engine::plain(&block.reason));

@@ -1,4 +1,4 @@
-//! The curves of a sale: how much was sold and how many were admitted over time, and when everything will be sold.
+//! The sales chart: seats sold and buyers admitted over time, with a sell-out forecast.
 
 use crate::services::AppState;
 use crate::http::problem::Problem;
@@ -12,14 +12,14 @@ use vestibule_web::views::{SalesChart, SaleStatsView, SaleState};
 const POINTS: u64 = 48;
 /// The shortest time that a curve shows: a quarter of an hour, in milliseconds.
 const SPAN_MIN: u64 = 15 * 60 * 1_000;
-/// If a sale was opened by hand, its first order is searched for in this many milliseconds: four weeks.
+/// How far back to search for the first order of a manually opened sale: four weeks, in milliseconds.
 const MANUAL_OPENING_LOOKBACK: u64 = 28 * DAY;
-/// Milliseconds of a day.
+/// One day in milliseconds.
 const DAY: u64 = 24 * 60 * 60 * 1_000;
 /// The speed of the sale is measured over the last quarter of the curve.
 const RATE_WINDOW_POINTS: usize = 12;
 
-/// The curves of a sale; `None` before it opens.
+/// Builds the chart; `None` before the sale opens.
 pub(super) async fn build_sales_chart(
     app: &AppState,
     showtime: &Arc<Showtime>,
@@ -34,7 +34,7 @@ pub(super) async fn build_sales_chart(
     }
     let until = sale.closes_at.map_or(now, |closes_at| closes_at.min(now));
     let latest = until.0.saturating_sub(SPAN_MIN);
-    // The record of calls begins when the line opens, or later if the group was on an older level then.
+    // The admission history starts when the queue opens, or later if the group was then on an older level.
     let opened_at = calls.map(|calls| calls.since).into_iter().chain(sale.opens_at).min();
     let mut from = opened_at.map_or(until.0.saturating_sub(MANUAL_OPENING_LOOKBACK), |opened_at| opened_at.0).min(latest);
     let (mut sold, mut step) = sold_between(app, showtime, from, until.0).await?;
@@ -54,7 +54,7 @@ pub(super) async fn build_sales_chart(
         *count = sum;
         sum += since;
     }
-    // The last point is now: it has everything.
+    // The last point is the present, so it includes all sales.
     if let Some(last) = sold.last_mut() {
         *last = sum;
     }
@@ -86,7 +86,7 @@ async fn sold_between(app: &AppState, showtime: &Showtime, from: u64, until: u64
     Ok((sold, step))
 }
 
-/// In how many milliseconds everything will be sold, at the recent speed.
+/// Milliseconds until the sale sells out at its recent rate.
 fn millis_until_sold_out(sold: &[u64], step: u32, figures: &SaleStatsView) -> Option<u64> {
     let (last, before) = (*sold.last()?, *sold.get(sold.len().checked_sub(RATE_WINDOW_POINTS + 1)?)?);
     let left = figures.seats.saturating_sub(figures.sold + figures.blocked);

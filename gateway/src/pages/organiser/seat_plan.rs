@@ -1,5 +1,4 @@
-//! The seats of a venue as a drawing for printers. All seats in one state are one path, which keeps the page of a
-//! stadium short.
+//! A printable seat map. All seats in one state share one SVG path, which keeps the page small even for a stadium.
 
 use crate::cache::Layout;
 use std::fmt::Write;
@@ -8,7 +7,7 @@ use vestibule_web::views::{VenuePlanView, PlanText};
 
 /// The distance between two seats, in units of the drawing.
 const PITCH: f64 = 10.0;
-/// Sold, free, and all others.
+/// The seat states that get their own path. All other states share a third.
 const SOLD: u8 = 2;
 const FREE: u8 = 0;
 

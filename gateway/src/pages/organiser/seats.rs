@@ -31,32 +31,32 @@ fn path_of(id: ShowtimeId) -> String {
     format!("/organiser/showtimes/{id}/seats")
 }
 
-/// What a page shows besides the blocks.
+/// The result of the last form submission, shown alongside the blocks.
 #[derive(Default)]
 struct Extras {
     done: Option<SeatsDone>,
     code: Option<IssuedChannelCode>,
-    /// The channel of that code.
+    /// The channel that `code` unlocks.
     code_for: String,
-    /// Whether a code was asked for without a name that it can have.
+    /// Whether a code was requested without a usable channel name.
     lacks_name: bool,
     typed: SeatsTyped,
     refused: Option<Problem>,
     changed: BlocksChanged,
     /// Blocks that somebody else has changed since the page was opened.
     conflicts: Option<Vec<SavedField>>,
-    /// Blocks that have some of the seats that are to be kept back.
+    /// Existing blocks that contain some of the seats to be blocked.
     overlaps: Vec<BlockView>,
 }
 
-/// A short hash of a block. The page has those of all blocks that it shows.
+/// A short hash of a block. The page embeds one for each block, to detect concurrent edits.
 fn block_fingerprint(block: &BlockView) -> String {
     let seats: Vec<String> = block.seats.iter().map(|seat| seat.0.to_string()).collect();
     short_hash(&format!("{}\n{}\n{}", block.reason, block.channel.as_deref().unwrap_or_default(), seats.join(" ")))
 }
 
-/// The blocks of these seats that the page of a form did not show, because somebody else has made or changed them since.
-/// One that is as `wanted` (reason and channel) does not count: then the form was sent twice.
+/// Finds blocks of these seats that another user created or changed after the page was loaded. A block that matches
+/// `wanted` (reason and channel) is ignored, because it comes from a duplicate submission.
 async fn find_conflicting_blocks(
     app: &AppState,
     caller: Caller,
@@ -66,7 +66,7 @@ async fn find_conflicting_blocks(
 ) -> Result<Option<Vec<SavedField>>, Problem> {
     let seen: Vec<&str> = form.text("seen").split(' ').collect();
     if seen == [""] {
-        // The page is of an older version.
+        // The page was rendered by an older version.
         return Ok(None);
     }
     let (showtime, blocks) = app.list_seat_blocks(caller, id).await?;
@@ -104,7 +104,7 @@ pub(crate) async fn change(
     let app = visit.app.clone();
     let text = |name: &str| form.text(name).to_owned();
     let written = if form.text("do") == "release" { SeatsDone::Released } else { SeatsDone::Kept };
-    // Seats with a code get a channel that is called like those for whom they are.
+    // Seats with an access code get a channel named after their recipient.
     let wants_code = written == SeatsDone::Kept && !form.text("code").is_empty();
     let named = if wants_code { channel_for(form.text("reason")) } else { text("channel") };
     let channel = Some(named.clone()).filter(|channel| !channel.is_empty());
@@ -146,7 +146,7 @@ pub(crate) async fn change(
     match with_retry(change).await {
         Ok(Ok(changed)) if written == SeatsDone::Kept && channel.is_some() => {
             let (_, showtime) = with_retry(|| app.get_own_showtime(caller, id)).await?;
-            // Without a code the seats are held all the same, and their block has a button that asks again.
+            // If creating the code fails, the seats stay blocked and the block shows a retry button.
             let code = with_retry(|| app.create_channel_code(&showtime, &named, None)).await.ok();
             let extras =
                 Extras { done: Some(written), changed: changed.value, code, code_for: named.clone(), ..Extras::default() };
@@ -161,7 +161,7 @@ pub(crate) async fn change(
     }
 }
 
-/// The name of the channel for somebody: as much of theirs as a code can carry.
+/// Derives a channel name from a recipient's name, truncated to fit into a code.
 fn channel_for(name: &str) -> String {
     let name = (0..=CHANNEL_LEN_MAX).rev().find_map(|len| name.get(..len)).unwrap_or_default();
     name.trim_matches(|letter: char| letter == '-' || letter.is_whitespace()).to_owned()
@@ -197,7 +197,7 @@ pub(crate) async fn release(
     }
 }
 
-/// `POST /organiser/showtimes/{id}/seats/code`: the page with a code that opens a channel.
+/// `POST /organiser/showtimes/{id}/seats/code`: creates and shows an access code for a channel.
 pub(crate) async fn create_code(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
@@ -215,8 +215,8 @@ pub(crate) async fn create_code(
     }
 }
 
-/// `POST /organiser/showtimes/{id}/seats/area`: changes the places of an area. A field that is as the page showed it stays
-/// as a colleague may have made it.
+/// `POST /organiser/showtimes/{id}/seats/area`: changes an area's capacity or blocked places. Unedited fields are not
+/// saved, which preserves concurrent changes.
 pub(crate) async fn resize_area(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
@@ -245,7 +245,7 @@ pub(crate) async fn resize_area(
     match with_retry(size).await {
         Ok(written) => visit.redirect(&format!("{}?did=sized", path_of(id)), Some((id.group(), written.index)), None),
         Err(problem) => {
-            // Fields that were not touched show what counts now.
+            // Unedited fields show their current values.
             let typed = |name| if matches!(read(name), Ok(None)) { String::new() } else { form.text(name).to_owned() };
             let typed = ["area", "capacity", "kept"].map(typed);
             visit.details.is_area_theirs = problem.code() == Code::VersionMismatch;
@@ -256,7 +256,7 @@ pub(crate) async fn resize_area(
     }
 }
 
-/// Says what was done, how to undo it, and which seats could not be kept back.
+/// Shows the result, an undo button, and any seats that could not be blocked.
 async fn render_result(
     id: ShowtimeId,
     caller: Caller,

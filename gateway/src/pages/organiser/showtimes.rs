@@ -1,4 +1,4 @@
-//! The showtimes of a house, and how each sells.
+//! The list of an organisation's showtimes, with their sales statistics.
 
 use super::stats::sale_stats;
 use crate::services::{AppState, Draft};
@@ -20,7 +20,7 @@ use vestibule_web::views::{DraftRow, ShowtimeListRow, ShowtimeListPage};
 const EVENTS_MAX: u32 = 50;
 /// How many showtimes are on a page of the list.
 const SHOWTIMES_MAX: usize = 200;
-/// How many showtimes are asked for their figures at once.
+/// How many showtimes are queried for statistics concurrently.
 const CONCURRENCY: usize = 8;
 
 /// `GET /organiser`. With `?drafts=1` it lists the drafts.
@@ -78,7 +78,7 @@ async fn draft_rows(app: &AppState, caller: Caller, drafts: Vec<Draft>) -> Resul
     for draft in drafts {
         let zone = draft.outline.effective_time_zone(&venues);
         let title = match draft.event {
-            // The cache of events has none that have only drafts.
+            // The event cache omits events that have only drafts.
             Some(event) => {
                 let event = app.find_event(event, Consistency::AppliedMin(0)).await.ok().flatten();
                 event.map(|event| event.details.title).unwrap_or_default()

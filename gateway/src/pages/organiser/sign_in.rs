@@ -1,5 +1,5 @@
-//! From a link to a session. Opening the link changes nothing, since programs open links too to show a preview. The
-//! button uses the link up, on all gateways.
+//! Sign-in links for organisers and operators. A GET changes nothing, because link previewers also open links.
+//! Submitting the form redeems the link, which invalidates it on all gateways.
 
 use crate::common::error::ServiceError;
 use crate::http::problem::Problem;
@@ -45,7 +45,8 @@ pub(crate) async fn redeem_link(Path(code): Path<String>, mut visit: Visit, form
     }
 }
 
-/// `POST /organiser/sign-out`. The session of an account ends too: it would let the next person at this browser back in.
+/// `POST /organiser/sign-out`. Also ends the account session, which would otherwise let the next user of this browser
+/// back in.
 pub(crate) async fn sign_out_organiser(mut visit: Visit, parts: Parts, _: Form) -> Result<Response, Problem> {
     if let Some((caller, _)) = session::organiser(&visit.app, &parts).await? {
         with_retry(|| visit.app.sign_out(caller)).await?;

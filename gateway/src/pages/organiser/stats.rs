@@ -1,4 +1,4 @@
-//! The figures of a sale, as its console and the list of showtimes show them.
+//! Sales statistics for the live dashboard and the showtime list.
 
 use crate::services::AppState;
 use crate::http::problem::Problem;
@@ -9,7 +9,7 @@ use std::sync::Arc;
 use vestibule_engine::{Method, OrderState, QueueState};
 use vestibule_web::views::{SaleStatsView, QueueStatsView, SaleState};
 
-/// The figures of a sale, from its status.
+/// Builds a sale's statistics from its status and report.
 pub(super) async fn sale_stats(
     app: &AppState,
     caller: Caller,

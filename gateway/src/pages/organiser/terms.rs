@@ -27,12 +27,13 @@ use vestibule_web::View;
 use vestibule_web::views::{Fixed, DedicatedGroupView, SaleTerms, SavedField, PlannerFieldError};
 
 const MINUTE: u64 = 60_000;
-/// The most minutes for choosing seats: a day.
+/// Maximum time for choosing seats, in minutes: one day.
 const SESSION_MINUTES_MAX: u32 = 1_440;
-/// The most minutes for paying. Buyers can ask for more time ten times, as WCAG 2.2.1 requires, within a day in all.
+/// Maximum time for paying, in minutes. Buyers can extend it ten times, as WCAG 2.2.1 requires, and the total stays
+/// within a day.
 const HOLD_MINUTES_MAX: u32 = 120;
 const HOLD_PERIODS_MAX: u32 = 11;
-/// The most other dates that get the same limits, and how many are changed at the same time.
+/// Maximum number of other dates to which limits are copied, and how many are updated concurrently.
 const DATES_MAX: usize = 200;
 const CONCURRENCY: usize = 4;
 
@@ -62,15 +63,15 @@ pub(crate) async fn show_terms(
     render_page(id, caller, visit, query.text("done").is_some(), extras).await
 }
 
-/// What a page shows besides the settings, if its form was refused.
+/// The submitted values and errors to show after a rejected form.
 #[derive(Default)]
 struct Extras<'a> {
     form: Option<&'a Form>,
     errors: FieldErrors,
     problem: Option<Problem>,
-    /// What somebody else has changed since the page was opened.
+    /// Changes that another user saved after the page was loaded.
     conflicts: Option<Vec<SavedField>>,
-    /// The form for transfers, if that was refused.
+    /// The bank transfer form, if it was rejected.
     offer: Option<RejectedForm<'a>>,
     is_offer_saved: bool,
 }
@@ -91,7 +92,7 @@ pub(crate) async fn change(
     let mut both = form.clone();
     let conflicts = merge_concurrent_changes(fields(&status, &clock), &mut both);
     let body = parse_sale_patch(&both, &showtime, &status, &clock, app.clock.now(), &mut wrong);
-    // If nothing else was edited, there is nothing to decide.
+    // There is no conflict if this form changes nothing.
     let conflicts = Some(conflicts).filter(|conflicts| !conflicts.is_empty() && !body.is_empty());
     if !wrong.is_empty() || conflicts.is_some() {
         return render_page(id, caller, visit, false, Extras { form: Some(&both), errors: wrong, conflicts, ..Extras::default() }).await;
@@ -116,7 +117,7 @@ pub(crate) async fn change(
     }
 }
 
-/// Gives the limits of a sale to the other dates of its show, if the form asks for it. Those that fail are named.
+/// Copies the sale's limits to the event's other dates if the form requests it. The page lists any dates that fail.
 async fn copy_limits_and_respond(
     showtime: &Showtime,
     caller: Caller,
@@ -153,7 +154,7 @@ fn other_dates(app: &AppState, id: ShowtimeId, cached_event: &CachedEvent) -> Ve
     others.map(|other| other.showtime).take(DATES_MAX).collect()
 }
 
-/// What the page has under "Each buyer".
+/// The settings that the page lists under "Each buyer".
 fn limits_of(sale: &Sale) -> SalePatch {
     let has_queue = matches!(sale.method, Method::Draw | Method::Fifo);
     SalePatch {
@@ -166,7 +167,7 @@ fn limits_of(sale: &Sale) -> SalePatch {
     }
 }
 
-/// `POST /organiser/showtimes/{id}/sale/addresses`: whether the limit for a person holds for each address too.
+/// `POST /organiser/showtimes/{id}/sale/addresses`: sets whether the per-buyer limit also applies per email address.
 pub(crate) async fn set_limit_by_email(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
@@ -180,7 +181,7 @@ pub(crate) async fn set_limit_by_email(
     }
 }
 
-/// `POST /organiser/showtimes/{id}/sale/rush`: whether the sale has a group of the cluster for itself.
+/// `POST /organiser/showtimes/{id}/sale/rush`: sets whether the sale gets a dedicated Raft group.
 pub(crate) async fn set_dedicated_group(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
@@ -209,7 +210,7 @@ fn dedicated_group_view(group: DedicatedGroupStatus, zone: Option<&str>) -> Dedi
     DedicatedGroupView { until: group.until.map(|until| moment(until, zone)), others: group.others, way }
 }
 
-/// `POST /organiser/showtimes/{id}/sale/transfers`: offers transfers, or with `stop` no longer.
+/// `POST /organiser/showtimes/{id}/sale/transfers`: enables bank transfers, or disables them with `stop`.
 pub(crate) async fn offer_transfers(
     Id(id): Id<ShowtimeId>,
     caller: Caller,
@@ -266,7 +267,7 @@ fn parse_sale_patch(
     }
     if let Some(opens) = opens {
         body.insert("opensAt".to_owned(), json!(opens.map(Time)));
-        // People can join as long before the opening as before.
+        // Keep the same interval between the pre-queue and the opening.
         if let (QueueState::Scheduled, Some(joins), Some(old), Some(new)) =
             (status.view.state, sale.prequeue_at, sale.opens_at, opens)
         {
@@ -378,7 +379,7 @@ async fn render_page(
     let (offered, has_account) = with_retry(|| app.get_transfer_terms(caller, id)).await?;
     let transfers = transfer_terms::fields(offered, (&showtime, &clock), offer, is_offer_saved);
     visit.details.office.transfers = Some((transfers, has_account));
-    // The page works without it, during an upgrade for example.
+    // The page still works if this query fails, for example during an upgrade.
     visit.details.office.rush = app.get_dedicated_group(caller, id).await.ok().map(|group| dedicated_group_view(group, zone));
     visit.details.by_address = with_retry(|| app.has_email_limit(id)).await?;
     (visit.details.seen, visit.details.theirs) = (field_fingerprints(&fields(&status, &clock)), conflicts);

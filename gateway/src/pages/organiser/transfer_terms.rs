@@ -1,4 +1,4 @@
-//! The form in which organisers say how long the orders of a sale wait for a transfer.
+//! The form that sets a sale's payment deadline for bank transfers.
 
 use super::edited_fields::{RejectedForm, FieldErrors, form_state};
 use super::planner::local_time::VenueTimeZone;
@@ -9,7 +9,7 @@ use vestibule_engine::{Millis, TRANSFER_DAYS_MAX, Timestamp, TransferTerms};
 use vestibule_web::views::Forms;
 
 const DAY: u64 = 24 * 60 * 60 * 1_000;
-/// What a new form suggests: a week to pay, and two days in which the seats of those who did not can still be sold.
+/// The defaults: a week to pay, ending two days before the show so that unpaid seats can be resold.
 const DEFAULT_DAYS: u32 = 7;
 const DEFAULT_BEFORE_START: u64 = 2 * DAY;
 

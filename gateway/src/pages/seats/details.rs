@@ -1,4 +1,4 @@
-//! What the page of the seats shows besides its view: special seats, limits, and an offer.
+//! Additional template data for seat selection: accessible seats, limits and suggested seats.
 
 use super::preferences::{self, OfferRequest};
 use crate::services::{AppState, SeatOfferReason, SeatPreferences, quantity};
@@ -10,7 +10,7 @@ use vestibule_engine::{Places, SeatId};
 use vestibule_web::View;
 use vestibule_web::views::{OfferReason, SeatDetails, SeatOffer, Seats};
 
-/// The details of a showtime's page. The checkout has only the kinds of its seats.
+/// Builds the seat details of a showtime page. The checkout needs only the seat kinds.
 pub(in crate::pages) async fn details(
     app: &AppState,
     context: &ShowtimeContext,
@@ -51,7 +51,7 @@ pub(in crate::pages) async fn details(
     Ok(details)
 }
 
-/// The offer, and its seats.
+/// Finds seats to suggest. Returns the offer's view and its seats.
 async fn offer(
     app: &AppState,
     context: &ShowtimeContext,

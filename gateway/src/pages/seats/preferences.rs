@@ -1,5 +1,5 @@
-//! A buyer's wishes on their way from page to page. A form has them in its fields, or encoded in `wishes`. The page
-//! that follows it has them in its address.
+//! Carries a buyer's seat preferences between pages. A form has them as separate fields or encoded in `wishes`; the
+//! next page gets them in its query string.
 
 use crate::services::SeatPreferences;
 use crate::http::extract::Query;
@@ -11,10 +11,10 @@ use vestibule_web::views::BestForm;
 /// The number of seats that the form suggests.
 const DEFAULT_QUANTITY: u32 = 2;
 
-/// What a page is to make an offer for: `?offer=`.
+/// The kind of seat suggestion requested with `?offer=`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::pages) enum OfferRequest {
-    /// The wishes in its address.
+    /// Seats that match the preferences in the query string.
     Preferences,
     /// One more seat beside those in the basket.
     OneMore,
@@ -33,12 +33,12 @@ impl OfferRequest {
     }
 }
 
-/// The wishes in the fields of a form.
+/// Parses the preferences from a form's fields.
 pub(in crate::pages) fn from_form(form: &Form) -> SeatPreferences {
     parse_preferences(|name| Some(form.text(if name == "in" { "section" } else { name }).to_owned()))
 }
 
-/// The address of the page that follows a form.
+/// The URL to redirect to after a form.
 pub(in crate::pages) fn path_after(id: ShowtimeId, form: &Form, asked: Option<OfferRequest>) -> String {
     let mut query = form_urlencoded::Serializer::new(carried_preferences(form).map(|wishes| to_query_string(&wishes)).unwrap_or_default());
     query.extend_pairs(asked.map(|asked| ("offer", asked.name())));
@@ -48,7 +48,7 @@ pub(in crate::pages) fn path_after(id: ShowtimeId, form: &Form, asked: Option<Of
     }
 }
 
-/// The search as the page shows it: as it was sent, or else for seats like those in the basket.
+/// Prefills the search form with the submitted preferences, or else to match the seats in the basket.
 pub(super) fn search_form(context: &ShowtimeContext, query: &Query, refused: Option<&Form>, max_seats: u32) -> BestForm {
     let wishes = refused.and_then(carried_preferences).unwrap_or_else(|| from_query(query));
     let held = context.current_hold().map(|hold| &*hold.places.seats).unwrap_or_default();
@@ -66,7 +66,7 @@ pub(super) fn from_query(query: &Query) -> SeatPreferences {
     parse_preferences(|name| query.text(name).map(str::to_owned))
 }
 
-/// As a query. The section is called `in`, since `section` opens the list.
+/// Encodes preferences as a query string. The section is named `in`, because `section` selects the seat list to show.
 pub(super) fn to_query_string(wishes: &SeatPreferences) -> String {
     let mut query = form_urlencoded::Serializer::new(String::new());
     query.extend_pairs((wishes.quantity > 0).then(|| ("quantity", wishes.quantity.to_string())));
@@ -76,7 +76,7 @@ pub(super) fn to_query_string(wishes: &SeatPreferences) -> String {
     query.finish()
 }
 
-/// The wishes that a form takes along, whatever it does.
+/// The preferences that a form carries, regardless of its action.
 fn carried_preferences(form: &Form) -> Option<SeatPreferences> {
     if form.has("do") {
         return Some(from_form(form));

@@ -1,10 +1,10 @@
-//! The final response on a connection must reach a client that may still be sending.
+//! Lingering close: ensures that the final response on a connection reaches a client that is still sending.
 //!
-//! - hyper itself refuses what it cannot read as the head of a request, with a status and no body. [`FinalResponse`]
-//!   replaces that by a problem, like every other refusal.
-//! - If a socket is closed, or an HTTP/2 stream reset, while there is unread input, the client may never see the
-//!   response. So after a response that did not wait for the whole request, the rest of the request is read and
-//!   discarded, within limits: the rest of a head by [`FinalResponse`], of a body by [`DrainedBody`].
+//! - hyper rejects an unparsable request head with a status and no body. [`FinalResponse`] replaces that response with
+//!   a problem, like every other error.
+//! - If a socket is closed or an HTTP/2 stream is reset while input is unread, the client may never see the response.
+//!   After an early response, the rest of the request is therefore drained, within limits: the head by
+//!   [`FinalResponse`], the body by [`DrainedBody`].
 
 use crate::server::edge::Edge;
 use crate::server::header_limits::head_too_large;
@@ -22,16 +22,16 @@ use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::{Sleep, sleep, timeout};
 
-/// The most bytes that are read and discarded.
+/// The maximum number of bytes to drain.
 const DRAIN_LEN_MAX: usize = 64 << 20;
 
-/// A connection that does what the module describes.
+/// A connection wrapper that replaces hyper's empty error responses and drains input before closing.
 pub(crate) struct FinalResponse<Io> {
     io: Io,
     edge: Arc<Edge>,
-    /// The problem that replaces a bare refusal, and how much of it is written. After it the connection ends.
+    /// The replacement response and the number of bytes written so far. The connection closes after this response.
     problem: (Vec<u8>, usize),
-    /// Set once our side has ended: until when the rest of the request is discarded.
+    /// The deadline for draining the request, set once the write side is shut down.
     drain_deadline: Option<Pin<Box<Sleep>>>,
     discarded: usize,
 }
@@ -41,7 +41,7 @@ impl<Io: AsyncRead + AsyncWrite + Unpin> FinalResponse<Io> {
         Self { io, edge, problem: (Vec::new(), 0), drain_deadline: None, discarded: 0 }
     }
 
-    /// If hyper writes a bare refusal, takes it and prepares a problem in its place.
+    /// If `bytes` is one of hyper's empty error responses, queues a problem in its place and returns `true`.
     fn intercept(&mut self, bytes: &[u8]) -> bool {
         let Some(status) = hyper_error_status(bytes) else { return false };
         self.problem = (full_response(&self.edge, status), 0);
@@ -61,7 +61,7 @@ impl<Io: AsyncRead + AsyncWrite + Unpin> FinalResponse<Io> {
     }
 }
 
-/// The status, if hyper itself wrote this response: all of ours have a request id.
+/// Returns the status if hyper generated this error response. The gateway's own responses all have a request id.
 fn hyper_error_status(bytes: &[u8]) -> Option<StatusCode> {
     let code = bytes.strip_prefix(b"HTTP/1.1 ").filter(|rest| rest.starts_with(b"4"))?.get(..3)?;
     let text = std::str::from_utf8(bytes).ok()?;
@@ -69,7 +69,7 @@ fn hyper_error_status(bytes: &[u8]) -> Option<StatusCode> {
     is_bare.then(|| StatusCode::from_bytes(code).ok()).flatten()
 }
 
-/// The problem that replaces a bare refusal.
+/// The problem that replaces hyper's empty error response.
 fn problem(status: StatusCode) -> Problem {
     match status {
         StatusCode::REQUEST_HEADER_FIELDS_TOO_LARGE => head_too_large(),
@@ -77,7 +77,7 @@ fn problem(status: StatusCode) -> Problem {
     }
 }
 
-/// The whole response, as it is sent.
+/// Serialises the complete HTTP/1.1 response.
 fn full_response(edge: &Edge, status: StatusCode) -> Vec<u8> {
     let id = edge.ids.generate();
     let id = id.to_str().unwrap_or_default();

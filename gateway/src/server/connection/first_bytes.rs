@@ -1,7 +1,7 @@
-//! Watches the first bytes of a connection.
+//! Timeout support for HTTP protocol detection.
 //!
-//! HTTP/1 and HTTP/2 are told apart by their first bytes, and hyper waits for those without a limit. This notes when
-//! they have come, and [`serve`](crate::serve) closes a connection on which they do not come in time.
+//! hyper distinguishes HTTP/1 from HTTP/2 by a connection's first bytes, and waits for them indefinitely. This wrapper
+//! records their arrival, so that [`serve`](crate::serve) can close connections that do not send them in time.
 
 use std::io;
 use std::pin::Pin;
@@ -10,13 +10,13 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::task::{Context, Poll};
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 
-/// What every HTTP/2 connection begins with (RFC 9113, 3.4).
+/// The HTTP/2 connection preface (RFC 9113, 3.4).
 const PREFACE: &[u8] = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
-/// A connection that notes when its first bytes have come.
+/// A connection wrapper that records when the protocol is known.
 pub(crate) struct FirstBytes<Io> {
     io: Io,
-    /// How many bytes of the preface have come.
+    /// The number of preface bytes received.
     matched: usize,
     protocol_known: Arc<AtomicBool>,
 }

@@ -1,6 +1,6 @@
-//! Listeners of any kind.
+//! Type-erased listeners.
 //!
-//! Their type is erased at the door. Otherwise the server would be compiled again in each program that serves a gateway.
+//! Without type erasure, the server would be compiled again in every binary that serves a gateway.
 
 use axum::serve::Listener;
 use futures::future::BoxFuture;
@@ -13,7 +13,7 @@ pub(super) trait Io: AsyncRead + AsyncWrite + Unpin + Send {}
 impl<T: AsyncRead + AsyncWrite + Unpin + Send> Io for T {}
 
 pub(super) trait AnyListener: Send {
-    /// The next connection, and from where it comes. Listeners such as those of Unix sockets have no such addresses.
+    /// Accepts a connection and returns its peer address, if any. Unix sockets, for example, have none.
     fn next(&mut self) -> BoxFuture<'_, (Box<dyn Io>, Option<SocketAddr>)>;
 }
 

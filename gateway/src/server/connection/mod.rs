@@ -1,5 +1,4 @@
-//! Serves connections: limits heads, counts and waiting times, drops clients that stop reading, and shuts down
-//! gracefully.
+//! The accept loop: connection and header limits, read and write timeouts, and graceful shutdown.
 
 mod final_response;
 mod first_bytes;
@@ -31,14 +30,14 @@ use tokio::task::JoinSet;
 use tower::Service;
 use write_timeout::with_write_timeout;
 
-/// Requests at once on one HTTP/2 connection.
+/// The maximum number of concurrent requests per HTTP/2 connection.
 const STREAMS_MAX: u32 = 256;
-/// Silent HTTP/2 connections get a ping after this time.
+/// Idle HTTP/2 connections are pinged after this time.
 const KEEP_ALIVE: Duration = Duration::from_secs(20);
 
-/// Serves `gateway` on `listener` until `shutdown` completes. Then it accepts nothing more, tells clients of open
-/// streams to reconnect elsewhere, lets requests under way finish for
-/// [`drain_timeout`](crate::GatewayConfig::drain_timeout), cuts the rest, and returns.
+/// Serves `gateway` on `listener` until `shutdown` completes, then shuts down gracefully: stops accepting, asks stream
+/// clients to reconnect, gives in-flight requests [`drain_timeout`](crate::GatewayConfig::drain_timeout) to finish, and
+/// aborts the rest.
 pub async fn serve<L: Listener>(listener: L, gateway: Gateway, shutdown: impl Future<Output = ()>) {
     let (stop, stopped) = oneshot::channel::<()>();
     let ends = async move {
@@ -48,7 +47,7 @@ pub async fn serve<L: Listener>(listener: L, gateway: Gateway, shutdown: impl Fu
     futures::join!(ends, boxed(Box::new(listener), gateway, stopped));
 }
 
-/// An `async fn` is compiled in the crate that awaits it. Behind this box that is this crate, once.
+/// An `async fn` is compiled in the crate that awaits it. Boxing makes it compile once, in this crate.
 fn boxed(listener: Box<dyn AnyListener>, gateway: Gateway, shutdown: oneshot::Receiver<()>) -> BoxFuture<'static, ()> {
     Box::pin(serve_until(listener, gateway, shutdown))
 }
@@ -58,7 +57,7 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
     let router = gateway.router();
     gateway.load_keys();
     gateway.spawn_drand_fetcher();
-    // It may stop at any point: another gateway goes on from there.
+    // Background tasks may be aborted at any point: another gateway resumes their work.
     let mut background = JoinSet::new();
     let reconciler = gateway.clone();
     background.spawn(async move { reconciler.reconcile_payments().await });
@@ -80,11 +79,11 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
         .timer(TokioTimer::new())
         .max_header_list_size(HTTP2_HEAD_LEN_MAX)
         .max_concurrent_streams(STREAMS_MAX)
-        // A proxy has one connection for many buyers, who may all give up at once.
+        // A proxy multiplexes many buyers over one connection, and they may all cancel at once.
         .max_pending_accept_reset_streams(STREAMS_MAX as usize)
         .keep_alive_interval(KEEP_ALIVE);
     let graceful = GracefulShutdown::new();
-    // Dropping it ends the connections that are still open after `drain_timeout`.
+    // Dropping the set aborts connections that are still open after `drain_timeout`.
     let mut connections = JoinSet::new();
 
     loop {

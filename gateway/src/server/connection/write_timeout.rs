@@ -1,15 +1,14 @@
-//! Ends connections whose clients stop reading.
+//! Write timeout: closes connections whose clients stop reading.
 //!
-//! What a client does not read fills the buffers on the way to it, and then nothing more can be written. hyper waits
-//! for that without a limit, and the connection would keep its place until the gateway stops. So a write that makes no
-//! progress in time fails. A long response that makes progress does not.
+//! Unread data fills the socket buffers and blocks further writes. hyper waits indefinitely, so the connection would
+//! hold its permit until shutdown. The timeout applies only to writes that make no progress, not to long responses.
 
 use std::pin::Pin;
 use std::time::Duration;
 use tokio::io::AsyncWrite;
 use tokio_io_timeout::TimeoutWriter;
 
-/// The same connection, whose writes fail after `limit` without progress.
+/// Wraps `io` so that writes fail after `limit` without progress.
 pub(super) fn with_write_timeout<Io: AsyncWrite>(io: Io, limit: Duration) -> Pin<Box<TimeoutWriter<Io>>> {
     let mut io = TimeoutWriter::new(io);
     io.set_timeout(Some(limit));
@@ -24,10 +23,10 @@ mod tests {
     use tokio::time::{Instant, sleep, timeout};
 
     const LIMIT: Duration = Duration::from_secs(30);
-    /// What a test waits for, if it would wait for ever.
+    /// Bounds a test that would otherwise hang.
     const FOR_EVER: Duration = Duration::from_secs(3_600);
 
-    /// Asserts that this failed when the limit was reached, and not before.
+    /// Asserts that `write` fails when the limit is reached, and no earlier.
     async fn times_out(write: impl Future<Output = io::Result<()>>) {
         let start = Instant::now();
         let error = timeout(FOR_EVER, write).await.expect("the write ends").expect_err("nobody reads");
@@ -41,7 +40,7 @@ mod tests {
         let (mut near, _far) = duplex(16);
         near.write_all(&[0; 16]).await.expect("there is room");
         let mut connection = with_write_timeout(near, LIMIT);
-        // Silence in which there is nothing to write does not count.
+        // Idle time with nothing to write does not count.
         sleep(LIMIT * 2).await;
         times_out(connection.write_all(&[0; 16])).await;
     }

@@ -1,28 +1,28 @@
-//! How much of its quota each address, or subject, has spent.
+//! A rate limiter based on the generic cell rate algorithm (GCRA), keyed by address or subject.
 //!
-//! An address regains its quota evenly, so one number says all: the time at which it will be whole again (the algorithm
-//! is known as GCRA). Once that has passed, the address can be forgotten. Most people send little, and are forgotten
-//! within milliseconds: so a fixed table is enough for any crowd. If it is full, whoever has spent least is forgotten.
+//! A quota refills at a constant rate, so the only state per key is the time at which the quota is full again. After
+//! that the entry can be dropped. Most entries expire within milliseconds, so a fixed-size table suffices for any
+//! number of clients. When a set is full, the entry that has used the least quota is evicted.
 
 use parking_lot::Mutex;
 use std::net::IpAddr;
 use std::time::Duration;
 use tokio::time::Instant;
 
-/// Nobody has to wait longer for a quota that was overdrawn.
+/// The maximum wait for an overdrawn quota.
 const DEBT_MAX: Duration = Duration::from_secs(24 * 60 * 60);
-/// The table has so many sets of so many addresses: 131,072, in 2 MB. The key of an address tells its set.
+/// The table is set-associative: 131,072 entries in 2 MB. The key determines the set.
 const SETS: usize = 1 << SET_BITS;
 const SET_BITS: u32 = 14;
 const SET_LEN: usize = 8;
 
 pub(super) struct RateLimiter {
     sets: Box<[Mutex<[Entry; SET_LEN]>]>,
-    /// Keeps others from knowing which addresses share a set.
+    /// Prevents clients from predicting which keys share a set.
     salt: u64,
-    /// The time in which an address regains one request.
+    /// The time to regain one request.
     refill_interval: Duration,
-    /// The time in which it regains its whole quota.
+    /// The time to regain the whole quota.
     window: Duration,
     created_at: Instant,
 }
@@ -30,15 +30,15 @@ pub(super) struct RateLimiter {
 #[derive(Clone, Copy, Default)]
 struct Entry {
     key: u64,
-    /// When the quota will be whole again, since the beginning.
+    /// When the quota is full again, relative to the limiter's creation.
     full_at: Duration,
 }
 
-/// The quota is not enough for a request.
+/// The remaining quota does not cover a request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct QuotaExceeded {
     pub(super) left: u64,
-    /// After this time it will be enough.
+    /// The time until the quota covers the request.
     pub(super) wait: Duration,
 }
 
@@ -52,25 +52,25 @@ impl RateLimiter {
         Self { sets, salt, refill_interval: window / quota, window, created_at: Instant::now() }
     }
 
-    /// Refuses an address that has no request left.
+    /// Fails if the key has no quota left.
     pub(super) fn check(&self, key: u64) -> Result<(), QuotaExceeded> {
         let last = self.window - self.refill_interval;
         self.spend(key, 0, last).map(drop)
     }
 
-    /// Counts a request that was let in while others were under way, also if they have taken the last of the quota.
+    /// Charges a request that was already served, even if concurrent requests have exhausted the quota.
     pub(super) fn charge(&self, key: u64) {
         let _ = self.spend(key, 1, DEBT_MAX);
     }
 
-    /// Takes so many requests from the quota of an address. Returns how many are left.
+    /// Takes `count` requests from the key's quota. Returns the remaining quota.
     pub(super) fn take(&self, key: u64, count: u32) -> Result<u64, QuotaExceeded> {
         self.spend(key, count, self.window)
     }
 
     fn spend(&self, key: u64, count: u32, spent_max: Duration) -> Result<u64, QuotaExceeded> {
         let now = self.created_at.elapsed();
-        // Multiplying by this odd number (2^64 through the golden ratio) spreads neighbours.
+        // Fibonacci hashing: multiplying by 2^64 divided by the golden ratio spreads adjacent keys.
         let set = (key ^ self.salt).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> (u64::BITS - SET_BITS);
         let mut set = self.sets[set as usize].lock();
         let known = set.iter().position(|entry| entry.key == key);
@@ -86,8 +86,8 @@ impl RateLimiter {
     }
 }
 
-/// An IPv4 address, or the network of 64 bits to which an IPv6 address belongs: a household gets at least that much. No
-/// IPv6 network has the keys of IPv4 addresses, since none begins with 31 zeros and a one.
+/// The key of an IPv4 address, or of an IPv6 /64, the smallest network that a subscriber gets. The two cannot collide,
+/// since no IPv6 network begins with 31 zeros and a one.
 pub(super) fn address_key(address: IpAddr) -> u64 {
     match address {
         IpAddr::V4(address) => 1 << 32 | u64::from(address.to_bits()),

@@ -1,11 +1,11 @@
-//! Limits the requests of each address, and then those of each [subject](subjects).
+//! Rate limiting: first per IP address, then per [subject](subjects).
 //!
 //! ```text
-//!   connection, X-Forwarded-For ──▶ proxies ──▶ address ──▶ spent ──▶ subjects ──▶ on to the handler, or 429
+//!   connection, X-Forwarded-For ──▶ proxies ──▶ address ──▶ gcra ──▶ subjects ──▶ handler, or 429
 //! ```
 //!
-//! The limit is off until [`Gateway::with_address_limit`](crate::Gateway::with_address_limit) names the proxies: behind
-//! an unknown proxy everybody would count as one address. Each gateway counts for itself.
+//! The address limit is off until [`Gateway::with_address_limit`](crate::Gateway::with_address_limit) sets the trusted
+//! proxies, because all clients behind an unknown proxy would share one quota. Each gateway counts separately.
 
 mod proxies;
 mod gcra;
@@ -27,23 +27,23 @@ use std::time::Duration;
 pub(crate) use subjects::SubjectLimits;
 use vestibule_api::Code;
 
-/// As how many requests one counts that changes something or makes a guest.
+/// The cost, in requests, of a mutating request or of creating a guest.
 const WRITE_COST: u32 = 10;
-/// How many wrong links to tickets an address may try in a minute. People mistype, and many may share an address.
+/// Invalid ticket links allowed per address and minute. Buyers mistype, and many may share an address.
 const LINK_GUESSES_PER_MINUTE: u32 = 20;
-/// How many sign-ins of an address may fail in an hour.
+/// Failed sign-ins allowed per address and hour.
 const FAILED_SIGN_INS_PER_HOUR: u32 = 30;
 const SIGN_IN_PATHS: [&str; 3] = ["/api/v1/auth/login", "/api/v1/auth/link", "/account/sign-in"];
-/// Many people may share an address, and are refused together: they are spread over so many seconds.
+/// Jitter for `Retry-After`, because clients that share an address are rejected together.
 const JITTER_SECS: u128 = 10;
-/// Paths that count as nothing. A page without its styles and scripts is worse than none, and whoever looks after the
-/// gateway must always be answered. A payment provider sends the notices of all buyers from a few addresses.
+/// Paths exempt from rate limiting. A page is useless without its assets, monitoring must always work, and payment
+/// providers send all webhooks from a few addresses.
 const EXEMPT_PATHS: [&str; 4] = ["/assets/", "/health/", "/metrics", crate::services::PROVIDER_WEBHOOK_PATH];
 
 const RATE_LIMIT: HeaderName = HeaderName::from_static("ratelimit");
 const RATE_LIMIT_POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");
 
-/// The limit for each address.
+/// Rate limits per IP address.
 pub(crate) struct AddressLimits {
     proxies: TrustedProxies,
     quota: Quota,
@@ -52,7 +52,7 @@ pub(crate) struct AddressLimits {
     has_warned: AtomicBool,
 }
 
-/// So many requests a minute for each of one kind.
+/// A per-minute request quota for one kind of client.
 struct Quota {
     name: &'static str,
     limiter: RateLimiter,
@@ -69,7 +69,7 @@ impl Quota {
         }
     }
 
-    /// Tells a client its quota (draft-ietf-httpapi-ratelimit-headers-12), before any other that the answer tells of.
+    /// Adds the `RateLimit` headers (draft-ietf-httpapi-ratelimit-headers-12), ahead of any quota already listed.
     fn add_headers(&self, left: u64, headers: &mut HeaderMap) {
         let left = quota_header(format!("\"{}\";a={left}", self.name));
         for (name, value) in [(RATE_LIMIT_POLICY, self.policy.clone()), (RATE_LIMIT, left)] {
@@ -80,14 +80,14 @@ impl Quota {
 }
 
 impl AddressLimits {
-    /// `salt` must be unknown to others.
+    /// `salt` must be secret.
     pub(crate) fn new(per_minute: u32, proxies: TrustedProxies, salt: u64) -> Self {
         let (quota, guessed) = (Quota::new("address", per_minute, salt), RateLimiter::new(LINK_GUESSES_PER_MINUTE, salt));
         let failed = RateLimiter::with_window(Duration::from_secs(60 * 60), FAILED_SIGN_INS_PER_HOUR, salt);
         Self { proxies, quota, link_guesses: guessed, failed_sign_ins: failed, has_warned: AtomicBool::new(false) }
     }
 
-    /// The address from which a request was sent. `None` if it is not known, or was named as a proxy.
+    /// The client's IP address. `None` if it is unknown or belongs to a trusted proxy.
     fn client_ip(&self, peer: SocketAddr, headers: &HeaderMap) -> Option<IpAddr> {
         let sender = self.proxies.client_ip(peer.ip(), headers);
         if sender.is_none() && !is_forwarded(headers) {
@@ -99,20 +99,20 @@ impl AddressLimits {
         sender
     }
 
-    /// Counts a request that changes nothing, and tells the quota in its answer. Counts nothing if there is none left.
+    /// Charges one read and adds the rate limit headers. Returns `false` without charging if the quota is exhausted.
     pub(super) fn allows_read(&self, peer: Option<SocketAddr>, headers: &HeaderMap, answer: &mut HeaderMap) -> bool {
         let Some(address) = peer.and_then(|peer| self.client_ip(peer, headers)) else { return true };
         self.quota.limiter.take(address_key(address), 1).map(|left| self.quota.add_headers(left, answer)).is_ok()
     }
 
-    /// Warns once only: whoever sends the requests could fill the log.
+    /// Warns only once, so that clients cannot flood the log.
     fn warn_once(&self, warning: impl FnOnce()) {
         if !self.has_warned.swap(true, Ordering::Relaxed) {
             warning();
         }
     }
 
-    /// The quota for the failures of a request that tries a secret, and the statuses that are failures.
+    /// For routes that check a secret, returns the brute-force limiter and the statuses that count as failures.
     fn failure_limiter(&self, method: &Method, path: &str) -> Option<(&RateLimiter, &'static [StatusCode])> {
         if path.starts_with(SHORT_LINKS) {
             return Some((&self.link_guesses, &[StatusCode::NOT_FOUND]));
@@ -122,7 +122,7 @@ impl AddressLimits {
     }
 }
 
-/// The other end of the request's connection, if that has an address.
+/// The connection's peer address, if any.
 pub(super) fn peer_of(request: &Request) -> Option<SocketAddr> {
     request.extensions().get::<ConnectInfo<SocketAddr>>().map(|peer| peer.0)
 }
@@ -131,7 +131,7 @@ fn quota_header(text: String) -> HeaderValue {
     HeaderValue::from_str(&text).expect("a name and numbers fit into a header")
 }
 
-/// As how many requests it counts.
+/// The quota cost of a request.
 fn request_cost(method: &Method, path: &str) -> u32 {
     match method {
         _ if EXEMPT_PATHS.iter().any(|free| path.starts_with(free)) => 0,
@@ -140,14 +140,14 @@ fn request_cost(method: &Method, path: &str) -> u32 {
     }
 }
 
-/// 429, until a little after the quota is enough again.
+/// A 429 response whose `Retry-After` is slightly longer than `wait`.
 fn too_many_requests(app: &AppState, wait: Duration, detail: String) -> Response {
     app.metrics.record_rate_limited();
     let secs = wait.as_secs() as u32 + 1 + (app.ids.draw() % JITTER_SECS) as u32;
     Problem::new(Code::TooManyRequests, detail).with_retry_after(|| secs).into_response()
 }
 
-/// Refuses a request if its address, or its subject, has sent too many.
+/// Applies the address and subject rate limits to a request.
 pub(crate) async fn apply_rate_limits(
     app: &AppState,
     limits: Option<&AddressLimits>,

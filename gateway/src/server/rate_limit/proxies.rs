@@ -1,7 +1,7 @@
-//! From which address a request was sent, if it came through proxies.
+//! Determines the client IP address behind trusted proxies.
 //!
-//! Anybody can write anything into `X-Forwarded-For`. But each proxy adds, at the right end, the address from which it
-//! got the request. So entries are read from the right, as long as they were written by a proxy that the operator named.
+//! Clients can forge `X-Forwarded-For`, but each proxy appends the address of its own peer. Entries are therefore read
+//! from the right, for as long as a trusted proxy wrote them.
 
 use http::{HeaderMap, HeaderName, header};
 use ipnet::IpNet;
@@ -9,11 +9,9 @@ use std::net::{IpAddr, SocketAddr};
 
 const X_FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 
-/// The proxies that the operator has named.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct TrustedProxies(Vec<IpNet>);
 
-/// What was named is not an address.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("a proxy is an address or a network, such as 10.0.0.7 or 10.0.0.0/8: {0:?}")]
 pub(crate) struct InvalidProxy(String);
@@ -29,16 +27,16 @@ impl TrustedProxies {
         self.0.iter().any(|network| network.contains(&address))
     }
 
-    /// The last address that is none of these proxies. `None` if there is none, or a proxy did not know it.
+    /// The rightmost address that is not a trusted proxy. `None` if there is none, or a proxy reported it as unknown.
     pub(super) fn client_ip(&self, peer: IpAddr, headers: &HeaderMap) -> Option<IpAddr> {
         let peer = peer.to_canonical();
         if !self.contains(peer) {
             return Some(peer);
         }
-        // `Forwarded` counts only without the older header, which nearly all proxies write: whoever writes one of them
-        // passes on the other as it came.
+        // Prefer `X-Forwarded-For`, which nearly all proxies set. A proxy that sets one of the two headers passes the
+        // other through unchecked.
         let name = if headers.contains_key(X_FORWARDED_FOR) { X_FORWARDED_FOR } else { header::FORWARDED };
-        // Split as bytes, since a client may have begun the header with some that are no text.
+        // Split as bytes, since the client-supplied part may not be valid UTF-8.
         let lines = headers.get_all(&name).iter().rev();
         let entries = lines.flat_map(|line| line.as_bytes().rsplit(|byte| *byte == b','));
         for entry in entries {
@@ -52,7 +50,7 @@ impl TrustedProxies {
     }
 }
 
-/// Whether a request says that it was forwarded.
+/// Whether the request has a forwarding header.
 pub(super) fn is_forwarded(headers: &HeaderMap) -> bool {
     headers.contains_key(X_FORWARDED_FOR) || headers.contains_key(header::FORWARDED)
 }
@@ -99,7 +97,7 @@ mod tests {
         let proxied = r#"for="x, proto=http;For="203.0.113.9:80";by=10.0.0.1, for="[2001:db8::7]""#;
         assert_eq!(of("10.0.0.1", &[("forwarded", proxied)]), ours);
         assert_eq!(of("10.0.0.1", &[(xff, "[2001:db8:1::9]:443")]), Some("2001:db8:1::9".to_owned()));
-        // Nobody is known who could be limited.
+        // There is no client address to limit.
         for lines in [&[][..], &[(xff, "unknown")], &[(xff, "10.0.0.2, 10.0.0.3")], &[("forwarded", "for=_hidden")]] {
             assert_eq!(of("10.0.0.1", lines), None, "{lines:?}");
         }

@@ -1,6 +1,6 @@
-//! Limits the requests of each buyer, house and API key, from whichever addresses they come.
+//! Rate limits per buyer, organisation and API key, regardless of IP address.
 //!
-//! A token that is not valid counts for nobody, so nobody can use up the quota of another.
+//! Invalid tokens are not counted, so a client cannot exhaust another subject's quota.
 
 use super::gcra::QuotaExceeded;
 use super::{Quota, request_cost, too_many_requests};
@@ -17,7 +17,7 @@ use vestibule_engine::fingerprint;
 #[derive(Default)]
 pub(crate) struct SubjectLimits {
     buyers: OnceLock<Quota>,
-    /// And API keys.
+    /// Also used for API keys.
     organisations: OnceLock<Quota>,
 }
 
@@ -30,7 +30,7 @@ impl SubjectLimits {
         self.organisations.get_or_init(|| Quota::new("house", per_minute, salt));
     }
 
-    /// Refuses a request if its sender has sent too many. Without limits it costs no allocation.
+    /// Rejects a request if its subject is over the limit. Does not allocate when limits are disabled.
     pub(super) fn limit<'a>(
         &'a self,
         app: &'a AppState,
@@ -58,7 +58,7 @@ impl SubjectLimits {
         response
     }
 
-    /// The quota that counts, the key in it, and whose that is in words. Operators have none.
+    /// Returns the applicable quota, the subject's key and a description for error messages. Operators are not limited.
     async fn quota_of(&self, app: &AppState, credential: Credential) -> Option<(&Quota, u64, &'static str)> {
         let caller = match credential {
             Credential::ApiKey(key) => return Some((self.organisations.get()?, fingerprint(&[key.as_bytes()]) as u64, "this key")),

@@ -1,4 +1,4 @@
-//! The basket: the hold that a buyer has not ordered yet. All tabs of a browser have the same one.
+//! The basket: a buyer's hold that has no order yet. All tabs of a browser share it.
 
 use super::offers::{Offer, BuyerSeatView, SeatPreferences};
 use super::{HoldWithShowtime, SeatRequest};
@@ -14,10 +14,10 @@ use vestibule_engine::{
     BestSeats, HoldView, Refusal, SEATS_PER_HOLD_MAX, SeatId, SeatState, ShardAnswer, ShardQuery, ShowtimeId,
 };
 
-/// How often seats are chosen anew because somebody else was faster.
+/// The maximum number of attempts when other buyers take the chosen seats first.
 const ATTEMPTS_MAX: usize = 4;
 
-/// Who fills a basket, and by which request.
+/// The parameters common to all basket operations.
 #[derive(Clone, Copy)]
 pub(crate) struct BasketRequest<'a> {
     pub(crate) caller: Caller,
@@ -27,17 +27,16 @@ pub(crate) struct BasketRequest<'a> {
     pub(crate) key: &'a IdempotencyKey,
 }
 
-/// How a search ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum SeatSearchOutcome {
-    /// The basket has the seats, as of this index in the log.
+    /// The seats are in the basket as of this log index.
     Held(u64),
-    /// Nothing was changed: the buyer has to decide about an [`Offer`].
+    /// Nothing changed: the buyer must accept or decline an [`Offer`].
     NeedsOffer,
 }
 
 impl AppState {
-    /// Adds seats to the basket, or makes one. Gives the log index of the change.
+    /// Adds seats to the basket, creating it if needed. Returns the log index of the change.
     pub(crate) async fn add_to_basket(
         &self,
         caller: Caller,
@@ -62,7 +61,7 @@ impl AppState {
                 }
             };
             match changed {
-                // This very request has made the hold.
+                // An earlier attempt of this request created the hold.
                 Err(ServiceError::Refused { refusal: Refusal::RequestIdReused, .. }) => {}
                 changed => return changed.map(|changed| changed.unwrap_or(index)),
             }
@@ -70,7 +69,7 @@ impl AppState {
         self.create_basket(shopper, wanted).await.map(|(_, index)| index)
     }
 
-    /// Puts these seats in place of those in the basket, all or nothing. Places of areas stay.
+    /// Atomically replaces the seats in the basket. Standing places are kept.
     pub(crate) async fn replace_basket_seats(
         &self,
         shopper: BasketRequest<'_>,
@@ -87,19 +86,19 @@ impl AppState {
         Ok(self.update_basket_seats(shopper, &current, (add, remove), accessible).await?.unwrap_or(index))
     }
 
-    /// Holds the best seats that are exactly as wished, unless the basket has seats already.
+    /// Holds the best seats that match the preferences exactly, unless the basket already has seats.
     pub(crate) async fn find_and_hold_seats(&self, shopper: BasketRequest<'_>, preferences: &SeatPreferences) -> Result<SeatSearchOutcome, ServiceError> {
         if preferences.quantity > SEATS_PER_HOLD_MAX {
             return Ok(SeatSearchOutcome::NeedsOffer);
         }
-        // The engine's search meets plain wishes, and nobody can be faster than it.
+        // The engine's own search handles simple preferences and cannot race with other buyers.
         let mut use_engine_search = !preferences.wheelchair && shopper.channel.is_none();
         let mut lost = Vec::new();
         for attempt in 0..ATTEMPTS_MAX {
             let key = shopper.key.step(&format!("find {attempt}"));
             let (basket, index) = self.get_basket(shopper).await?;
             if basket.as_ref().is_some_and(|current| !current.hold.places.seats.is_empty()) {
-                // After a double click they are the seats that the first click found.
+                // After a double click, the basket contains the seats found by the first click.
                 let request = key.request_id(&*self.ids, shopper.caller.user);
                 let is_repeated = attempt > 0 || self.cluster.remembers(shopper.showtime.group(), request).await?;
                 return Ok(if is_repeated { SeatSearchOutcome::Held(index) } else { SeatSearchOutcome::NeedsOffer });
@@ -125,7 +124,7 @@ impl AppState {
                 Ok(index) => return Ok(SeatSearchOutcome::Held(index)),
                 Err(ServiceError::Refused { refusal: Refusal::SeatsUnavailable { seats }, .. }) => lost.extend(seats),
                 Err(ServiceError::Refused { refusal: Refusal::RequestIdReused, .. }) => {}
-                // Seats that the engine chooses itself may leave a single one free.
+                // The engine's own selection is allowed to leave an orphan seat.
                 Err(error) if error.code() == Code::LeavesOrphan && preferences.wheelchair && !use_engine_search => {
                     use_engine_search = true
                 }
@@ -136,8 +135,8 @@ impl AppState {
         Ok(SeatSearchOutcome::NeedsOffer)
     }
 
-    /// Adds one seat directly beside those in the basket, if it still has the `count` of seats that the buyer saw. So a
-    /// request that comes twice adds one.
+    /// Adds one seat adjacent to those in the basket, provided the basket still has `count` seats. A duplicate request
+    /// therefore adds nothing.
     pub(crate) async fn add_adjacent_seat(&self, shopper: BasketRequest<'_>, count: usize) -> Result<SeatSearchOutcome, ServiceError> {
         let mut lost = Vec::new();
         for attempt in 0..ATTEMPTS_MAX {
@@ -148,7 +147,7 @@ impl AppState {
             };
             let seat_view = self.buyer_seat_view(shopper.showtime, shopper.channel, Some(&current.hold), &lost).await?;
             let Some(seats) = self.blocking_pool.run(move || seat_view.find_adjacent_seat()).await? else { break };
-            // It is a companion seat only beside a wheelchair space that the buyer has.
+            // No confirmation is needed: a companion seat is only picked if the buyer holds a wheelchair space.
             match self.update_basket_seats(BasketRequest { key: &key, ..shopper }, &current, (seat_labels(&current, &seats), Vec::new()), true).await
             {
                 Ok(changed) => return Ok(SeatSearchOutcome::Held(changed.unwrap_or(index))),
@@ -161,7 +160,7 @@ impl AppState {
         Ok(SeatSearchOutcome::NeedsOffer)
     }
 
-    /// What comes nearest to the wishes or, without any, to one more seat beside those that are held.
+    /// Offers the closest match to the preferences. Without preferences, offers one more seat near the held ones.
     pub(crate) async fn offer_seats(
         &self,
         id: ShowtimeId,
@@ -173,7 +172,7 @@ impl AppState {
         self.blocking_pool.run(move || preferences.map_or_else(|| seat_view.offer_one_more(), |preferences| seat_view.offer(&preferences))).await
     }
 
-    /// The seats as this gateway knows them. Those that were `lost` to others count as taken.
+    /// Builds the buyer's view from the cached seat states. Seats `lost` to other buyers count as taken.
     async fn buyer_seat_view(
         &self,
         id: ShowtimeId,
@@ -220,7 +219,7 @@ impl AppState {
         self.hold_seats(caller, showtime, wanted, channel.cloned(), key).await.map(|written| (written.value, written.index))
     }
 
-    /// Adds and removes seats, all or nothing. Gives the log index of the change; `None` if there is nothing to change.
+    /// Atomically adds and removes seats. Returns the log index of the change, or `None` if there is nothing to change.
     async fn update_basket_seats(
         &self,
         shopper: BasketRequest<'_>,
@@ -247,12 +246,12 @@ impl AppState {
         changed.map(|written| Some(written.index))
     }
 
-    /// A hold keeps the channel that it was made through. So one from before the buyer gave a code is released, and
-    /// made again with these seats. If they are refused, it is made again as it was.
+    /// Releases a hold created before the buyer entered an access code, and recreates it with these seats, because a
+    /// hold's channel is fixed. If the new seats are refused, the original seats are held again.
     async fn recreate_hold_in_channel(&self, shopper: BasketRequest<'_>, old: &HoldWithShowtime, labels: Vec<String>) -> Result<u64, ServiceError> {
         let step = |name: &str| shopper.key.step(name);
         self.release_hold(shopper.caller, old.hold.hold, &step("release")).await?;
-        // The refusal of the change came after the check of the need.
+        // The refused change had already passed the accessible-seat check.
         let seats = |labels| SeatRequest::Seats { labels, accessible: true };
         let made = self.create_basket(BasketRequest { key: &step("anew"), ..shopper }, seats(labels)).await;
         let mut again = Vec::new();
@@ -277,7 +276,7 @@ impl AppState {
     }
 }
 
-/// The wishes as the engine's search knows them.
+/// Converts preferences to the engine's best-available request.
 pub(crate) fn to_best_seats(preferences: &SeatPreferences) -> BestSeats {
     BestSeats {
         quantity: preferences.quantity,

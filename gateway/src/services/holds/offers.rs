@@ -1,50 +1,50 @@
-//! What a buyer is offered whose wishes are not simply met: other seats than those in the basket, or the next best
-//! thing. An offer holds nothing, and nothing changes until the buyer accepts it.
+//! Seat offers: alternatives to the seats in the basket, or the closest match when a buyer's preferences cannot be met.
+//! An offer holds no seats, and nothing changes until the buyer accepts it.
 
 use super::search::{SeatSearch, SeatCriteria};
 use crate::cache::Layout;
 use std::sync::Arc;
 use vestibule_engine::{SeatId, SeatState};
 
-/// What a buyer looks for.
+/// A buyer's input to a seat search.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct SeatPreferences {
     pub(crate) quantity: u32,
     pub(crate) section: Option<String>,
     pub(crate) category: Option<String>,
-    /// One of the group uses a wheelchair.
+    /// Whether one member of the party uses a wheelchair.
     pub(crate) wheelchair: bool,
 }
 
-/// Seats for a buyer to think about. There may be none.
+/// Seats proposed to a buyer. May be empty.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Offer {
     pub(crate) reason: SeatOfferReason,
     pub(crate) seats: Vec<SeatId>,
 }
 
-/// Why these seats are offered, or none.
+/// Why these seats are offered, or why there are none.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum SeatOfferReason {
-    /// They are as wished.
+    /// The seats match the preferences.
     ExactMatch,
-    /// They are as wished, but those in the basket are better.
+    /// The seats match the preferences, but those in the basket are better.
     NextBest,
-    /// No row has them all.
+    /// No row can seat the whole party together.
     Split,
-    /// They are in another section, or have another price.
+    /// The seats are in another section or price category.
     Elsewhere,
-    /// The buyer's code has no such seats.
+    /// The buyer's channel has no matching seats.
     OutsideChannel,
-    /// No seat beside those in the basket is free. The whole group can sit together here.
+    /// No seat adjacent to the basket's is free, but the whole party can sit together in the offered seats.
     MoveTogether,
-    /// The same, and this is the nearest seat.
+    /// No adjacent seat is free, so the nearest seat is offered.
     Nearest,
-    /// Fewer are left than wished.
+    /// Fewer seats remain than were requested.
     TooFew,
     /// No wheelchair space is left.
     NoWheelchairSpace,
-    /// There is nothing but the seats in the basket.
+    /// There is no alternative to the seats in the basket.
     NoOthers,
 }
 
@@ -52,16 +52,16 @@ pub(crate) enum SeatOfferReason {
 pub(super) struct BuyerSeatView {
     pub(super) layout: Arc<Layout>,
     pub(super) states: Vec<u8>,
-    /// The free seats that the buyer's code opens, in order.
+    /// The free seats that the buyer's access code unlocks, sorted.
     pub(super) channel_seats: Vec<SeatId>,
-    /// The seats in the basket, in order.
+    /// The seats in the basket, sorted.
     pub(super) basket_seats: Vec<SeatId>,
-    /// Whether the sale refuses picks that leave a single seat free.
+    /// Whether the sale refuses selections that leave an orphan (a single free seat).
     pub(super) prevents_orphans: bool,
 }
 
 impl BuyerSeatView {
-    /// The best seats that are exactly as wished. With a code that opens any, they are its seats.
+    /// The best seats that match exactly. If the buyer's channel has free seats, only those are considered.
     pub(super) fn find_exact_match(&self, preferences: &SeatPreferences) -> Option<Vec<SeatId>> {
         let among = (!self.channel_seats.is_empty()).then_some(&*self.channel_seats);
         self.search(false).find_together(SeatCriteria { among, ..self.criteria(preferences) })
@@ -72,7 +72,7 @@ impl BuyerSeatView {
         self.search(true).find_adjacent(&self.basket_seats, 1)
     }
 
-    /// What comes nearest to the wishes, in place of the seats in the basket.
+    /// Offers the closest match to the preferences as a replacement for the seats in the basket.
     pub(super) fn offer(&self, preferences: &SeatPreferences) -> Offer {
         let (all, wanted) = (self.search(true), self.criteria(preferences));
         let is_of_code = |seat: &SeatId| self.channel_seats.binary_search(seat).is_ok();
@@ -88,7 +88,7 @@ impl BuyerSeatView {
         }
     }
 
-    /// What comes nearest to one more seat beside those in the basket.
+    /// Offers one more seat adjacent to those in the basket, or the closest alternative.
     pub(super) fn offer_one_more(&self) -> Offer {
         let all = self.search(true);
         let wheelchair = self.basket_seats_with_section().any(|(_, seat)| seat.flags & vestibule_engine::SEAT_WHEELCHAIR != 0);
@@ -109,7 +109,7 @@ impl BuyerSeatView {
         }
     }
 
-    /// The seats in the basket and more beside them, if more of their kind are wanted.
+    /// Offers the basket's seats plus adjacent ones, if the buyer wants more seats of the same kind.
     fn extend_basket(&self, all: &SeatSearch, wanted: SeatCriteria<'_>) -> Option<Offer> {
         let more = wanted.quantity.checked_sub(self.basket_seats.len()).filter(|&more| more > 0)?;
         let mut seats = [all.find_adjacent(&self.basket_seats, more)?, self.basket_seats.clone()].concat();
@@ -134,7 +134,7 @@ impl BuyerSeatView {
         if anywhere != wanted {
             tries.push((anywhere, SeatOfferReason::Elsewhere, SeatOfferReason::Elsewhere));
         }
-        // A wheelchair user has the space, and perhaps a companion seat.
+        // A party with a wheelchair can also use one wheelchair space and possibly a companion seat.
         let reserved = if wanted.wheelchair { 1..=2 } else { 0..=0 };
         for fewer in reserved.rev().map(|more| search.standard_seat_count() + more).filter(|&fewer| fewer < wanted.quantity) {
             tries.push((SeatCriteria { quantity: fewer, ..anywhere }, SeatOfferReason::TooFew, SeatOfferReason::TooFew));
@@ -161,7 +161,7 @@ impl BuyerSeatView {
         SeatSearch::new(&self.layout.display_map, is_free, self.prevents_orphans)
     }
 
-    /// A name that the plan does not have is no wish.
+    /// Converts preferences to search criteria, ignoring unknown section and category names.
     fn criteria(&self, preferences: &SeatPreferences) -> SeatCriteria<'static> {
         let map = &self.layout.display_map;
         SeatCriteria {

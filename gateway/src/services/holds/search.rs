@@ -1,48 +1,48 @@
-//! Chooses seats for wishes that the engine's search does not know: exactly one wheelchair space, the seats of a code,
-//! seats beside those of a basket, and the nearest split of a group.
+//! Seat search for cases that the engine's search does not support: exactly one wheelchair space, a channel's seats,
+//! seats adjacent to a basket, and splitting a party across nearby rows.
 //!
-//! It looks at a copy of the seats, so whatever it finds may be taken a moment later. As in the engine, the best seats
-//! are those nearest to the middle of the front.
+//! The search runs on a snapshot, so its result may be taken a moment later. As in the engine, the best seats are those
+//! closest to front centre.
 
 use std::cmp::Reverse;
 use std::ops::Range;
 use vestibule_engine::{CategoryId, SEAT_COMPANION, SEAT_GAP_AFTER, SEAT_WHEELCHAIR, SeatId, SeatMap};
 
-/// From how many places a split is tried.
+/// The maximum number of starting runs tried for a split.
 const STARTS_MAX: usize = 64;
-/// How many runs around such a place are looked at for the other parts, for each seat of the group.
+/// How many runs near the starting run are considered for the other parts, per requested seat.
 const RUNS_PER_SEAT: usize = 8;
-/// What makes a split worse, in widths of a seat: one more part, a person who sits alone, a part in another section.
+/// Penalties for a split, in seat widths: an extra part, a person seated alone, a part in another section.
 const COST_OF_PART: u64 = 3;
 const COST_OF_SITTING_ALONE: u64 = 6;
 const COST_OF_OTHER_SECTION: u64 = 200;
-/// The same for a part that the engine may refuse, since it leaves a single seat free.
+/// The penalty for a part that the engine may refuse because it leaves an orphan seat.
 const COST_OF_REFUSAL: u64 = 100_000;
 
-/// What the seats of a group have to be like.
+/// The criteria that a party's seats must meet.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct SeatCriteria<'a> {
     pub(super) quantity: usize,
-    /// By position in the map.
+    /// The section's index in the seat map.
     pub(super) section: Option<usize>,
     pub(super) category: Option<CategoryId>,
-    /// One of them is a wheelchair space.
+    /// Whether exactly one seat must be a wheelchair space.
     pub(super) wheelchair: bool,
-    /// Only these seats, in order.
+    /// Restricts the search to these seats, which must be sorted.
     pub(super) among: Option<&'a [SeatId]>,
 }
 
-/// The seats that one buyer can have.
+/// The seats available to one buyer.
 pub(super) struct SeatSearch {
-    /// In the order of their ids.
+    /// Sorted by id.
     seats: Vec<FreeSeat>,
-    /// Parts of `seats` that are side by side.
+    /// Ranges of `seats` that are adjacent.
     runs: Vec<Range<usize>>,
-    /// The middle of the front.
+    /// The front centre of the venue.
     focus: Point,
-    /// The usual distance between neighbours.
+    /// The median distance between adjacent seats.
     seat_pitch: u64,
-    /// Whether the sale refuses picks that leave a single seat free.
+    /// Whether the sale refuses selections that leave an orphan (a single free seat).
     prevents_orphans: bool,
 }
 
@@ -57,11 +57,11 @@ struct FreeSeat {
 #[derive(Clone, Copy, Default)]
 struct Point(i64, i64);
 
-/// Seats side by side.
+/// A block of adjacent seats.
 #[derive(Clone)]
 struct Part {
     seats: Range<usize>,
-    /// The number of its run.
+    /// The index of the run that contains the block.
     run: usize,
 }
 
@@ -96,7 +96,7 @@ impl SeatSearch {
         Self { seats, runs, focus, seat_pitch: step, prevents_orphans }
     }
 
-    /// How many seats there are for people without a wheelchair.
+    /// The number of free seats that are neither wheelchair spaces nor companion seats.
     pub(super) fn standard_seat_count(&self) -> usize {
         self.seats.iter().filter(|seat| seat.flags & (SEAT_WHEELCHAIR | SEAT_COMPANION) == 0).count()
     }
@@ -112,13 +112,13 @@ impl SeatSearch {
         parts.min_by_key(|part| self.rank(part, self.focus)).map(|part| self.ids(&[part]))
     }
 
-    /// Whether the engine may refuse these seats, which are side by side, since they leave a single seat free.
+    /// Whether the engine may refuse these adjacent seats because they leave an orphan seat.
     pub(super) fn may_be_refused(&self, seats: &[SeatId]) -> bool {
         let Some(first) = seats.first().and_then(|&seat| self.position(seat)) else { return false };
         self.prevents_orphans && self.leaves_orphan(&Part { seats: first..first + seats.len(), run: self.run_of(first) })
     }
 
-    /// Seats in several parts, as near to each other as can be.
+    /// Finds seats in several blocks, as close together as possible.
     pub(super) fn find_split(&self, wanted: SeatCriteria<'_>) -> Option<Vec<SeatId>> {
         let others = SeatCriteria { wheelchair: false, ..wanted };
         let capacities: Vec<usize> = self.runs.iter().map(|run| self.run_capacity(run, others)).collect();
@@ -133,7 +133,7 @@ impl SeatSearch {
             let near = self.runs_near(start, &capacities, wanted.quantity.saturating_mul(RUNS_PER_SEAT));
             let firsts = (1..wanted.quantity.min(self.runs[start].len() + 1)).rev();
             let firsts = firsts.filter_map(|quantity| self.best_in_run(start, SeatCriteria { quantity, ..wanted }, self.focus));
-            // The largest first parts, and the one that halves the group.
+            // Try only the three largest first parts, and the one that halves the party.
             let firsts =
                 firsts.enumerate().filter(|(at, part)| *at < 3 || part.seats.len() == wanted.quantity.div_ceil(2));
             splits.extend(firsts.filter_map(|(_, first)| self.complete_split(first, &near, &capacities, others)));
@@ -145,7 +145,8 @@ impl SeatSearch {
         best.map(|(_, parts)| self.ids(&parts))
     }
 
-    /// So many more seats directly beside `mine`, which are in order and count as free in this search.
+    /// Finds `quantity` more seats adjacent to `mine`. The seats in `mine` must be sorted and count as free in this
+    /// search.
     pub(super) fn find_adjacent(&self, mine: &[SeatId], quantity: usize) -> Option<Vec<SeatId>> {
         let is_other = |at: &usize| mine.binary_search(&self.seats[*at].id).is_err();
         let held = || mine.iter().filter_map(|&seat| self.position(seat));
@@ -173,7 +174,7 @@ impl SeatSearch {
         Some(seats)
     }
 
-    /// The ordinary seat that is nearest to this one, which need not be free.
+    /// The free standard seat nearest to `to`, which need not be free itself.
     pub(super) fn find_nearest(&self, map: &SeatMap, to: SeatId) -> Option<SeatId> {
         let (row, position) = map.row_of(to)?;
         let seat = row.row.seats.get(position)?;
@@ -183,14 +184,15 @@ impl SeatSearch {
         parts.min_by_key(|part| self.cost(part, to, section)).map(|part| self.seats[part.seats.start].id)
     }
 
-    /// Adds parts from the runs `near` to the first one until the group is seated. Gives their cost with them.
+    /// Extends `first` with parts from the runs in `near` until the party is seated. Returns the total cost and the
+    /// parts.
     fn complete_split(&self, first: Part, near: &[usize], capacities: &[usize], wanted: SeatCriteria<'_>) -> Option<(u64, Vec<Part>)> {
         let (to, section) = (self.middle(&first.seats), self.seats[first.seats.start].section);
         let mut missing = wanted.quantity - first.seats.len();
         let (mut cost, mut parts) = (self.cost(&first, to, section), vec![first]);
         while missing > 0 {
             let unused = near.iter().filter(|&&run| parts.iter().all(|part| part.run != run));
-            // One seat fewer may spare a single one.
+            // Taking one seat fewer may avoid an orphan seat.
             let sized = unused.flat_map(|&run| [0, 1].map(|fewer| (run, capacities[run].min(missing) - fewer)));
             let found = sized.filter_map(|(run, quantity)| self.best_in_run(run, SeatCriteria { quantity, ..wanted }, to));
             let next = found.min_by_key(|part| self.cost(part, to, section) / part.seats.len() as u64)?;
@@ -200,7 +202,7 @@ impl SeatSearch {
         Some((cost, parts))
     }
 
-    /// How bad a part is for a group whose first part is around `to`, in this section.
+    /// The cost of a part, given that the party's first part is centred on `to` in `section`.
     fn cost(&self, part: &Part, to: Point, section: usize) -> u64 {
         let costs = [
             (true, COST_OF_PART),
@@ -226,26 +228,26 @@ impl SeatSearch {
         near.into_iter().map(|(_, _, at)| at).collect()
     }
 
-    /// The most seats of a run that suit and are side by side.
+    /// The length of the longest block of matching seats in a run.
     fn run_capacity(&self, run: &Range<usize>, wanted: SeatCriteria<'_>) -> usize {
         self.seats[run.clone()].split(|seat| !seat.matches(wanted)).map(<[FreeSeat]>::len).max().unwrap_or(0)
     }
 
-    /// The wanted seats in one run, as near to a point as can be.
+    /// The best matching block in one run, as close to `to` as possible.
     fn best_in_run(&self, run: usize, wanted: SeatCriteria<'_>, to: Point) -> Option<Part> {
         let Range { start, end } = self.runs[run];
         let last = end.checked_sub(wanted.quantity).filter(|_| wanted.quantity > 0)?;
         let parts = (start..=last).map(|first| Part { seats: first..first + wanted.quantity, run });
         let suits = |part: &Part| {
             let seats = &self.seats[part.seats.clone()];
-            // A second space is no seat for somebody who walks, and another wheelchair user would miss it.
+            // A second wheelchair space has no seat for a companion, and another wheelchair user may need it.
             seats.iter().all(|seat| seat.matches(wanted))
                 && seats.iter().filter(|seat| seat.is_wheelchair_space()).count() == usize::from(wanted.wheelchair)
         };
         parts.filter(suits).min_by_key(|part| self.rank(part, to))
     }
 
-    /// The lowest is the best.
+    /// The sort key of a part. Lower is better.
     fn rank(&self, part: &Part, to: Point) -> (bool, bool, usize, bool, u64) {
         let seats = &self.seats[part.seats.clone()];
         let leaves_single = self.leaves_orphan(part);
@@ -298,7 +300,7 @@ impl FreeSeat {
     fn matches(&self, wanted: SeatCriteria<'_>) -> bool {
         (wanted.wheelchair || !self.is_wheelchair_space() && !self.is_companion())
             && wanted.section.is_none_or(|section| section == self.section)
-            // Companions often have a price of their own.
+            // Companion seats often have their own price category.
             && (self.is_companion() || wanted.category.is_none_or(|category| category == self.category))
             && wanted.among.is_none_or(|among| among.binary_search(&self.id).is_ok())
     }

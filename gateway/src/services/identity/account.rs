@@ -1,4 +1,4 @@
-//! What people do with their account.
+//! Account self-service: preferences, email confirmation and change, password reset and order history.
 
 use super::sessions::language_code;
 use super::account_store::{extract_number, parse_link_token};
@@ -14,18 +14,18 @@ use vestibule_engine::{
 };
 use vestibule_web::Language;
 
-/// For so long after its owner has shown a factor, a session may change how the account is entered.
+/// How long after authenticating a session may change the account's credentials.
 const RECENT_AUTH_WINDOW: Millis = Millis::from_secs(10 * 60);
 
 /// An order of an account.
 pub(crate) struct AccountOrderEntry {
     pub(crate) order: OrderView,
-    /// Set if it is found only by its address: the code of its link, as in the mail to that address.
+    /// The ticket link code, as emailed to the buyer. Set only for orders matched by email address alone.
     pub(crate) code: Option<String>,
 }
 
 impl AppState {
-    /// The caller's account as of now, with its id and that of their session.
+    /// The caller's user id, session id and account, from a linearizable read.
     pub(crate) async fn get_own_account(&self, caller: Caller) -> Result<(UserId, u64, Box<Account>), ServiceError> {
         let ((user, id), now) = (caller.session()?, self.clock.now());
         let mut account = self.read_account(user).await?.ok_or(Denial::SessionOver)?;
@@ -36,7 +36,7 @@ impl AppState {
         Ok((user, id, account))
     }
 
-    /// The same, if they have just shown all that the account asks for.
+    /// Like `get_own_account`, but requires recent authentication, including the second factor if the account has one.
     pub(crate) async fn require_recent_auth(&self, caller: Caller) -> Result<(UserId, u64, Box<Account>), ServiceError> {
         let ((user, id, account), now) = (self.get_own_account(caller).await?, self.clock.now());
         let session = account.session(id, now).ok_or(Denial::SessionOver)?;
@@ -45,7 +45,7 @@ impl AppState {
         if is_fresh { Ok((user, id, account)) } else { Err(ServiceError::SignInAgain) }
     }
 
-    /// Changes name, language, and whether reminders and messages are wanted. What is `None` stays.
+    /// Updates the name, language and notification preferences. `None` values are unchanged.
     pub(crate) async fn update_preferences(
         &self,
         caller: Caller,
@@ -64,7 +64,6 @@ impl AppState {
         self.change_account(user, AccountChange::Wish(wishes)).await.map(drop)
     }
 
-    /// Has the link mailed again that confirms the caller's address.
     pub(crate) async fn resend_confirmation_email(&self, caller: Caller) -> Result<(), ServiceError> {
         let (user, _, account) = self.get_own_account(caller).await?;
         let email = account.email.as_deref().filter(|_| !account.is_confirmed);
@@ -73,8 +72,8 @@ impl AppState {
         self.send_address_step(key, AddressStep::MailFor(user, Purpose::Confirm)).await.map(drop)
     }
 
-    /// Confirms an address by its link. A stranger may have registered with it, so the link is not enough: this needs a session
-    /// of the account, or its password.
+    /// Confirms an email address. The link alone is not enough, because a stranger may have registered the address: the
+    /// caller also needs a session of the account or its password.
     pub(crate) async fn confirm_email(
         &self,
         token: &str,
@@ -101,7 +100,7 @@ impl AppState {
         Ok(())
     }
 
-    /// Sets a password by a mailed link, and ends all sessions. Gives the address.
+    /// Sets a password through an emailed reset link and revokes all sessions. Returns the email address.
     pub(crate) async fn reset_password(&self, token: &str, password: &str) -> Result<String, ServiceError> {
         let (user, account) = self.verify_email_link(token, Purpose::Reset).await?;
         let email = account.email.clone().unwrap_or_default();
@@ -123,7 +122,8 @@ impl AppState {
         Ok(())
     }
 
-    /// Has a link mailed to the address that the caller wants. The answer is the same if somebody else has it.
+    /// Emails a confirmation link to the caller's new address. The response does not reveal whether the address is
+    /// taken.
     pub(crate) async fn request_email_change(&self, caller: Caller, email: &str) -> Result<(), ServiceError> {
         let ((user, ..), email) = (self.require_recent_auth(caller).await?, validation::parse_email(email)?);
         let key = AddressKey::of_mail(&email);
@@ -133,7 +133,8 @@ impl AppState {
         self.send_address_step(key, AddressStep::MailFor(user, Purpose::Move)).await.map(drop)
     }
 
-    /// Gives the caller's account the address to which this link was mailed. Anybody else who opens the link gives nothing away.
+    /// Changes the account's email to the address that received this link. Only the account that requested the change
+    /// can use the link, so a stranger who opens it does not give away their address.
     pub(crate) async fn confirm_email_change(&self, caller: Caller, token: &str) -> Result<(), ServiceError> {
         let (user, account) = self.verify_email_link(token, Purpose::Move).await?;
         if self.get_own_account(caller).await?.0 != user {
@@ -149,7 +150,7 @@ impl AppState {
         Ok(())
     }
 
-    /// The orders that have the caller's confirmed address, and whether all groups have answered.
+    /// The orders placed with the caller's confirmed email address, and whether all groups responded.
     pub(crate) async fn list_orders_by_email(&self, caller: Caller) -> Result<(Vec<AccountOrderEntry>, bool), ServiceError> {
         let (user, _, account) = self.get_own_account(caller).await?;
         self.merge_guests(user, &account).await;
@@ -166,12 +167,13 @@ impl AppState {
         Ok((orders, is_complete))
     }
 
-    /// One of them with its buyer's name, and its showtime.
+    /// Loads the buyer name and showtime of an account's order.
     pub(crate) async fn load_account_order(&self, own: AccountOrderEntry) -> Result<crate::services::orders::OrderWithShowtime, ServiceError> {
         Ok(self.find_order_with_showtime(own.order.order).await?.0)
     }
 
-    /// Those and the orders that they have made, the newest first.
+    /// The orders placed by the caller or with their confirmed email address, newest first, and whether the list is
+    /// complete.
     pub(crate) async fn list_own_orders(&self, caller: Caller) -> Result<(Vec<AccountOrderEntry>, bool), ServiceError> {
         let ((mut orders, has_all), (own, has_own)) =
             (self.list_orders_by_email(caller).await?, self.get_buyer_holdings(caller).await?);

@@ -1,4 +1,4 @@
-//! What the use cases about people share.
+//! Helpers shared by the identity services: account storage, address claims and token encoding.
 
 use crate::services::state::AppState;
 use crate::common::error::{ServiceError, unexpected};
@@ -12,32 +12,31 @@ use vestibule_engine::{
     PeopleQuery, Refusal, RequestId, StaffCommand, Timestamp, UserId, codec, fingerprint,
 };
 
-/// How many groups are asked at once.
 const GROUP_CONCURRENCY: usize = 16;
 
-/// Numbers as the text of a token.
+/// Encodes numbers as a base64url token.
 pub(super) fn encode_token(parts: &[u128]) -> String {
     BASE64_URL_SAFE_NO_PAD.encode(parts.iter().flat_map(|part| part.to_be_bytes()).collect::<Vec<_>>())
 }
 
-/// The numbers in such a text.
+/// The inverse of [`encode_token`].
 pub(super) fn decode_token<const N: usize>(text: &str) -> Option<[u128; N]> {
     let bytes =
         BASE64_URL_SAFE_NO_PAD.decode(Some(text).filter(|text| text.len() == (16 * N * 4).div_ceil(3))?).ok()?;
     bytes.as_chunks().0.iter().map(|part| u128::from_be_bytes(*part)).collect::<Vec<_>>().try_into().ok()
 }
 
-/// How a secret is stored.
+/// Hashes a secret for storage.
 pub(super) fn hash_secret(secret: u128) -> u128 {
     fingerprint(&[&secret.to_be_bytes()])
 }
 
-/// The account and the stored secret of a mailed link.
+/// Returns the account id and hashed secret of an emailed link.
 pub(super) fn parse_link_token(token: &str) -> Result<(UserId, u128), ServiceError> {
     decode_token(token).map(|[user, secret]| (UserId(user), hash_secret(secret))).ok_or(ServiceError::SignInLinkExpired)
 }
 
-/// The number in an outcome.
+/// Extracts the value of [`Outcome::Stored`].
 pub(super) fn extract_number(outcome: Outcome) -> Result<u64, ServiceError> {
     if let Outcome::Stored { version } = outcome { Ok(version) } else { Err(unexpected(&outcome)) }
 }
@@ -47,9 +46,9 @@ pub(super) fn is_refusal(error: &ServiceError, wanted: impl Into<Refusal>) -> bo
 }
 
 impl AppState {
-    /// Sends a command. These commands can be repeated as they are, so most get a fresh request id.
+    /// Sends an identity command. These commands are idempotent, so most get a random request id.
     pub(super) async fn send_identity_command(&self, group: GroupId, command: PeopleCommand) -> Result<Outcome, ServiceError> {
-        // Under another id, a sign-in that is repeated late would begin a session again that has ended.
+        // With a new request id, a late retry of a sign-in would revive a session that has ended.
         let is_sign_in = matches!(command, PeopleCommand::Change(_, AccountChange::SignIn(..)));
         let request = if is_sign_in { fingerprint(&[&codec::encode(&command)]) } else { self.ids.draw() };
         self.cluster.people(group, RequestId(request), command).await.map_err(|error| match ServiceError::from(error) {
@@ -74,7 +73,7 @@ impl AppState {
             .map_err(|error| if is_refusal(&error, Refusal::NoSuchUser) { Denial::SessionOver.into() } else { error })
     }
 
-    /// An account as of now. The id may be anything that somebody has sent.
+    /// Reads an account linearizably. The id may be untrusted input.
     pub(super) async fn read_account(&self, user: UserId) -> Result<Option<Box<Account>>, ServiceError> {
         let groups = self.cluster.account_groups().await?;
         if user.home().is_none_or(|home| home.0 > groups) {
@@ -83,7 +82,7 @@ impl AppState {
         Ok(self.cluster.account(user, Consistency::Linearizable).await?)
     }
 
-    /// The home of an address. The first call ever fixes how many groups keep accounts.
+    /// The group that stores an address. The first call in a cluster permanently fixes the number of account groups.
     pub(super) async fn address_home_group(&self, key: AddressKey) -> Result<GroupId, ServiceError> {
         Ok(key.home(match self.cluster.account_groups().await? {
             0 => extract_number(self.send_staff_command(StaffCommand::FixAccountGroups).await?)? as u32,
@@ -95,10 +94,10 @@ impl AppState {
         self.send_identity_command(self.address_home_group(key).await?, PeopleCommand::Address(key, step)).await
     }
 
-    /// The account that has an address. A claim that a crash has left behind is ended.
+    /// The account that owns an address. Also releases a stale claim left by a crash.
     pub(super) async fn find_address_owner(&self, key: AddressKey) -> Result<Option<(UserId, Box<Account>)>, ServiceError> {
         let record = self.cluster.address(key).await?;
-        // The claim is judged before the account is read, so that none can be used in between.
+        // Check the claim's age before reading the account, so that the claim cannot be used in between.
         let is_old = record.has_old_claim(self.clock.now());
         let owner = self.cluster.owner(key, &record).await?;
         if let Some((user, at)) = record.owner.filter(|_| is_old && owner.is_none()) {
@@ -107,13 +106,13 @@ impl AppState {
         Ok(owner)
     }
 
-    /// Keeps an address for an account, and gives the time of the claim.
+    /// Reserves an address for an account and returns the time of the claim.
     pub(super) async fn claim_address(&self, key: AddressKey, user: UserId) -> Result<Timestamp, ServiceError> {
         self.find_address_owner(key).await?;
         Ok(Timestamp(extract_number(self.send_address_step(key, AddressStep::Claim(user)).await?)?))
     }
 
-    /// Frees an address that an account has given up. If that fails, it ends as a claim does.
+    /// Releases an address that an account no longer uses. On failure, the address expires like a stale claim.
     pub(super) async fn release_address(&self, key: AddressKey, user: UserId) {
         if let Ok(record) = self.cluster.address(key).await
             && let Some((_, at)) = record.owner.filter(|(owner, _)| *owner == user)
@@ -123,14 +122,15 @@ impl AppState {
         }
     }
 
-    /// Two secrets. With an idempotency key they follow from it and from the parts, so that a retry gets the same.
+    /// Returns two secrets. With an idempotency key they are derived from the key and `parts`, so that a retry gets the
+    /// same ones. Otherwise they are random.
     pub(super) async fn derive_secrets(&self, key: &IdempotencyKey, parts: &[&[u8]]) -> Result<[u128; 2], ServiceError> {
         let Ok(key) = key.required() else { return Ok([self.ids.draw(), self.ids.draw()]) };
         let bytes = self.tokens.derive(&[&[key.as_bytes()], parts].concat()).await?;
         Ok([0, 1].map(|half| u128::from_be_bytes(bytes.as_chunks().0[half])))
     }
 
-    /// Asks all shards. Gives the answers, and whether there is one of each.
+    /// Queries all shards. Returns the responses and whether every shard responded.
     pub(super) async fn query_identity_shards(
         &self,
         query: &PeopleQuery,

@@ -1,4 +1,4 @@
-//! The keys of programs, and the buyers for whom the shop of a house vouches.
+//! API keys, and the handover of buyers authenticated by an organisation's own shop.
 
 use super::authentication::API_KEY_PREFIX;
 use super::account_store::{is_refusal, decode_token, encode_token};
@@ -16,12 +16,12 @@ use vestibule_engine::{
 };
 use vestibule_outbound::Address;
 
-/// The last use of a key is noted this often at most.
+/// The minimum interval between updates of a key's last-used time.
 const LAST_USED_INTERVAL: Millis = Millis::from_secs(10 * 60);
-/// How long the link works by which a shop hands a browser over.
+/// The lifetime of the link that hands a buyer over from a shop.
 const HANDOVER_TTL: Millis = Millis::from_secs(10 * 60);
 
-/// The public name of a key, which is also its `client_id`: its house, and its id there.
+/// An API key's public id and OAuth `client_id`: the organisation, and the key's id within it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct KeyId(pub(crate) OrganisationId, pub(crate) u64);
 
@@ -46,7 +46,7 @@ impl fmt::Display for KeyId {
     }
 }
 
-/// A key that is to be made.
+/// The parameters for a new API key.
 #[derive(Debug, Clone)]
 pub(crate) struct ApiKeyParams {
     pub(crate) name: String,
@@ -57,7 +57,7 @@ pub(crate) struct ApiKeyParams {
 }
 
 impl AppState {
-    /// Makes a key for the caller's house. Gives its text, of which only a hash is stored.
+    /// Creates an API key for the caller's organisation. Returns its id and its secret, of which only a hash is stored.
     pub(crate) async fn create_api_key(
         &self,
         caller: Caller,
@@ -97,7 +97,7 @@ impl AppState {
         self.change_team(caller, TeamChange::AddKey(id.1, stored)).await.map(|()| (id, text))
     }
 
-    /// A key of the caller's house.
+    /// An API key of the caller's organisation.
     pub(crate) async fn get_api_key(&self, caller: Caller, name: &str) -> Result<(KeyId, ApiKey), ServiceError> {
         let id = KeyId::parse(name)
             .filter(|id| caller.organiser().and_then(|it| it.organisation()) == Ok(id.0))
@@ -105,19 +105,18 @@ impl AppState {
         Ok((id, self.get_team(caller).await?.keys.remove(&id.1).ok_or(ServiceError::NoSuchKey)?))
     }
 
-    /// Removes one.
     pub(crate) async fn revoke_api_key(&self, caller: Caller, name: &str) -> Result<(), ServiceError> {
         let removed = self.change_team(caller, TeamChange::RemoveKey(self.get_api_key(caller, name).await?.0.1)).await;
         removed.map_err(|error| if is_refusal(&error, Refusal::NoSuchUser) { ServiceError::NoSuchKey } else { error })
     }
 
-    /// A key that has not ended.
+    /// An API key that has neither expired nor been revoked.
     pub(super) async fn get_active_api_key(&self, KeyId(organisation, id): KeyId, bypass_cache: bool) -> Result<ApiKey, ServiceError> {
         let team = self.get_team_subset((organisation, None, Some(id)), bypass_cache).await?;
         team.keys.get(&id).filter(|key| self.clock.now() < key.ends_at).cloned().ok_or(TokenError::Revoked.into())
     }
 
-    /// What the text of a key proves.
+    /// Authenticates a caller by an API key's secret.
     pub(super) async fn verify_api_key(&self, text: &str, bypass_cache: bool) -> Result<Verified, ServiceError> {
         let [id, ..] = text.strip_prefix(API_KEY_PREFIX).and_then(decode_token::<3>).ok_or(TokenError::Malformed)?;
         let id = KeyId::from_bits(id);
@@ -140,7 +139,7 @@ impl AppState {
         })
     }
 
-    /// The scopes of a key that is being used.
+    /// Returns an API key's scopes and updates its last-used time.
     pub(super) async fn use_api_key(&self, organisation: OrganisationId, id: u64, bypass_cache: bool) -> Result<Scopes, ServiceError> {
         let key = self.get_active_api_key(KeyId(organisation, id), bypass_cache).await?;
         if key.used_at.is_none_or(|at| at + LAST_USED_INTERVAL < self.clock.now()) {
@@ -150,7 +149,8 @@ impl AppState {
         Ok(Scopes(key.scopes))
     }
 
-    /// The buyer whom the shop of the caller's house knows by this name, and the address of a page that makes a browser theirs.
+    /// Returns the buyer that the organisation's shop identifies as `subject`, and a URL that signs a browser in as
+    /// that buyer.
     pub(crate) async fn create_shop_handover(
         &self,
         caller: Caller,
@@ -169,7 +169,7 @@ impl AppState {
         Ok((shop_buyer(organisation, user), self.site().url(&format!("/vouched/{token}"))))
     }
 
-    /// The buyer of such a page, and the showtime to which they want to go.
+    /// Verifies a handover token, and returns its buyer and target showtime.
     pub(crate) async fn open_shop_handover(&self, token: &str) -> Result<(Caller, Option<ShowtimeId>), ServiceError> {
         let (organisation, user, showtime) = self.tokens.verify_payload("handover", token).await?;
         Ok((shop_buyer(organisation, user), showtime))

@@ -1,4 +1,4 @@
-//! The audit log. An entry is written before its action is tried, so that no crash leaves an action without one.
+//! The audit log. Each entry is written before its action is attempted, so a crash cannot leave an action unlogged.
 
 use super::account_store::extract_number;
 use crate::services::state::AppState;
@@ -11,8 +11,9 @@ use vestibule_engine::{
 };
 
 impl AppState {
-    /// Writes the entry for an action that is about to be tried, and gives its number. Members and programs do nothing without
-    /// one. With a token from `vestibule ctl` a sale can still be steered while the directory does not answer.
+    /// Writes the entry for an upcoming action and returns its number. The entry is mandatory for members and API
+    /// clients. It is best effort for tokens from `vestibule ctl`, so that a sale stays controllable while the
+    /// directory is unavailable.
     pub(crate) async fn begin_audit_entry(
         &self,
         caller: Caller,
@@ -42,7 +43,7 @@ impl AppState {
         }
     }
 
-    /// Says how the action has ended. If nobody knows, or this fails, its entry goes on saying so.
+    /// Records an action's outcome. If the outcome is unknown or this write fails, the entry stays marked as unknown.
     pub(crate) async fn complete_audit_entry(&self, organisation: OrganisationId, number: u64, effects: Effects) {
         if !effects.has_unknown_outcome {
             let orders = effects
@@ -53,8 +54,8 @@ impl AppState {
         }
     }
 
-    /// Entries of the log of a house below a number, the newest first: all, or those that name a subject. The caller must be
-    /// allowed to see them.
+    /// Lists an organisation's audit entries numbered below `before`, newest first, optionally filtered by subject. The
+    /// calling code must check authorisation.
     pub(crate) async fn list_audit_entries(
         &self,
         organisation: OrganisationId,

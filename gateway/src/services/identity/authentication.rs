@@ -1,7 +1,7 @@
-//! Who sends a request. A valid token is not enough: its session, membership or key must not have ended.
+//! Request authentication. Besides a valid token, the session, membership or API key behind it must still be active.
 //!
-//! What the cluster has said is believed for two seconds, and for a change to a house not at all. If it does not answer, a
-//! buyer is believed, so that a dead group stops only its own shows. A member or program is not.
+//! Lookups are cached for two seconds, but writes to an organisation bypass the cache. If a lookup is unavailable,
+//! buyers fail open, so that a failed group affects only its own showtimes. Members and API clients fail closed.
 
 use crate::services::identity_state::{TeamSubsetKey, CachedSession};
 use crate::services::state::AppState;
@@ -15,9 +15,9 @@ use vestibule_engine::{
     StaffAnswer, StaffQuery, AuthLevel, Team, ResourceId, UserId,
 };
 
-/// With this the text of an API key begins, so that scanners find one that has leaked.
+/// Lets secret scanners recognise leaked API keys.
 pub(super) const API_KEY_PREFIX: &str = "vst_";
-/// For so long after a sign-in, a replica may not know yet who its owner was before.
+/// For this long after a sign-in, a replica may not yet have applied the merge of the guest into the account.
 const REPLICA_LAG_WINDOW: Millis = Millis::from_secs(15);
 
 impl AppState {
@@ -33,7 +33,7 @@ impl AppState {
         Ok(verified)
     }
 
-    /// The caller with the rights that they have now.
+    /// Returns the caller with their current permissions.
     pub(super) async fn resolve_permissions(&self, caller: Caller, is_write: bool) -> Result<Caller, ServiceError> {
         let Grant::Access { organisation, .. } = caller.grant else { return Ok(caller) };
         let (org, scopes) = match (caller.via, organisation) {
@@ -64,7 +64,7 @@ impl AppState {
         Ok(Caller { grant, staff: scopes.has(Scope::Orders).then_some(Staff::Of(org)), scopes, ..caller })
     }
 
-    /// A session that has not ended; with `is_exact` as of now.
+    /// Returns a session if it is still active. `bypass_cache` forces a linearizable read.
     pub(super) async fn get_active_session(&self, user: UserId, id: u64, bypass_cache: bool) -> Result<CachedSession, ServiceError> {
         let read = async |consistency| {
             let account = self.cluster.account(user, consistency).await?;
@@ -93,7 +93,7 @@ impl AppState {
             .ok_or(Denial::SessionOver.into())
     }
 
-    /// A team with only this member or key; with `is_exact` as of now.
+    /// Returns a team containing only the given member or API key. Cached unless `bypass_cache` is set.
     pub(super) async fn get_team_subset(&self, of @ (organisation, user, key): TeamSubsetKey, bypass_cache: bool) -> Result<Arc<Team>, ServiceError> {
         let consistency =
             if user.is_some() || key.is_some() { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
@@ -107,7 +107,7 @@ impl AppState {
         self.identity_state.teams.get(of, |team| !bypass_cache && has_them(team), read).await
     }
 
-    /// For tokens from `vestibule ctl`, which go on working while the directory does not answer.
+    /// Fails open, because tokens from `vestibule ctl` must keep working while the directory is unavailable.
     async fn is_organisation_closed(&self, organisation: OrganisationId) -> bool {
         if self.cluster.is_silent(GroupId::DIRECTORY) {
             return false;
@@ -116,7 +116,7 @@ impl AppState {
         matches!(team, Ok(Ok(team)) if team.is_closed)
     }
 
-    /// The caller under the id by which they have this thing: that of their account, or of a guest who they were.
+    /// Returns the caller with the user id that owns `thing`: either the account's or a merged guest's.
     pub(crate) async fn resolve_acting_user(&self, caller: Caller, thing: ResourceId) -> Result<Caller, ServiceError> {
         let (AuthSource::Session(user, id), Err(_)) = (caller.via, caller.organiser()) else { return Ok(caller) };
         let group = match thing {
@@ -140,7 +140,7 @@ impl AppState {
         }
     }
 
-    /// Refuses a key that is only for other showtimes than this one.
+    /// Rejects an API key that is restricted to other showtimes.
     pub(crate) async fn check_api_key_showtime(
         &self,
         caller: Caller,

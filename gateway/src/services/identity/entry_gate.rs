@@ -1,4 +1,4 @@
-//! Who may take part in a sale. The gateway says what it knows of somebody, and the engine decides.
+//! Entry gates restrict who may take part in a sale. The gateway submits a buyer's credentials, and the engine decides.
 
 use super::second_factors::{format_code, hash_code};
 use crate::services::state::AppState;
@@ -13,23 +13,23 @@ use vestibule_engine::{
 };
 use vestibule_auth::proof_of_work;
 
-/// How long a challenge can be solved, in seconds.
+/// The lifetime of a proof-of-work challenge.
 const CHALLENGE_TTL_SECS: u64 = 30 * 60;
 /// 60 bits.
 const CODE_LEN: usize = 12;
-/// The fewest characters of a code that a house brings along.
+/// The minimum length of an invitation code supplied by an organisation.
 const CUSTOM_CODE_LEN_MIN: usize = 8;
 
-/// What somebody shows at a gate, besides who they are.
+/// The invitation code and proof of work that a buyer presents at a gate.
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct GateProofs<'a> {
     pub(crate) code: Option<&'a str>,
-    /// The solution of their challenge.
+    /// The solution to the buyer's ALTCHA challenge.
     pub(crate) altcha: Option<&'a str>,
 }
 
 impl AppState {
-    /// The gate of a sale, up to two seconds old unless `is_exact`.
+    /// A sale's gate, up to two seconds stale unless `bypass_cache` is set.
     pub(crate) async fn get_gate(&self, id: ShowtimeId, bypass_cache: bool) -> Result<GateView, ServiceError> {
         let consistency = if bypass_cache { Consistency::Linearizable } else { Consistency::AppliedMin(0) };
         let read = async {
@@ -43,7 +43,7 @@ impl AppState {
         self.identity_state.gates.get(id, |_| !bypass_cache, read).await
     }
 
-    /// Sets the gate of a sale of the caller's house.
+    /// Sets the gate for a sale of the caller's organisation.
     pub(crate) async fn set_gate(&self, caller: Caller, id: ShowtimeId, gate: Gate) -> Result<GateView, ServiceError> {
         self.get_own_showtime(caller, id).await?;
         if matches!(&gate.admits, SaleAudience::Provider(name) if self.identity_state.providers().iter().all(|it| it.name != *name)) {
@@ -53,7 +53,8 @@ impl AppState {
         self.get_gate(id, true).await
     }
 
-    /// Adds the house's own invitation codes, and `count` new ones. Gives those: only their fingerprints are stored.
+    /// Adds the invitation codes in `own` and generates `count` more. Returns the generated codes, since only
+    /// fingerprints are stored.
     pub(crate) async fn add_invitation_codes(
         &self,
         caller: Caller,
@@ -90,7 +91,7 @@ impl AppState {
         Ok(hex(&self.tokens.derive(&[b"work", &id.0.to_be_bytes(), &user.0.to_be_bytes()]).await?))
     }
 
-    /// The work that this user has to do for this sale.
+    /// Creates a proof-of-work challenge bound to this user and sale.
     pub(crate) async fn create_proof_of_work_challenge(&self, id: ShowtimeId, user: UserId) -> Result<serde_json::Value, ServiceError> {
         let (random, until) = ([self.ids.draw(), self.ids.draw()], self.tokens.now_secs() + CHALLENGE_TTL_SECS);
         proof_of_work::challenge(&self.proof_of_work_secret(id, user).await?, random, until)
@@ -103,7 +104,8 @@ impl AppState {
         Ok(())
     }
 
-    /// Sends what is known of the caller to the gate. With a key they also join the line.
+    /// Submits the caller's credentials to the gate. If `joins` has an idempotency key, the caller also joins the
+    /// queue.
     pub(crate) async fn submit_gate_credentials(
         &self,
         caller: Caller,
@@ -126,7 +128,7 @@ impl AppState {
         let code = proofs.code.map(|code| hash_code(&showtime.0.to_be_bytes(), code));
         let send = async |known: Credentials| {
             let credentials = Credentials { code, has_worked, ..known };
-            // A refusal is remembered under its request id. Who has more to show by now asks anew.
+            // Refusals are replayed by request id, so different credentials must yield a different id.
             let step = format!("{:x}", fingerprint(&[&codec::encode(&credentials)]));
             let request = joins.unwrap_or(&IdempotencyKey::new(None)).step(&step).request_id(&*self.ids, user);
             let command = PeopleCommand::Qualify { showtime, user, credentials, joins: joins.is_some() };
@@ -143,7 +145,7 @@ impl AppState {
         if applied.result != Err(Refusal::Denied(Denial::NotEligible)) {
             return Ok(applied);
         }
-        // They may have confirmed their address a moment ago.
+        // The cached credentials may be stale, for example if the buyer has just confirmed their email address.
         let now = self.get_active_session(account, id, true).await?.credentials;
         if now == known { Ok(applied) } else { Ok(send(now).await?) }
     }

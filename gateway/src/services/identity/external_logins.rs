@@ -1,4 +1,5 @@
-//! Signing in at other services. An account is found by issuer and subject, never by the address that a service names.
+//! Single sign-on (SSO) through external identity providers. Accounts are matched by issuer and subject, never by the
+//! email address that a provider reports.
 
 use super::sessions::{SignInContext, IssuedSession};
 use crate::services::state::AppState;
@@ -8,10 +9,10 @@ use crate::tokens::Caller;
 use vestibule_engine::{AccountChange, AddressKey, Denial, Login, Millis, Origin, Proof, UserId};
 use vestibule_auth::provider::{Attempt, Failure, Identity, Provider};
 
-/// How long somebody may take at the other service.
+/// How long a user may take to sign in at the provider.
 const ATTEMPT_TTL: Millis = Millis::from_secs(15 * 60);
 
-/// The secret of an attempt, where it leads afterwards, and the session that joins the login to its account.
+/// The attempt's secret, the redirect target, and the session whose account the login is being linked to.
 type LoginCookieState = (String, String, Option<(UserId, u64)>);
 
 fn login_error(provider: &Provider, failure: &Failure) -> ServiceError {
@@ -26,8 +27,8 @@ impl AppState {
         Ok((provider, self.site().url(&format!("/account/with/{name}/back"))))
     }
 
-    /// Where to send a browser, and what it has to keep in a cookie meanwhile. With `joining`, the login is added to that
-    /// caller's account.
+    /// Returns the provider's authorisation URL and the value of the state cookie. With `link_to`, the login will be
+    /// linked to that caller's account.
     pub(crate) async fn begin_external_login(
         &self,
         name: &str,
@@ -47,8 +48,8 @@ impl AppState {
         Ok((url, self.tokens.sign_payload(&callback_url, (secret, next, session), ATTEMPT_TTL).await?))
     }
 
-    /// Takes a browser back that has this cookie, and these `state`, `code` and `iss`. Gives its new session, unless the login was
-    /// joined to an account, and where it wanted to go.
+    /// Handles the provider's callback, given the state cookie and the `state`, `code` and `iss` parameters. Returns
+    /// the new session (`None` when linking a login to an account) and the redirect target.
     pub(crate) async fn finish_external_login(
         &self,
         name: &str,
@@ -58,7 +59,7 @@ impl AppState {
     ) -> Result<(Option<IssuedSession>, String), ServiceError> {
         let (provider, callback_url) = self.login_provider(name)?;
         let (secret, next, link_to): LoginCookieState = self.tokens.verify_payload(&callback_url, cookie).await?;
-        // Somebody has said no at the other service.
+        // A missing code means that the sign-in was declined at the provider.
         answer[1].ok_or(Denial::Credentials)?;
         let identity =
             provider.finish(Attempt { secret: &secret, redirect_uri: &callback_url }, answer, self.tokens.now_secs()).await;
@@ -79,14 +80,14 @@ impl AppState {
                 self.open_session(user, (Proof::Login(key, provider.has_two_factors), None), &secret, sign_in).await?
             }
             None if provider.organisation.is_some() => return Err(ServiceError::WrongOrganisation),
-            // Its owner has to sign in to that account, and join the login there.
+            // The user must sign in to the account with this email address and link the login from there.
             None if self.is_email_taken(email.as_deref()).await? => return Err(Denial::Taken.into()),
             None => {
                 self.create_account(Origin::Login(login), validation::parse_buyer_name(&name).unwrap_or_default(), &secret, sign_in)
                     .await?
             }
         };
-        // The provider of one house does not say whose an address is.
+        // An organisation's own provider is not trusted to verify email ownership.
         if let Some(email) = email.filter(|_| issued.account.email.is_none() && provider.organisation.is_none())
             && let Ok(claimed_at) = self.claim_address(AddressKey::of_mail(&email), issued.user).await
         {
@@ -100,7 +101,7 @@ impl AppState {
         Ok(self.find_address_owner(AddressKey::of_mail(email)).await?.is_some())
     }
 
-    /// The provider of a house signs in only its members.
+    /// An organisation's own provider may sign in only that organisation's members.
     async fn require_provider_membership(&self, provider: &Provider, user: UserId) -> Result<(), ServiceError> {
         let Some(organisation) = provider.organisation else { return Ok(()) };
         self.get_team_subset((organisation, Some(user), None), true)
@@ -111,7 +112,6 @@ impl AppState {
             .ok_or(ServiceError::WrongOrganisation)
     }
 
-    /// Removes a login of the caller.
     pub(crate) async fn unlink_external_login(&self, caller: Caller, key: AddressKey) -> Result<(), ServiceError> {
         let (user, _, account) = self.require_recent_auth(caller).await?;
         self.change_account(user, AccountChange::RemoveLogin(key)).await?;

@@ -1,13 +1,13 @@
-//! Who is who.
+//! Identity and access management.
 //!
 //! | For | Modules |
 //! |---|---|
-//! | every request | `identify` |
-//! | buyers | `sessions`, `account`, `factors`, `logins` at other services, `entry` to a sale |
-//! | houses | `team`, `api_keys`, `oauth`, `audit`, `privacy` |
-//! | operators | `houses` |
+//! | every request | `authentication` |
+//! | buyers | `sessions`, `account`, `second_factors`, `external_logins`, `entry_gate` |
+//! | organisations | `team`, `api_keys`, `oauth`, `audit_log`, `privacy` |
+//! | operators | `organisations` |
 //!
-//! `steps` has what they share.
+//! `account_store` contains the shared helpers.
 
 mod account;
 mod api_keys;

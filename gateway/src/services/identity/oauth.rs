@@ -1,6 +1,6 @@
-//! OAuth 2 and OpenID Connect for programs. A client is an API key: its id, and its text as the secret.
+//! The OAuth 2 and OpenID Connect server. Each client is an API key, whose id and secret are the client credentials.
 //!
-//! A program that signs somebody in learns their name and address. It gets no token that buys or reads orders.
+//! A client that signs a user in receives their name and email address, but no token that can buy or read orders.
 
 use super::api_keys::KeyId;
 use super::account_store::hash_secret;
@@ -13,18 +13,18 @@ use vestibule_api::rights::{Scope, Scopes};
 use vestibule_engine::{AccountChange, AddressKey, Millis, Purpose, UserId};
 use vestibule_auth::provider::{challenge_of, with_query};
 
-/// How long the tokens of programs live, in seconds.
+/// The lifetime of tokens issued to clients.
 const TOKEN_TTL_SECS: u64 = 15 * 60;
 const INVALID_CLIENT: ServiceError = ServiceError::OAuth(Code::InvalidClient, "this program is not registered here");
 const INVALID_GRANT: ServiceError = ServiceError::OAuth(Code::InvalidGrant, "the code is wrong, used or over");
 
-/// A program asks who somebody is.
+/// A client's request to sign a user in.
 pub(crate) struct OAuthAuthorizationRequest {
-    /// The name of its key.
+    /// The name of the client's API key.
     pub(crate) client_name: String,
-    /// The name of its house.
+    /// The name of the client's organisation.
     pub(crate) organisation: String,
-    /// The error of OAuth with which the browser is sent back at once, if the request is not as it must be.
+    /// The OAuth error code for an invalid request. If set, the browser is redirected back immediately.
     pub(crate) error: Option<&'static str>,
     client: KeyId,
     redirect_uri: String,
@@ -34,7 +34,7 @@ pub(crate) struct OAuthAuthorizationRequest {
     scope: String,
 }
 
-/// In a code: whose it is, its secret, a fingerprint of client, address and challenge, the nonce, and the scope.
+/// The user, the code's secret, a fingerprint of client, redirect URI and PKCE challenge, the nonce, and the scope.
 type AuthorizationCodePayload = (UserId, u128, u128, Option<String>, String);
 
 fn binding(client: KeyId, redirect_uri: &str, challenge: &str) -> u128 {
@@ -46,7 +46,7 @@ fn replace_unless_transient(other: ServiceError) -> impl Fn(ServiceError) -> Ser
 }
 
 impl AppState {
-    /// Reads the parameters of a request for a code. With a wrong client or address, nobody is sent anywhere.
+    /// Parses an authorisation request. An unknown client or redirect URI is an error and never causes a redirect.
     pub(crate) async fn parse_authorization_request<'a>(
         &self,
         param: impl Fn(&str) -> Option<&'a str>,
@@ -85,7 +85,7 @@ impl AppState {
         })
     }
 
-    /// Where the browser goes back to: with a code if this caller has allowed it, and else with an error.
+    /// Builds the redirect back to the client, with a code if the user consented and an error otherwise.
     pub(crate) async fn authorization_redirect_url(
         &self,
         request: &OAuthAuthorizationRequest,
@@ -111,7 +111,7 @@ impl AppState {
         Ok(with_query(&request.redirect_uri, &pairs))
     }
 
-    /// The answer of the token endpoint to a client with this id and secret.
+    /// Authenticates the client and returns the token endpoint's response.
     pub(crate) async fn issue_oauth_token<'a>(
         &self,
         (id, secret): (&str, &str),
@@ -162,7 +162,7 @@ impl AppState {
         )
     }
 
-    /// Whom the access token of a code is about.
+    /// Returns the UserInfo claims for an access token from the authorisation code flow.
     pub(crate) async fn get_oidc_user_info(&self, token: &str) -> Result<Value, ServiceError> {
         let read = async {
             let (user, scope): (UserId, String) = self.tokens.verify_payload("userinfo", token).await?;

@@ -1,4 +1,4 @@
-//! Operators make, rename and close the organisations of a cluster.
+//! Organisation management: operators create, rename and close organisations.
 
 use crate::services::state::AppState;
 use crate::common::error::{ServiceError, out_of_bounds, unexpected};
@@ -44,12 +44,12 @@ impl AppState {
         Ok(all.into_iter().map(row).collect())
     }
 
-    /// One of them.
     pub(crate) async fn get_organisation(&self, id: OrganisationId) -> Result<OrganisationRow, ServiceError> {
         self.list_organisations().await?.into_iter().find(|organisation| organisation.id == id).ok_or(Refusal::NoSuchOrganisation.into())
     }
 
-    /// Makes an organisation. If one has the name, that is the answer: `vestibule ctl` finds them by name.
+    /// Creates an organisation, or returns the existing one with this name, because `vestibule ctl` looks organisations
+    /// up by name.
     pub(crate) async fn create_organisation(
         &self,
         caller: Caller,
@@ -68,7 +68,6 @@ impl AppState {
         }
     }
 
-    /// Renames one.
     pub(crate) async fn rename_organisation(
         &self,
         caller: Caller,
@@ -87,7 +86,8 @@ impl AppState {
         Ok(())
     }
 
-    /// Closes one, or opens it again. One with a show still to come is not closed: nobody could look after its buyers.
+    /// Closes or reopens an organisation. Closing fails while it has an upcoming showtime, whose buyers would be left
+    /// without support.
     pub(crate) async fn set_organisation_closed(&self, organisation: OrganisationId, is_closed: bool) -> Result<(), ServiceError> {
         let coming = if is_closed { self.list_showtime_starts(self.clock.now()).await? } else { BTreeMap::new() };
         for &id in coming.keys() {

@@ -1,4 +1,4 @@
-//! Personal data ends: when somebody asks for it, and some months after a show.
+//! Erasure of personal data (GDPR), on request and when the retention period after a show ends.
 
 use super::account_store::is_refusal;
 use crate::services::state::AppState;
@@ -14,13 +14,14 @@ use vestibule_engine::{
     PeopleCommand, PeopleQuery, MemberRole, ShowtimeId, StaffAnswer, StaffCommand, StaffQuery, Timestamp, UserId,
 };
 
-/// So long after a show, its gate is forgotten, and if its house keeps names only for a time, those of who never paid.
+/// This long after a show, its gate data is erased. If the organisation has a retention period, so are the details of
+/// buyers who never paid.
 const UNPAID_RETENTION: Millis = Millis::from_secs(28 * 24 * 60 * 60);
-/// How often each gateway looks for what is due. The first look comes after a quarter of that.
+/// How often each gateway runs the retention job. The first run is after a quarter of this interval.
 const INTERVAL: Duration = Duration::from_secs(60 * 60);
 const PREFIX: &str = "erasure:";
 
-/// An erasure as one word.
+/// Formats an erasure as a tombstone: a single token without whitespace.
 pub(crate) fn format_tombstone(at: Timestamp, erasure: Erasure) -> String {
     match erasure {
         Erasure::Orders(organisation, address) => format!("{PREFIX}{}:{organisation}:{:032x}", at.0, address.0),
@@ -28,7 +29,7 @@ pub(crate) fn format_tombstone(at: Timestamp, erasure: Erasure) -> String {
     }
 }
 
-/// All such words in any text, such as a log.
+/// Extracts all tombstones from arbitrary text, such as a log.
 pub(crate) fn parse_tombstones(text: &str) -> std::collections::BTreeSet<(Timestamp, Erasure)> {
     let read = |rest: &str| {
         let word = rest.split(|letter: char| !letter.is_ascii_alphanumeric() && !matches!(letter, ':' | '_')).next()?;
@@ -44,7 +45,7 @@ pub(crate) fn parse_tombstones(text: &str) -> std::collections::BTreeSet<(Timest
     text.split(PREFIX).skip(1).filter_map(read).collect()
 }
 
-/// How much of a show that began at this time is to be forgotten by now.
+/// Which data is due for erasure for a show that started at `starts_at`.
 fn due_erasure(starts_at: Timestamp, months: Option<u16>, now: Timestamp) -> Option<ErasureLevel> {
     let end = |months: u16| {
         let utc = jiff::tz::Offset::UTC;
@@ -65,15 +66,15 @@ fn due_erasure(starts_at: Timestamp, months: Option<u16>, now: Timestamp) -> Opt
 }
 
 impl AppState {
-    /// Takes name and address out of all orders that the caller's house has from an address. Gives how many, and whether that was
-    /// all. The rest follows by itself.
+    /// Erases the name and email address from all orders placed with `email` at the caller's organisation. Returns the
+    /// number erased and whether the erasure is complete. The retention job finishes any remainder.
     pub(crate) async fn erase_person(&self, caller: Caller, email: &str) -> Result<(u64, bool), ServiceError> {
         let erasure =
             Erasure::Orders(caller.require_scope(Scope::Privacy)?.organisation()?, ExactAddress::of(&validation::parse_email(email)?));
         self.begin_erasure(self.clock.now(), erasure).await
     }
 
-    /// Removes the caller's account. Orders stay with the houses that have sold them.
+    /// Deletes the caller's account. Organisations keep the orders they sold.
     pub(crate) async fn close_account(&self, caller: Caller) -> Result<(), ServiceError> {
         let (user, ..) = self.require_recent_auth(caller).await?;
         let organisations = self.list_memberships(user).await?;
@@ -87,7 +88,7 @@ impl AppState {
         self.begin_erasure(self.clock.now(), Erasure::Account(user)).await.map(drop)
     }
 
-    /// Notes an erasure, so that it is finished whatever happens, and carries it out.
+    /// Records an erasure, so that it is resumed after any failure, and then executes it.
     pub(crate) async fn begin_erasure(&self, at: Timestamp, erasure: Erasure) -> Result<(u64, bool), ServiceError> {
         self.send_staff_command(StaffCommand::NoteErasure(erasure, at, false)).await?;
         tracing::info!(what = format_tombstone(at, erasure), "somebody is erased");
@@ -115,7 +116,8 @@ impl AppState {
             self.release_address(key, user).await;
         }
         for (organisation, ..) in self.list_memberships(user).await? {
-            // In a restored cluster they may be the last admin again. Nobody can sign in as them, and an operator invites another.
+            // After a restore, the user may be the last admin again. That is harmless: the account cannot sign in, and
+            // an operator can invite another admin.
             self.end_membership(user, organisation)
                 .await
                 .or_else(|error| if is_refusal(&error, Denial::LastAdmin) { Ok(()) } else { Err(error) })?;
@@ -153,7 +155,7 @@ impl AppState {
         }
     }
 
-    /// The erasures that the cluster remembers, the oldest first: all, or those that are not carried out.
+    /// The recorded erasures, oldest first, optionally only the pending ones.
     pub(crate) async fn list_erasures(&self, only_pending: bool) -> Result<Vec<(Timestamp, Erasure)>, ServiceError> {
         let mut all = Vec::new();
         loop {
@@ -168,7 +170,7 @@ impl AppState {
         }
     }
 
-    /// When each show begins, of those from this time on.
+    /// The start time of each showtime that starts at or after `from`.
     pub(super) async fn list_showtime_starts(&self, from: Timestamp) -> Result<BTreeMap<ShowtimeId, Timestamp>, ServiceError> {
         let (mut all, mut after) = (BTreeMap::new(), None);
         loop {
@@ -179,7 +181,7 @@ impl AppState {
         }
     }
 
-    /// Finishes erasures, and forgets what is due of past shows. Several gateways may do it at once.
+    /// Completes pending erasures and erases expired data of past shows. Safe to run on several gateways concurrently.
     pub(crate) async fn erase_expired_data(&self) -> Result<(), ServiceError> {
         let mut result = Ok(());
         for (at, erasure) in self.list_erasures(true).await? {
@@ -209,7 +211,7 @@ impl AppState {
         result
     }
 
-    /// Does that again and again, and never ends.
+    /// Runs `erase_expired_data` periodically. Never returns.
     pub(crate) async fn run_data_retention(&self) {
         tokio::time::sleep(INTERVAL / 4).await;
         loop {

@@ -1,4 +1,4 @@
-//! Second factors: authenticator apps, recovery codes and passkeys.
+//! Two-factor authentication (2FA): TOTP authenticator apps, recovery codes and WebAuthn passkeys.
 
 use super::sessions::{SignInContext, IssuedSession};
 use super::account_store::{decode_token, encode_token};
@@ -12,20 +12,20 @@ use vestibule_engine::{
 use vestibule_notifications::links::{LETTERS, digit};
 use vestibule_auth::{totp, passkey};
 
-/// How long a page may wait for its passkey.
+/// The lifetime of a passkey challenge.
 const CHALLENGE_TTL: Millis = Millis::from_secs(10 * 60);
 const RECOVERY_CODES: usize = 10;
 /// 80 bits.
 const RECOVERY_LEN: usize = 16;
 
-/// What a browser answers when it has made a passkey, in base64url.
+/// A browser's WebAuthn registration response, in base64url.
 pub(crate) struct Attestation<'a> {
     pub(crate) challenge: &'a str,
     pub(crate) client_data: &'a str,
     pub(crate) attestation: &'a str,
 }
 
-/// The same when it has used one.
+/// A browser's WebAuthn authentication response, in base64url.
 pub(crate) struct Assertion<'a> {
     pub(crate) challenge: &'a str,
     pub(crate) id: &'a str,
@@ -35,14 +35,14 @@ pub(crate) struct Assertion<'a> {
     pub(crate) user: &'a str,
 }
 
-/// A factor of an account.
+/// Identifies one of an account's second factors.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum SecondFactorId {
     Authenticator,
     Passkey(u128),
 }
 
-/// Letters to be typed, in groups of four.
+/// Formats bits as a base32 code in groups of four characters, for easy typing.
 pub(super) fn format_code(bits: u128, len: usize) -> String {
     let letter = |at: usize| {
         (at > 0 && at.is_multiple_of(4))
@@ -53,7 +53,7 @@ pub(super) fn format_code(bits: u128, len: usize) -> String {
     (0..len).flat_map(letter).collect()
 }
 
-/// How a typed code is stored: the same whatever its case, dashes and spaces, and with O for 0.
+/// Hashes a code for storage, ignoring case, dashes and spaces, and treating O as 0.
 pub(super) fn hash_code(salt: &[u8], typed: &str) -> u128 {
     let plain = |letter: char| {
         digit(letter).map_or(letter.to_ascii_uppercase(), |digit| char::from(LETTERS[usize::from(digit)]))
@@ -63,7 +63,7 @@ pub(super) fn hash_code(salt: &[u8], typed: &str) -> u128 {
 }
 
 impl AppState {
-    /// The factor that a typed code would be. It counts as a try.
+    /// Interprets the input as a TOTP code, or failing that as a recovery code. Counts towards the attempt limit.
     pub(super) async fn parse_second_factor_code(&self, user: UserId, account: &Account, typed: &str) -> Result<Factor, ServiceError> {
         self.change_account(user, AccountChange::TryCode).await?;
         let step =
@@ -71,8 +71,8 @@ impl AppState {
         Ok(step.map_or_else(|| Factor::Recovery(hash_code(&user.0.to_be_bytes(), typed)), Factor::Code))
     }
 
-    /// Renews the proof of the caller's session, or completes it: by a code if the account has a second factor, and else by its
-    /// password.
+    /// Re-authenticates the caller's session, or completes its sign-in. The input is a code if the account has a second
+    /// factor, and the password otherwise.
     pub(crate) async fn reauthenticate(&self, caller: Caller, typed: &str) -> Result<(), ServiceError> {
         let (user, account) = self.get_authenticating_account(caller).await?;
         let factor = match account.has_factor() {
@@ -82,14 +82,14 @@ impl AppState {
         self.record_reauthentication(caller, &account, factor).await
     }
 
-    /// The same by a passkey.
+    /// Like `reauthenticate`, with a passkey.
     pub(crate) async fn reauthenticate_by_passkey(&self, caller: Caller, answer: &Assertion<'_>) -> Result<(), ServiceError> {
         let (_, account) = self.get_authenticating_account(caller).await?;
         let factor = self.verify_passkey(&account, Some(caller), answer).await?;
         self.record_reauthentication(caller, &account, Some(factor)).await
     }
 
-    /// The account of a session that may still wait for its code.
+    /// The caller's account, even if the session still awaits its second factor.
     pub(crate) async fn get_authenticating_account(&self, caller: Caller) -> Result<(UserId, Box<Account>), ServiceError> {
         let (user, id) = caller.session()?;
         let account = self.read_account(user).await?.filter(|account| account.session(id, self.clock.now()).is_some());
@@ -104,13 +104,14 @@ impl AppState {
         Ok(())
     }
 
-    /// A secret for an authenticator app, as apps take it. Nothing is stored yet.
+    /// Generates a base32 TOTP secret without storing it.
     pub(crate) fn generate_totp_secret(&self) -> String {
         let bytes = [self.ids.draw().to_be_bytes(), self.ids.draw().to_be_bytes()];
         totp::write_secret(&std::array::from_fn(|at| bytes[at / 16][at % 16]))
     }
 
-    /// Sets the caller's authenticator, which has made this code. Gives recovery codes if it is their first factor.
+    /// Enrols a TOTP authenticator after verifying a code from it. Returns recovery codes if the account had no second
+    /// factor before.
     pub(crate) async fn set_authenticator(
         &self,
         caller: Caller,
@@ -128,13 +129,13 @@ impl AppState {
         self.issue_initial_recovery_codes(caller, &account, key).await
     }
 
-    /// A challenge for a passkey, in base64url: for this session, or for signing in.
+    /// Creates a base64url passkey challenge, bound to the caller's session or, without a caller, for signing in.
     pub(crate) async fn create_passkey_challenge(&self, caller: Option<Caller>) -> Result<String, ServiceError> {
         let session = caller.and_then(|caller| caller.session().ok());
         self.tokens.sign_payload("passkey", (session, self.ids.draw()), CHALLENGE_TTL).await
     }
 
-    /// What a passkey knows its account by, in base64url.
+    /// An account's WebAuthn user handle, in base64url.
     pub(crate) fn passkey_user_handle(user: UserId) -> String {
         encode_token(&[user.0])
     }
@@ -144,7 +145,7 @@ impl AppState {
         if session == caller.and_then(|caller| caller.session().ok()) { Ok(()) } else { Err(ServiceError::SignInLinkExpired) }
     }
 
-    /// Adds a passkey to the caller's account. Gives recovery codes if it is their first factor.
+    /// Adds a passkey to the caller's account. Returns recovery codes if the account had no second factor before.
     pub(crate) async fn add_passkey(
         &self,
         caller: Caller,
@@ -176,7 +177,7 @@ impl AppState {
         Ok(Factor::Passkey(id, count.ok_or(Denial::Credentials)?))
     }
 
-    /// Signs in with a passkey. One challenge makes one session, however often its answer is sent.
+    /// Signs in with a passkey. Each challenge creates at most one session, even if the response is replayed.
     pub(crate) async fn log_in_by_passkey(&self, answer: &Assertion<'_>, sign_in: SignInContext) -> Result<IssuedSession, ServiceError> {
         let [user] = decode_token(answer.user).ok_or(Denial::Credentials)?.map(UserId);
         let account = self.read_account(user).await?.ok_or(Denial::Credentials)?;

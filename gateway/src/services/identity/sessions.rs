@@ -1,7 +1,7 @@
-//! Registering, signing in, and the sessions that come of it.
+//! Registration, sign-in, sessions and refresh token rotation.
 //!
-//! A refresh token is the account, the secret of its family, and a secret of its own. The id of the session follows from that
-//! of the family, so only somebody who has had one of its tokens can end it by showing an old one.
+//! A refresh token consists of the account id, a family secret and a per-token secret. The session id is derived from
+//! the family secret, so only a past holder of one of the session's tokens can trigger reuse detection and revoke it.
 
 use super::account_store::{is_refusal, extract_number, parse_link_token, decode_token, hash_secret, encode_token};
 use crate::services::state::AppState;
@@ -19,22 +19,22 @@ use vestibule_engine::{
 use vestibule_auth::password;
 use vestibule_web::Language;
 
-/// How long a sign-in waits for all groups to adopt who its owner was. The rest is done later.
+/// How long a sign-in waits for all groups to merge guests into the account. Unfinished merges resume later.
 const GUEST_MERGE_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// How somebody comes to sign in.
+/// The request details that accompany a sign-in.
 pub(crate) struct SignInContext {
     pub(crate) key: IdempotencyKey,
-    /// Browser and system.
+    /// The browser and operating system.
     pub(crate) device: String,
     pub(crate) language: Language,
-    /// Who they were until now.
+    /// The caller's identity before this sign-in.
     pub(crate) previous_caller: Option<Caller>,
-    /// Whether a session may begin that still waits for its code. If not, the code has to come along.
+    /// Whether the session may start with its second factor pending. Otherwise the request must include the code.
     pub(crate) allows_pending_factor: bool,
 }
 
-/// A session that has begun, or goes on.
+/// A new or refreshed session.
 pub(crate) struct IssuedSession {
     pub(crate) user: UserId,
     pub(crate) session: u64,
@@ -44,7 +44,7 @@ pub(crate) struct IssuedSession {
 }
 
 impl IssuedSession {
-    /// Its owner as a buyer.
+    /// The session's user, with a buyer's permissions.
     pub(crate) fn caller(&self) -> Caller {
         let grant = Grant::Access { role: Role::Customer, organisation: None };
         Caller { via: AuthSource::Session(self.user, self.session), ..Caller::plain(self.user, grant, false) }
@@ -60,7 +60,7 @@ fn session_id_of_family(family: u128) -> u64 {
 }
 
 impl AppState {
-    /// Makes an account whose address is not confirmed yet. The answer is the same if somebody has that address.
+    /// Creates an account with an unconfirmed email address. The response does not reveal whether the address is taken.
     pub(crate) async fn register_account(
         &self,
         email: &str,
@@ -75,7 +75,8 @@ impl AppState {
         self.create_account(Origin::Typed(email, hash), name, password, sign_in).await
     }
 
-    /// `shown` is a secret that its owner has shown: a retry with it gets the same account.
+    /// Creates an account and its first session. `credential` is a secret that the user presented; a retry with it
+    /// yields the same account.
     pub(super) async fn create_account(
         &self,
         origin: Origin,
@@ -109,7 +110,7 @@ impl AppState {
         let turn = self.identity_state.password_pool().turn()?;
         let is_attempt_allowed = extract_number(self.send_address_step(key, AddressStep::Try).await?)? == 1;
         let record = self.cluster.address(key).await?;
-        // Both are always looked for and hashed: how long it takes must not tell whether somebody has the address.
+        // Always look up and hash for both accounts, so that timing does not reveal whether the address is registered.
         let nobody = UserId::of_account(self.address_home_group(key).await?, 0);
         let [owner, newcomer] = [record.owner, record.newcomer].map(|it| it.map_or(nobody, |(user, _)| user));
         let (of_owner, of_newcomer) = futures::try_join!(self.read_account(owner), self.read_account(newcomer))?;
@@ -119,7 +120,8 @@ impl AppState {
         let hashes = [0, 1].map(|at| found[at].as_ref().and_then(|(_, account)| account.password.clone()));
         let at = turn.find(password, hashes).await?.ok_or(Denial::Credentials)?;
         let (user, account) = found[at].take().ok_or(Denial::Credentials)?;
-        // Anybody can register with an address. That must not give them new tries of its owner's password.
+        // Anyone can register with an address, so signing in to such an account must not reset the login throttle of
+        // the real owner.
         if at == 0 || record.owner.is_none() {
             self.send_address_step(key, AddressStep::Passed).await?;
         }
@@ -128,16 +130,17 @@ impl AppState {
         self.open_session(user, (proof, factor), password, sign_in).await
     }
 
-    /// Has a link for signing in or for a new password mailed, if somebody has the address.
+    /// Emails a magic link or password reset link if an account has this address.
     pub(crate) async fn request_email_link(&self, email: &str, purpose: Purpose) -> Result<(), ServiceError> {
         let key = AddressKey::of_mail(&validation::parse_email(email)?);
-        // It takes no hash, but counts as one: that bounds what a storm can ask of the groups.
+        // Take a password-hashing slot although nothing is hashed, to limit the load that a flood of requests puts on
+        // the groups.
         let _turn = self.identity_state.password_pool().turn()?;
         self.require_email_relay(self.address_home_group(key).await?).await?;
         self.send_address_step(key, AddressStep::Mail(purpose)).await.map(drop)
     }
 
-    /// The account of a mailed link that still works.
+    /// Returns the account of an emailed link that is still valid.
     pub(crate) async fn verify_email_link(&self, token: &str, purpose: Purpose) -> Result<(UserId, Box<Account>), ServiceError> {
         let (user, secret) = parse_link_token(token)?;
         let account =
@@ -145,7 +148,6 @@ impl AppState {
         Ok((user, account.ok_or(ServiceError::SignInLinkExpired)?))
     }
 
-    /// Signs in with a mailed link.
     pub(crate) async fn log_in_by_magic_link(
         &self,
         token: &str,
@@ -155,7 +157,7 @@ impl AppState {
         let (user, secret) = parse_link_token(token)?;
         let account = self.read_account(user).await?.ok_or(ServiceError::SignInLinkExpired)?;
         let works = account.has_link(Purpose::SignIn, secret, self.clock.now());
-        // If it does not, this may be a retry: the engine knows.
+        // An invalid link may mean that this is a retry, so let the engine decide.
         let factor = if works { self.sign_in_second_factor(user, &account, code, sign_in).await? } else { None };
         let issued = self.open_session(user, (Proof::Link(secret), factor), token, sign_in).await?;
         self.reset_login_throttle(&account).await;
@@ -177,7 +179,7 @@ impl AppState {
         }
     }
 
-    /// Its owner has come in by another way, and may try passwords again.
+    /// Resets the count of failed password attempts after the user has authenticated.
     pub(super) async fn reset_login_throttle(&self, account: &Account) {
         if let Some(email) = account.email.as_deref() {
             let _ = self.send_address_step(AddressKey::of_mail(email), AddressStep::Passed).await;
@@ -207,7 +209,7 @@ impl AppState {
         let [family, secret] = self.derive_secrets(&sign_in.key, parts).await?;
         let former = match sign_in.previous_caller.filter(|before| matches!(before.grant, Grant::Access { .. })) {
             Some(Caller { user, is_guest: true, .. }) => Some(user),
-            // An account that was never confirmed is no more than a guest.
+            // An unconfirmed account is merged like a guest.
             Some(Caller { via: AuthSource::Session(other, id), .. }) if other != user => {
                 self.get_active_session(other, id, true).await.is_ok_and(|live| live.is_provisional).then_some(other)
             }
@@ -227,7 +229,8 @@ impl AppState {
         Ok(IssuedSession { user, session, refresh_token, account, strength })
     }
 
-    /// Has every group adopt who the owner of an account was before. What fails stays in the account, for the next time.
+    /// Merges the account's former guests into it in every group. Failed merges stay listed in the account and are
+    /// retried on the next call.
     pub(super) async fn merge_guests(&self, heir: UserId, account: &Account) {
         let one = async |former: UserId| {
             let (answers, mut is_complete) =
@@ -246,7 +249,7 @@ impl AppState {
         let _ = tokio::time::timeout(GUEST_MERGE_TIMEOUT + self.config.read_patience, all).await;
     }
 
-    /// The session of a refresh token, as it is before the token is used.
+    /// Returns a refresh token's session without consuming the token.
     pub(crate) async fn peek_refresh_token(&self, token: &str) -> Result<Caller, ServiceError> {
         let [user, family, _] = decode_token(token).ok_or(Denial::SessionOver)?;
         let (user, grant) = (UserId(user), Grant::Access { role: Role::Customer, organisation: None });
@@ -255,11 +258,12 @@ impl AppState {
         Ok(Caller { via: AuthSource::Session(user, session.id), ..Caller::plain(user, grant, false) })
     }
 
-    /// Exchanges a refresh token for its successor. One that was used before ends its session, unless the key is the same.
+    /// Exchanges a refresh token for a new one. Reusing a token revokes its session, unless the idempotency key is the
+    /// same.
     pub(crate) async fn rotate_refresh_token(&self, token: &str, key: &IdempotencyKey) -> Result<IssuedSession, ServiceError> {
         let (user, session) = self.peek_refresh_token(token).await?.session()?;
         let [_, family, used] = decode_token(token).ok_or(Denial::SessionOver)?;
-        // Not from the keys of tokens, which may turn before a retry.
+        // Not derived from the token signing keys, which may be rotated before a retry.
         let next =
             key.required().map_or_else(|_| self.ids.draw(), |key| fingerprint(&[token.as_bytes(), key.as_bytes()]));
         let change = AccountChange::Refresh { session, used: hash_secret(used), next: hash_secret(next) };
@@ -271,7 +275,7 @@ impl AppState {
         self.load_issued_session(user, session, encode_token(&[user.0, family, next])).await
     }
 
-    /// Ends a session of the caller's account: this one, or with `None` their own.
+    /// Ends the given session of the caller's account, or the current session if `which` is `None`.
     pub(crate) async fn end_session(&self, caller: Caller, which: Option<u64>) -> Result<(), ServiceError> {
         let (user, own) = caller.session()?;
         if which.is_some() {
@@ -293,7 +297,7 @@ impl AppState {
         Ok(())
     }
 
-    /// Ends all sessions of the account with an address. For operators.
+    /// Ends all sessions of the account with this email address. For operators.
     pub(crate) async fn end_sessions_by_email(&self, email: &str) -> Result<(), ServiceError> {
         let (user, account) =
             self.find_address_owner(AddressKey::of_mail(&validation::parse_email(email)?)).await?.ok_or(Refusal::NoSuchUser)?;

@@ -1,4 +1,4 @@
-//! The members of a house, and how they come, work and go.
+//! Team management: an organisation's members, invitations and staff sessions.
 
 use super::sessions::{SignInContext, IssuedSession, language_code};
 use super::account_store::{decode_token, hash_secret};
@@ -15,23 +15,23 @@ use vestibule_engine::{
 };
 use vestibule_web::Language;
 
-/// Staff show their factors again after a day, and after an hour without a request.
+/// Staff must re-authenticate after a day, or after an idle hour.
 const STAFF_SESSION_TTL: Millis = Millis::from_secs(24 * 60 * 60);
 const STAFF_IDLE_TIMEOUT: Millis = Millis::from_secs(60 * 60);
 
-/// What the link of an invitation offers.
+/// The invitation behind a valid invitation link.
 pub(crate) struct VerifiedInvitation {
     pub(crate) organisation: OrganisationId,
     pub(crate) organisation_name: String,
     pub(crate) invitation: Invitation,
-    /// Whether an account has its address.
+    /// Whether an account exists for the invited email address.
     pub(crate) has_account: bool,
     id: u64,
     secret: u128,
 }
 
 impl AppState {
-    /// The caller as the log of their house names them.
+    /// The caller as recorded in the audit log, and their role if they are a member.
     pub(crate) async fn audit_actor(&self, caller: Caller) -> Result<(Actor, Option<MemberRole>), ServiceError> {
         let Grant::Access { organisation: Some(organisation), .. } = caller.grant else { return Ok((Actor::Operator, None)) };
         let found = match caller.via {
@@ -50,7 +50,7 @@ impl AppState {
         found.ok_or(crate::common::error::TokenError::Revoked.into())
     }
 
-    /// The team of the caller's house, without what has ended.
+    /// The team of the caller's organisation, without expired invitations and API keys.
     pub(crate) async fn get_team(&self, caller: Caller) -> Result<Box<Team>, ServiceError> {
         let (mut team, now) = (self.cluster.team(caller.organiser()?.organisation()?).await?, self.clock.now());
         team.invitations.retain(|_, invitation| now < invitation.ends_at);
@@ -58,7 +58,7 @@ impl AppState {
         Ok(team)
     }
 
-    /// Changes the team of the caller's house: the role of a member, or who and what belongs to it.
+    /// Changes the members, roles, API keys or retention period of the caller's organisation.
     pub(crate) async fn change_team(&self, caller: Caller, change: TeamChange) -> Result<(), ServiceError> {
         let scope = if matches!(change, TeamChange::SetRetention(_)) { Scope::Privacy } else { Scope::Team };
         self.send_team_change(caller.require_scope(scope)?.organisation()?, self.audit_actor(caller).await?.0, change).await
@@ -70,7 +70,7 @@ impl AppState {
         result.map(drop)
     }
 
-    /// Invites somebody by mail: to the caller's house, or if they are an operator to this one. Gives the id.
+    /// Emails an invitation and returns its id. Members may invite only to their own organisation, operators to any.
     pub(crate) async fn invite_member(
         &self,
         caller: Caller,
@@ -95,7 +95,7 @@ impl AppState {
         Ok(id)
     }
 
-    /// What the link of an invitation offers, while it works.
+    /// Returns the invitation for a link that is still valid.
     pub(crate) async fn get_invitation(&self, token: &str) -> Result<VerifiedInvitation, ServiceError> {
         let [ids, secret] = decode_token(token).ok_or(ServiceError::SignInLinkExpired)?;
         let (organisation, id, secret) = (OrganisationId((ids >> 64) as u64), ids as u64, hash_secret(secret));
@@ -124,7 +124,7 @@ impl AppState {
         Ok(invited)
     }
 
-    /// The same for somebody who has no account: the link shows that the address is theirs.
+    /// Creates an account and accepts the invitation. The link proves ownership of the email address.
     pub(crate) async fn accept_invitation_with_new_account(
         &self,
         token: &str,
@@ -141,7 +141,7 @@ impl AppState {
         self.accept_invitation(issued.caller(), token).await.map(|_| issued)
     }
 
-    /// The houses for which an account works, with their names.
+    /// The id and name of each organisation that an account belongs to, with its role there.
     pub(crate) async fn list_memberships(&self, user: UserId) -> Result<Vec<(OrganisationId, String, MemberRole)>, ServiceError> {
         match self.cluster.ask_staff(StaffQuery::Memberships(user), Consistency::Linearizable).await? {
             StaffAnswer::Memberships(organisations) => Ok(organisations),
@@ -149,7 +149,8 @@ impl AppState {
         }
     }
 
-    /// The caller as a member of a house, and when they have shown their two factors, in seconds since 1970.
+    /// Returns the caller as a member of the organisation, and the time of their two-factor authentication in Unix
+    /// seconds.
     pub(crate) async fn begin_staff_session(&self, caller: Caller, organisation: OrganisationId) -> Result<(Caller, u64), ServiceError> {
         let ((user, id, account), now) = (self.get_own_account(caller).await?, self.clock.now());
         let team = self.get_team_subset((organisation, Some(user), None), true).await?;

@@ -5,13 +5,13 @@ use http::{HeaderMap, StatusCode};
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-/// The public address of the gateway in tests.
+/// The gateway's public URL in tests.
 pub const ORIGIN: &str = "https://tickets.example";
 
 pub struct Browser<'a> {
     world: &'a World,
     pub cookies: BTreeMap<String, String>,
-    /// The current address.
+    /// The current URL path.
     pub path: String,
     pub page: Page,
 }
@@ -28,12 +28,12 @@ impl<'a> Browser<'a> {
         Self { world, cookies: BTreeMap::new(), path: String::new(), page: Page::default() }
     }
 
-    /// The same browser, connected to another gateway.
+    /// Copies this browser and connects it to another gateway.
     pub fn at(&self, world: &'a World) -> Self {
         Self { world, cookies: self.cookies.clone(), path: self.path.clone(), page: self.page.clone() }
     }
 
-    /// Opens an address, and follows redirects.
+    /// Opens a URL and follows redirects.
     pub async fn open(&mut self, path: &str) -> &Page {
         self.send("GET", path, String::new()).await
     }
@@ -67,7 +67,7 @@ impl<'a> Browser<'a> {
         panic!("{path} leads in a circle");
     }
 
-    /// Sends one request, as browsers do.
+    /// Sends one request with browser headers, without following redirects.
     pub async fn send_once(&mut self, method: &str, path: &str, body: String) -> Page {
         let cookies: Vec<String> = self.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
         let mut call = self.world.plain(method, path).header("accept", "text/html,application/xhtml+xml,*/*;q=0.8");
@@ -105,7 +105,7 @@ impl Page {
         self
     }
 
-    /// Which page it is: the state of a line as scripts read it, or a feature that only one page has.
+    /// Identifies the page, by the queue state that scripts read or by markup unique to it.
     pub fn kind(&self) -> &str {
         let marks = [
             ("<body class=\"desk\">", "seats"),
@@ -126,7 +126,7 @@ impl Page {
         attribute(&self.html, "data-stand").or(mark).unwrap_or("other")
     }
 
-    /// The id of the current hold, from the addresses of its forms.
+    /// The id of the current hold, taken from its form actions.
     #[track_caller]
     pub fn hold(&self) -> String {
         self.link("/holds/hold_").split('/').nth(2).unwrap().to_owned()
@@ -136,7 +136,7 @@ impl Page {
         self.html.contains(text)
     }
 
-    /// The first address on the page that begins with `prefix`.
+    /// The first URL on the page that starts with `prefix`.
     #[track_caller]
     pub fn link(&self, prefix: &str) -> String {
         let html = unescaped(&self.html);
@@ -170,7 +170,7 @@ fn unescaped(text: &str) -> String {
     plain.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
 }
 
-/// A browser that has opened a link for signing in, and pressed its button.
+/// A browser signed in as an organiser through a sign-in link.
 pub async fn signed_in<'a>(world: &'a World, organisation: &str) -> Browser<'a> {
     let link = world.gateway.sign_in_link(organisation, Duration::from_secs(60)).await.unwrap();
     let path = link.strip_prefix(ORIGIN).unwrap().to_owned();

@@ -1,4 +1,4 @@
-//! People with accounts, and the staff of the house.
+//! Test helpers for accounts and staff.
 
 use super::notifications::RelayFixture;
 use super::shop::{SECOND, text};
@@ -52,14 +52,14 @@ impl World {
         if body.is_null() { call.send().await } else { call.json(body).send().await }
     }
 
-    /// The same for a call that has to succeed.
+    /// Like [`Self::api`], but asserts success and returns the body.
     pub async fn ok(&self, token: &str, call: &str, body: Value) -> Value {
         let answer = self.api(token, call, body).await;
         assert!(answer.status.is_success(), "{call}: {}", String::from_utf8_lossy(&answer.body));
         if answer.body.is_empty() { Value::Null } else { answer.json() }
     }
 
-    /// The code of the problem of a call without a body, or its status if it succeeds.
+    /// Makes a call without a body. Returns the problem code, or the status on success.
     pub async fn result(&self, token: &str, call: &str) -> String {
         let answer = self.api(token, call, Value::Null).await;
         if answer.status.is_success() { answer.status.as_str().to_owned() } else { answer.code() }
@@ -74,7 +74,7 @@ impl World {
         self.api("", "POST /auth/login", json!({"email": email, "password": password})).await
     }
 
-    /// Registers somebody who has this token so far.
+    /// Registers an account, sending `before` as the caller's existing token.
     pub async fn register(&self, before: &str, email: &str, password: &str) -> Person {
         let name = format!("{} Example", email.split('@').next().unwrap());
         Person::of(
@@ -85,13 +85,13 @@ impl World {
         )
     }
 
-    /// What the authenticator of all tests shows in its next step.
+    /// The code of the shared test authenticator for the next TOTP time step.
     pub async fn next_code(&self) -> String {
         self.advance(30 * SECOND).await;
         totp::at(TOTP_SECRET, self.clock.now().0 / 30_000)
     }
 
-    /// Sets that authenticator, and gives the recovery codes.
+    /// Enrols the shared test authenticator and returns the recovery codes.
     pub async fn add_authenticator(&self, person: &Person) -> Value {
         let body = json!({"secret": totp::write_secret(TOTP_SECRET), "code": self.next_code().await});
         self.ok(&person.token, "POST /account/authenticator", body).await["recoveryCodes"].take()
@@ -99,7 +99,7 @@ impl World {
 }
 
 impl RelayFixture {
-    /// The token of the link in the one mail that is new.
+    /// Expects exactly one new email, and returns the token of its link.
     pub async fn link(&self, to: &str, path: &str) -> String {
         let [mail] = self.expect_emails().await;
         assert_eq!(mail.to, to);
@@ -111,7 +111,7 @@ impl RelayFixture {
         rest.split(['?', '\n']).next().unwrap().to_owned()
     }
 
-    /// Somebody with a confirmed address.
+    /// Creates a user with a confirmed email address.
     pub async fn person(&self, email: &str) -> Person {
         let person = self.world.register("", email, PASSWORD).await;
         self.world
@@ -124,7 +124,7 @@ impl RelayFixture {
         self.world.gateway.organizer_token(super::shop::ORGANISATION).await.unwrap().organisation.to_string()
     }
 
-    /// A member with a second factor, and a token for the house.
+    /// Creates a member with a second factor and a token for the organisation.
     pub async fn member(&self, email: &str, role: &str) -> Person {
         let (person, world) = (self.person(email).await, &self.world);
         world.ok(&world.organizer().await, "POST /invitations", json!({"email": email, "role": role})).await;
@@ -144,7 +144,7 @@ impl RelayFixture {
         )
     }
 
-    /// An API key of the house with these members besides a name and an end: its id, and its text.
+    /// Creates an API key from `body`, adding a name and an expiry. Returns its id and secret.
     pub async fn api_key(&self, mut body: Value) -> (String, String) {
         (body["name"], body["expiresAt"]) = ("Shop".into(), "2027-01-01T00:00:00Z".into());
         let made = self.world.ok(&self.world.organizer().await, "POST /api-keys", body).await;

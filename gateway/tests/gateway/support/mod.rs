@@ -1,4 +1,5 @@
-//! A whole cluster in one value, made of the real state machines, and calls to a gateway without a socket.
+//! The test harness: an in-process cluster of the real state machines, and a client that calls the gateway without a
+//! socket.
 #![allow(unreachable_pub, reason = "it is all for the tests")]
 
 pub mod browser;
@@ -43,7 +44,7 @@ pub const START: u64 = 1_795_165_200_000;
 /// The history number of the first shard group.
 pub const HISTORY: u64 = 0x9f2c;
 
-/// A clock that tests move.
+/// A clock that tests advance manually.
 pub struct TestClock(AtomicU64);
 
 impl Clock for TestClock {
@@ -52,7 +53,7 @@ impl Clock for TestClock {
     }
 }
 
-/// Ids in sequence.
+/// Generates sequential ids.
 pub struct TestIds(AtomicU64);
 
 impl IdSource for TestIds {
@@ -61,18 +62,18 @@ impl IdSource for TestIds {
     }
 }
 
-/// The failure of a command.
+/// A failure to inject into a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum InjectedFault {
-    /// It is applied, and the reply is lost.
+    /// The command is applied, but the reply is lost.
     LostReply,
-    /// It is not applied, and the caller cannot know that.
+    /// The command is not applied, and the caller sees an unknown outcome.
     LostCommand,
     /// There is no leader.
     NoLeader,
-    /// The group is not on the level yet that the command needs.
+    /// The command needs a higher level than the group has.
     LowLevel,
-    /// The queue is full.
+    /// The proposal queue is full.
     Overloaded,
     /// The command is too long for the log.
     TooLarge,
@@ -92,7 +93,7 @@ pub struct LocalCluster {
     pub queries: AtomicU64,
     /// The number of commands.
     pub commands: AtomicU64,
-    /// The bytes of all commands since it was set.
+    /// If `Some`, records the bytes of every command.
     pub log: Mutex<Option<Vec<u8>>>,
     /// Whether the next watch fails with `TooOld`.
     pub too_old: AtomicBool,
@@ -107,11 +108,11 @@ pub struct LocalCluster {
     pub behind: AtomicBool,
     /// Nodes that do not answer.
     pub unreachable_nodes: Mutex<BTreeSet<u64>>,
-    /// Groups that do not answer: each request waits as long as it may.
+    /// Unreachable groups. Each request to one waits for its full timeout.
     pub unreachable_groups: Mutex<BTreeSet<GroupId>>,
-    /// The number of requests to them.
+    /// The number of requests to unreachable groups.
     pub unanswered_requests: AtomicU64,
-    /// The nodes as the gateway reaches them.
+    /// Node reachability as reported to the gateway.
     pub reach: Mutex<Vec<NodeReach>>,
 }
 
@@ -177,7 +178,7 @@ impl LocalCluster {
         })
     }
 
-    /// Waits in vain if the group does not answer.
+    /// Whether the group is unreachable. If so, first waits for the timeout.
     async fn wait_if_unreachable(&self, group: GroupId, timeout: Duration) -> bool {
         let is_silent = self.unreachable_groups.lock().contains(&group);
         if is_silent {
@@ -228,7 +229,7 @@ impl LocalCluster {
         self.raise_shards(|_| RaiseLevel { to: 1, history });
     }
 
-    /// Watches up to this number deliver nothing; with 0 all of them deliver everything.
+    /// Stalls the first `watches` watches; 0 resumes all of them.
     pub fn stall_watches(&self, watches: u64) {
         self.stalled_watches.store(watches, Ordering::SeqCst);
         self.changed.send_modify(|version| *version += 1);
@@ -280,7 +281,7 @@ impl Cluster for LocalCluster {
                 return Err(ProposeError::NoLeader(group));
             }
             self.stalled.subscribe().wait_for(|stalled| !stalled).await.unwrap();
-            // Tests count the commands of a request, and let one of them fail. Those of the audit log are none of these.
+            // Audit log writes are exempt from command counting and fault injection.
             let counts = !identity::is_audit_log_command(group, &envelope);
             let injected = if self.is_too_new(group, &envelope) {
                 Some(InjectedFault::LowLevel)
@@ -450,7 +451,7 @@ impl World {
         Self::at(START, config)
     }
 
-    /// The same, starting at another time.
+    /// Like [`Self::with`], with a different start time.
     pub fn at(start: u64, config: GatewayConfig) -> Self {
         Self::build(LEVEL_MAX, start, config)
     }
@@ -504,7 +505,7 @@ impl World {
     pub async fn advance(&self, span: Duration) {
         self.jump(span);
         tokio::time::advance(span).await;
-        // Lets the feeds apply what has happened.
+        // Let the caches apply pending events.
         tokio::time::sleep(Duration::from_millis(1)).await;
     }
 
@@ -522,17 +523,17 @@ impl World {
         self.showtime_in(venue(), sale).await
     }
 
-    /// The same with another venue, which has the categories of [`venue`].
+    /// Like [`Self::showtime`], in a custom venue that has the categories of [`venue`].
     pub async fn showtime_in(&self, venue: Value, sale: Value) -> String {
         self.priced_showtime(venue, sale, json!({"Stalls": eur(5_000), "Circle": eur(2_500)})).await
     }
 
-    /// The same with other prices.
+    /// Like [`Self::showtime_in`], with custom prices.
     pub async fn priced_showtime(&self, venue: Value, sale: Value, prices: Value) -> String {
         self.showtime_of("Theatre Royal", venue, sale, prices).await
     }
 
-    /// The same for any house.
+    /// Like [`Self::priced_showtime`], for the named organisation.
     pub async fn showtime_of(&self, organisation: &str, venue: Value, sale: Value, prices: Value) -> String {
         let token = self.gateway.organizer_token(organisation).await.unwrap().token;
         let venue = self.post("/venues").token(&token).json(venue).send().await.expect(StatusCode::CREATED);
@@ -583,7 +584,7 @@ impl World {
         cluster.propose::<Shard>(order.group(), &envelope, timeout).await.unwrap().0.result.unwrap();
     }
 
-    /// The seats according to the group itself, in the form of the API.
+    /// The seat states read directly from the state machine, in the API's format.
     pub fn actual_seats(&self, showtime: &str) -> Value {
         let showtime: ShowtimeId = showtime.parse().unwrap();
         let machines = self.cluster.machines.lock();
@@ -614,7 +615,7 @@ impl World {
         })
     }
 
-    /// The same gateway with `url` as its public address.
+    /// Sets the gateway's public URL.
     pub fn with_public_url(self, url: &str) -> Self {
         let gateway = self.gateway.with_public_url(url).unwrap();
         Self { router: gateway.router(), gateway, ..self }
@@ -625,7 +626,7 @@ impl World {
         Call { world: self, request: Request::builder().method(method).uri(path), body: Bytes::new() }
     }
 
-    /// The same gateway with a limit for each address.
+    /// Enables the per-IP rate limit.
     pub fn with_rate_limit(self, per_minute: u32, proxies: &[&str]) -> Self {
         let gateway = self.gateway.with_address_limit(per_minute, proxies).unwrap();
         Self { router: gateway.router(), gateway, ..self }
@@ -712,7 +713,7 @@ impl Call<'_> {
         Self { request: self.request.header(name, value), ..self }
     }
 
-    /// Sends it from this address.
+    /// Sets the client's IP address.
     pub fn from(self, address: &str) -> Self {
         let peer = ConnectInfo(SocketAddr::new(address.parse().unwrap(), 50_000));
         Self { request: self.request.extension(peer), ..self }
@@ -762,7 +763,7 @@ impl TestResponse {
         if self.body.is_empty() { Value::Null } else { self.json() }
     }
 
-    /// Checks that it is a valid problem (RFC 9457) with this status and code.
+    /// Asserts that the response is a valid problem (RFC 9457) with this status and code.
     #[track_caller]
     pub fn expect_problem(self, status: u16, code: &str) -> Value {
         assert_eq!((self.status.as_u16(), &*self.code()), (status, code), "{}", String::from_utf8_lossy(&self.body));

@@ -1,4 +1,4 @@
-//! The nodes of the cluster, as operators see them. Tests can silence them.
+//! Fake cluster nodes for the operator API. Tests can make them unreachable.
 
 use super::{LocalCluster, World};
 use futures::FutureExt;
@@ -19,7 +19,7 @@ fn address(node: u64) -> String {
 }
 
 impl World {
-    /// Adds this many nodes, which operators see and can change, unless the gateway may only read.
+    /// Adds `count` nodes. Without `may_change`, the gateway's access to them is read-only.
     pub fn with_nodes(self, count: u64, may_change: bool) -> Self {
         let at = self.clock.now();
         let mut machines = self.cluster.machines.lock();
@@ -47,7 +47,7 @@ impl LocalCluster {
         self.unreachable_nodes.lock().contains(&node)
     }
 
-    /// The group's state on a node. A silenced leader does not know that another one was elected.
+    /// The group's state on a node. An unreachable leader still reports itself as leader after a new election.
     fn group_status(&self, group: u32, node: u64) -> GroupStatus {
         let turn = (0..3).map(|step| VOTERS[(group as usize + step) % 3]);
         let leader = turn.into_iter().find(|voter| !self.is_unreachable(*voter)).unwrap_or_default();

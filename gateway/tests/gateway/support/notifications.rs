@@ -1,4 +1,4 @@
-//! A shop with a relay. Its mail lands in a mailbox, and what it sends by HTTP at a server on this machine.
+//! A test shop with a relay. Emails go to a mailbox, and HTTP deliveries to a local server.
 
 use super::World;
 use super::shop::{ORGANISATION, Order, SITE, Shop, text};
@@ -21,16 +21,16 @@ use vestibule_engine::{EventRecord, GroupId, Lane};
 use vestibule_notifications::{Email, Mailbox, PrivateHostAllowlist, CachedReader, Composer};
 use vestibule_relay::{Deliverer, Delivery, DeliveryOptions, Relay, Sent, Settings};
 
-/// How long a lane may fail before it is parked.
+/// How long a lane may fail before it is dead-lettered.
 const PARK_AFTER: Duration = Duration::from_secs(2);
-/// How far the clock goes while a test waits, before it looks again.
+/// How far the clock advances between polls while a test waits.
 const STEP: Duration = Duration::from_millis(200);
 
-/// A shop whose gateway shows the mailbox, and takes endpoints on this machine.
+/// A shop whose gateway serves the mailbox and allows webhook endpoints on localhost.
 pub struct RelayFixture {
     shop: Shop,
     pub mailbox: Arc<Mailbox>,
-    /// How many mails the test has looked at.
+    /// The number of emails that the test has consumed.
     read: Cell<usize>,
     relay: Option<JoinHandle<()>>,
 }
@@ -48,14 +48,14 @@ fn localhost_allowlist() -> PrivateHostAllowlist {
 }
 
 impl World {
-    /// The calls that relays make.
+    /// A cluster client like the one that relays use.
     pub fn calls(&self) -> ClusterCalls {
         vestibule_relay::calls(self.cluster.clone())
     }
 }
 
 impl RelayFixture {
-    /// With a relay for mail and webhooks.
+    /// Opens a shop with a relay for emails and webhooks.
     pub async fn open() -> Self {
         let mut fixture = Self::without_relay().await;
         fixture.start_relay("").await;
@@ -69,12 +69,12 @@ impl RelayFixture {
         Self { shop: Shop::open(world, ORGANISATION).await, mailbox, read: Cell::new(0), relay: None }
     }
 
-    /// Starts a relay with this file of settings, and waits until it has its sinks.
+    /// Starts a relay with this configuration, and waits until its sinks exist.
     pub async fn start_relay(&mut self, settings: &str) {
         self.start_relay_for(settings, localhost_allowlist()).await;
     }
 
-    /// The same with the private hosts that it may call.
+    /// Like [`Self::start_relay`], with an allowlist of private hosts.
     pub async fn start_relay_for(&mut self, settings: &str, hosts: PrivateHostAllowlist) {
         let (cluster, clock, ids) = (self.world.calls(), self.world.clock.clone(), self.world.ids.clone());
         let writer = Arc::new(Composer::new(Arc::new(CachedReader::new(cluster.clone(), clock.clone(), ids.clone())), SITE));
@@ -86,14 +86,14 @@ impl RelayFixture {
         self.until("the relay is ready", async || relay.is_ready().await).await;
     }
 
-    /// Ends the relay as a crash does.
+    /// Simulates a crash of the relay.
     pub async fn kill_relay(&mut self) {
         let relay = self.relay.take().unwrap();
         relay.abort();
         relay.await.unwrap_err();
     }
 
-    /// Lets time pass until something is so.
+    /// Advances time until the condition holds.
     pub async fn until(&self, what: &str, condition: impl AsyncFn() -> bool) {
         for _ in 0..300 {
             if condition().await {
@@ -104,7 +104,7 @@ impl RelayFixture {
         panic!("it does not happen that {what}");
     }
 
-    /// Waits until every event so far is delivered or parked.
+    /// Waits until every event so far is delivered or dead-lettered.
     pub async fn settle(&self) {
         let is_done = async |group| {
             let view = self.world.calls().sinks(GroupId(group), None, Consistency::Linearizable).await.unwrap();
@@ -113,7 +113,7 @@ impl RelayFixture {
         self.until("all sinks are served", async || is_done(1).await && is_done(2).await).await;
     }
 
-    /// Waits for so many new mails, and checks that no more come. They are sorted by address, and then by time.
+    /// Waits for exactly `N` new emails. Returns them sorted by recipient, then by time.
     pub async fn expect_emails<const N: usize>(&self) -> [Arc<Email>; N] {
         let wanted = self.read.get() + N;
         self.until(&format!("mail {wanted} arrives"), async || self.mailbox.all().len() >= wanted).await;
@@ -146,12 +146,13 @@ impl RelayFixture {
 /// An endpoint for webhooks.
 pub struct Endpoint {
     pub id: String,
-    /// In the API.
+    /// The endpoint's path in the API.
     pub path: String,
     pub secret: String,
 }
 
-/// A courier during whose calls the paused clock stands still. It would jump to their timeout while they wait for a socket.
+/// Wraps a deliverer so that Tokio's paused clock does not auto-advance during its calls. The clock would otherwise
+/// jump to the timeout while a call waits for a socket.
 struct ClockBlockingDeliverer(Arc<dyn Deliverer>);
 
 impl Deliverer for ClockBlockingDeliverer {
@@ -181,7 +182,7 @@ impl Deliverer for ClockBlockingDeliverer {
     }
 }
 
-/// A server on this machine that keeps what it is sent, by path.
+/// A local HTTP server that records requests by path.
 #[derive(Clone)]
 pub struct Receiver {
     origin: String,
@@ -195,7 +196,7 @@ struct Inbox {
     requests: Vec<Received>,
 }
 
-/// A request that it has got.
+/// A recorded request.
 #[derive(Debug)]
 pub struct Received {
     pub headers: HeaderMap,
@@ -222,7 +223,7 @@ impl Receiver {
         format!("{}{path}", self.origin)
     }
 
-    /// From now on it answers at this path with this status.
+    /// Sets the response status for a path.
     pub fn set_status(&self, path: &str, status: u16) {
         self.paths.lock().entry(path.to_owned()).or_default().status = StatusCode::from_u16(status).unwrap();
     }
@@ -232,7 +233,7 @@ impl Receiver {
         std::mem::take(&mut self.paths.lock().entry(path.to_owned()).or_default().requests)
     }
 
-    /// Waits for so many requests to a path, and checks that no more come.
+    /// Waits for exactly `N` requests to a path.
     pub async fn expect_requests<const N: usize>(&self, fixture: &RelayFixture, path: &str) -> [Received; N] {
         let count = || self.paths.lock().get(path).map_or(0, |inbox| inbox.requests.len());
         fixture.until(&format!("{path} gets {N} requests"), async || count() >= N).await;
@@ -257,7 +258,7 @@ pub fn link_in(text: &str) -> &str {
     text.split_whitespace().find_map(|word| word.strip_prefix(SITE)).unwrap_or_else(|| panic!("no link: {text}"))
 }
 
-/// Checks that a text has all of these parts.
+/// Asserts that a text contains all of these parts.
 #[track_caller]
 pub fn assert_contains_all(text: &str, parts: &[&str]) {
     for part in parts {

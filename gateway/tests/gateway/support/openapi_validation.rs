@@ -1,15 +1,15 @@
-//! Holds what calls take and answer against the description of them.
+//! Validates requests and responses against the OpenAPI document.
 
 use http::{HeaderMap, Method, StatusCode};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-/// The description of the calls.
+/// The OpenAPI document.
 pub static DOCUMENT: LazyLock<Value> =
     LazyLock::new(|| serde_json::from_str(&vestibule_gateway::openapi().unwrap()).unwrap());
 
-/// Panics where a call does something that its description does not say.
+/// Panics if a request or its response does not match the document.
 #[track_caller]
 pub fn check(method: &Method, path: &str, sent: &[u8], answer: (StatusCode, &HeaderMap, &[u8])) {
     let Some((name, call)) = find_operation(method, path) else { return };
@@ -62,7 +62,7 @@ fn check_response(
     }
 }
 
-/// The entry of a call, by the path that it was sent to.
+/// Finds the operation that matches a request's method and path.
 fn find_operation(method: &Method, path: &str) -> Option<(&'static str, &'static Value)> {
     let asked: Vec<&str> = path.split('?').next()?.split('/').collect();
     let fits = |name: &str| {
@@ -74,12 +74,12 @@ fn find_operation(method: &Method, path: &str) -> Option<(&'static str, &'static
                 .all(|(part, asked)| if part.starts_with('{') { !asked.is_empty() } else { part == asked })
     };
     let paths = DOCUMENT["paths"].as_object().unwrap();
-    // What is named counts more than what stands for anything.
+    // Literal path segments take precedence over parameters.
     let (name, item) = paths.iter().filter(|(name, _)| fits(name)).min_by_key(|(name, _)| name.matches('{').count())?;
     Some((name, item.get(method.as_str().to_lowercase())?))
 }
 
-/// Whether a value fits a schema. Strictly, it has no member that is not described.
+/// Validates a value against a schema. In strict mode, undocumented fields are errors.
 pub fn validate(schema: &Value, value: &Value, is_strict: bool) -> Result<(), String> {
     let described = validate_fields(schema, value, is_strict)?;
     let members = value.as_object().into_iter().flatten();
@@ -89,7 +89,7 @@ pub fn validate(schema: &Value, value: &Value, is_strict: bool) -> Result<(), St
     }
 }
 
-/// Looks at a value, and gives the names of the members that the schema describes.
+/// Validates a value, and returns the names of the fields that the schema describes.
 fn validate_fields(schema: &Value, value: &Value, is_strict: bool) -> Result<BTreeSet<String>, String> {
     let mut described = BTreeSet::new();
     let object = value.as_object();
@@ -103,7 +103,7 @@ fn validate_fields(schema: &Value, value: &Value, is_strict: bool) -> Result<BTr
             }
             "type" => {
                 let types = rule.as_array().cloned().unwrap_or_else(|| vec![rule.clone()]);
-                // An object of which nothing is said has any members.
+                // An object schema without `properties` allows any fields.
                 if schema.get("properties").is_none() {
                     described.extend(object.into_iter().flatten().map(|(name, _)| name.clone()));
                 }

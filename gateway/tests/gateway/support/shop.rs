@@ -1,4 +1,4 @@
-//! A house that sells through a gateway with accounts at payment providers, and its buyers.
+//! A test shop: an organisation that sells through a gateway with payment provider accounts, and its buyers.
 
 use super::{TestResponse, World, config, eur, venue};
 use http::StatusCode;
@@ -18,10 +18,10 @@ pub const SECOND: Duration = Duration::from_secs(1);
 pub const MINUTE: Duration = Duration::from_secs(60);
 pub const HOUR: Duration = Duration::from_secs(60 * 60);
 pub const DAY: Duration = Duration::from_secs(24 * 60 * 60);
-/// How long an order waits for its money.
+/// The payment deadline of an order.
 pub const TIME_TO_PAY: Duration = Duration::from_secs(120);
 
-/// A show on sale, through a gateway that looks after money. A seat in the stalls costs 50 euros.
+/// A showtime on sale through a gateway that reconciles payments. A seat in the stalls costs 50 euros.
 pub struct Shop {
     pub world: World,
     pub showtime: String,
@@ -36,7 +36,7 @@ pub struct Order {
 }
 
 impl World {
-    /// An account at a service, on the clock of this world.
+    /// A fake provider account that uses this world's clock.
     pub fn fake(&self, service: Service, url: &str) -> Fake {
         let clock = self.clock.clone();
         Fake::new(service, url, move || clock.now().0)
@@ -76,7 +76,7 @@ impl Shop {
         Self::new(world, organisation, showtime)
     }
 
-    /// The same show through another gateway.
+    /// Accesses this shop's showtime through another gateway.
     pub fn through(&self, world: World) -> Self {
         Self::new(world, self.organisation, self.showtime.clone())
     }
@@ -86,7 +86,7 @@ impl Shop {
         Self { world, showtime, organisation, reconciler: tokio::spawn(async move { gateway.look_after_money().await }) }
     }
 
-    /// From now on this gateway only does what a request asks.
+    /// Stops the gateway's background reconciler.
     pub fn stop_reconciling(&self) {
         self.reconciler.abort();
     }
@@ -109,25 +109,25 @@ impl Shop {
         Order { id: text(&order.expect(StatusCode::CREATED)["orderId"]), token }
     }
 
-    /// The buyer asks to pay in this way.
+    /// Starts a payment with this method.
     pub async fn pay_by(&self, order: &Order, key: &str, method: Value) -> TestResponse {
         let call = self.world.post(&format!("/orders/{}/payments", order.id)).token(&order.token).key(key);
         call.json(json!({"method": method})).send().await
     }
 
-    /// The buyer asks to pay on the provider's page.
+    /// Starts a payment on the provider's hosted page.
     pub async fn pay(&self, order: &Order, key: &str) -> TestResponse {
         self.pay_by(order, key, json!({"type": "card"})).await
     }
 
-    /// The buyer goes to the provider's page under the key `pay`. Returns the reference of the payment.
+    /// Starts a hosted payment with the idempotency key `pay`. Returns the payment's reference.
     pub async fn start_hosted_payment(&self, order: &Order) -> String {
         let away = self.pay(order, "pay").await.expect(StatusCode::ACCEPTED);
         assert_eq!(away["status"], "requiresAction");
         text(&away["redirectUrl"]).split('#').next().unwrap().rsplit('/').next().unwrap().to_owned()
     }
 
-    /// The buyer pays on the provider's page, and the notice arrives. Returns the reference of the payment.
+    /// Completes a hosted payment and delivers its webhook. Returns the payment's reference.
     pub async fn buy(&self, fake: &Fake, order: &Order) -> String {
         let reference = self.start_hosted_payment(order).await;
         assert!(fake.pay(&reference));
@@ -147,14 +147,14 @@ impl Shop {
         call.body(notice.body.clone()).send().await
     }
 
-    /// Delivers the notices that the account `main` has not sent yet.
+    /// Delivers the pending provider webhooks of the account `main`.
     pub async fn deliver_webhooks(&self, fake: &Fake) {
         for notice in fake.take_notices() {
             self.deliver("main", &notice).await.expect(StatusCode::NO_CONTENT);
         }
     }
 
-    /// A call by the staff of the house, under a new key. A text is sent as a file, and `null` as nothing.
+    /// Sends a staff request with a new idempotency key. A string body is sent as a file, and `null` as no body.
     pub async fn staff(&self, method: &str, path: &str, body: Value) -> TestResponse {
         let token = self.world.gateway.organizer_token(self.organisation).await.unwrap().token;
         let call = self.world.plain(method, &format!("/api/v1{path}")).token(&token).key(&self.fresh_key());
@@ -165,23 +165,23 @@ impl Shop {
         }
     }
 
-    /// What the staff read at a path.
+    /// Sends a staff `GET` and returns the body.
     pub async fn read(&self, path: &str) -> Value {
         self.staff("GET", path, Value::Null).await.expect(StatusCode::OK)
     }
 
-    /// The staff send something to a path below an order.
+    /// Sends a staff request to a subpath of an order.
     pub async fn book(&self, order: &Order, what: &str, body: Value) -> TestResponse {
         self.staff("POST", &format!("/orders/{}/{what}", order.id), body).await
     }
 
-    /// The staff refund this part of an order; with `{}` all of it.
+    /// Refunds part of an order as staff; `{}` refunds all of it.
     pub async fn refund(&self, order: &Order, mut part: Value) -> Value {
         part["reason"] = "ill".into();
         self.book(order, "refunds", part).await.expect(StatusCode::ACCEPTED)
     }
 
-    /// Lets buyers pay by transfer within so many days.
+    /// Enables bank transfers with a deadline of `days`.
     pub async fn offer_transfers(&self, days: u32) {
         let account = json!({"accountHolder": "Theatre Royal Ltd", "iban": "de89 3704 0044 0532 0130 00"});
         assert!(self.staff("PATCH", "/seller", account).await.status.is_success());
@@ -190,7 +190,7 @@ impl Shop {
         offered.expect(StatusCode::NO_CONTENT);
     }
 
-    /// The buyer chooses a transfer. Returns what they are told to send.
+    /// Chooses a bank transfer as the buyer. Returns the transfer instructions.
     pub async fn choose_transfer(&self, order: &Order) -> Value {
         let answer = self.pay_by(order, "transfer", json!({"type": "transfer"})).await.expect(StatusCode::ACCEPTED);
         assert_eq!(answer["status"], "awaitingTransfer");
@@ -208,7 +208,7 @@ impl Shop {
         lines(&call.send().await.expect(StatusCode::OK)["items"], &["/kind", "/state", "/amount/amount"]).join(", ")
     }
 
-    /// Waits until the transactions of an order are these.
+    /// Waits until an order's transaction summary equals `wanted`.
     pub async fn until_transactions(&self, order: &Order, wanted: &str) {
         for _ in 0..200 {
             if self.transaction_summary(order).await == wanted {
@@ -219,7 +219,7 @@ impl Shop {
         assert_eq!(self.transaction_summary(order).await, wanted);
     }
 
-    /// Waits until a member of an order has this value.
+    /// Waits until a field of an order has this value.
     pub async fn until(&self, order: &Order, member: &str, wanted: impl Into<Value>) -> Value {
         let wanted = wanted.into();
         for _ in 0..200 {
@@ -263,7 +263,7 @@ pub fn text(value: &Value) -> String {
     value.as_str().map_or_else(|| value.to_string(), str::to_owned)
 }
 
-/// These members of each item of a list, on a line.
+/// Formats the given fields of each list item as one line.
 pub fn lines(items: &Value, pointers: &[&str]) -> Vec<String> {
     let line = |item: &Value| {
         pointers.iter().map(|pointer| text(item.pointer(pointer).unwrap_or(&Value::Null))).collect::<Vec<_>>().join(" ")

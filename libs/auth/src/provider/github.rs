@@ -1,4 +1,4 @@
-//! GitHub has no ID token: its API says whose the access token is.
+//! GitHub OAuth 2. GitHub issues no ID token, so the user is fetched from its API with the access token.
 
 use super::{Failure, Identity, Provider};
 use serde::Deserialize;
@@ -11,7 +11,7 @@ struct Token {
     access_token: String,
 }
 
-/// The login can be changed, and taken by another. The id cannot.
+/// A login name can be changed and then reused by another user. The id is permanent.
 #[derive(Deserialize)]
 struct User {
     id: u64,

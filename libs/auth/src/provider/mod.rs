@@ -1,5 +1,5 @@
-//! Sign-in at other services by the code flow with PKCE: any issuer of OpenID Connect (`oidc`), and GitHub, which speaks plain
-//! OAuth 2 (`github`). `settings` reads their file.
+//! Single sign-on using the authorisation code flow with PKCE. Supports any OpenID Connect issuer (`oidc`) and GitHub,
+//! which uses plain OAuth 2 (`github`). `settings` parses the configuration file.
 
 mod github;
 mod oidc;
@@ -15,15 +15,15 @@ use sha2::{Digest, Sha256};
 use vestibule_engine::{AddressKey, OrganisationId};
 use vestibule_outbound::{Address, Outbound};
 
-/// A service at which people can sign in.
+/// An external identity provider.
 pub struct Provider {
     /// Its name in the settings and in paths.
     pub name: String,
-    /// What its button says.
+    /// The label of its sign-in button.
     pub label: String,
-    /// If set, it signs in only the members of this house.
+    /// If set, only members of this organisation may sign in with it.
     pub organisation: Option<OrganisationId>,
-    /// Whether it asks everybody for two factors.
+    /// Whether the provider enforces two-factor authentication for all users.
     pub has_two_factors: bool,
     issuer: String,
     client_id: String,
@@ -36,18 +36,19 @@ pub struct Provider {
 /// One attempt to sign in.
 #[derive(Debug, Clone, Copy)]
 pub struct Attempt<'a> {
-    /// Random, and known only to one browser and to us. `state`, `nonce` and the verifier of PKCE follow from it.
+    /// A random value known only to one browser and the gateway. `state`, `nonce` and the PKCE verifier are derived
+    /// from it.
     pub secret: &'a str,
-    /// Where the service sends the browser back.
+    /// The callback URL that the provider redirects to.
     pub redirect_uri: &'a str,
 }
 
-/// Somebody, as a service knows them.
+/// A user's identity, as reported by a provider.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Identity {
     /// Issuer and subject.
     pub key: AddressKey,
-    /// Their address, if the service has verified it.
+    /// The email address, if the provider has verified it.
     pub email: Option<String>,
     /// Their name; it may be empty.
     pub name: String,
@@ -62,12 +63,12 @@ fn fail(why: impl std::fmt::Display) -> Failure {
     Failure(why.to_string())
 }
 
-/// The challenge of PKCE for a verifier.
+/// Returns the PKCE challenge for a verifier.
 pub fn challenge_of(verifier: &str) -> String {
     BASE64_URL_SAFE_NO_PAD.encode(Sha256::digest(verifier))
 }
 
-/// An address with more parameters.
+/// Appends query parameters to a URL.
 pub fn with_query(url: &str, pairs: &[(&str, &str)]) -> String {
     format!("{url}{}{}", if url.contains('?') { '&' } else { '?' }, form(pairs))
 }
@@ -83,7 +84,7 @@ impl Attempt<'_> {
 }
 
 impl Provider {
-    /// Where to send the browser.
+    /// Returns the authorisation URL to redirect the browser to.
     pub async fn begin(&self, attempt: Attempt<'_>) -> Result<String, Failure> {
         let (endpoint, scope) = match &self.discovery {
             Some(discovery) => {
@@ -104,7 +105,7 @@ impl Provider {
         Ok(with_query(&endpoint, &pairs))
     }
 
-    /// Who has come back with these `state`, `code` and `iss`.
+    /// Completes a sign-in from the callback's `state`, `code` and `iss` parameters.
     pub async fn finish(
         &self,
         attempt: Attempt<'_>,
@@ -132,8 +133,8 @@ impl Provider {
         [("client_id", &self.client_id), ("client_secret", &self.client_secret)]
     }
 
-    /// Gets JSON, or posts a form for it. Only the issuer's own origin may be on a private network: the other addresses come
-    /// from its answers, and not from the operator.
+    /// Fetches JSON, with a form POST if `posted` is not empty. To prevent SSRF, only the issuer's own origin may be on
+    /// a private network: other URLs come from the issuer's responses, not from the operator.
     async fn call<T: DeserializeOwned>(
         &self,
         url: &str,

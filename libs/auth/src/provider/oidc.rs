@@ -1,4 +1,5 @@
-//! OpenID Connect: discovery, keys, and the check of an ID token. The crate `openidconnect` needs `rsa`, which `deny.toml` bans.
+//! OpenID Connect: discovery, JWKS and ID token validation. The `openidconnect` crate is not used because it needs
+//! `rsa`, which `deny.toml` bans.
 
 use super::{Failure, Identity, Provider, fail};
 use base64::Engine;
@@ -14,12 +15,12 @@ use tokio::time::Instant;
 use vestibule_engine::AddressKey;
 
 const DISCOVERY_TTL: Duration = Duration::from_secs(15 * 60);
-/// After a failure, or for a key that is not known, the issuer is asked again this often at most.
+/// The minimum interval between refetches after a failure or for an unknown key id.
 const REFETCH_INTERVAL_MIN: Duration = Duration::from_secs(5);
-/// How far the issuer's clock may be off, in seconds.
+/// The allowed clock skew, in seconds.
 const LEEWAY_SECS: u64 = 60;
 
-/// What an issuer has last said of itself, and when.
+/// The cached discovery result and the time it was fetched.
 #[derive(Default)]
 pub(super) struct Discovery(Mutex<Option<(DiscoveryResult, Instant)>>);
 
@@ -51,7 +52,7 @@ struct Tokens {
 }
 
 impl Discovery {
-    /// The issuer; read anew if it lacks this key.
+    /// Returns the issuer's metadata, refetching it if it has expired or lacks the key `kid`.
     pub(super) async fn get(&self, provider: &Provider, kid: Option<&str>) -> Result<Arc<Issuer>, Failure> {
         let mut known = self.0.lock().await;
         if let Some((last, at)) = &*known {
@@ -118,7 +119,8 @@ impl Discovery {
     }
 }
 
-/// The claims of a token that one of the keys has signed. The key says by which algorithm, and the token has to agree.
+/// Verifies a token's signature and returns its claims. The key determines the algorithm, and the token's header must
+/// match.
 fn verify_signature(token: &str, keys: &[Value]) -> Option<Value> {
     let (header, (message, signature)) = (jsonwebtoken::decode_header(token).ok()?, token.rsplit_once('.')?);
     let has_signed = |key: &Value| {

@@ -1,4 +1,4 @@
-//! The file that names the providers. `docs/operations/people.md` describes it.
+//! The identity provider configuration file, described in `docs/operations/people.md`.
 
 use super::{Provider, github};
 use serde::Deserialize;
@@ -30,7 +30,7 @@ struct Entry {
     two_factors: bool,
 }
 
-/// The providers in the text of a settings file.
+/// Parses a settings file.
 pub fn read(text: &str) -> Result<Vec<Provider>, BadSettings> {
     let file: File = toml::from_str(text).map_err(|error| {
         // Other messages quote a value, which may be a secret.

@@ -1,4 +1,4 @@
-//! Calls to a server of the test's own, on this machine.
+//! Tests against a local HTTPS server.
 
 use super::*;
 use rustls::ServerConfig;
@@ -8,11 +8,11 @@ use tokio::net::TcpListener;
 use tokio::sync::mpsc;
 use tokio_rustls::TlsAcceptor;
 
-/// A server for `localhost` that gives the same answer to all, and keeps the connection open.
+/// A `localhost` server that always sends the same response and keeps connections open.
 struct Server {
     url: String,
     roots: RootCertStore,
-    /// What came on each connection; nothing if the handshake failed.
+    /// The request received on each connection; empty if the handshake failed.
     requests: mpsc::Receiver<String>,
 }
 
@@ -55,7 +55,7 @@ fn ok(len: usize) -> String {
 }
 
 impl Server {
-    /// Fetches it for an organiser, as if this machine were public.
+    /// Fetches the server's URL as an organiser, treating loopback as public.
     async fn get(&self) -> Result<Answer, OutboundError> {
         Outbound::with_roots(self.roots.clone(), |_| true).get(&Address::of_organiser(&self.url).unwrap()).await
     }
@@ -80,12 +80,12 @@ async fn a_request_arrives_with_its_headers_and_its_body() {
 async fn organiser_urls_cannot_reach_loopback() {
     let mut server = server(ok(0)).await;
     let client = Outbound::with_roots(server.roots.clone(), is_public);
-    // Its connection stays open.
+    // This leaves an open connection in the operator's pool.
     client.get(&Address::of_operator(&server.url).unwrap()).await.unwrap();
     server.requests.recv().await.unwrap();
     let call = async |host| client.get(&Address::of_organiser(&server.url.replace("localhost", host)).unwrap()).await;
     assert_eq!(call("localhost").await.err(), Some(OutboundError::NotPublic));
-    // The system reads these as 127.0.0.1. They are no names that a certificate could have.
+    // The system resolver parses these as 127.0.0.1. They are not valid certificate names.
     assert!(call("2130706433").await.is_err() && call("127.1").await.is_err());
     assert!(server.requests.try_recv().is_err(), "nobody has connected");
 }

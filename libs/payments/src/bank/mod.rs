@@ -1,7 +1,9 @@
-//! Bank transfers, and the files that banks and providers hand out.
+//! Bank transfers, bank statements and payout reconciliation.
 //!
-//! [`reference`](mod@reference): what a buyer writes on a transfer. [`payee`]: the house's account, and the code that banking
-//! apps scan. [`statement`]: what has arrived in that account. [`payout`]: what a provider has paid out, against our ledger.
+//! - [`reference`](mod@reference): the payment reference that a buyer enters on a transfer.
+//! - [`payee`]: the organisation's bank account, and the QR code for banking apps.
+//! - [`statement`]: parses incoming payments from bank statements.
+//! - [`payout`]: reconciles a provider's payout report with the ledger.
 
 pub mod payee;
 pub mod payout;

@@ -1,19 +1,19 @@
-//! The account into which buyers pay, and the code from which a banking app fills in a transfer (EPC069-12).
+//! The payee's bank account, and the EPC QR code (EPC069-12) from which a banking app fills in a transfer.
 
 use crate::amounts::decimal;
 use vestibule_engine::Money;
 
-/// The most characters of the name of an account's holder.
+/// The maximum length of the account holder's name, in characters.
 pub const HOLDER_LEN_MAX: usize = 70;
 
 /// A bank account.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Payee {
-    /// The name that the bank knows: it compares it with what the buyer enters.
+    /// The holder's name as registered with the bank, which checks it against the name that the buyer enters.
     pub holder: String,
-    /// Without spaces.
+    /// The IBAN, without spaces.
     pub iban: String,
-    /// Empty if it is not given. Within the European Economic Area none is needed.
+    /// The BIC, or empty. It is optional within the European Economic Area.
     pub bic: String,
 }
 
@@ -21,12 +21,12 @@ fn normalise(text: &str) -> String {
     text.chars().filter(|letter| !letter.is_whitespace()).collect::<String>().to_ascii_uppercase()
 }
 
-/// An IBAN without spaces, if it has the check and the form of its country.
+/// Normalises an IBAN. Returns `None` if its checksum or country format is invalid.
 pub fn iban(typed: &str) -> Option<String> {
     Some(normalise(typed)).filter(|plain| plain.parse::<iban::Iban>().is_ok())
 }
 
-/// A BIC without spaces, if it has the form of one.
+/// Normalises a BIC. Returns `None` if its format is invalid.
 pub fn bic(typed: &str) -> Option<String> {
     let is_bic = |bic: &String| {
         matches!(bic.len(), 8 | 11)
@@ -37,8 +37,8 @@ pub fn bic(typed: &str) -> Option<String> {
 }
 
 impl Payee {
-    /// The text of a QR code for a transfer with this creditor reference. `None` if no such code can carry it: they are for
-    /// euros only, and have at most 331 bytes.
+    /// Returns the EPC QR payload for a transfer with this creditor reference, or `None` if the format cannot represent
+    /// it. The format allows only euros and at most 331 bytes.
     pub fn code(&self, amount: Money, reference: &str) -> Option<String> {
         let Self { holder, iban, bic } = self;
         let fits = amount.currency.0 == *b"EUR" && (1..100_000_000_000).contains(&amount.amount);

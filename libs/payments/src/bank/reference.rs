@@ -1,11 +1,12 @@
-//! The reference of a transfer: a creditor reference (ISO 11649) that spells the order.
+//! Bank transfer references: an ISO 11649 creditor reference that encodes the order id.
 //!
-//! It has only digits behind `RF`, and a check that banks and we verify. After the check comes the number of blocks of four
-//! that follow the first, so that its end is found in running text. Then come the group and the number of the order.
+//! Only digits follow `RF`. The first two are check digits, which both banks and this module verify. The next is the
+//! number of four-digit blocks after the first, so that the end of a reference can be found in free text. The order's
+//! group and counter come last.
 
 use vestibule_engine::{GroupId, OrderId};
 
-/// What is left of digits followed by `RF` and a check, divided by 97. Letters count from 10.
+/// The remainder modulo 97 of `digits`, `RF` and `check`, concatenated. Letters count from A = 10.
 fn remainder(digits: &str, check: &str) -> u32 {
     let all = digits.bytes().chain(*b"2715").chain(check.bytes());
     all.fold(0, |rest, digit| (rest * 10 + u32::from(digit - b'0')) % 97)
@@ -18,12 +19,12 @@ pub fn of(order: OrderId) -> String {
     format!("RF{:02}{digits}", 98 - remainder(&digits, "00"))
 }
 
-/// A reference or an IBAN in blocks of four, as people read it.
+/// Formats a reference or an IBAN in blocks of four.
 pub fn in_blocks(text: &str) -> String {
     text.chars().collect::<Vec<_>>().chunks(4).map(String::from_iter).collect::<Vec<_>>().join(" ")
 }
 
-/// The orders whose references stand in a text, each once. Spaces, line ends, punctuation and letter case do not count.
+/// Returns the distinct orders referenced in a text, ignoring whitespace, punctuation and case.
 pub fn orders_in(text: &str) -> Vec<OrderId> {
     let plain: String = text.chars().filter(char::is_ascii_alphanumeric).map(|it| it.to_ascii_uppercase()).collect();
     let mut orders: Vec<OrderId> = plain.match_indices("RF").filter_map(|(at, _)| parse_prefix(&plain[at..])).collect();

@@ -1,11 +1,11 @@
-//! A table in a CSV file, whatever its encoding and delimiter, and whatever stands above its header.
+//! Parses CSV files, detecting the encoding, the delimiter and the header row.
 
 use super::statement::{BadFile, LINES_MAX};
 use csv::StringRecord;
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use vestibule_engine::Currency;
 
-/// The most records that may stand before the header.
+/// The maximum number of records before the header.
 const PREAMBLE_LEN_MAX: usize = 50;
 
 /// The header of a table, and the records below it that are not blank.
@@ -14,9 +14,9 @@ pub(super) struct Table {
     pub(super) records: Vec<Record>,
 }
 
-/// What stands above a column.
+/// A column heading.
 pub(super) struct Heading {
-    /// As [`plain`] gives it, without a currency or a remark in brackets.
+    /// The name after [`normalise`], without any currency or bracketed remark.
     name: String,
     pub(super) currency: Option<Currency>,
 }
@@ -29,7 +29,7 @@ pub(super) struct Record {
 }
 
 impl Table {
-    /// The header is the first record with the most of the `known` names, and has at least two of them.
+    /// Parses a table. The header is the first record with the most `known` column names, and needs at least two.
     pub(super) fn read(text: &str, known: &[&[&str]]) -> Result<Self, BadFile> {
         let is_known = |cell: &&str| {
             let name = Heading::new(cell).name;
@@ -64,7 +64,7 @@ impl Table {
         names.iter().filter_map(|name| self.headings.iter().position(|heading| heading.name == *name)).collect()
     }
 
-    /// Whether a record has cells beyond the header. A delimiter in a text has then moved the cells after it.
+    /// Whether a record has more cells than the header, which means that an unquoted delimiter shifted them.
     pub(super) fn is_shifted(&self, record: &Record) -> bool {
         record.cells().skip(self.headings.len()).any(|cell| !cell.is_empty())
     }
@@ -94,7 +94,7 @@ impl Record {
 
 /// The text of a file, with `\n` for each line end.
 pub(super) fn decode(file: &[u8]) -> Result<String, BadFile> {
-    // ZIP (which XLSX is too), PDF, and the old format of spreadsheets.
+    // The magic numbers of ZIP (including XLSX), PDF and legacy XLS.
     if [&b"PK\x03\x04"[..], b"%PDF", b"\xd0\xcf\x11\xe0"].iter().any(|start| file.starts_with(start)) {
         return Err(BadFile::Format);
     }
@@ -112,7 +112,7 @@ pub(super) fn normalise(text: &str) -> String {
     text.chars().filter(|letter| letter.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
-/// The currency of a code in upper case, or of a symbol that only one currency has.
+/// Parses an upper-case currency code or an unambiguous currency symbol.
 pub(super) fn currency(text: &str) -> Option<Currency> {
     match text {
         "€" | "EURO" => Currency::new("EUR"),
@@ -121,7 +121,7 @@ pub(super) fn currency(text: &str) -> Option<Currency> {
     }
 }
 
-/// A text for people: on one line, with single spaces, and at most `len_max` characters.
+/// Normalises text for display: one line, single spaces, and at most `len_max` characters.
 pub(super) fn one_line(text: &str, len_max: usize) -> String {
     let is_bidi_control = |it| matches!(it, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let words = text.split(|it: char| it.is_whitespace() || it.is_control() || is_bidi_control(it));
@@ -134,7 +134,7 @@ fn records(text: &str, delimiter: u8) -> impl Iterator<Item = Record> {
     let reader = csv::ReaderBuilder::new().delimiter(delimiter).has_headers(false).flexible(true).from_reader(bytes);
     // Reading cannot fail: the text is in memory and is UTF-8, and records may have any length.
     reader.into_records().map_while(Result::ok).map(move |cells| {
-        // The position of a record is that of the empty lines before it.
+        // The position that the CSV reader reports is before any empty lines that precede the record.
         let (line, at) = cells.position().map_or((1, 0), |it| (it.line() as usize, it.byte() as usize));
         let empty = bytes.get(at..).unwrap_or_default().iter().take_while(|&&byte| byte == b'\n').count();
         Record { line: line + empty, cells }

@@ -1,4 +1,4 @@
-//! Amounts as Stripe counts them, which for some currencies is not as ISO 4217 does.
+//! Converts amounts to and from Stripe's minor units, which differ from ISO 4217 for some currencies.
 
 use crate::ProviderError;
 use crate::amounts::{decimal, digits};
@@ -6,9 +6,9 @@ use vestibule_engine::{Currency, Money};
 
 const ZERO_DECIMAL: [&str; 15] =
     ["BIF", "CLP", "DJF", "GNF", "JPY", "KMF", "KRW", "MGA", "PYG", "RWF", "VND", "VUV", "XAF", "XOF", "XPF"];
-/// These have three decimals, of which the last is 0.
+/// Three-decimal currencies. The last digit must be 0.
 const THREE_DECIMAL: [&str; 5] = ["BHD", "JOD", "KWD", "OMR", "TND"];
-/// The least that is charged, in minor units.
+/// Minimum charge amounts, in minor units.
 const MINIMUM_CHARGES: [(&str, i64); 10] = [
     ("EUR", 50),
     ("USD", 50),
@@ -30,7 +30,7 @@ fn stripe_decimals(code: &str) -> u32 {
     }
 }
 
-/// The same amount with another number of decimals, if that can hold it.
+/// Converts an amount to another number of decimals, if it can be represented exactly.
 fn rescale(amount: i64, from: u32, to: u32) -> Option<i64> {
     let factor = 10_i64.pow(from.abs_diff(to));
     if to >= from { amount.checked_mul(factor) } else { (amount % factor == 0).then(|| amount / factor) }
@@ -40,10 +40,10 @@ fn refused(money: Money, why: &str) -> ProviderError {
     ProviderError::BadAmount(format!("{} {} {why}", decimal(money), money.currency))
 }
 
-/// An amount to send.
+/// Converts an amount to Stripe's units.
 pub(super) fn to_stripe(money: Money) -> Result<i64, ProviderError> {
     let code = money.currency.to_string();
-    // Stripe's own pages disagree about the decimals of this currency.
+    // Stripe's documentation is inconsistent about this currency's decimals.
     if code == "UGX" {
         return Err(refused(money, "is in a currency that is not offered"));
     }
@@ -51,13 +51,13 @@ pub(super) fn to_stripe(money: Money) -> Result<i64, ProviderError> {
     amount.filter(|amount| stripe_decimals(&code) < 3 || amount % 10 == 0).ok_or_else(|| refused(money, "is too fine"))
 }
 
-/// An amount to charge.
+/// Converts an amount to Stripe's units and enforces the minimum charge.
 pub(super) fn to_stripe_charge(money: Money) -> Result<i64, ProviderError> {
     let is_small = MINIMUM_CHARGES.iter().any(|&(code, least)| code.as_bytes() == money.currency.0 && money.amount < least);
     if is_small { Err(refused(money, "is too little")) } else { to_stripe(money) }
 }
 
-/// An amount that was received.
+/// Converts an amount from Stripe's units.
 pub(super) fn from_stripe(amount: i64, code: &str) -> Result<Money, ProviderError> {
     let code = code.to_uppercase();
     let money = Currency::new(&code)

@@ -1,7 +1,7 @@
-//! Stripe, by Checkout Sessions on its own page.
+//! The Stripe provider, using hosted Checkout Sessions.
 //!
-//! The reference of a payment is the id of its session, and its charge the id of the payment intent, which refunds and
-//! disputes name.
+//! A payment's `reference` is the session id. Its `charge` is the payment intent id, which refunds and disputes refer
+//! to.
 
 mod amounts;
 mod webhooks;
@@ -18,13 +18,13 @@ use vestibule_engine::Timestamp;
 
 /// The version of Stripe's API that this code was written for.
 pub const VERSION: &str = "2026-06-24.dahlia";
-/// Where Stripe is.
+/// The base URL of Stripe's API.
 pub(crate) const URL: &str = "https://api.stripe.com";
 
-/// How long a session lives if nobody ends it, in seconds. Stripe wants at least half an hour from the moment of the call,
-/// which may be a repeated one.
+/// A session's lifetime, in seconds. Stripe requires at least 30 minutes from the time of the request, which may be a
+/// retry.
 const SESSION_SECS: u64 = 60 * 60;
-/// The length of the pages of a list: an answer has at most 64 KiB, and a dispute comes with its evidence.
+/// The page size for list requests. Responses are limited to 64 KiB, and disputes include their evidence.
 const PAGE_LEN: u32 = 10;
 const PAGES_MAX: usize = 20;
 
@@ -43,7 +43,7 @@ struct Session {
     payment_status: String,
     amount_total: i64,
     currency: String,
-    /// Its id, or all of it where that was asked for.
+    /// The id, or the whole object if it was expanded.
     payment_intent: Option<serde_json::Value>,
 }
 
@@ -68,7 +68,7 @@ fn form(fields: &[(&str, &str)]) -> String {
     form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish()
 }
 
-/// Whether Stripe is sure to take this address. It refuses the whole session for one that it does not like.
+/// Whether Stripe is certain to accept this email address. An address that Stripe rejects fails the whole session.
 fn is_accepted_email(email: &str) -> bool {
     let is_made_of = |text: &str, signs: &[u8]| {
         let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || signs.contains(&byte);
@@ -81,7 +81,7 @@ fn is_accepted_email(email: &str) -> bool {
     has_ending && name.len() <= 64 && is_made_of(name, b"-_+") && is_made_of(host, b"-")
 }
 
-/// Whether a key is one of Stripe's test mode, which has a quarter of the limit.
+/// Whether this is a test-mode key. Test mode has a quarter of the live rate limit.
 pub(crate) fn is_test_key(key: &str) -> bool {
     key.contains("_test_")
 }
@@ -126,7 +126,8 @@ impl Session {
             }
             ("open", _) => Status::Open,
             ("expired", _) => Status::Expired,
-            // A session stays complete and unpaid when a bank declines later. Only its intent tells.
+            // When a bank declines later, the session stays complete and unpaid. Only the payment intent shows the
+            // failure.
             _ if matches!(intent["status"].as_str(), Some("requires_payment_method" | "canceled")) => Status::Failed,
             _ => Status::Pending,
         })
@@ -180,15 +181,15 @@ impl Provider for Stripe {
                 ("line_items[0][price_data][product_data][name]", &begin.title),
                 ("client_reference_id", &order),
                 ("expires_at", &(begin.begun_at.0 / 1_000 + SESSION_SECS).to_string()),
-                // Other methods may take two weeks, and seats wait for minutes.
+                // Other methods can take two weeks, but seats are held for only minutes.
                 ("payment_method_types[0]", "card"),
-                // Payout lists show the description.
+                // The description appears in payout reports.
                 ("payment_intent_data[description]", &format!("{order} {payment}")),
                 ("payment_intent_data[metadata][order]", &order),
                 ("payment_intent_data[metadata][payment]", &payment),
                 ("adaptive_pricing[enabled]", "false"),
             ]);
-            // Without it, Stripe's page asks the buyer for an address.
+            // Without `customer_email`, Stripe's page asks the buyer for an address.
             if is_accepted_email(&begin.email) {
                 body = format!("{body}&{}", form(&[("customer_email", &begin.email)]));
             }
@@ -212,7 +213,8 @@ impl Provider for Stripe {
 
     fn cancel<'a>(&'a self, payment: &'a Payment) -> ProviderFuture<'a, Cancel> {
         Box::pin(async move {
-            // Without a key: it can happen only once, and an error under a key would be replayed.
+            // No idempotency key: a session can expire only once, and Stripe would replay an error stored under the
+            // key.
             let path = format!("/v1/checkout/sessions/{}/expire", payment.reference);
             match self.api.request::<Session>(Call::post("cancel", path, None, String::new())).await {
                 Ok(session) if session.status == "expired" => Ok(Cancel::Canceled),

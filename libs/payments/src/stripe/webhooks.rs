@@ -1,12 +1,12 @@
-//! Stripe's events: their signatures, and the payment that each is about.
+//! Verifies Stripe webhook signatures and extracts the affected payment.
 
 use crate::{InvalidWebhook, WebhookEvent};
 use aws_lc_rs::hmac;
 use vestibule_engine::Timestamp;
 
-/// How far the time of a signature may be from ours, in seconds.
+/// The tolerance for a signature's timestamp, in seconds.
 const TOLERANCE_SECS: u64 = 300;
-/// The most signatures that are tried. There are two while a secret is being replaced.
+/// The maximum number of signatures checked. There are two during a secret rotation.
 const SIGNATURES_MAX: usize = 4;
 
 /// Checks the header `t=…,v1=…` against the bytes of the body.

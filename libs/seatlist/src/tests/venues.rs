@@ -1,4 +1,4 @@
-//! Lists as theatres, arenas and cinemas have them: what is not for sale, the order of the house, and prices.
+//! Realistic lists from theatres, arenas and cinemas: blocked seats, seat order and prices.
 
 use super::*;
 use vestibule_engine::plan::Answer;

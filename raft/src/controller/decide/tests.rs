@@ -1,4 +1,4 @@
-//! The controller's decisions in made-up situations.
+//! Tests of the controller's decisions.
 
 mod growth;
 
@@ -212,7 +212,7 @@ fn no_change_leaves_too_few_voters_that_answer() {
     thin.nodes.get_mut(&2).expect("it is there").answers = false;
     assert!(steps(&thin).is_empty());
     assert_eq!(decide(&thin, true).obstacles, ["g0 would have too few voters that answer"]);
-    // It answers again, but without its data. It is about to learn that it cannot come back.
+    // The node responds again, but has lost its data and is about to be rejected.
     thin.nodes.get_mut(&2).expect("it is there").answers = true;
     thin.groups.get_mut(&GroupId(0)).expect("it is there").hosts.insert(2, false);
     assert!(steps(&thin).is_empty());
@@ -323,7 +323,7 @@ fn nothing_is_placed_on_a_node_that_does_not_answer() {
     let waits = decide(&draining, true);
     assert!(!waits.steps.iter().any(|step| matches!(step, Step::Place { .. })), "{waits:?}");
     assert_eq!(waits.obstacles, ["no other node can take g1 over from node 3"]);
-    // The same for a group without a placement.
+    // This also applies to a group without a placement.
     let mut young = view(&[(1, ACTIVE), (2, ACTIVE), (4, ACTIVE), (5, ACTIVE)], vec![group(&[1, 2, 4], 1, &[1, 2, 4])]);
     young.groups.insert(GroupId(1), SeenGroup::default());
     young.nodes.get_mut(&2).expect("it is there").answers = false;

@@ -103,7 +103,7 @@ pub enum BackupError {
         /// What is wrong.
         reason: String,
     },
-    /// All checksums are right, but the rows are no valid state.
+    /// All checksums match, but the rows do not form a valid state.
     #[error("{group} cannot be made of it: {reason}")]
     Unsound {
         /// The group.
@@ -134,7 +134,7 @@ pub struct BackupWriter<W> {
     state: Written,
 }
 
-/// The state of the writer. When a group could not be taken completely, the writer goes back to the state before it.
+/// The writer's position, to which it can rewind if a group's transfer fails midway.
 #[derive(Clone)]
 pub struct Written {
     /// Bytes written.
@@ -262,7 +262,7 @@ pub enum Part {
     End(GroupEnd),
 }
 
-/// What must come next.
+/// The part expected next.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Due {
     /// This group, or the trailer if there are no more groups.

@@ -220,8 +220,9 @@ async fn put_group<R: Read>(
     Ok(checkpoints.install(receiving, Some(last), membership).await?)
 }
 
-/// How many ids a restored cluster leaves out: a multiple of 67 million, more than a group has memory for. It follows
-/// from the cluster's name, so that all its nodes agree, and a second cluster from the same backup gets other ids.
+/// How many ids a restored cluster skips: a multiple of 67 million, more than fit in a group's memory. The number
+/// derives from the cluster's name, so all its nodes agree and a second cluster from the same backup gets different
+/// ids.
 fn skipped_ids(cluster: &str) -> u64 {
     (1 + u64::from(crc32c::crc32c(cluster.as_bytes()) % 4_096)) << 26
 }

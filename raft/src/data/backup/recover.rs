@@ -1,7 +1,7 @@
-//! A backup from the data of stopped nodes, for the day when the majority is gone for good.
+//! Disaster recovery: builds a backup from stopped nodes' data after a permanent loss of quorum.
 //!
-//! A survivor's whole log is applied, also what it does not know to be committed: a leader acknowledges an entry before
-//! its followers hear of that. The work is done on a copy, so the survivor's data stays as it is.
+//! A survivor's whole log is applied, including entries not known to be committed, because a leader acknowledges an
+//! entry before its followers learn of the commit. Recovery works on a copy, so the survivor's data is unchanged.
 
 use super::{BackupWriter, GroupHead, PAGE_LEN};
 use crate::checkpoint::Checkpoints;
@@ -23,10 +23,10 @@ const READ_BYTES: usize = 8 << 20;
 /// Why nothing can be recovered from a directory.
 #[derive(Debug, thiserror::Error)]
 pub enum RecoverError {
-    /// It is in use, or no data directory.
+    /// The directory is in use, or is not a data directory.
     #[error(transparent)]
     Unusable(#[from] VerifyError),
-    /// Its copy does not open.
+    /// The copy cannot be opened.
     #[error(transparent)]
     Data(#[from] DataDirError),
     /// It cannot be copied or read.
@@ -38,20 +38,21 @@ pub enum RecoverError {
 pub struct Survivor {
     /// The name of its cluster.
     pub cluster: String,
-    /// Its number.
+    /// Its node id.
     pub node: NodeId,
     wal: Wal,
     checkpoints: Checkpoints,
     _data: DataDir,
 }
 
-/// A group as far as a survivor has it.
+/// A group's state, recovered from one survivor.
 pub struct Recovered {
     /// The survivor.
     pub node: NodeId,
     /// The last entry that the survivor knew to be committed.
     pub sure_index: u64,
-    /// The last entry that it has. Of two copies, the one with the higher position has all that the other had committed.
+    /// The survivor's last entry. Of two replicas, the one with the higher position has all of the other's committed
+    /// entries.
     pub last: LogPosition,
     state: GroupState,
 }
@@ -114,7 +115,7 @@ impl Recovered {
         self.state.log_time()
     }
 
-    /// Of the directory: the number of the other groups, and the nodes of the cluster with their addresses.
+    /// For the directory: the number of shard groups, and the cluster's nodes with their addresses.
     pub fn cluster(&self) -> (u32, Vec<(NodeId, String)>) {
         let desired = read_desired_placement(&self.state);
         let nodes = desired.nodes.into_iter().filter(|record| record.state != NodeState::Removed);

@@ -1,4 +1,4 @@
-//! Damage to a backup is always noticed, with its place.
+//! Corruption in a backup is always detected and located.
 
 use crate::data::backup::*;
 use crate::state::machine::check_envelope;

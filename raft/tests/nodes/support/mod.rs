@@ -21,7 +21,7 @@ use vestibule_raft::node::{Node, NodeConfig, NodeSeams, Version};
 use vestibule_raft::seams::{Clock, MemoryMeter, MemoryUse, SystemClock, SystemIds, TcpConnector, ThreadSpawner};
 use vestibule_raft::wal::WalConfig;
 
-/// How long anything that must happen may take.
+/// The timeout for any expected condition.
 pub(crate) const TIMEOUT: Duration = Duration::from_secs(60);
 /// The number of shard groups in a test's cluster.
 pub(crate) const GROUPS: u32 = 4;
@@ -80,17 +80,17 @@ impl World {
         Self::tuned(count, |_| {}).await
     }
 
-    /// The same with other settings.
+    /// Starts a cluster with custom settings.
     pub(crate) async fn tuned(count: u64, tune: fn(&mut NodeConfig)) -> Self {
         Self::founded(count, &[], tune).await
     }
 
-    /// The same, but these of the first nodes are never started.
+    /// Starts a cluster without the `absent` founding nodes.
     pub(crate) async fn without(count: u64, absent: &[u64]) -> Self {
         Self::founded(count, absent, |_| {}).await
     }
 
-    /// The same with nodes that support only levels up to this one.
+    /// Starts a cluster whose nodes support only levels up to `level`.
     pub(crate) async fn of_level(count: u64, level: Level) -> Self {
         Self::founded_at(level, count, &[], |_| {}).await
     }
@@ -177,7 +177,7 @@ impl World {
     pub(crate) async fn cut_power(&mut self, ids: &[u64]) {
         ids.iter().for_each(|id| self.nodes[id].is_disk_dead.store(true, Ordering::SeqCst));
         for id in ids {
-            // It may well fail, without a disk. It is called to free the node's port and files.
+            // Shutdown may fail without a disk. It is only needed to free the node's port and files.
             let _ = self.nodes.remove(id).expect("it runs").node.shutdown().await;
         }
     }
@@ -225,7 +225,7 @@ pub(crate) async fn start(
     let deadline = std::time::Instant::now() + TIMEOUT;
     let data = loop {
         match DataDir::open(directory, &config.cluster, config.id, &SystemIds) {
-            // sled may have just started the program `sync`. Until that runs, it has inherited the lock.
+            // sled may have just forked `sync`, and the child holds the inherited lock until it executes.
             Err(DataDirError::InUse(_)) if std::time::Instant::now() < deadline => tokio::task::yield_now().await,
             opened => break opened.expect("a data directory"),
         }
@@ -265,7 +265,7 @@ pub(crate) fn copy(from: &Path, to: &Path) {
     }
 }
 
-/// Retries until `attempt` returns something. Fails after [`PATIENCE`].
+/// Retries until `attempt` returns something. Fails after [`TIMEOUT`].
 pub(crate) async fn eventually<T, F: Future<Output = Option<T>>>(what: &str, mut attempt: impl FnMut() -> F) -> T {
     let deadline = tokio::time::Instant::now() + TIMEOUT;
     loop {
@@ -282,7 +282,7 @@ pub(crate) async fn create(cluster: &dyn Cluster, request: u128) -> Reply {
     try_create(cluster, request).await.expect("a reply comes")
 }
 
-/// The same, where the call may fail.
+/// Like [`create`], but returns errors.
 pub(crate) async fn try_create(cluster: &dyn Cluster, request: u128) -> Result<Reply, ProposeError> {
     let command =
         DirectoryCommand::CreateOrganisation(CreateOrganisation { by: UserId(7), name: format!("House {request}") });

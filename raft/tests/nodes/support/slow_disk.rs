@@ -1,4 +1,4 @@
-//! A disk whose syncs take as long, which has as much free space, and which writes for as long as a test wants.
+//! A test disk with adjustable sync latency and free space, and simulated power loss.
 
 use futures::FutureExt;
 use futures::future::BoxFuture;
@@ -39,7 +39,7 @@ impl SlowFile {
     }
 }
 
-/// Blocks the thread, as a slow disk does. It is one of the log's own.
+/// Blocks the thread, as a slow disk does. The thread is dedicated to the log.
 fn delayed<'a, T>(delay: &'a Delay, work: BoxFuture<'a, T>) -> BoxFuture<'a, T>
 where
     T: Send + 'a,

@@ -1,4 +1,4 @@
-//! The errors of `rskafka` and of Kafka, in words for operators.
+//! Maps `rskafka` and Kafka errors to messages for operators.
 
 use crate::client::Failure;
 use rskafka::client::error::{Error, ProtocolError};
@@ -22,7 +22,7 @@ pub(super) fn protocol_failure(error: ProtocolError, topic: &str) -> Failure {
         Code::MessageTooLarge | Code::RecordListTooLarge => {
             return Failure::Final(format!("the message is too large for the topic {topic}"));
         }
-        // Kafka lists only the topics that the user has a right to.
+        // Kafka lists only the topics that the user is authorised for.
         Code::UnknownTopicOrPartition => "does not exist: create it, or give this user the right to write to it",
         Code::LeaderNotAvailable | Code::NotLeaderOrFollower => "has a partition whose leader is gone or changing",
         Code::RequestTimedOut => "has replicas that did not confirm in time",
@@ -36,7 +36,8 @@ pub(super) fn protocol_failure(error: ProtocolError, topic: &str) -> Failure {
     };
     let why = format!("the topic {topic} {words} (Kafka's error {error})");
     match error {
-        // A link remembers its leaders, and these errors can mean that one has moved. A new link asks again.
+        // A connection caches partition leaders, and these errors can mean that a leader has moved. Reconnecting
+        // refreshes them.
         Code::LeaderNotAvailable
         | Code::NotLeaderOrFollower
         | Code::UnknownTopicOrPartition
@@ -53,7 +54,7 @@ fn connection_failure(text: &str) -> Failure {
     } else if says(&["UnsupportedSaslMechanism", "unsupported sasl mechanism", "IllegalSaslState"]) {
         "Kafka offers no login with this mechanism on this port".to_owned()
     } else if says(&["Sasl handshake failed"]) && !says(&["Sasl handshake failed: Request error"]) {
-        // The server's words are left out: they might repeat what we said.
+        // Omit the server's message, which might echo the credentials.
         "Kafka refuses the user or the password".to_owned()
     } else if says(&["early eof"]) {
         "the broker closed the connection: if that goes on, check the port, and whether it needs TLS or a login"

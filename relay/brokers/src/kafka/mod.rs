@@ -1,9 +1,8 @@
-//! Kafka, through `rskafka`: one batch at a time, to the leader of the key's partition.
+//! Kafka, using `rskafka`: sends one batch at a time to the leader of the key's partition. The `failure` module maps
+//! errors to messages.
 //!
-//! `failure`: the library's errors in words.
-//!
-//! When Kafka throttles us for a quota, `rskafka` waits and sends the batch again, although it is stored. So a quota that
-//! is too small causes repeats. The pool's deadline ends them.
+//! When a Kafka quota throttles the producer, `rskafka` waits and resends the batch even though it was stored. A quota
+//! that is too small therefore causes duplicates until the pool's timeout expires.
 
 mod failure;
 
@@ -26,11 +25,11 @@ use std::num::NonZeroU32;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 const SERVERS_MAX: usize = 16;
-/// The most partitions that a link keeps a connection for.
+/// The maximum number of partition leader connections per `Link`.
 const LEADERS_MAX: usize = 16;
 /// Kafka's own limit.
 const TOPIC_LEN_MAX: usize = 249;
-/// The most bytes of bodies in a batch of several messages: half of what a topic takes unless told otherwise.
+/// The maximum total body size of a multi-message batch: half of a topic's default limit.
 const BATCH_LEN_MAX: usize = 512 << 10;
 
 pub(crate) struct Kafka {
@@ -53,7 +52,7 @@ impl Kafka {
         let Some(servers) = servers.filter(|servers| (1..=SERVERS_MAX).contains(&servers.len())) else {
             return Err(BrokerError::bad("servers", format!("must list 1 to {SERVERS_MAX} servers as host:port")));
         };
-        // `rskafka` takes all before the first colon for the name in the certificate.
+        // `rskafka` uses everything before the first colon as the TLS server name.
         if settings.tls && servers.iter().any(|server| server.host.contains(':')) {
             return Err(BrokerError::bad("servers", "cannot hold an IPv6 address with `tls`: use the server's name"));
         }
@@ -65,7 +64,7 @@ impl Kafka {
     }
 
     async fn open(&self, server: &Endpoint) -> Result<Cluster, Failure> {
-        // The pool and its caller try again. Left alone, the library would try for ever, and the reason would be lost.
+        // Retries are left to the pool and its caller. By default the library retries forever, which hides the cause.
         let no_retries = BackoffConfig { deadline: Some(Duration::ZERO), ..BackoffConfig::default() };
         let mut builder = ClientBuilder::new(vec![server.to_string()]).client_id("vestibule").backoff_config(no_retries);
         if let Some(tls) = &self.tls {
@@ -77,9 +76,10 @@ impl Kafka {
         builder.build().await.map_err(|error| failure(&error, &self.topic))
     }
 
-    /// Asked for each batch. If links remembered it, they would disagree on a key's partition once partitions are added.
+    /// Looks up the key's partition for each batch. With caching, connections would disagree after partitions are
+    /// added.
     async fn partition(&self, cluster: &Cluster, key: &str) -> Result<i32, Failure> {
-        // This lists all topics. The library's question for a single one would let the server create it.
+        // List all topics, because the library's single-topic request would let the server auto-create the topic.
         let topics = cluster.list_topics().await.map_err(|error| failure(&error, &self.topic))?;
         let topic = topics.iter().find(|topic| topic.name == self.topic);
         let count = topic.and_then(|topic| NonZeroU32::new(topic.partitions.len().try_into().ok()?));
@@ -92,7 +92,7 @@ impl Client for Kafka {
     type Link = Link;
 
     async fn connect(&self) -> Result<Link, Failure> {
-        // All at once, so that a silent server does not use up the time of the others.
+        // Connect concurrently, so that one unresponsive server does not use up the timeout.
         let (cluster, _) = select_ok(self.servers.iter().map(|server| Box::pin(self.open(server)))).await?;
         Ok(Link { cluster, leaders: BTreeMap::new() })
     }
@@ -116,7 +116,8 @@ impl Client for Kafka {
         let mut batch: Vec<_> = std::iter::once(first).chain(fitting).collect();
         let sent = loop {
             match leader.produce(records(&batch), Compression::NoCompression).await.map_err(to_failure) {
-                // The topic's limit is on the batch. Only a message that is refused alone can never go.
+                // The topic's size limit applies to the whole batch. A failure is permanent only if the message is
+                // rejected on its own.
                 Err(Failure::Final(_)) if batch.len() > 1 => batch.truncate(batch.len() / 2),
                 sent => break sent,
             }

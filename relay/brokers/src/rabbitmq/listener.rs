@@ -1,4 +1,4 @@
-//! Turns the callbacks of `amqprs` into a queue of news, in the order in which the broker spoke.
+//! Converts `amqprs` callbacks into an ordered channel of broker events.
 
 use amqprs::callbacks::{ChannelCallback, ConnectionCallback};
 use amqprs::channel::Channel;
@@ -8,16 +8,16 @@ use amqprs::{Ack, BasicProperties, Cancel, Close, CloseChannel, Nack, Return};
 use async_trait::async_trait;
 use tokio::sync::mpsc;
 
-/// One message is under way at a time. A broker that says more than this has to wait until it is read.
+/// The channel's capacity. Only one message is in flight at a time, and excess events get backpressure.
 const EVENTS_MAX: usize = 16;
 
 #[derive(Clone)]
 pub(super) struct Listener(mpsc::Sender<BrokerEvent>);
 
 pub(super) enum BrokerEvent {
-    /// The broker has dealt with the message of this number.
+    /// An ack for the message with this delivery tag.
     Confirmed(u64),
-    /// A queue does not take the message.
+    /// A nack: a queue rejected the message.
     Refused,
     /// The message is routed to no queue.
     Returned,
@@ -34,7 +34,7 @@ impl Listener {
     }
 
     async fn emit(&self, news: BrokerEvent) {
-        // A session that has ended needs no news.
+        // Sending fails only if the session has ended.
         let _ = self.0.send(news).await;
     }
 }

@@ -1,13 +1,15 @@
-//! RabbitMQ, through `amqprs`: one message at a time, each confirmed and routed to a queue.
+//! RabbitMQ, using `amqprs`: sends one message at a time, each confirmed and routed to a queue.
 //!
-//! `amqprs` can panic when one of its futures is dropped, and our callers may drop theirs at any moment. So a task owns
-//! each connection, and runs each round trip to its end or to a deadline. The one message in flight may still arrive after
-//! its caller has gone. The task closes the connection after any trouble, and when its link is dropped.
+//! `amqprs` can panic when one of its futures is dropped, and callers may cancel at any time. Each connection is
+//! therefore owned by a task that runs every round trip to completion or timeout. The in-flight message may still
+//! arrive after its caller has cancelled. The task closes the connection after any error, and when its `Link` is
+//! dropped.
 //!
-//! `amqprs` does not ask RabbitMQ to announce a refused login, or an alarm for memory or disk. The first shows as a closed
-//! connection. The second shows as silence, and RabbitMQ keeps the connection of every try until the alarm ends.
+//! `amqprs` does not ask RabbitMQ to report authentication failures or memory and disk alarms. A failed login appears
+//! as a closed connection. An alarm appears as a timeout, and RabbitMQ keeps every attempt's connection open until the
+//! alarm clears.
 //!
-//! `session`: a connection and its round trips. `listener`: hears what the broker says.
+//! Modules: `session` (one connection's round trips) and `listener` (broker callbacks).
 
 mod listener;
 mod session;
@@ -37,7 +39,7 @@ struct Target {
     exchange: String,
 }
 
-/// Takes the outcome of a round trip. Nobody may be waiting for it any more.
+/// Reports the outcome of a round trip. The receiver may already have been dropped.
 type Reply = oneshot::Sender<Result<(), Failure>>;
 
 impl Rabbitmq {
@@ -76,7 +78,7 @@ impl Client for Rabbitmq {
     }
 }
 
-/// The life of one connection.
+/// The task that owns one connection.
 async fn serve(target: Arc<Target>, opened: Reply, mut requests: mpsc::Receiver<(Message, Reply)>) {
     let mut session = match with_timeout(Session::open(&target)).await {
         Ok(session) => session,
@@ -91,7 +93,7 @@ async fn serve(target: Arc<Target>, opened: Reply, mut requests: mpsc::Receiver<
             break;
         }
     }
-    // From here on the link fails at once, and the pool makes a new one.
+    // From here on, sends on this `Link` fail immediately and the pool reconnects.
     drop(requests);
     let _ = timeout(PUBLISH_TIMEOUT, session.close()).await;
 }

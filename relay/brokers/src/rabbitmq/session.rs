@@ -14,9 +14,9 @@ use tokio::sync::mpsc;
 pub(super) struct Session {
     connection: Connection,
     channel: Channel,
-    /// Ends when the connection does.
+    /// Closes when the connection closes.
     events: mpsc::Receiver<BrokerEvent>,
-    /// How many messages were sent. Confirmations count them too.
+    /// The number of messages sent, which is the delivery tag of the latest one.
     sent_count: u64,
 }
 
@@ -41,7 +41,7 @@ impl Session {
             .with_persistence(true)
             .with_message_id(&id)
             .finish();
-        // A message that no queue takes is confirmed like any other. A mandatory one is returned first.
+        // RabbitMQ also confirms unroutable messages. With `mandatory`, it returns them first.
         let route = BasicPublishArguments::new(exchange, &name).mandatory(true).finish();
         self.channel.basic_publish(properties, body, route).await.map_err(|_| Failure::closed())?;
         self.sent_count += 1;
@@ -52,7 +52,7 @@ impl Session {
             BrokerEvent::Returned => Failure::Refused(format!("no queue is bound to the exchange {exchange} for {name}")),
             BrokerEvent::Refused => Failure::Refused("a queue refuses the message: it is full or unwell".to_owned()),
             BrokerEvent::Blocked(reason) => Failure::Refused(format!("RabbitMQ takes no messages for now: {reason}")),
-            // Its code, "precondition failed", has other causes too.
+            // Match on the text, because the "precondition failed" code has other causes too.
             BrokerEvent::Closed(reason) if reason.starts_with("PRECONDITION_FAILED - message size") => {
                 Failure::Final(format!("the message is too large: {reason}"))
             }
@@ -61,7 +61,7 @@ impl Session {
     }
 
     pub(super) async fn close(self) {
-        // The channel ends with it. An error means that the connection is gone already.
+        // This also closes the channel. An error means that the connection is already closed.
         let _ = self.connection.close().await;
     }
 }
@@ -80,7 +80,7 @@ fn connect_failure(error: Error, endpoint: &Endpoint) -> Failure {
             Some(cause) => Failure::Broken(format!("cannot connect to {endpoint}: {cause}")),
             None => Failure::protocol_error(),
         },
-        // The text shows the broker's whole answer, in which its reason is the part in quotes.
+        // The text contains the broker's whole response. The reason is the quoted part.
         Error::ConnectionOpenError(text) => Failure::Broken(match text.split('"').nth(1) {
             Some(reason) => format!("RabbitMQ says: {reason}"),
             None => format!("cannot connect to {endpoint}: {text}"),

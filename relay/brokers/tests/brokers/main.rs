@@ -1,4 +1,4 @@
-//! The crate from outside. `settings` needs no server. `real` starts each broker once, and takes it through `story`.
+//! Integration tests. `settings` needs no server. `real` starts each broker once and runs `scenario` against it.
 #![allow(clippy::unwrap_used, reason = "the helpers of tests may panic too")]
 
 #[cfg(all(feature = "nats", feature = "kafka", feature = "rabbitmq"))]

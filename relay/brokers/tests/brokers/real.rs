@@ -1,4 +1,4 @@
-//! Against the brokers themselves.
+//! Tests against real broker processes.
 
 use crate::scenario::{broker, assert_refused, messages, run_scenario};
 use std::sync::Arc;
@@ -23,7 +23,7 @@ async fn nats() {
     let secure = table.replace("nats://", "tls://");
     assert_refused(&secure, "certificate").await;
 
-    // A repeat is confirmed and dropped.
+    // A duplicate is confirmed and dropped.
     let count = server.messages().await.len();
     broker(&format!("{secure}ca_file = {:?}", server.ca_file())).publish(&messages("21", 0..2)).await.unwrap();
     assert_eq!(server.messages().await.len(), count + 1);
@@ -37,7 +37,7 @@ async fn kafka() {
 
     let table = server.settings_toml(server.port());
     assert_refused(&table.replace("\"vestibule\"", "'other'"), "the topic other does not exist").await;
-    // A server that is down is passed over.
+    // A server that is down is skipped.
     let servers = format!("['127.0.0.1:{}', ", vestibule_servers::free_port());
     broker(&table.replace('[', &servers)).publish(&messages("21", 1..2)).await.unwrap();
     assert_refused(&server.settings_toml(vestibule_servers::free_port()), "cannot connect to 127.0.0.1:").await;
@@ -49,7 +49,7 @@ async fn kafka() {
     assert_refused(&login("plain", "sesame2"), "Kafka refuses the user or the password").await;
     assert_refused(&login("scram-sha-512", "sesame"), "Kafka offers no login with this mechanism").await;
 
-    // The leader's own address is without TLS, so only the question for the topics can be answered.
+    // The leader's advertised address has no TLS, so only the topic metadata request can succeed.
     let (port, ca_file) = start_tls_proxy(server.port()).await;
     let secure = format!("{}tls = true\n", server.settings_toml(port).replace("\"vestibule\"", "'other'"));
     assert_refused(&secure, "certificate").await;
@@ -96,7 +96,7 @@ async fn unresponsive_broker_times_out() {
     }
 }
 
-/// Speaks TLS for a server. Gives its own port, and the certificate to trust.
+/// Starts a TLS proxy in front of a server. Returns the proxy's port and the certificate to trust.
 async fn start_tls_proxy(server_port: u16) -> (u16, tempfile::NamedTempFile) {
     let identity = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).unwrap();
     let ca_file = tempfile::NamedTempFile::new().unwrap();

@@ -1,4 +1,4 @@
-//! What every broker goes through.
+//! The test scenario that all brokers share.
 
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -16,13 +16,13 @@ pub(crate) fn messages(key: &str, numbers: Range<usize>) -> Vec<Message> {
     numbers.map(|number| message(format!("{key}/{number}"))).collect()
 }
 
-/// Nothing can be published with these settings, for this reason, until somebody mends it.
+/// Asserts that publishing with these settings fails with a retryable error that contains `reason`.
 pub(crate) async fn assert_refused(table: &str, reason: &str) {
     let Unpublished { published, why, is_final } = broker(table).publish(&messages("no", 0..2)).await.unwrap_err();
     assert!(published == 0 && !is_final && why.contains(reason) && !why.contains("sesame"), "{why}");
 }
 
-/// `envelope` is that of the message `21/0`, and `full` is a part of what a full broker says.
+/// `envelope` is the expected envelope of message `21/0`. `full` is a substring of a full broker's error.
 pub(crate) async fn run_scenario(server: &mut impl BrokerServer, envelope: &str, full: &str) {
     let broker = broker(&server.settings_toml(server.port()));
     broker.publish(&messages("21", 0..1)).await.unwrap();
@@ -61,7 +61,8 @@ async fn recovers_from_failures(server: &mut impl BrokerServer, broker: &Broker,
 }
 
 async fn too_large(server: &impl BrokerServer, broker: &Broker) {
-    // Too large for the stream or topic, for a NATS server, and for any broker. The two before it fit only one by one.
+    // The sizes exceed the limit of the stream or topic, of a NATS server, and of any broker. The two preceding
+    // messages fit only individually.
     let mut all = messages("large", 0..4);
     all[..2].iter_mut().for_each(|message| message.body.resize(70 << 10, b' '));
     for (len, from) in [(200 << 10, 0), (2 << 20, 2), (9 << 20, 2)] {
@@ -75,7 +76,7 @@ async fn too_large(server: &impl BrokerServer, broker: &Broker) {
     assert_arrived(&server.messages().await, &all);
 }
 
-/// On a busy machine a call may run out of time. That is fine while it gets on.
+/// Tolerates timeouts, which happen on a busy machine, as long as publishing makes progress.
 async fn publish_all(broker: &Broker, mut messages: &[Message]) -> Result<(), Unpublished> {
     loop {
         match broker.publish(messages).await {
@@ -85,7 +86,7 @@ async fn publish_all(broker: &Broker, mut messages: &[Message]) -> Result<(), Un
     }
 }
 
-/// Of their key, the broker holds just these, and each came first in its turn.
+/// Asserts that the broker holds exactly these messages for their key, with first arrivals in order.
 fn assert_arrived(held: &[Vec<u8>], sent: &[Message]) {
     let (prefix, mut seen) = (format!("{}/", sent[0].key), BTreeSet::new());
     let firsts = held.iter().filter(|body| body.starts_with(prefix.as_bytes()) && seen.insert(*body));

@@ -1,4 +1,4 @@
-//! What an operator is told about settings that cannot work.
+//! Error messages for invalid broker settings.
 
 use vestibule_brokers::{Broker, BrokerSettings};
 

@@ -1,4 +1,4 @@
-//! Notices the moments of a big night in a line.
+//! Detects the queue's coverage probes.
 
 use super::{Line, is_inside};
 use crate::moment::Moment;
@@ -11,7 +11,7 @@ impl Line {
         self.was_sold_out |= self.state == QueueState::Open && waits && free == Some(0);
     }
 
-    /// The moments that a call is, after it was made.
+    /// The coverage probes hit by a call that was just applied.
     pub(super) fn moments_of(&mut self, call: &Event) -> impl Iterator<Item = Moment> + use<> {
         let inside = self.tickets.iter().filter(|ticket| is_inside(ticket.state)).count();
         [

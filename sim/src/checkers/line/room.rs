@@ -1,29 +1,28 @@
-//! The room inside: who takes some, and whether the line moves on while there is some.
+//! Checks the queue's concurrency limit, and that the queue advances while it has capacity.
 //!
-//! How long gateways have heard nothing of somebody is counted here in another way than in the engine, and less exactly. So
-//! there are buyers who take room for certain, and others who may.
+//! Idle time is computed independently of the engine and less precisely, so occupancy has a lower and an upper bound.
 
 use super::{Line, Ticket, is_inside};
 use std::collections::BTreeSet;
 use vestibule_engine::{Millis, QueueState, TicketNumber, TicketState, Timestamp};
 
-/// How long buyers inside may be silent before they leave their room to others.
+/// How long admitted buyers may be idle before they stop using capacity.
 const SILENCE_MIN: Millis = Millis(60_000);
-/// After this time they must have left it: a report may come a pause later than it should, at the beginning and at the end.
+/// After this idle time, capacity must have been released. It allows for one late report at each end of the interval.
 const SILENCE_MAX: Millis = Millis(150_000);
 /// After a longer pause between two reports, everybody's silence is counted anew.
 const PAUSE_MAX: Millis = Millis(45_000);
 /// How long a line may stand still beyond the time that its rate asks for.
 const STILL_MAX: u64 = 1_000;
 
-/// What gateways have heard of a buyer inside.
+/// The reported activity of an admitted buyer.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Heard {
-    /// When the buyer was heard last, at the earliest and at the latest. `None` for those who came in by older rules:
-    /// they may take room until they leave.
+    /// Lower and upper bounds on the buyer's last activity. `None` for buyers admitted under older rules, who may use
+    /// capacity until they leave.
     earliest: Timestamp,
     latest: Option<Timestamp>,
-    /// Whether the buyer may have left the room to others, and whether this is certain.
+    /// Whether the buyer possibly, or certainly, no longer uses capacity.
     may_be_gone: bool,
     is_gone: bool,
 }
@@ -36,7 +35,7 @@ pub(super) struct Reports {
     last: Option<Timestamp>,
 }
 
-/// The buyers inside who take room for certain, and those who may.
+/// Lower and upper bounds on the buyers who use capacity.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Room {
     pub(super) taken_min: u64,
@@ -185,7 +184,7 @@ mod tests {
         assert!(still.contains("nobody was called"), "{still}");
     }
 
-    /// The first takes all places, and the house keeps all seats. Then another one comes.
+    /// The first buyer takes all standing places and the organiser blocks all seats. Then a second buyer joins.
     fn sold_out(stage: &mut Stage) -> Vec<Look> {
         let showtime = stage.showtime();
         let mut looks = vec![stage.join(1), stage.claim(1, 1)];

@@ -1,4 +1,4 @@
-//! What is due happens within a bound while a healthy leader exists, whether or not anybody asks for anything.
+//! Liveness: under a healthy leader, deadlines are processed within a bound, even without requests.
 
 use super::{Health, time_of};
 use std::collections::BTreeMap;

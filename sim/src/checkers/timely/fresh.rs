@@ -1,5 +1,5 @@
-//! What a gateway shows of a line and of seats is no older than its settings allow, while all is well. And whatever
-//! breaks, it never shows an older line than it has shown before.
+//! Bounded staleness: in a healthy cluster, a gateway's queue and seat views are no older than configured. Even under
+//! faults, its queue view never moves back.
 
 use super::Health;
 use crate::checkers::Look;
@@ -16,7 +16,7 @@ const WAY_MAX: Duration = Duration::from_millis(750);
 /// While a gateway fetches a new status, it shows one of up to this many times the age that is set.
 const STALE_FACTOR: u32 = 4;
 
-/// A gateway in one of its lives, and a showtime.
+/// A gateway with its start count, and a showtime.
 type Source = ((usize, u64), ShowtimeId);
 
 pub(super) struct Fresh {
@@ -24,7 +24,7 @@ pub(super) struct Fresh {
     seats_age_max: Duration,
     /// When each event of a showtime was first applied.
     events: BTreeMap<ShowtimeId, Vec<(Duration, Sequence)>>,
-    /// When clients had been shown which line, each newer than the one before.
+    /// The queue versions returned to clients, with their times, in ascending order.
     shown: BTreeMap<Source, Vec<(Duration, Sequence)>>,
 }
 

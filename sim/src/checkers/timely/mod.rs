@@ -1,5 +1,4 @@
-//! What has to happen in time. While something is broken it may be late, so these checkers are told since when all
-//! has been well, and count from then on.
+//! Liveness checkers. Faults excuse delays, so time limits count from when the cluster became healthy.
 
 mod deadlines;
 mod fresh;
@@ -12,12 +11,12 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use vestibule_engine::{GroupId, Timestamp};
 
-/// Since when all has been well. The simulator knows this from the faults that it has made.
+/// Start times of the current healthy periods, derived from the injected faults.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Health {
     /// Groups that have one leader, and no fault on it or on a majority of their voters.
     pub(crate) led_since: BTreeMap<GroupId, Duration>,
-    /// Every group is led so, every machine runs, and there is no fault at all.
+    /// Since when every group has had a healthy leader, with all machines up and no active fault.
     pub(crate) calm_since: Option<Duration>,
     /// The payment provider answers at once, and loses nothing.
     pub(crate) is_provider_well: bool,

@@ -1,5 +1,5 @@
-//! No money stays under way: while all is well, gateways pay back what is due and learn what became of every payment
-//! that was begun, although no request waits for either.
+//! Liveness of reconciliation: in a healthy cluster, gateways pay due refunds and resolve every pending payment in the
+//! background.
 
 use super::{Health, time_of};
 use crate::checkers::Look;

@@ -8,7 +8,8 @@ use crate::text::{decimal, is_url};
 use serde_json::{Value, json};
 
 const OPEN_MILLIS: u64 = 15 * 60_000;
-/// For so long, a second refund of the same amount from the same payment is refused, whatever its key.
+/// Within this window, a second refund of the same amount from the same payment is rejected, regardless of its
+/// idempotency key.
 const DUPLICATE_MILLIS: u64 = 60 * 60_000;
 const METHODS: &str = "applepay bancontact banktransfer belfius blik creditcard eps ideal kbc paypal przelewy24 twint";
 const CURRENCIES: &str =
@@ -139,7 +140,8 @@ fn body(call: &Call<'_>, known: &[&str]) -> Result<Value, Refusal> {
     Ok(body)
 }
 
-/// Minor units and currency. The value is a text with exactly the decimals of its currency.
+/// Parses an amount into minor units and currency. The value must be a string with exactly the currency's number of
+/// decimals.
 fn money(amount: &Value) -> Result<(i64, String), Refusal> {
     let currency = CURRENCIES.split(' ').find(|known| amount["currency"] == *known);
     let currency = currency.ok_or_else(|| unfit("amount.currency", "The currency is not supported."))?;

@@ -1,4 +1,4 @@
-//! The parameters of a call to Stripe. An endpoint takes those that it knows, and any other is refused.
+//! The form parameters of a Stripe request. An endpoint consumes those that it supports, and any others are rejected.
 
 use crate::door::{Call, Refusal};
 use serde_json::{Map, Value};

@@ -9,7 +9,7 @@ use crate::text::is_url;
 use form::{Form, invalid, missing};
 use serde_json::{Value, json};
 
-/// The only version of the API that is played.
+/// The only API version that the fake emulates.
 const VERSION: &str = "2026-06-24.dahlia";
 const METHODS: [&str; 8] = ["card", "link", "paypal", "ideal", "bancontact", "eps", "klarna", "sepa_debit"];
 const TEXT_LEN_MAX: usize = 5_000;
@@ -84,7 +84,7 @@ fn create(books: &mut Books, mut form: Form) -> Result<Value, Refusal> {
     Ok(objects::session(books, &books.payments[index], false))
 }
 
-/// The total of the one line that a session may have here, and its currency.
+/// The total and currency of a session's line item. The fake supports only one.
 fn price(form: &mut Form) -> Result<(i64, String), Refusal> {
     let currency = form.required("line_items[0][price_data][currency]", 3)?.to_uppercase();
     if currency.len() != 3 || !currency.bytes().all(|byte| byte.is_ascii_uppercase()) {
@@ -108,7 +108,7 @@ fn price(form: &mut Form) -> Result<(i64, String), Refusal> {
     }
 }
 
-/// Minor units of ISO 4217, from an amount as Stripe counts it.
+/// Converts Stripe's units to ISO 4217 minor units.
 fn minor(amount: i64, currency: &str) -> Result<i64, Refusal> {
     match currency {
         "ISK" | "UGX" if amount % 100 != 0 => Err(invalid("", "The amount must be divisible by 100.")),

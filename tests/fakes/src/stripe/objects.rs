@@ -106,7 +106,7 @@ fn outflow(object: &str, status: &str, of: &Payment, outflow: &Outflow) -> Value
     })
 }
 
-/// An amount as Stripe counts it, from minor units of ISO 4217.
+/// Converts ISO 4217 minor units to Stripe's units.
 fn counted(of: &Payment, amount: i64) -> i64 {
     match &*of.currency {
         "ISK" | "UGX" => amount * 100,

@@ -1,4 +1,4 @@
-//! The three brokers as one type, for tests that give a relay all of them.
+//! An enum over the three brokers, for tests that connect a relay to all of them.
 
 use super::{BrokerServer, Held, Kafka, Nats, Rabbit};
 use crate::trouble::Trouble;
@@ -24,13 +24,13 @@ macro_rules! each {
 }
 
 impl AnyBroker {
-    /// Starts those that are installed.
+    /// Starts all installed brokers.
     pub async fn start_all() -> Vec<Self> {
         let (nats, kafka) = (Nats::start().await.map(Self::Nats), Kafka::start().await.map(Self::Kafka));
         [nats, kafka, Rabbit::start().await.map(Self::Rabbit)].into_iter().flatten().collect()
     }
 
-    /// Its name in [`table`](Self::table).
+    /// The broker's name in [`table`](Self::table).
     pub fn name(&self) -> &'static str {
         match self {
             Self::Nats(_) => "nats",
@@ -39,7 +39,7 @@ impl AnyBroker {
         }
     }
 
-    /// Its table in the settings of a relay.
+    /// The broker's TOML table for a relay's settings.
     pub fn table(&self) -> String {
         format!("[brokers.{}]\n{}", self.name(), self.settings_toml(self.port()))
     }

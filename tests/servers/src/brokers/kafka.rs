@@ -19,20 +19,22 @@ use tempfile::TempDir;
 const TOPIC: &str = "vestibule";
 const PARTITION_COUNT: i32 = 3;
 
-/// A Kafka with the topic `vestibule` in three partitions. An envelope is the partition, the key and the content type.
+/// A Kafka broker with the topic `vestibule` in three partitions. A message's envelope is its partition, key and
+/// content type.
 ///
-/// It names [`port`](BrokerServer::port) as its address. So a further proxy sees only the first questions of a publisher.
+/// The broker advertises [`port`](BrokerServer::port), so an additional proxy sees only a publisher's bootstrap
+/// requests.
 pub struct Kafka {
     proxy: Proxy,
     limits: Limits,
-    /// Leads past the troubles.
+    /// A route to the broker that bypasses injected faults.
     reader: Limits,
     _process: Process,
     _directory: TempDir,
 }
 
 impl Kafka {
-    /// Starts it, if it is installed.
+    /// Starts the broker if it is installed.
     pub async fn start() -> Option<Self> {
         let program = find_program("tansu", "`.ci/run` shows how to get it")?;
         let (directory, port) = (TempDir::new().expect("a directory can be made"), free_port());

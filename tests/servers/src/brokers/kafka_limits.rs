@@ -1,6 +1,6 @@
-//! Stands before Tansu, which has no limits of its own, and refuses batches as Kafka would.
+//! A proxy that rejects batches as Kafka would, because Tansu enforces no limits.
 //!
-//! It also answers a PLAIN login, for the user `vestibule` with the password `sesame`. Nobody has to log in.
+//! It also handles SASL PLAIN, for the user `vestibule` with the password `sesame`. Authentication is optional.
 
 use super::MESSAGE_LEN_MAX;
 use std::io;
@@ -11,11 +11,11 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::{JoinHandle, JoinSet};
 
-/// The key and version, the newest that `rskafka` knows, with which a request to store a batch begins.
+/// The API key and version at the start of a Produce request. This is the newest version that `rskafka` supports.
 const PRODUCE_V7: [u8; 4] = [0, 0, 0, 7];
 const SASL_HANDSHAKE_V1: [u8; 4] = [0, 17, 0, 1];
 const SASL_AUTHENTICATE_V2: [u8; 4] = [0, 36, 0, 2];
-/// The key with which a question for the servers' addresses begins.
+/// The API key at the start of a Metadata request.
 const METADATA: [u8; 2] = [0, 3];
 const MESSAGE_TOO_LARGE: u16 = 10;
 const STORAGE_ERROR: u16 = 56;
@@ -28,7 +28,7 @@ pub(super) struct Limits {
 }
 
 impl Limits {
-    /// Listens on a free port. Where the server names `hidden_port` as its address, clients are told this one instead.
+    /// Listens on a free port, which replaces `hidden_port` in the server's advertised address.
     pub(super) async fn start(server_port: u16, hidden_port: Option<u16>) -> Self {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("loopback has a free port");
         let port = listener.local_addr().expect("a listener has an address").port();
@@ -91,7 +91,8 @@ async fn serve(
     }
 }
 
-/// The answer to a request with one partition and no transaction. It repeats the request's id, topic and partition.
+/// The error response to a non-transactional, single-partition request. It echoes the request's id, topic and
+/// partition.
 fn refusal(request: &[u8], code: u16) -> Vec<u8> {
     let after_text = |at: usize| at + 2 + usize::from(u16::from_be_bytes([request[at], request[at + 1]]));
     // The client's name is followed by the transaction (2 bytes), the acks (2) and the timeout (4).

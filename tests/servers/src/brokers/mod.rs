@@ -1,10 +1,11 @@
-//! Real brokers in one shape. Each has a place for all of Vestibule's events, and a [`Proxy`](crate::Proxy) before it.
+//! A common interface to real brokers. Each has a destination for all of Vestibule's events, and runs behind a
+//! [`Proxy`](crate::Proxy).
 //!
-//! | | Killed | Full | Takes at most |
+//! | | Killed | Full | Size limit |
 //! |---|---|---|---|
-//! | [`Nats`] | killed and started again | the stream's `max_msgs` | 128 KiB |
-//! | [`Rabbit`] | cut off: it starts slowly | a queue's `x-max-length` | 128 KiB |
-//! | [`Kafka`] | cut off: it keeps its data in memory | `kafka_limits` answers for it | 128 KiB a batch |
+//! | [`Nats`] | killed and restarted | the stream's `max_msgs` | 128 KiB |
+//! | [`Rabbit`] | disconnected, as it starts slowly | a queue's `x-max-length` | 128 KiB |
+//! | [`Kafka`] | disconnected, as its data is in memory | emulated by `kafka_limits` | 128 KiB per batch |
 
 mod any;
 mod kafka;
@@ -22,19 +23,20 @@ use crate::trouble::Trouble;
 /// The largest message that these brokers take, in bytes.
 const MESSAGE_LEN_MAX: usize = 128 << 10;
 
-/// What a test can do with a broker.
+/// Test controls for a broker.
 #[allow(async_fn_in_trait, reason = "tests call these where they stand, and send them to no other thread")]
 pub trait BrokerServer {
-    /// Where publishers connect, and meet the troubles.
+    /// The port for publishers, on which faults are injected.
     fn port(&self) -> u16;
 
-    /// The keys of the table that leads a publisher to this broker through `port`, one a line.
+    /// The TOML settings, one per line, that connect a publisher to this broker through `port`.
     fn settings_toml(&self, port: u16) -> String;
 
-    /// Ends the present trouble, and begins the next one, if any.
+    /// Sets or clears the injected fault.
     async fn trouble(&mut self, trouble: Option<Trouble>);
 
-    /// All that the broker holds, in its order, repeats included. Troubles do not hinder it, but NATS must not be killed.
+    /// All stored messages in the broker's order, including duplicates. Works during any fault, except while NATS is
+    /// killed.
     async fn held(&self) -> Vec<Held>;
 
     /// The bodies of [`held`](Self::held).
@@ -46,7 +48,7 @@ pub trait BrokerServer {
 /// A message as a consumer sees it.
 #[derive(Debug, Clone)]
 pub struct Held {
-    /// Where it went and what came with it, with spaces between. That differs from broker to broker.
+    /// The destination and metadata, separated by spaces. The fields depend on the broker.
     pub envelope: String,
     /// Its body.
     pub body: Vec<u8>,

@@ -15,7 +15,7 @@ const STREAM: &str = "events";
 /// The subject of the messages that fill the stream.
 const BALLAST: &str = "ballast";
 
-/// A NATS server whose stream takes `vestibule.>`. An envelope is the subject, the id and the content type.
+/// A NATS server whose stream captures `vestibule.>`. A message's envelope is its subject, id and content type.
 pub struct Nats {
     process: Option<Process>,
     program: PathBuf,
@@ -26,7 +26,7 @@ pub struct Nats {
 }
 
 impl Nats {
-    /// Starts it, if it is installed.
+    /// Starts the broker if it is installed.
     pub async fn start() -> Option<Self> {
         let program = find_program("nats-server", "Debian's package has the same name")?;
         let (directory, server_port) = (TempDir::new().expect("a directory can be made"), free_port());
@@ -49,7 +49,7 @@ impl Nats {
         Some(nats)
     }
 
-    /// The certificate to trust. The port speaks TLS to whoever asks for it.
+    /// The certificate to trust. The port offers optional TLS.
     pub fn ca_file(&self) -> PathBuf {
         self.directory.path().join("cert.pem")
     }
@@ -70,8 +70,8 @@ impl Nats {
         jetstream::new(wait_until("NATS lets us in", connect).await)
     }
 
-    /// A limit below what the stream holds would drop messages, and a publisher may be at work. So it leaves room, and
-    /// ballast takes that.
+    /// Sets the limit above the stream's current size and fills the rest with ballast. A publisher may be active, and a
+    /// limit below the size would drop messages.
     async fn fill(&self) {
         let context = self.connect().await;
         let count = context.get_stream(STREAM).await.expect("there is a stream").cached_info().state.messages;

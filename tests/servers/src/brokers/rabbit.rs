@@ -17,7 +17,7 @@ use tokio::sync::Mutex;
 
 const EXCHANGE: &str = "vestibule";
 const QUEUE: &str = "events";
-/// A queue with room for nothing. It takes the other's place while the broker is full.
+/// A zero-capacity queue that replaces the normal queue to simulate a full broker.
 const FULL_QUEUE: &str = "full";
 /// One scheduler that never spins, small tables, and the Erlang port on loopback.
 const ERLANG_FLAGS: &str = "+S 1:1 +SDcpu 1:1 +SDio 2 +sbwt none +sbwtdcpu none +sbwtdio none +P 32768 +Q 1024 \
@@ -28,7 +28,7 @@ const ERLANG_FLAGS: &str = "+S 1:1 +SDcpu 1:1 +SDio 2 +sbwt none +sbwtdcpu none 
 pub struct Rabbit {
     channel: Channel,
     _connection: Connection,
-    /// What has been taken from the queue so far.
+    /// The messages consumed so far.
     taken: Mutex<Vec<Held>>,
     proxy: Proxy,
     is_full: bool,
@@ -37,7 +37,7 @@ pub struct Rabbit {
 }
 
 impl Rabbit {
-    /// Starts it, if it is installed. That takes several seconds.
+    /// Starts the broker if it is installed. This takes several seconds.
     pub async fn start() -> Option<Self> {
         // The script of the same name on `PATH` would switch to the system's user and directories.
         let program = find_program("/usr/lib/rabbitmq/bin/rabbitmq-server", "Debian's package is rabbitmq-server")?;
@@ -101,7 +101,7 @@ impl BrokerServer for Rabbit {
 }
 
 async fn run(program: &Path, epmd: &Path, directory: &Path, port: u16) -> [Process; 2] {
-    // Erlang's name server is ours, or RabbitMQ would leave one behind that listens everywhere.
+    // Start our own `epmd`. Otherwise RabbitMQ would leave one running that listens on all interfaces.
     let epmd_port = free_port();
     let epmd_settings = [("ERL_EPMD_ADDRESS", "127.0.0.1".to_owned()), ("ERL_EPMD_PORT", epmd_port.to_string())];
     let mut epmd = Process::spawn(Command::new(epmd).envs(epmd_settings.clone()), &directory.join("epmd.log"));
@@ -121,7 +121,7 @@ async fn run(program: &Path, epmd: &Path, directory: &Path, port: u16) -> [Proce
         // RabbitMQ starts a second Erlang for a moment, which must stay on loopback too.
         ("ERL_AFLAGS", "-kernel inet_dist_use_interface {127,0,0,1}"),
         ("RABBITMQ_LOGS", "-"),
-        // With this the script becomes the server, so that dropping the process waits for the server's end.
+        // This makes the script `exec` the server, so that dropping the process waits for the server to exit.
         ("RABBITMQ_ALLOW_INPUT", "true"),
         ("RABBITMQ_SERVER_START_ARGS", "-noinput"),
     ]);

@@ -1,10 +1,10 @@
-//! What pages tell of a show and its seller, and of an order's tickets.
+//! Optional page data about events, sellers and an order's tickets.
 
 use crate::views::{Moment, Money};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// The types of shows that organisers choose from. Each has a name in every language.
+/// The event categories that organisers choose from. Each is translated into every language.
 pub const KINDS: [&str; 12] = [
     "concert",
     "theatre",
@@ -20,69 +20,69 @@ pub const KINDS: [&str; 12] = [
     "exhibition",
 ];
 
-/// More about the shows on a page.
+/// Optional data about the events on a page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct About {
-    /// Who sells, if that is the same for all of the page. Its name heads the page.
+    /// The seller, if the page has only one. Its name is shown in the header.
     pub seller: Option<Seller>,
-    /// By the ids of their events.
+    /// Pictures by event id.
     pub pictures: BTreeMap<String, Picture>,
-    /// By the ids of showtimes that were called off or moved.
+    /// Cancellations and reschedulings by showtime id.
     pub changes: BTreeMap<String, Change>,
-    /// Whether the show of a checkout was moved after its page was opened.
+    /// Whether the showtime was rescheduled after the checkout page was loaded.
     pub is_just_moved: bool,
-    /// The ids of events of which nothing can be bought because all is sold.
+    /// The ids of sold-out events.
     pub sold_out: Vec<String>,
-    /// The ids of events whose next dates are all called off.
+    /// The ids of events whose upcoming showtimes are all cancelled.
     pub canceled: Vec<String>,
-    /// Of the event of the page.
+    /// Facts about the page's event.
     pub facts: Facts,
-    /// Of its venue, if it has only one.
+    /// The venue's location and accessibility, if the event has only one venue.
     pub way: VenueAccess,
-    /// The full address of the page, for the preview of a link that is shared.
+    /// The page's absolute URL, for link previews.
     pub url: Option<String>,
 }
 
-/// Who sells.
+/// The seller's public profile.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Seller {
     /// The name of the organisation.
     pub name: String,
-    /// Where buyers write.
+    /// The contact email address.
     pub email: Option<String>,
-    /// Where they call.
+    /// The contact phone number.
     pub phone: Option<String>,
-    /// Whether tickets can be returned, in the seller's words.
+    /// The returns policy.
     pub returns: Option<String>,
-    /// Addresses on the web, by what they lead to: `terms`, `imprint`, `privacy` or `accessibility`.
+    /// URLs by kind: `terms`, `imprint`, `privacy` or `accessibility`.
     pub links: Vec<(&'static str, String)>,
 }
 
 /// The picture of an event.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Picture {
-    /// The path of the size for lists.
+    /// The path of the thumbnail.
     pub small: String,
-    /// The path of the large one.
+    /// The path of the large image.
     pub large: String,
-    /// Its full address.
+    /// The absolute URL of the large image.
     pub url: String,
-    /// What it shows. Without a text it counts as decoration.
+    /// Alt text. If empty, the image is decorative.
     pub text: String,
 }
 
-/// What has become of a showtime.
+/// The rescheduling or cancellation of a showtime.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Change {
-    /// Its start before it was moved. `None` if it was called off.
+    /// The previous start time. `None` for a cancellation.
     pub moved_from: Option<Moment>,
-    /// Why, in the organiser's words. It may be empty.
+    /// The organiser's reason. May be empty.
     pub reason: String,
 }
 
-/// What is known of an event.
+/// Facts about an event.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Facts {
@@ -92,33 +92,33 @@ pub struct Facts {
     pub interval: Option<u32>,
     /// How many minutes before the start the doors open.
     pub doors: Option<u32>,
-    /// The least age; 0 for all ages.
+    /// The minimum age; 0 for all ages.
     pub age: Option<u32>,
 }
 
-/// The way to a venue, and into it.
+/// A venue's location and accessibility information.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct VenueAccess {
     /// Street and number.
     pub address: Option<String>,
-    /// The address of a map that shows it.
+    /// The URL of a map.
     pub map: Option<String>,
-    /// For disabled visitors.
+    /// Accessibility information.
     pub access: Option<String>,
 }
 
-/// More for the pages of an order, and for the list of all.
+/// Optional data for the order page and the order list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct TicketDetails {
     /// The short link that opens the order anywhere, and its code.
     pub link: Option<(String, String)>,
-    /// Whether the page was opened by that link. Then the link cannot be replaced there.
+    /// Whether the page was opened through the short link. If so, the page cannot replace the link.
     pub by_link: bool,
     /// Whether the link was replaced just now.
     pub renewed: bool,
-    /// The order's number as people say it.
+    /// The human-readable order number.
     pub number: String,
     /// Whether prices and the buyer's name are left out.
     pub gift: bool,
@@ -126,12 +126,12 @@ pub struct TicketDetails {
     pub marks: Vec<Option<&'static str>>,
     /// When the doors open.
     pub doors_at: Option<Moment>,
-    /// For how many more seconds the browser should keep the page, to show it without a connection.
+    /// How many more seconds the browser should cache the page for offline use.
     pub keep_seconds: u64,
-    /// In the list: the paths of orders that are opened by a link, by their ids.
+    /// Order list: the paths of orders that open through a link, by order id.
     pub paths: BTreeMap<String, String>,
-    /// What was refunded or is on its way, by the ids of orders.
+    /// Completed and pending refunds, by order id.
     pub returned: BTreeMap<String, Money>,
-    /// A code that was typed and opens nothing, and whether that is because it was replaced.
+    /// An invalid code that the visitor entered, and whether it was replaced.
     pub wrong_code: Option<(String, bool)>,
 }

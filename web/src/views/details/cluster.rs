@@ -1,17 +1,17 @@
-//! More for the page of the cluster.
+//! Optional data for the cluster status page.
 
 use crate::views::Moment;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// More for the page of the cluster. The sentences are those of `ctl status`, in English.
+/// Optional data for the cluster status page. The messages are those of `ctl status`, in English.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct ClusterDetails {
-    /// The zones of the nodes that name one.
+    /// Availability zones by node id, where configured.
     pub zones: BTreeMap<u64, String>,
-    /// What works as it is, and could be better.
+    /// Non-urgent recommendations.
     pub advice: Vec<String>,
-    /// The last changes of leaders and voters, the newest first: when, what and why.
+    /// Recent leader and voter changes, newest first: time, change and reason.
     pub moves: Vec<(Moment, String, String)>,
 }

@@ -1,4 +1,4 @@
-//! What pages show besides their views.
+//! Optional page data that supplements the views.
 
 mod about;
 mod cluster;
@@ -18,88 +18,89 @@ use super::{ShowtimeListRow, SavedField};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// Facts that a page shows if they are given. Callers build views field by field, so a view can gain none; this can.
+/// Optional page data. Callers build views with struct literals, so views cannot gain fields; this non-exhaustive
+/// struct can.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct Details {
-    /// What is told of shows and their seller.
+    /// Event and seller information.
     pub about: About,
-    /// For the pages of tickets.
+    /// For the ticket pages.
     pub ticket: TicketDetails,
-    /// For the page of the line.
+    /// For the queue page.
     pub line: QueuePageDetails,
-    /// For the page of a draw.
+    /// For the draw page.
     pub draw: DrawDetails,
-    /// For the page of the seats.
+    /// For the seat selection page.
     pub seats: SeatDetails,
-    /// For the pages on which buyers pay.
+    /// For the payment pages.
     pub pay: PayDetails,
-    /// For the pages of organisers.
+    /// For the organiser pages.
     pub office: OfficeDetails,
-    /// For the page of the cluster.
+    /// For the cluster status page.
     pub cluster: ClusterDetails,
-    /// What is sent by mail and in other ways.
+    /// The enabled notification channels.
     pub relayed: super::EnabledChannels,
-    /// The member who looks at a page of their house. Without one, the page offers everything.
+    /// The member viewing an organiser page. If `None`, the page offers all actions.
     pub colleague: Option<super::CurrentMember>,
-    /// An order of a house: who did what to it.
+    /// Organiser's order page: the order's audit log entries.
     pub deeds: Vec<super::AuditEntryRow>,
-    /// The line and the seats: what the sale asks of somebody who has no place yet.
+    /// Queue and seats: the entry requirements for a visitor who has not joined yet.
     pub asks: Option<super::EntryRequirements>,
-    /// Seats: the id of the ticket for whose session there can be more time.
+    /// Seats: the id of the queue ticket whose session can be extended.
     pub session: Option<String>,
-    /// How many seconds that is, from when the visitor asks for it.
+    /// Seats: the length of the extended session, counted from the request.
     pub session_seconds: u64,
-    /// The ids of showtimes on the page of which only wheelchair spaces and companion seats are left.
+    /// The ids of the page's showtimes that have only wheelchair spaces and companion seats left.
     pub only_accessible: Vec<String>,
 
-    /// Forms: what the page shows, encoded by the gateway. They send it back unchanged.
+    /// Forms: the displayed state, encoded by the gateway. Forms send it back unchanged.
     pub seen: String,
-    /// What somebody else has changed since the page was opened.
+    /// Fields that another user has changed since the page was loaded.
     pub theirs: Option<Vec<SavedField>>,
 
-    /// Console: the two fields of the line's speed, if they were typed and not saved.
+    /// Console: the unsaved input of the two admission limit fields.
     pub pace: Option<[String; 2]>,
     /// The id of the showtime that has replaced this one.
     pub successor: Option<String>,
-    /// Guest list: the ids of showtimes that this one has replaced. Their guests come as well.
+    /// Guest list: the ids of replaced showtimes, whose guests also attend.
     pub earlier: Vec<String>,
-    /// Terms: whether the limit for a person also holds for each e-mail address.
+    /// Terms: whether the per-buyer limit also applies per email address.
     pub by_address: bool,
-    /// Report: what came in and went back.
+    /// Report: revenue and refunds.
     pub books: Option<RevenueTables>,
 
-    /// Seats kept back: how those were kept back that were just put on sale again.
+    /// Blocked seats: the blocks that were just released, for undo.
     pub undo: Vec<SeatsUndo>,
-    /// By the first seat of a block: the id of the replaced showtime in which its seats were sold.
+    /// Blocked seats: the id of the replaced showtime that sold a block's seats, keyed by the block's first seat.
     pub sold_in: BTreeMap<String, String>,
-    /// Seats of the form that are kept back for something else.
+    /// Blocked seats: submitted seats that are already blocked for another reason.
     pub overlaps: Vec<SeatsUndo>,
-    /// The areas for standing.
+    /// The standing areas.
     pub areas: Vec<AreaPlaces>,
-    /// Whether one of them was just changed.
+    /// Whether a standing area was just changed.
     pub is_sized: bool,
-    /// The name of one, and its two fields as they were typed, if they were refused.
+    /// A rejected area form: the area's name and the two submitted values.
     pub wrong_area: Option<[String; 3]>,
-    /// Whether that was because somebody else had changed them.
+    /// Whether the area form was rejected because of a concurrent edit.
     pub is_area_theirs: bool,
 
-    /// Venue: the field for places for standing.
+    /// Venue: the form field for standing capacity.
     pub standing: String,
-    /// What has to be answered before a file becomes a venue.
+    /// Venue: the questions to answer before a file is imported.
     pub questions: Vec<SeatQuestion>,
-    /// That file, encoded by the gateway. The form sends it back unchanged.
+    /// Venue: the uploaded file, encoded by the gateway. The form sends it back unchanged.
     pub carried: String,
 
     /// Review: whether the planned opening has passed, so that the sale would open at once.
     pub opens_late: bool,
-    /// Whether those who join first get their places by lot.
+    /// Whether the first buyers get their positions by a draw.
     pub has_lots: bool,
-    /// Others that the venue has at the same time. The organiser says which of them take place.
+    /// Overlapping showtimes at the venue. The organiser chooses which still take place.
     pub others: Vec<ShowtimeListRow>,
-    /// The ids of those that have another seating plan, and cannot be replaced.
+    /// The ids of overlapping showtimes that use another seating plan and cannot be replaced.
     pub other_plans: Vec<String>,
-    /// Of a copy: whether it keeps back what its original does.
+    /// For a copied showtime: whether it inherits the original's blocked seats.
     pub copy_keeps: Option<bool>,
     /// The answers given so far, by the id of the other showtime: `replace` or `beside`.
     pub answers: BTreeMap<String, String>,

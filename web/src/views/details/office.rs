@@ -1,85 +1,86 @@
-//! More for the pages of organisers.
+//! Optional data for the organiser pages.
 
 use crate::views::{Forms, Moment, Money, OrderFinances, Show, SoldBy};
 use serde::Serialize;
 
-/// More for the pages of organisers.
+/// Optional data for the organiser pages.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct OfficeDetails {
-    /// Signing in: the address of this site, for the command that makes a link.
+    /// Sign-in: this site's URL, for the command that creates a sign-in link.
     pub site: String,
-    /// The figures of one showtime. They take the place of the list of showtimes.
+    /// The statistics of one showtime, shown instead of the showtime list.
     pub figures: Option<ShowtimeStatsView>,
-    /// With those: the ids of the dates of its show, to compare them.
+    /// Statistics: the ids of the event's showtimes, for comparison.
     pub dates: Vec<String>,
-    /// The figures of several showtimes. They take the place of the list of showtimes.
+    /// The statistics of several showtimes, shown instead of the showtime list.
     pub comparison: Option<Comparison>,
-    /// Guest list: more for each of its rows.
+    /// Guest list: extra data for each row.
     pub guests: Vec<GuestMarks>,
-    /// Guest list: the seats that are held for somebody.
+    /// Guest list: seats blocked for a named party.
     pub held: Vec<HeldSeats>,
-    /// Orders: those that are ticked.
+    /// Orders: the selected orders.
     pub ticks: OrderSelection,
-    /// One order: what organisers did to it.
+    /// One order: the changes made by organisers.
     pub notes: Vec<OrderNoteView>,
-    /// One order: what the mail server said, if the last mail to its address has not arrived.
+    /// One order: the mail server's response, if the last email bounced.
     pub bounce: Option<String>,
     /// One order: whether its tickets were just sent again.
     pub is_resent: bool,
-    /// One order: whether a refund was not made because there had been another.
+    /// One order: whether a refund was skipped because of an earlier one.
     pub is_refunded_before: bool,
-    /// Held seats: the channel of the code that is shown.
+    /// Blocked seats: the channel of the displayed access code.
     pub code_for: String,
-    /// Held seats: whether a code was asked for without a name.
+    /// Blocked seats: whether an access code was requested without a name.
     pub lacks_name: bool,
-    /// Terms: how many other dates of the show are still to come.
+    /// Terms: the number of the event's other upcoming showtimes.
     pub other_dates: u64,
-    /// Terms: whether the limits are for those as well.
+    /// Terms: whether the limits also apply to the other showtimes.
     pub is_for_all_dates: bool,
-    /// Terms: those whose limits could not be changed.
+    /// Terms: the showtimes whose limits could not be changed.
     pub failed_dates: Vec<Moment>,
-    /// Terms: the form for transfers, and whether the house has a bank account.
+    /// Terms: the bank transfer form, and whether the organisation has a bank account.
     pub transfers: Option<(Forms, bool)>,
-    /// Terms: whether the sale has a group of the cluster for itself.
+    /// Terms: whether the sale has a dedicated Raft group.
     pub rush: Option<DedicatedGroupView>,
-    /// Terms: whether it was just moved for that.
+    /// Terms: whether the sale just moved to a dedicated group.
     pub has_moved: bool,
-    /// Planner: whether it is to have one.
+    /// Planner: whether the sale should get a dedicated group.
     pub expects_rush: bool,
-    /// Console: how many payments a minute the provider takes.
+    /// Console: the provider's limit on payments per minute.
     pub payments_max: Option<u32>,
-    /// One order: its money.
+    /// One order: its transactions and balances.
     pub books: Option<OrderFinances>,
 }
 
-/// Whether a sale has a group of the cluster for itself.
+/// Whether a sale has a dedicated Raft group.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct DedicatedGroupView {
-    /// Until when it has.
+    /// When the group stops being dedicated.
     pub until: Option<Moment>,
-    /// With how many other shows it shares its group.
+    /// The number of other showtimes in the group.
     pub others: u64,
-    /// How it would get one, `stays` or `moves`, or why not: `live`, `not-selling`, `other-plan`, `none-left`.
+    /// How the sale would get a dedicated group (`stays`, `moves`), or why it cannot (`live`, `not-selling`,
+    /// `other-plan`, `none-left`).
     pub way: &'static str,
 }
 
-/// How far the buyers of a showtime got, and how fast it sold.
+/// A showtime's conversion funnel and sales speed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct ShowtimeStatsView {
     /// The showtime.
     pub show: Show,
-    /// The steps that are counted, in order. The last is `paid`.
+    /// The funnel steps, in order. The last is `paid`.
     pub steps: Vec<FunnelStep>,
-    /// Buyers who paid without a place in the queue, although there is one.
+    /// Buyers who paid without a queue ticket in a sale with a queue.
     pub paid_outside: u64,
-    /// Whether the sale has ended or is sold out, so that those who wait get no turn.
+    /// Whether the sale has ended or sold out, so that waiting buyers will not be called.
     pub is_over: bool,
     /// Seats and places that are free, in baskets or sold.
     pub for_sale: u64,
-    /// Those that are sold.
+    /// Seats and places sold.
     pub sold: u64,
-    /// The same in per cent.
+    /// The percentage sold.
     pub sold_percent: u64,
     /// When the sale opened, if it has.
     pub opened_at: Option<Moment>,
@@ -87,41 +88,41 @@ pub struct ShowtimeStatsView {
     pub sold_within: [u64; 3],
     /// For 25, 50, 90 and 100 per cent: the seconds until they were sold.
     pub sold_after: Vec<(u64, Option<u64>)>,
-    /// What came in.
+    /// Gross revenue.
     pub gross: Money,
-    /// What was refunded, or is on its way.
+    /// Completed and pending refunds.
     pub returned: Money,
-    /// What is left.
+    /// Revenue after refunds.
     pub net: Money,
 }
 
-/// A step on the way to a ticket.
+/// A step of the conversion funnel.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct FunnelStep {
     /// `queued`, `called`, `entered`, `chose`, `ordered` or `paid`.
     pub name: String,
     /// How many got at least this far.
     pub reached: u64,
-    /// The same in per cent of the first step.
+    /// `reached` as a percentage of the first step.
     pub percent: u64,
     /// How many are at this step now.
     pub still: u64,
-    /// How many gave up at it.
+    /// How many dropped out at this step.
     pub gave_up: u64,
 }
 
 /// Several showtimes side by side.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct Comparison {
-    /// Their figures, by date.
+    /// The showtimes' statistics, by date.
     pub shows: Vec<ShowtimeStatsView>,
-    /// Those that can be chosen, by date.
+    /// The selectable showtimes, by date.
     pub choices: Vec<ShowChoice>,
-    /// The most that are compared.
+    /// The maximum number of showtimes to compare.
     pub max: u64,
-    /// Whether more were chosen.
+    /// Whether more than `max` were selected.
     pub is_cut: bool,
-    /// Whether one of them gave no answer.
+    /// Whether a showtime's statistics were unavailable.
     pub is_incomplete: bool,
 }
 
@@ -138,75 +139,75 @@ pub struct ShowChoice {
     pub is_chosen: bool,
 }
 
-/// What the door looks for in a row of the guest list.
+/// The parts of a guest list row that are highlighted for door staff.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct GuestMarks {
-    /// What stands before the last name, the last name, and what follows it.
+    /// The name split into prefix, last name and suffix.
     pub name: [String; 3],
     /// How many of the seats are wheelchair spaces.
     pub wheelchairs: u32,
 }
 
-/// Seats that are held for somebody.
+/// Seats blocked for a named party.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct HeldSeats {
-    /// For whom.
+    /// The party's name.
     pub name: String,
-    /// The channel whose code buys them, if any.
+    /// The channel that the seats are reserved for, if any.
     pub channel: Option<String>,
     /// The seats, by row.
     pub places: Vec<String>,
-    /// How many.
+    /// The number of seats.
     pub quantity: u64,
 }
 
-/// The orders that are ticked in a list of several pages.
+/// The orders selected across the pages of a list.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub struct OrderSelection {
-    /// The ids of all of them.
+    /// The ids of all selected orders.
     pub ticked: Vec<String>,
-    /// Those that are not on this page.
+    /// The selected orders that are on other pages.
     pub elsewhere: Vec<String>,
-    /// Whether another page could bring more than can be refunded at once.
+    /// Whether selecting another page could exceed the bulk refund limit.
     pub is_full: bool,
     /// The cursor of this page; empty for the first.
     pub cursor: String,
-    /// That of the next page; empty if there is none.
+    /// The cursor of the next page; empty if there is none.
     pub next: String,
 }
 
-/// Something that an organiser did to an order.
+/// A change that an organiser made to an order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct OrderNoteView {
     /// `refunded`, `readdressed`, `renamed` or `named`.
     pub what: String,
-    /// Of a refund: how much.
+    /// The amount, for a refund.
     pub amount: Option<Money>,
-    /// The reason of a refund, or the address or name before.
+    /// The reason for a refund, or the previous address or name.
     pub text: String,
-    /// When.
+    /// The time of the change.
     pub at: Moment,
     /// How many entries of the order's history come before it; at least 1.
     pub after: u64,
 }
 
-/// Seats, and how they are or were kept back.
+/// A current or just released seat block.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SeatsUndo {
     /// The seats, as text.
     pub words: String,
-    /// Why they were kept back.
+    /// The reason for the block.
     pub reason: String,
     /// The channel for which they were reserved, if any.
     pub channel: Option<String>,
 }
 
-/// Something that a file says about seats, and that is not understood.
+/// An unrecognised seat annotation in an imported file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct SeatQuestion {
     /// The title of the column.
     pub source: String,
-    /// What stands there.
+    /// The value in the file.
     pub text: String,
     /// How many seats it concerns.
     pub count: u64,
@@ -218,45 +219,45 @@ pub struct SeatQuestion {
     pub answer: String,
 }
 
-/// The places of an area for standing.
+/// The inventory of a standing area.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct AreaPlaces {
     /// Its name.
     pub name: String,
-    /// All of them.
+    /// The total number of places.
     pub capacity: u32,
-    /// Those that are not on sale.
+    /// Blocked places.
     pub kept_back: u32,
-    /// Those that are held or sold.
+    /// Held or sold places.
     pub taken: u32,
-    /// The rest.
+    /// Available places.
     pub free: u32,
 }
 
-/// The money of a showtime. The lines of each table add up to the same total.
+/// The revenue tables of a showtime. The rows of each table add up to the same total.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct RevenueTables {
-    /// By price. Money that belongs to no price, such as refunds, has a line without a name.
+    /// By price category. Amounts without a category, such as refunds, have an unnamed row.
     pub categories: Vec<RevenueRow>,
     /// By the day on which the money moved.
     pub days: Vec<RevenueRow>,
     /// By channel.
     pub channels: Vec<RevenueRow>,
-    /// All together.
+    /// The total.
     pub total: RevenueRow,
 }
 
-/// A sum of movements.
+/// A row of a revenue table.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct RevenueRow {
-    /// What they have in common.
+    /// The grouping key.
     pub by: SoldBy,
     /// Seats sold, less those returned.
     pub quantity: i64,
-    /// What came in.
+    /// Gross revenue.
     pub revenue: Money,
-    /// What went back, or is on its way.
+    /// Completed and pending refunds.
     pub returned: Money,
-    /// What is left.
+    /// Revenue after refunds.
     pub net: Money,
 }

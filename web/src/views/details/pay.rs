@@ -1,9 +1,9 @@
-//! More for the pages on which buyers pay.
+//! Optional data for the payment pages.
 
 use crate::views::{Awaited, PaymentOptions};
 use serde::Serialize;
 
-/// More for the pages on which buyers pay.
+/// Optional data for the payment pages.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct PayDetails {
@@ -11,23 +11,23 @@ pub struct PayDetails {
     pub until: u64,
     /// Why the visitor's seats are no longer held, if that is known.
     pub loss: Option<Loss>,
-    /// Set if the checkout shows seats that are no longer held: what the visitor can do about it.
+    /// If the checkout's seats are no longer held: whether they can be held again.
     pub retake: Option<Retake>,
-    /// The e-mail address that the buyer probably meant.
+    /// A suggested correction of the email address.
     pub meant: Option<String>,
-    /// Whether the address is valid as it was typed, so that the buyer may insist on it.
+    /// Whether the address is valid as entered, so that the buyer may decline the correction.
     pub may_insist: bool,
-    /// What the visitor has bought for this showtime.
+    /// The visitor's existing tickets for this showtime.
     pub bought: Option<Bought>,
-    /// How the buyer can pay. Without it there are only the test cards.
+    /// The available payment methods. If `None`, only the test cards are offered.
     pub ways: Option<PaymentOptions>,
-    /// What the order waits for. It takes the place of the form that pays.
+    /// The payment in progress, shown instead of the payment form.
     pub awaited: Option<Awaited>,
     /// Whether money may still arrive for an order that has ended.
     pub may_arrive: bool,
-    /// Why money has bought no tickets: `late` or `canceled`.
+    /// Why a payment resulted in no tickets: `late` or `canceled`.
     pub unbought: Option<&'static str>,
-    /// How a refund stands, if that is worth a word: `pending`, `failed` or `by_hand`.
+    /// The refund status, if it needs explaining: `pending`, `failed` or `by_hand`.
     pub repayment: Option<&'static str>,
 }
 
@@ -40,7 +40,7 @@ pub enum Loss {
     Time,
     /// The buyer removed them in another tab or on another device.
     Removed,
-    /// The browser has lost the cookie that says whose they are.
+    /// The browser has lost the cookie that identifies the buyer.
     Cookies,
 }
 
@@ -60,8 +60,8 @@ pub enum Retake {
 /// Tickets that were paid for.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Bought {
-    /// How many.
+    /// The number of tickets.
     pub quantity: u32,
-    /// The address at which they are shown.
+    /// The URL of the tickets.
     pub href: String,
 }

@@ -1,31 +1,31 @@
-//! More about the queue and its draw.
+//! Optional data for the queue and draw pages.
 
 use crate::views::{Moment, Show};
 use serde::Serialize;
 
-/// More about a line, and the visitor's place in it.
+/// Optional data about a queue and the visitor's position in it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct QueuePageDetails {
-    /// Whether places are drawn among all who have joined by the opening.
+    /// Whether positions are drawn among all buyers who join before the opening.
     pub draw: bool,
-    /// Until when those who join get their places by lot, if the line is in the order of joining.
+    /// For a FIFO queue: the end of the initial period in which positions are drawn.
     pub lots_until: Option<Moment>,
-    /// Set while that lasts.
+    /// Set during that initial period.
     pub lots: Option<Lots>,
-    /// The place, if it is known before the opening.
+    /// The visitor's position, if known before the opening.
     pub place: Option<u64>,
-    /// Whether the visitor has a place in a closed line, which counts if the organiser opens the sale again.
+    /// Whether the visitor has a position in a closed queue, which is kept if the sale reopens.
     pub kept: bool,
-    /// Where the sale is that has replaced this one.
+    /// The URL of the sale that replaced this one.
     pub new_sale: Option<String>,
     /// Whether the draw uses a public random number.
     pub has_beacon: bool,
-    /// Whether whoever joins now has to wait, even if nobody else does.
+    /// Whether a new buyer would have to wait, even if the queue is empty.
     pub is_busy: bool,
     /// Why the queue moves more slowly than people expect, if it does.
     pub delay: Option<Delay>,
-    /// Where the visitor stands in other queues than that of the page. `None` on pages that are not for buyers.
+    /// The visitor's status in other queues. `None` on pages that are not for buyers.
     pub turns: Option<Vec<Turn>>,
 }
 
@@ -36,28 +36,28 @@ pub struct QueuePageDetails {
 pub enum Delay {
     /// Few people may choose seats at the same time.
     Slow {
-        /// How many.
+        /// The limit on concurrent buyers.
         room: u32,
     },
-    /// Nobody was called lately, and there is no room for anybody.
+    /// Nobody was called recently, and the sale is at capacity.
     Still,
 }
 
-/// Where the visitor stands in one queue. Every page for buyers shows it.
+/// The visitor's status in one queue, shown in a banner on every buyer page.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Turn {
     /// The sale has not opened.
     Before {
-        /// What the visitor waits for.
+        /// The showtime.
         show: Show,
     },
     /// The visitor waits.
     Waiting {
-        /// What for.
+        /// The showtime.
         show: Show,
-        /// The place.
+        /// The queue position.
         place: crate::views::Place,
         /// Whether the organiser has paused the queue.
         paused: bool,
@@ -66,16 +66,16 @@ pub enum Turn {
     },
     /// It is the visitor's turn.
     Called {
-        /// For what.
+        /// The showtime.
         show: Show,
         /// The id of the ticket, which the form `claim` sends.
         ticket: String,
-        /// Seconds left to start.
+        /// Seconds left to claim the ticket.
         left: u64,
     },
     /// The visitor may choose seats, or has some to pay for.
     Inside {
-        /// For what.
+        /// The showtime.
         show: Show,
         /// Whether seats are held.
         holds: bool,
@@ -84,17 +84,17 @@ pub enum Turn {
     },
     /// The turn has ended, and nothing was bought.
     Missed {
-        /// For what.
+        /// The showtime.
         show: Show,
     },
-    /// The queue gives no answer now. Scripts ask again.
+    /// The queue is temporarily unreachable. Scripts retry.
     Unknown {
         /// The id of its showtime.
         showtime: String,
     },
 }
 
-/// The first minute of a line in the order of joining: places are drawn by lot among those who join in it.
+/// The first minute of a FIFO queue. Buyers who join during it get their positions by a draw.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Lots {
     /// When it ends.
@@ -103,15 +103,15 @@ pub struct Lots {
     pub left: u64,
 }
 
-/// More about a draw.
+/// Optional data for the draw page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct DrawDetails {
-    /// When the list of those who take part was closed, if that is known.
+    /// When the list of entrants was closed, if known.
     pub closed_at: Option<Moment>,
-    /// Set if it was announced for a later time.
+    /// Set if the draw was brought forward.
     pub moved: Option<MovedDraw>,
-    /// Whether the line is in the order of joining, and places are drawn only among those who join first.
+    /// Whether this is a FIFO queue in which only the first buyers' positions are drawn.
     pub lots: bool,
 }
 

@@ -1,55 +1,55 @@
-//! More for the page of the seats.
+//! Optional data for the seat selection page.
 
 use crate::views::{HoldItem, Money};
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// More for the page of the seats.
+/// Optional data for the seat selection page.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct SeatDetails {
-    /// The wheelchair spaces and companion seats on the page, by their ids. Lists of held seats name them.
+    /// The page's wheelchair spaces and companion seats by id, for labelling held seats.
     pub kinds: BTreeMap<String, SeatKind>,
-    /// By the id of a seat of the list: whether the visitor's code opens it.
+    /// Whether the visitor's access code unlocks a listed seat, by seat id.
     pub by_code: BTreeMap<String, bool>,
     /// Whether the venue has wheelchair spaces or companion seats.
     pub has_spaces: bool,
-    /// For how many seconds chosen seats are kept; 0 if the page does not say it.
+    /// The hold duration in seconds; 0 hides it.
     pub hold_seconds: u64,
     /// The most tickets that one person may have.
     pub person_max: u32,
-    /// How many the visitor has besides those in the basket.
+    /// The visitor's number of tickets, excluding the basket.
     pub bought: u32,
-    /// What the visitor looks for, encoded by the gateway. Forms send it back unchanged.
+    /// The visitor's search criteria, encoded by the gateway. Forms send them back unchanged.
     pub wishes: String,
-    /// The result of a search that has changed nothing.
+    /// The result of a search that left the basket unchanged.
     pub offer: Option<SeatOffer>,
 }
 
-/// A seat that is not for everybody.
+/// The kind of an accessible seat.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum SeatKind {
     /// A wheelchair space.
     Wheelchair,
-    /// The seat beside it.
+    /// The companion seat beside a wheelchair space.
     Companion,
 }
 
-/// Seats that are proposed, and not held.
+/// Suggested seats, which are not held.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct SeatOffer {
-    /// Why these, or none.
+    /// Why these seats, or none, are suggested.
     pub reason: OfferReason,
     /// How many seats the visitor wants.
     pub wanted: u32,
     /// The seats.
     pub items: Vec<HoldItem>,
-    /// Their price together.
+    /// The total price.
     pub total: Option<Money>,
-    /// Whether they can take the place of those in the basket.
+    /// Whether the seats can replace those in the basket.
     pub can_swap: bool,
     /// Whether they can be added to the basket.
     pub can_add: bool,
@@ -67,26 +67,26 @@ impl SeatOffer {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum OfferReason {
-    /// They are as wished.
+    /// The seats match the search.
     AsWished,
-    /// They are as wished, but those in the basket are better.
+    /// The seats match the search, but those in the basket are better.
     NextBest,
-    /// No row has them all.
+    /// No single row has enough seats.
     Split,
-    /// They are in another section, or have another price.
+    /// The seats are in another section or price category.
     Elsewhere,
-    /// The visitor's code has no such seats.
+    /// The visitor's access code unlocks no matching seats.
     BeyondCode,
-    /// No seat beside those in the basket is free. The whole group can sit together here.
+    /// No seat next to the basket's seats is free, but the whole party can sit together here.
     MoveTogether,
-    /// The same, and this is the nearest seat.
+    /// No seat next to the basket's seats is free, and this is the nearest one.
     Nearest,
-    /// Fewer are left than wished.
+    /// Fewer seats are left than requested.
     TooFew,
     /// No wheelchair space is left.
     NoSpace,
-    /// There is nothing but the seats in the basket.
+    /// There are no seats other than those in the basket.
     NoOthers,
-    /// The visitor may not have so many.
+    /// The request exceeds the visitor's ticket limit.
     Limit,
 }

@@ -1,4 +1,4 @@
-//! The commands that move a showtime, and change a profile.
+//! Commands that reschedule a showtime or change a profile.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! The parts of random commands: most fit the state of the model, and some are refused for one reason or another.
+//! Generators for the fields of random commands. Most values are valid in the model's state, and some cause refusals.
 
 use crate::test_rng::SeededRng;
 use crate::directory::model::{Model, ModelVenue};
@@ -7,12 +7,12 @@ use crate::*;
 use std::sync::Arc;
 
 impl SeededRng {
-    /// The number of one of `made` things, now and then one that does not exist.
+    /// A random id among the `made` existing ones, or occasionally a nonexistent id.
     pub(super) fn number(&mut self, made: u64) -> u64 {
         if self.one_in(12) { self.pick(&[0, made + 1, 99]) } else { 1 + self.below(made.max(1)) }
     }
 
-    /// A text, now and then as long as it may be, or longer or shorter.
+    /// A random text, occasionally of maximum length, too long or too short.
     pub(super) fn text(&mut self, min: usize, max: usize) -> String {
         match self.below(40) {
             0 => "x".repeat(max),
@@ -24,7 +24,7 @@ impl SeededRng {
         }
     }
 
-    /// An expected version: often none, and mostly the right one.
+    /// A random expected version: often `None`, otherwise usually correct.
     pub(super) fn version(&mut self, actual: Option<u64>) -> Option<u64> {
         match self.below(12) {
             0 => Some(self.below(4)),
@@ -113,7 +113,7 @@ pub(super) fn performers(dice: &mut SeededRng) -> Vec<String> {
     }
 }
 
-/// Some evening, often one that has a show already: from the third level on there is only one at a time.
+/// A random start time, often one that is taken: from level 3 a venue has only one showtime at a time.
 fn start(dice: &mut SeededRng, model: &Model) -> Timestamp {
     if !model.showtimes.is_empty() && dice.one_in(2) {
         return dice.pick(&model.showtimes).starts_at;
@@ -170,7 +170,7 @@ pub(super) fn schedule(dice: &mut SeededRng, model: &Model) -> ScheduleShowtime 
     }
 }
 
-/// Usually a draft that exists.
+/// Picks a draft, usually an existing one.
 pub(super) fn draft(dice: &mut SeededRng, model: &Model) -> Option<DraftRecord> {
     if model.drafts.is_empty() || dice.one_in(15) { None } else { Some(dice.pick(&model.drafts)) }
 }
@@ -218,7 +218,7 @@ pub(super) fn publish_draft(dice: &mut SeededRng, model: &Model) -> PublishDraft
         seat_map_version = dice.version(Some(hall.record.seat_map_version.into())).map(|version| version as u32);
     }
     let dates = dice.pick(&[1, 1, 1, 1, 1, 2, 2, 3, 8, 0]);
-    // An evening that the event of the draft has in this venue already.
+    // A start time that the draft's event already has at this venue.
     let event = known.as_ref().and_then(|draft| draft.event);
     let twin = model.showtimes.iter().rfind(|it| Some(it.event) == event && it.venue == venue).filter(|_| dates == 1);
     let date = |dice: &mut SeededRng| PlannedDate {
@@ -238,7 +238,7 @@ pub(super) fn publish_draft(dice: &mut SeededRng, model: &Model) -> PublishDraft
     }
 }
 
-/// Usually a showtime that exists, with its version.
+/// Picks a showtime, usually an existing one, with its version.
 pub(super) fn showtime(dice: &mut SeededRng, model: &Model) -> (ShowtimeId, Option<u64>) {
     if model.showtimes.is_empty() || dice.one_in(15) {
         return (ShowtimeId::new(GroupId(dice.below(4) as u32), dice.below(14)), None);

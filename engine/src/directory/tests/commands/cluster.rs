@@ -101,7 +101,7 @@ fn rotate_token_key_entry() -> Entry {
                     (key.kid, key.algorithm) = ("r1".into(), KeyAlgorithm::Ed25519);
                 }),
                 row!(RotateTokenKey, "VersionMismatch", |ask| ask.expected_version = Some(99)),
-                // The only key of its algorithm is retired, and the others take all the room.
+                // Retires the only key of its algorithm while the other keys fill the limit.
                 row!(RotateTokenKey, "InUse", |ask| ask.retire = Some("e1".into())),
                 apart(
                     row!(
@@ -136,7 +136,7 @@ fn put_pass_keys_entry() -> Entry {
     Entry {
         verb: "stamp",
         read: |words| {
-            // `stamp 1/a 2/b`: the keys of two numbers, each a letter.
+            // `stamp 1/a 2/b` stores keys 1 and 2, each given as one character.
             let keys = words.plain.iter().map(|word| {
                 let (number, letter) = word.split_once('/').expect("a pass key is like 1/a");
                 PassKey { number: number.parse().unwrap(), seed: [letter.as_bytes()[0]; 32], created_at: Timestamp(1) }

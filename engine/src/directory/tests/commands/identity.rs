@@ -288,7 +288,7 @@ fn take_sign_in_entry() -> Entry {
         })],
         refused: || vec![row!(TakeSignIn, "NoSuchSignIn", |ask| ask.secret_hash = 9)],
         draw: |dice, model| {
-            // Mostly one that has not ended.
+            // Usually pick an unexpired sign-in link.
             let good = model.sign_ins.values().filter(|sign_in| sign_in.ends_at > model.now);
             let good: Vec<u128> = good.map(|sign_in| sign_in.secret_hash).collect();
             let any = good.is_empty() || dice.one_in(6);

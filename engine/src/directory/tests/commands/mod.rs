@@ -1,8 +1,8 @@
-//! The list of the directory's commands, with all that tests need to know about each: one [`Entry`] a command, in the
-//! file of its topic. Transcripts, golden bytes, the order of refusals and random runs all read this list.
+//! Test specifications of the directory's commands: one [`Entry`] per command, in one file per topic. Transcripts,
+//! golden tests, refusal precedence tests and random runs all use this list.
 
-/// A row whose reason is in the command: `row!(CreateVenue, "OutOfBounds", |ask| ask.name.clear())`, with a change to
-/// the state before it if one is needed.
+/// A refusal case that modifies the command, as in `row!(CreateVenue, "OutOfBounds", |ask| ask.name.clear())`. An
+/// optional state setup precedes the modification.
 macro_rules! row {
     ($command:ident, $wanted:literal, |$ask:ident| $bend:expr) => {
         row!($command, $wanted, |_world| {}, |$ask| $bend)
@@ -42,20 +42,20 @@ use crate::precedence::{Case, Row, in_order, sorted_samples};
 use std::mem::discriminant;
 use std::sync::LazyLock;
 
-/// What tests know about one command.
+/// The test specification of one command.
 pub(super) struct Entry {
-    /// Its word in transcripts.
+    /// The command's verb in transcripts.
     pub(super) verb: &'static str,
-    /// Makes it from a line with that word.
+    /// Parses the command from a transcript line.
     read: fn(&Words) -> DirectoryCommand,
-    /// Examples whose bytes are pinned, so they never change. Each has its turn: the samples of all commands are applied
-    /// in that order, and all succeed. The hundreds of a turn are the level that the sample came with.
+    /// Golden samples, whose bytes must never change. The samples of all commands are applied in order of their
+    /// numbers, and all succeed. The hundreds digit is the level that introduced the sample.
     samples: Vec<(u32, DirectoryCommand)>,
-    /// Forms that succeed in the state of [`base`], each with what it needs besides.
+    /// Instances that succeed in the state of [`base`], each with its extra setup.
     granted: Vec<(DirectoryCommand, Prepare)>,
-    /// Every reason to refuse those forms.
+    /// Every refusal case for those instances.
     refused: fn() -> Vec<DirectoryRow>,
-    /// Makes a random one.
+    /// Generates a random instance.
     draw: fn(&mut SeededRng, &Model) -> DirectoryCommand,
 }
 
@@ -78,24 +78,24 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });
 
-/// The command of a line of a transcript.
+/// Parses a command from a transcript line.
 pub(super) fn read(verb: &str, words: &Words) -> DirectoryCommand {
     let (_, entry) =
         ENTRIES.iter().find(|(_, entry)| entry.verb == verb).unwrap_or_else(|| panic!("no such verb: {verb}"));
     (entry.read)(words)
 }
 
-/// The samples of all commands, each in its turn.
+/// The samples of all commands, in application order.
 pub(in crate::directory) fn samples() -> Vec<DirectoryCommand> {
     sorted_samples(ENTRIES.iter().flat_map(|(_, entry)| &entry.samples))
 }
 
-/// The samples that came with a level.
+/// The samples introduced at a level.
 pub(super) fn samples_of_level(level: u32) -> Vec<DirectoryCommand> {
     sorted_samples(ENTRIES.iter().flat_map(|(_, entry)| &entry.samples).filter(|(turn, _)| turn / 100 == level))
 }
 
-/// Every command in forms that succeed, with every reason to refuse them.
+/// Valid instances of every command, with all their refusal cases.
 pub(super) fn cases() -> Vec<Case<Directory, DirectoryCommand>> {
     let forms = ENTRIES.iter().flat_map(|(_, entry)| entry.granted.iter().cloned().map(move |form| (entry, form)));
     forms.map(|(entry, (command, prepare))| Case { rows: (entry.refused)(), command, prepare }).collect()
@@ -165,7 +165,7 @@ fn sink(name: &str) -> DirectoryCommand {
     DirectoryCommand::RegisterSink(RegisterSink { sink: name.into() })
 }
 
-/// Runs commands until one is refused because there is no room.
+/// Runs commands until one is refused because a limit is reached.
 fn fill(directory: &mut Directory, command: impl Fn(u64) -> DirectoryCommand) {
     for number in 1_000..1_200 {
         if let Err(refusal) = run(directory, command(number)) {

@@ -1,4 +1,4 @@
-//! The commands that plan groups and keep them.
+//! Commands that plan and reserve groups.
 
 use super::*;
 
@@ -29,7 +29,7 @@ fn plan_groups_entry() -> Entry {
     }
 }
 
-/// Keeps a group for another showtime than the first: the second is in group 2, the third in group 1.
+/// Reserves a group for a showtime other than the first. The second showtime is in group 2, the third in group 1.
 fn keep_other(world: &mut Directory, group: u32, counter: u64) {
     while world.showtimes.len() < 3 {
         run(world, schedule(1, 100, 1)).unwrap();

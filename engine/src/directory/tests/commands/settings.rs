@@ -1,4 +1,4 @@
-//! The command that stores a setting of a house.
+//! The command that stores an organisation setting.
 
 use super::*;
 
@@ -32,7 +32,7 @@ fn put_setting_entry() -> Entry {
             ]
         },
         draw: |dice, model| {
-            // Now and then the first house fills up.
+            // Occasionally fill the first organisation's settings to the limit.
             if dice.one_in(2) {
                 return put(1, &dice.below(40).to_string(), None, Some(long(SETTING_LEN_MAX)));
             }

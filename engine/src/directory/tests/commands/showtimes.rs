@@ -71,7 +71,7 @@ fn schedule_accessible_entry() -> Entry {
         refused: || {
             vec![
                 row!(ScheduleAccessible, "OutOfBounds", |ask| ask.hours = 9_000),
-                // When a draft is published, nothing else about a showtime can be wrong.
+                // When publishing a draft, no other showtime refusal can apply.
                 apart(
                     row!(ScheduleAccessible, "NoSuchShowtime", |ask| {
                         let DirectoryCommand::PublishDraft(draft) = publish_draft(ShowtimeId(9)) else {
@@ -131,7 +131,7 @@ fn schedule_overlapping_entry() -> Entry {
             vec![
                 row!(ScheduleOverlapping, "OutOfBounds", |ask| ask.hours = Some(9_000)),
                 row!(ScheduleOverlapping, "OutOfBounds", |ask| ask.replaced = vec![ShowtimeId(1); 1_001]),
-                // When a draft is published, nothing else about a showtime can be wrong.
+                // When publishing a draft, no other showtime refusal can apply.
                 apart(
                     row!(ScheduleOverlapping, "NoSuchShowtime", |ask| {
                         let DirectoryCommand::PublishDraft(draft) = publish_draft(ShowtimeId(9)) else {
@@ -159,7 +159,7 @@ fn schedule_overlapping_entry() -> Entry {
                 Planned::Showtime(ask) => (ask.venue, vec![ask.starts_at]),
                 Planned::Draft(ask) => (ask.venue, ask.dates.iter().map(|date| date.starts_at).collect()),
             };
-            // Mostly those that are in the way.
+            // Usually name the conflicting showtimes.
             let (mut beside, mut replaced) = (Vec::new(), Vec::new());
             for record in model.at_that_time(venue, &starts) {
                 match dice.below(12) {
@@ -292,7 +292,7 @@ fn archive_showtime_entry() -> Entry {
 fn put_draft_entry() -> Entry {
     Entry {
         verb: "draft",
-        // `draft org1 event1 plan=a` makes one, `draft org1 g1/2 plan=b` changes it.
+        // `draft org1 event1 plan=a` creates a draft, and `draft org1 g1/2 plan=b` updates it.
         read: |words| {
             DirectoryCommand::PutDraft(PutDraft {
                 by: ADMIN,
@@ -406,14 +406,14 @@ fn planned_showtime(planned: &mut Planned) -> &mut ScheduleShowtime {
     ask
 }
 
-/// Makes the draft one of the event that is on sale at its time.
+/// Makes the draft duplicate a showtime that is on sale, with the same event and start time.
 fn plan_a_twin(directory: &mut Directory) {
     raise_to_3(directory);
     let draft = directory.drafts.keys().next().copied();
     run(directory, put_draft(draft)).unwrap();
 }
 
-/// Schedules showtimes on different evenings until there is no room for another.
+/// Schedules showtimes at different times until the limit is reached.
 fn fill_with_showtimes(directory: &mut Directory) {
     let groups = std::mem::replace(&mut directory.group_count, 2);
     fill(directory, |number| {
@@ -483,8 +483,7 @@ fn publish_draft(draft: ShowtimeId) -> DirectoryCommand {
     })
 }
 
-/// The third level has one show at a time in each venue, and the first one begins at the time of all that are scheduled
-/// here.
+/// Level 3 allows one showtime at a time per venue. All showtimes scheduled here have the same start as the first one.
 fn raise_to_3(directory: &mut Directory) {
     run(directory, DirectoryCommand::RaiseLevel(RaiseLevel { to: 3, history: 1 })).unwrap();
 }

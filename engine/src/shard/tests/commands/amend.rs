@@ -1,4 +1,4 @@
-//! The commands that change what is on sale already.
+//! Commands that change a showtime that is already on sale.
 
 use super::*;
 
@@ -23,7 +23,7 @@ fn cancel_showtime() -> Entry {
             ]
         },
         weight: 7,
-        // Nothing is sold afterwards, so it comes late.
+        // Nothing is sold after a cancellation, so generate it late in the run.
         may_matter: |model, _| model.orders.len() > 3,
         draw: |dice, model, of| {
             let is_early = model.orders.len() < 2 || dice.one_in(10);
@@ -85,7 +85,7 @@ fn renew_link() -> Entry {
     }
 }
 
-/// A picture of this size. None at all removes it.
+/// Stores a picture of this size. Size 0 removes the picture.
 fn pictured(organisation: u64, event: u64, size: usize) -> ShardCommand {
     let picture = (size > 0).then(|| Picture { small: vec![1], large: vec![2; size - 1] });
     ShardCommand::PutPicture(PutPicture { organisation: OrganisationId(organisation), event: EventId(event), picture })

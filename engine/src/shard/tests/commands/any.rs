@@ -1,4 +1,4 @@
-//! The parts of random commands. Most fit the state of the model, some do not.
+//! Generators for the fields of random commands. Most values are valid in the model's state.
 
 use crate::test_rng::SeededRng;
 use crate::shard::model::{ModelTicketState, Model, ModelTicket};
@@ -6,8 +6,8 @@ use crate::shard::tests::{GROUP, eur, small_venue};
 use crate::*;
 use std::sync::{Arc, LazyLock};
 
-/// Three sections, aisles, wheelchair spaces with companion seats beside them, rows of mixed categories, two areas. In
-/// the last section the plan lists neither rows nor seats in the order in which they stand, and marks no aisle.
+/// A venue with three sections, aisles, wheelchair spaces with companion seats, mixed-category rows and two areas. The
+/// last section lists its rows and seats out of physical order, and marks no aisle.
 static MIXED_VENUE: LazyLock<Arc<SeatMap>> = LazyLock::new(|| {
     let (wheelchair, companion, gap) = (SEAT_WHEELCHAIR, SEAT_COMPANION, SEAT_GAP_AFTER);
     let row = |name: &str, x: i32, y: i32, seats: &[(u16, u8)]| SeatRow {
@@ -110,25 +110,25 @@ pub(super) fn patch(dice: &mut SeededRng, now: Timestamp) -> SalePatch {
     }
 }
 
-/// The command that creates one of the showtimes: mostly a valid one.
+/// A random command that creates a showtime, usually valid.
 pub(crate) fn create(dice: &mut SeededRng, number: u64) -> CreateShowtime {
     CreateShowtime {
         showtime: ShowtimeId::new(GROUP, number),
         organisation: OrganisationId(1),
         seat_map: dice.pick(&[SMALL_VENUE.clone(), MIXED_VENUE.clone()]),
-        // In one of them some seats cost nothing.
+        // One showtime has free-of-charge seats.
         prices: vec![eur(5_000), eur(3_000), eur(if number == 2 { 0 } else { 1_000 })],
         sale: sale(dice),
         draw_secret: [number as u8; 32],
     }
 }
 
-/// The name of a buyer, now and then an invalid one.
+/// The name of a buyer, occasionally an invalid one.
 pub(super) fn name(dice: &mut SeededRng) -> String {
     dice.pick(&["Ann Byrne", "ann baker", "Bob", "Zoe", "Ann\nByrne", ""]).into()
 }
 
-/// What a command may be about.
+/// The entities that a random command may refer to.
 pub(super) struct Subject {
     pub(super) showtime: ShowtimeId,
     seats: u64,
@@ -136,12 +136,12 @@ pub(super) struct Subject {
     pub(super) ticket: TicketNumber,
     pub(super) hold: (HoldId, UserId),
     pub(super) order: (OrderId, UserId),
-    /// The total of that order, and what is due for refund.
+    /// The order's total, and the amount due for refund.
     pub(super) total: Money,
     pub(super) due: i64,
-    /// A refund of it that was reported.
+    /// A reported refund of the order.
     pub(super) refund: Option<(PaymentId, Money)>,
-    /// Its next refund.
+    /// The order's next planned refund.
     pub(super) planned: Option<DueRefund>,
     pub(super) order_seats: Vec<SeatId>,
     pub(super) order_areas: Vec<(AreaId, u32)>,
@@ -149,14 +149,14 @@ pub(super) struct Subject {
 }
 
 impl Subject {
-    /// Draws things that mostly exist: live tickets, live holds, recent orders.
+    /// Picks entities, usually existing ones: active tickets, active holds and recent orders.
     pub(super) fn draw(dice: &mut SeededRng, model: &Model, command: &str, showtime: ShowtimeId) -> Self {
         let seats = model.shows.get(&showtime).map_or(16, |show| show.layout.spots.len() as u64);
         let tickets = model.shows.get(&showtime).map_or(&[][..], |show| &show.tickets);
         let mut user = UserId(u128::from(1 + dice.below(tickets.len() as u64 + 3)));
         let mut ticket = TicketNumber(dice.below(tickets.len() as u64 + 2));
         if !dice.one_in(8) {
-            // Mostly a ticket that fits the command, or at least a live one.
+            // Prefer a ticket in the right state for the command, or at least an active one.
             let is_it = |at: &ModelTicketState| match command {
                 "ClaimAdmission" => matches!(at, ModelTicketState::Called(_)),
                 "HoldSeats" | "ExtendSession" => matches!(at, ModelTicketState::Shopping(_)),
@@ -175,7 +175,7 @@ impl Subject {
             hold.0 = dice.pick(&holds);
             hold.1 = if dice.one_in(12) { user } else { model.holds[&hold.0].user };
         }
-        // Offers are few and short-lived, so a change would hardly ever meet one by chance.
+        // Offers are rare and short-lived, so a random change would hardly ever target one.
         if let Some(offer) = model.first_offer().filter(|_| command == "ChangeHold") {
             hold = offer;
         }
@@ -241,7 +241,7 @@ impl Subject {
         }
     }
 
-    /// Mostly places that the hold has.
+    /// A random selection, usually from the hold's own places.
     pub(super) fn part(&self, dice: &mut SeededRng, model: &Model) -> SeatChoice {
         let places = model.holds.get(&self.hold.0).map_or(Places::default(), |hold| hold.places.clone());
         if dice.one_in(12) {

@@ -1,4 +1,4 @@
-//! The commands about what every group has: limits, sinks, its level.
+//! Commands common to all groups: limits, sinks and the level.
 
 use super::*;
 

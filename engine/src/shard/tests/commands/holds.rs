@@ -54,7 +54,7 @@ fn hold_seats() -> Entry {
                         named.push(seat_id("A7"));
                     }),
                 ]);
-                // If nothing is named, nothing else can be wrong.
+                // An empty selection rules out all other refusals.
                 for row in &mut rows {
                     if row.wanted == "OutOfBounds" {
                         row.incompatible_with = &["NoSuchSeat", "TooManySeats", "SeatsUnavailable", "LeavesOrphan"];
@@ -233,7 +233,7 @@ fn change_hold() -> Entry {
         draw: |dice, model, of| {
             let add = (!dice.one_in(3)).then(|| of.choice(dice));
             let remove = (add.is_none() && !dice.one_in(10) || dice.one_in(2)).then(|| of.part(dice, model));
-            // Offers are rare, and changing one is refused, so this mostly picks one.
+            // Offers are rare, so prefer one in order to cover the refusal to change it.
             let offered = model.entry_views().iter().find_map(|entry| Some((entry.hold?, entry.user)));
             let (hold, user) = offered.filter(|_| !dice.one_in(8)).unwrap_or(of.hold);
             ShardCommand::ChangeHold(ChangeHold { hold, user, add, remove })
@@ -249,7 +249,8 @@ fn extend_hold() -> Entry {
         granted: vec![(ShardCommand::ExtendHold(ExtendHold { hold: HOLD, user: user_id("ann") }), nothing)],
         refused: |_| {
             vec![
-                // A hold exists or not, and either has an order or can be extended.
+                // These refusals are mutually exclusive: a hold exists or not, and either has an order or can be
+                // extended.
                 apart(row!(ExtendHold, "NoSuchHold", |ask| ask.hold = nobody()), &["HoldGone", "HoldHasOrder"]),
                 apart(row!(ExtendHold, "NoSuchHold", |ask| ask.user = user_id("bob")), &["HoldGone"]),
                 row!(ExtendHold, "HoldGone", "5s ann release h1", |_ask| {}),
@@ -439,7 +440,7 @@ fn size_area() -> Entry {
     }
 }
 
-/// There is no room for another block.
+/// Adds blocks up to the limit.
 fn fill_blocks(world: &mut World) {
     let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
     showtime.block(&seats(&["A8"]), "lamp", None);
@@ -457,7 +458,7 @@ fn best(quantity: u32) -> BestSeats {
     BestSeats { quantity, category: None, section: None, accessible: false, companion: false, together: true }
 }
 
-/// Everything that can be wrong with a change of a hold.
+/// Every refusal case for changing a hold.
 fn change_rows() -> Vec<ShardRow> {
     vec![
         prepared(row!(ChangeHold, "HoldHasOrder", |_ask| {}), |world| {
@@ -469,11 +470,11 @@ fn change_rows() -> Vec<ShardRow> {
     ]
 }
 
-/// Everything that can be wrong with a new hold.
+/// Every refusal case for creating a hold.
 fn hold_rows() -> Vec<ShardRow> {
     vec![
         row!(HoldSeats, "NoSuchShowtime", |ask| ask.showtime = another()),
-        // The standing of somebody else's ticket is not looked at, and a sale without a line ignores tickets.
+        // The state of another buyer's ticket is not checked, and a sale without a queue ignores tickets.
         apart(
             row!(HoldSeats, "NoSuchTicket", |ask| ask.ticket = Some(TicketNumber(3))),
             &["SaleRejects", "NotAdmitted"],

@@ -1,4 +1,4 @@
-//! The command about people.
+//! The identity command.
 
 use super::*;
 use crate::identity::tests::{account_id, registration};
@@ -24,7 +24,7 @@ pub(super) fn entries() -> Vec<Entry> {
     }]
 }
 
-/// A random command about people, mostly for a showtime that exists.
+/// A random command about identity, mostly for a showtime that exists.
 pub(in crate::shard::tests) fn random(dice: &mut SeededRng, model: &Model) -> ShardCommand {
     let showtime = if dice.one_in(40) { another() } else { ShowtimeId::new(GROUP, 1 + dice.below(2)) };
     let of = Subject::draw(dice, model, "", showtime);

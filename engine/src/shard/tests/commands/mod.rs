@@ -1,7 +1,7 @@
-//! The list of a shard's commands, with all that tests need to know about each: one [`Entry`] a command, in the file of
-//! its topic. Transcripts, golden bytes, bent commands, the order of refusals and random runs all read this list.
+//! Test specifications of a shard's commands: one [`Entry`] per command, in one file per topic. Transcripts, golden
+//! tests, command mutation tests, refusal precedence tests and random runs all use this list.
 
-/// A row: a script that prepares the state, and a change to the command.
+/// A refusal case: a setup script and a modification of the command.
 macro_rules! row {
     ($command:ident, $wanted:literal, |$ask:ident| $bend:expr) => {
         row!($command, $wanted, "", |$ask| $bend)
@@ -39,37 +39,37 @@ use crate::shard::model::{ModelTicketState, Model, Show};
 use any::Subject;
 use std::sync::LazyLock;
 
-/// What tests know about one command.
+/// The test specification of one command.
 pub(super) struct Entry {
-    /// Its word in transcripts.
+    /// The command's verb in transcripts.
     pub(super) verb: &'static str,
-    /// Makes it from a line with that word.
+    /// Parses the command from a transcript line.
     read: fn(Line<'_>) -> ShardCommand,
-    /// Examples whose bytes are pinned, so they never change. Each has its turn: the samples of all commands are applied
-    /// in that order, and most make sense then.
+    /// Golden samples, whose bytes must never change. The samples of all commands are applied in order of their
+    /// numbers, and most are valid at that point.
     samples: Vec<(u32, ShardCommand)>,
-    /// Forms that succeed in the state of [`base`], each with what it needs besides.
+    /// Instances that succeed in the state of [`base`], each with its extra setup.
     granted: Vec<(ShardCommand, Prepare)>,
-    /// Every reason to refuse one of those forms.
+    /// Every refusal case for one of those instances.
     refused: fn(&ShardCommand) -> Vec<ShardRow>,
-    /// How often a random run draws it. With 0 it has runs of its own.
+    /// The command's relative frequency in random runs. A command with weight 0 is tested in separate runs.
     pub(super) weight: u64,
-    /// Whether it could do anything now. If not, it is seldom drawn.
+    /// Whether the command could have an effect now. If not, it is rarely generated.
     may_matter: fn(&Model, &Show) -> bool,
-    /// Makes a random one.
+    /// Generates a random instance.
     draw: fn(&mut SeededRng, &Model, &Subject) -> ShardCommand,
 }
 
 /// A line of a transcript, without its time and verb.
 pub(super) struct Line<'a> {
-    /// The words that are none of the options below.
+    /// The arguments other than the options below.
     pub(super) words: &'a [&'a str],
     pub(super) who: &'a str,
     pub(super) user: UserId,
     pub(super) showtime: ShowtimeId,
     /// The ticket that the line names, or else the user's.
     pub(super) ticket: Option<TicketNumber>,
-    /// The same, or else one that does not exist.
+    /// Like `ticket`, but defaults to a nonexistent ticket.
     pub(super) known: TicketNumber,
     pub(super) channel: Option<String>,
     pub(super) area: AreaId,
@@ -104,25 +104,25 @@ pub(super) static ENTRIES: LazyLock<Vec<(&str, Entry)>> = LazyLock::new(|| {
     in_order(topics.into_iter().flatten(), |entry| &entry.samples[0].1)
 });
 
-/// The command of a line of a transcript.
+/// Parses a command from a transcript line.
 pub(super) fn read(verb: &str, line: Line<'_>) -> ShardCommand {
     let (_, entry) =
         ENTRIES.iter().find(|(_, entry)| entry.verb == verb).unwrap_or_else(|| panic!("no such verb: {verb}"));
     (entry.read)(line)
 }
 
-/// The samples of all commands, each in its turn.
+/// The samples of all commands, in application order.
 pub(super) fn samples() -> Vec<ShardCommand> {
     sorted_samples(ENTRIES.iter().flat_map(|(_, entry)| &entry.samples))
 }
 
-/// Every command in forms that succeed, with every reason to refuse them.
+/// Valid instances of every command, with all their refusal cases.
 pub(super) fn cases() -> Vec<Case<World, ShardCommand>> {
     let forms = ENTRIES.iter().flat_map(|(_, entry)| entry.granted.iter().cloned().map(move |form| (entry, form)));
     forms.map(|(entry, (command, prepare))| Case { rows: (entry.refused)(&command), command, prepare }).collect()
 }
 
-/// A random command: mostly one that can do something, for a showtime that exists.
+/// A random command, usually one that can have an effect on an existing showtime.
 pub(super) fn random(dice: &mut SeededRng, model: &Model) -> ShardCommand {
     let known: Vec<ShowtimeId> = model.shows.keys().copied().collect();
     let unknown = ShowtimeId::new(GROUP, 9);
@@ -136,7 +136,7 @@ pub(super) fn random(dice: &mut SeededRng, model: &Model) -> ShardCommand {
     }
 }
 
-/// A random command of relays, or else of the post.
+/// A random relay or notification command.
 pub(super) fn random_of_topic(dice: &mut SeededRng, model: &Model, is_of_relays: bool) -> ShardCommand {
     static TOPICS: LazyLock<[Vec<Entry>; 2]> = LazyLock::new(|| [notifications::entries(), relays::entries()]);
     let topic = &TOPICS[usize::from(is_of_relays)];
@@ -168,8 +168,8 @@ pub(super) fn created(sale: Sale) -> ShardCommand {
     })
 }
 
-/// A line with a waitlist. Ann shops, with a hold of A1; Bob waits; Dan has a ticket that is over; Eve shops, and has
-/// ordered her hold of A3 and A4.
+/// A queue with a waitlist. Ann is admitted and holds A1; Bob is waiting; Dan's ticket has ended; Eve is admitted and
+/// has ordered A3 and A4.
 pub(super) fn base() -> World {
     let mut world = World { is_checked: false, ..World::with_bounds(Bounds::SMALL) };
     script(
@@ -189,7 +189,7 @@ fn apart(row: ShardRow, incompatible_with: &'static [&'static str]) -> ShardRow 
     ShardRow { incompatible_with: apart, ..row }
 }
 
-/// A row whose state needs more than a script.
+/// A refusal case that needs a setup function as well as a script.
 fn prepared(row: ShardRow, setup: fn(&mut World)) -> ShardRow {
     ShardRow { setup, ..row }
 }
@@ -247,7 +247,7 @@ fn has_shopper(show: &Show) -> bool {
     has_ticket(show, |at| matches!(at, ModelTicketState::Shopping(_)))
 }
 
-/// Whether the opening of its line is still to come.
+/// Whether the showtime's queue has yet to open.
 fn is_ahead(show: &Show) -> bool {
     matches!(show.state, QueueState::Scheduled | QueueState::Prequeue)
 }

@@ -44,7 +44,7 @@ fn place_order() -> Entry {
                     row!(PlaceOrder, "ShowtimeCanceled", "5s org calloff Storm", |_ask| {}),
                     &["HoldHasOrder", "AtCapacity"],
                 ),
-                // Eve has ordered two.
+                // Eve has ordered two seats.
                 apart(
                     row!(PlaceOrder, "AddressLimit", "5s org addresses count; 5s org update perbuyer=2", |ask| {
                         ask.email = "eve@example.org".into()
@@ -199,7 +199,7 @@ fn begin_payment() -> Entry {
                 row!(BeginPayment, "NoSuchOrder", |ask| ask.user = user_id("bob")),
                 apart(
                     row!(BeginPayment, "WrongOrderState", "5s eve cancel o1", |_ask| {}),
-                    // An order that has ended begins no other payment.
+                    // An order that has ended cannot start another payment.
                     &["PaymentInProgress"],
                 ),
                 row!(BeginPayment, "PaymentInProgress", "5s eve begin o1 p1", |_ask| {}),
@@ -210,7 +210,7 @@ fn begin_payment() -> Entry {
                         "5s eve pay o1 p1 ok 500 USD; 5s org repay o1 r7 ok 500 USD",
                         |_ask| {}
                     ),
-                    // The payment is known, whatever the state of the order.
+                    // The payment id stays recorded in every order state.
                     &["WrongOrderState", "PaymentInProgress"],
                 ),
             ]
@@ -273,7 +273,7 @@ fn record_payment() -> Entry {
                 row!(RecordPayment, "OutOfBounds", |ask| ask.amount.amount = -1),
                 row!(RecordPayment, "NoSuchOrder", |ask| ask.order = OrderId::new(GROUP, 9)),
                 dependent(row!(RecordPayment, "OutOfBounds", |ask| ask.amount.amount = 0)),
-                // A known payment needs no room.
+                // An already recorded payment cannot exceed the limit.
                 apart(
                     row!(RecordPayment, "PaymentIdReused", "5s eve pay o1 p500 ok 4000", |ask| {
                         ask.payment = PaymentId(500)
@@ -385,7 +385,7 @@ fn refund_part() -> Entry {
                         row!(RefundPart, "MoreThanDue", "5s org return o1 10000", |ask| ask.keeps_places = true);
                     rows.extend([apart(over, &["MoreThanDue"]), all_back]);
                 }
-                // An order that was refunded has no places left to name.
+                // A refunded order has no places left to select.
                 OrderPart::Seats(_) => {
                     rows.push(row!(RefundPart, "NoSuchSeat", |ask| ask.part = OrderPart::Seats(seats(&["B8"]))))
                 }
@@ -453,7 +453,7 @@ fn record_refund() -> Entry {
                 row!(RecordRefund, "NoSuchOrder", |ask| ask.order = OrderId::new(GROUP, 9)),
                 row!(RecordRefund, "PaymentIdReused", |ask| ask.refund = PaymentId(1)),
                 row!(RecordRefund, "MoreThanDue", |ask| ask.amount.amount = 100_000),
-                // A known refund needs no room.
+                // An already recorded refund cannot exceed the limit.
                 apart(
                     prepared(row!(RecordRefund, "AtCapacity", |_ask| {}), |world| {
                         script(world, "5s eve pay o1 p900 ok 10000; 5s org repeat 250 repay o1 p1000{} ok 1");
@@ -482,7 +482,7 @@ fn record_refund() -> Entry {
     }
 }
 
-/// Ann has made as many orders as a buyer may.
+/// Places orders for Ann up to the limit per buyer.
 fn order_often(world: &mut World) {
     let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
     let orders = (100..200).map(|counter| OrderId::new(GROUP, counter));

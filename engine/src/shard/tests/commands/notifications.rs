@@ -1,4 +1,4 @@
-//! The commands that say who is to be told what.
+//! Notification commands.
 
 use super::*;
 
@@ -31,7 +31,7 @@ fn any_email(dice: &mut SeededRng) -> String {
     if dice.one_in(8) { dice.pick(&["", "@bc", "ab@", "a b@c", "a@b\n", "a@@b"]) } else { "a@b.example" }.into()
 }
 
-/// A text of up to so many letters, now and then an empty or a longer one.
+/// A random text within the length limit, or occasionally empty or too long.
 fn any_text(dice: &mut SeededRng, max: usize) -> String {
     match dice.below(30) {
         0 => String::new(),

@@ -1,4 +1,4 @@
-//! The commands about those who stand in line, or on the waitlist.
+//! Queue and waitlist commands.
 
 use super::*;
 
@@ -23,7 +23,7 @@ fn join_queue() -> Entry {
         refused: |_| {
             vec![
                 row!(JoinQueue, "NoSuchShowtime", |ask| ask.showtime = another()),
-                // A sale has one method.
+                // Mutually exclusive: a sale has only one method.
                 apart(
                     prepared(row!(JoinQueue, "SaleRejects", |_ask| {}), |world| set_method(world, Method::Reject)),
                     &["NoLine"],
@@ -107,7 +107,7 @@ fn claim_admission() -> Entry {
                     &["NotCalledYet", "TicketOver"],
                 ),
                 row!(ClaimAdmission, "WrongQueueState", "5s org close", |_ask| {}),
-                // A ticket is in one state.
+                // Mutually exclusive: a ticket has only one state.
                 apart(
                     row!(ClaimAdmission, "NotCalledYet", |ask| {
                         (ask.user, ask.ticket) = (user_id("bob"), TicketNumber(5))
@@ -182,7 +182,7 @@ fn extend_session() -> Entry {
                     &["TicketOver", "NotAdmitted", "SessionTotalReached"],
                 ),
                 row!(ExtendSession, "WrongQueueState", "5s org close", |_ask| {}),
-                // A ticket is in one state.
+                // Mutually exclusive: a ticket has only one state.
                 apart(
                     row!(ExtendSession, "TicketOver", |ask| (ask.user, ask.ticket) = (user_id("dan"), TicketNumber(2))),
                     &["NotAdmitted"],
@@ -243,7 +243,7 @@ fn join_waitlist() -> Entry {
                     let sale = Sale { waitlist: false, ..showtime.sale().clone() };
                     showtime.set_sale(sale);
                 }),
-                // Closing ends the waiting entries.
+                // Closing the sale removes the waiting entries.
                 apart(row!(JoinWaitlist, "WrongQueueState", "5s org close", |_ask| {}), &["AlreadyExists"]),
                 prepared(row!(JoinWaitlist, "BuyerLimit", |_ask| {}), |world| {
                     let showtime = world.shard.showtimes.get_mut(&showtime_id()).unwrap();
@@ -297,7 +297,7 @@ fn leave_waitlist() -> Entry {
     }
 }
 
-/// The back is sold out, and Gus waits for a seat there.
+/// Sells out the back category, and puts Gus on its waitlist.
 fn sell_out(world: &mut World) {
     script(world, "5s org block B1 B2 B3 B4 B5 B6 B7 B8; 5s gus waitlist 1 category=back");
 }

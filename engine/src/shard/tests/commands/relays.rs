@@ -1,5 +1,5 @@
-//! The commands of relays. In a transcript, who sends one is its owner. A lane is `r1` for receiver 1, or `r1/5` with a key,
-//! and `r1:7,8` are its parcels 7 and 8.
+//! Relay commands. In a transcript the sender is the lease owner. `r1` is the lane of receiver 1, `r1/5` adds a key,
+//! and `r1:7,8` names messages 7 and 8.
 
 use super::*;
 
@@ -22,7 +22,7 @@ fn tried(receiver: u64, message: OutboxMessage, at: Timestamp) -> DeliveryAttemp
     DeliveryAttempt { receiver, parcel: message, at, took: 300, is_delivered: true, said: "200".into() }
 }
 
-/// The lane and the parcels of a word like `r1/5:7,8`.
+/// Parses a lane and its messages from a word like `r1/5:7,8`.
 fn lane_in(word: &str) -> (Lane, Vec<OutboxMessage>) {
     let (lane, messages) = word.split_once(':').unwrap_or((word, ""));
     let (receiver, key) = lane[1..].split_once('/').unwrap_or((&lane[1..], "0"));
@@ -30,7 +30,7 @@ fn lane_in(word: &str) -> (Lane, Vec<OutboxMessage>) {
     (Lane { receiver: receiver.parse().unwrap(), key: key.parse().unwrap(), ..LANE }, messages.collect())
 }
 
-/// The setback of `again=10s` or `again=never`.
+/// Parses a delivery failure from `again=10s` or `again=never`.
 fn failure_in(words: &[&str]) -> Option<DeliveryFailure> {
     value_of(words, "again").map(|at| failure((at != "never").then(|| Timestamp(parse_time(at)))))
 }
@@ -45,7 +45,7 @@ fn any_sink(dice: &mut SeededRng, model: &Model) -> String {
     }
 }
 
-/// A sink, mostly with the relay that has it.
+/// Picks a sink, usually with the relay that owns its lease.
 fn any_lease(dice: &mut SeededRng, model: &Model) -> (String, u128) {
     let sink = any_sink(dice, model);
     let owner = model.leases.get(&sink).filter(|_| !dice.one_in(8)).map(|lease| lease.owner);
@@ -56,7 +56,7 @@ fn any_seconds(dice: &mut SeededRng) -> u32 {
     if dice.one_in(30) { 301 } else { dice.pick(&[0, 1, 1, 30, 300]) }
 }
 
-/// Mostly a lane that is parked.
+/// Picks a lane, usually a dead-lettered one.
 fn any_lane(dice: &mut SeededRng, model: &Model) -> Lane {
     if model.lanes.is_empty() || dice.one_in(2) {
         let showtime = dice.pick(&[None, Some(SHOWTIME), Some(SHOWTIME)]);

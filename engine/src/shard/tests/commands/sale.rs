@@ -1,4 +1,4 @@
-//! The commands about a sale: its settings, and the state of its line.
+//! Commands for sale settings and queue state.
 
 use super::*;
 
@@ -69,7 +69,7 @@ fn create_showtime() -> Entry {
             let number = 1 + dice.below(3);
             let mut ask = any::create(dice, number);
             if !known.is_empty() && dice.one_in(3) {
-                // The same command once more.
+                // Repeat the command that created an existing showtime.
                 ask = model.creation(ShowtimeId::new(GROUP, dice.pick(&known)));
             }
             match dice.below(12) {
@@ -137,12 +137,12 @@ fn open_queue() -> Entry {
                     &["BeaconMissing", "DrawAnnounced"],
                 ),
                 row!(OpenQueue, "WrongQueueState", "5s org close showtime=2", |_ask| {}),
-                // Once the line is closed, the randomness stays missing for good.
+                // A closed queue never receives its beacon.
                 prepared(row!(OpenQueue, "BeaconMissing", |_ask| {}), |world| {
                     let showtime = world.shard.showtimes.get_mut(&ShowtimeId::new(GROUP, 2)).unwrap();
                     showtime.queue.await_beacon();
                 }),
-                // A line waits for the randomness of its draw only once its time has come.
+                // A queue awaits its beacon only from its opening time.
                 apart(
                     prepared(
                         row!(OpenQueue, "DrawAnnounced", |ask| ask.showtime = ShowtimeId::new(GROUP, 4)),

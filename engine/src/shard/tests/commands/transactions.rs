@@ -22,12 +22,12 @@ pub(super) fn entries() -> Vec<Entry> {
     ]
 }
 
-/// `p1`, or the whole number of a planned refund.
+/// Parses `p1`, or the full id of a planned refund.
 fn id_in(word: &str) -> PaymentId {
     PaymentId(word[1..].parse().unwrap())
 }
 
-/// The value of `name=value`, or nothing.
+/// The value of `name=value`, or an empty string.
 fn option<'a>(words: &[&'a str], name: &str) -> &'a str {
     words.iter().find_map(|word| word.strip_prefix(name)?.strip_prefix('=')).unwrap_or_default()
 }
@@ -41,7 +41,7 @@ fn has_transactions(model: &Model, _: &Show) -> bool {
     model.payment_history.values().any(|payment_history| !payment_history.transactions.is_empty())
 }
 
-/// Mostly a transaction that exists, and of those mostly one of the last.
+/// Picks a transaction, usually an existing and recent one.
 fn some_transaction(dice: &mut SeededRng, model: &Model, of: &Subject) -> (OrderId, PaymentId) {
     let all =
         model.payment_history.iter().flat_map(|(&order, payment_history)| payment_history.transactions.iter().map(move |it| (order, it.id)));
@@ -49,7 +49,7 @@ fn some_transaction(dice: &mut SeededRng, model: &Model, of: &Subject) -> (Order
     if last.is_empty() || dice.one_in(10) { (of.order.0, PaymentId(dice.below(6))) } else { dice.pick(&last) }
 }
 
-/// The order has as many transactions as it may, and none can make room. It owes money, and is not paid.
+/// Fills the order to its limit with transactions that cannot be evicted. The order is unpaid and has a refund due.
 fn fill(world: &mut World) {
     while world.shard.check_transaction_limit(ORDER, PaymentId(u64::MAX)).is_ok() {
         let id = PaymentId(1_000 + world.shard.transactions.of(ORDER).map_or(0, |it| it.transactions.len() as u64));
@@ -96,7 +96,7 @@ fn asked_back(order: OrderId, refund: PaymentId, amount: Money) -> ShardCommand 
     ShardCommand::OpenRefund(OpenRefund { order, refund, of: Some(PaymentId(1)), way: "card".into(), amount })
 }
 
-/// The order owes 500, and the refund that is planned for it has the id 7.
+/// Makes 500 due for refund on the order. The planned refund has id 7.
 fn owe(world: &mut World) {
     script(world, "5s eve send o1 p1; 5s eve pay o1 p1 ok 500");
     world.shard.due_refunds.get_mut(1).unwrap().refund = PaymentId(7);

@@ -1,4 +1,4 @@
-//! Runs with commands about people, and the answers to what is asked about them.
+//! Random runs with identity commands and queries.
 
 use super::{GROUP, CommandGenerator, Pair, Tally, run};
 use crate::identity::tests::account_id;
@@ -52,7 +52,7 @@ impl Pair {
 #[test]
 fn machine_and_model_agree_on_identity() {
     let mut tally = Tally::default();
-    // The seeds that are left out begin with long lists of other commands.
+    // The skipped seeds start with long lists of unrelated commands.
     for seed in
         (0..).filter(|seed| (2..198).contains(&(seed % 200))).take(super::commands_wanted(20_000) as usize / 400)
     {

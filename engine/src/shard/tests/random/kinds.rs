@@ -12,7 +12,7 @@ macro_rules! kinds {
         }
 
         impl $kind {
-            /// The kinds that a random run must meet.
+            /// The kinds that random runs must cover.
             pub(super) const ALL: &[Self] = &[$(Self::$name),*];
 
             pub(super) fn of(value: &$type) -> Self {
@@ -26,7 +26,8 @@ macro_rules! kinds {
 }
 
 kinds! {
-    /// The refusals of a shard. Missing here: those of the directory, of people, and of a line with a hundred million tickets.
+    /// A shard's refusals. Excludes those of the directory, of identity commands, and of a queue with a hundred million
+    /// tickets.
     RefusalKind of Refusal:
     RequestIdReused OutOfBounds NoSuchShowtime NoSuchTicket NoSuchHold HoldGone NoSuchOrder NoSuchSeat NoSuchArea
     NoSuchEntry NoSuchSink AlreadyExists SaleRejects NoLine NoWaitlist WrongQueueState BeaconMissing NotCalledYet TicketOver NotAdmitted TooManySeats
@@ -38,7 +39,7 @@ kinds! {
 }
 
 kinds! {
-    /// The events of a shard. Missing here: those of the directory.
+    /// A shard's events. Excludes those of the directory.
     EventKind of Event:
     ShowtimeCreated SaleUpdated PrequeueStarted QueueOpened QueuePaused QueueResumed QueueClosed QueueMessageSet
     DrawPublished QueueJoined QueueLeft QueueAdmitted AdmissionClaimed AdmissionExpired ClaimsMissed AdmissionDone

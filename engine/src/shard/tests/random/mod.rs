@@ -1,8 +1,8 @@
-//! Random commands to machine and model; a failure shrinks to a short list.
+//! Model-based tests: applies random commands to the state machine and its model, and shrinks a failing run.
 //!
-//! A run is short and its seat maps are small, so that after every command replies, events, all answers and all
-//! invariants can be compared. At random points the changes are drained into a store, as a checkpoint does, or the
-//! machine is rebuilt from that store and the commands since: it must be the same to the byte, and goes on.
+//! Runs are small, so that replies, events, query results and invariants can be compared after every command. At random
+//! points the changes are drained into a store, as in a checkpoint, or the machine is rebuilt from that store and the
+//! later commands. The rebuilt machine must be byte-identical, and the run continues with it.
 
 mod kinds;
 mod identity;
@@ -22,7 +22,7 @@ use std::fmt::Debug;
 /// A command of a log, with its time.
 pub(super) type Step = (Timestamp, Envelope<ShardCommand>);
 
-/// One move of a run.
+/// One step of a run.
 #[derive(Debug, Clone)]
 enum Move {
     Apply(Timestamp, Box<Envelope<ShardCommand>>),
@@ -32,8 +32,7 @@ enum Move {
     Restart,
 }
 
-/// Counts the commands given, the refusals answered and the events recorded. What never happened in a run was not
-/// tested.
+/// Coverage counters for commands, refusals and events. A case that never occurred was not tested.
 #[derive(Debug, Default)]
 struct Tally {
     commands: BTreeMap<String, u64>,
@@ -42,7 +41,7 @@ struct Tally {
     /// The refusals of each command, by name.
     reasons: BTreeSet<(String, String)>,
     events: BTreeMap<EventKind, u64>,
-    /// What came of commands about people, and who was turned away.
+    /// The outcomes of identity commands, and eligibility refusals.
     people: BTreeSet<String>,
     replayed: u64,
     restarts: u64,
@@ -53,10 +52,10 @@ struct Tally {
 struct Pair {
     shard: Shard,
     model: Model,
-    /// The drained rows, and the commands since.
+    /// The drained rows, and the commands since the last drain.
     stored: DirtyRows,
     since: Vec<Step>,
-    /// Whether a command about people has come.
+    /// Whether an identity command has been applied.
     has_people: bool,
 }
 
@@ -125,7 +124,7 @@ impl Pair {
         Ok(())
     }
 
-    /// What an order will owe after this refund, or why it is refused, according to the query.
+    /// The query's prediction for this refund: the amount owed afterwards, or the refusal.
     fn refund_told(&mut self, at: Timestamp, command: &ShardCommand) -> Option<Result<i64, Refusal>> {
         let ShardCommand::RefundPart(ask) = command else { return None };
         // Everything that is due happens first. Applying an empty batch changes nothing else.
@@ -262,7 +261,7 @@ impl Pair {
         Ok(())
     }
 
-    /// Compares what gateways should ask about, and checks that the ledger adds up to what each order has kept.
+    /// Compares the transactions due for polling, and checks that the ledger sums to each order's net amount.
     fn compare_money(&self) -> Result<(), String> {
         let (model, filter) = (&self.model, MoneyFilter { due_at: Some(self.model.now), ..MoneyFilter::default() });
         let ShardAnswer::MoneyDue(page) = self.shard.query(&ShardQuery::MoneyDue(filter)) else { panic!() };
@@ -331,7 +330,7 @@ impl Pair {
     }
 }
 
-/// Plays a list of moves. Gives the index of the first one that fails.
+/// Runs a list of steps. Returns the index of the first one that fails.
 fn play(moves: &[Move], bounds: Bounds) -> Result<(), (usize, String)> {
     let mut pair = Pair::new(bounds);
     for (index, step) in moves.iter().enumerate() {
@@ -340,7 +339,7 @@ fn play(moves: &[Move], bounds: Bounds) -> Result<(), (usize, String)> {
     Ok(())
 }
 
-/// Shrinks a failing run: leaves moves out as long as it still fails.
+/// Shrinks a failing run by removing steps while it still fails.
 fn shrink(mut moves: Vec<Move>, mut reason: String, bounds: Bounds) -> (Vec<Move>, String) {
     let mut chunk = moves.len().div_ceil(2);
     loop {
@@ -363,7 +362,7 @@ fn shrink(mut moves: Vec<Move>, mut reason: String, bounds: Bounds) -> (Vec<Move
     }
 }
 
-/// A move in few words, for the report of a failure.
+/// Formats a step briefly for a failure report.
 fn describe(step: &Move) -> String {
     let Move::Apply(at, envelope) = step else { return format!("{step:?}") };
     let command = match &envelope.command {
@@ -378,16 +377,17 @@ fn describe(step: &Move) -> String {
     format!("{} {:?} {command}", time(*at), envelope.request.map(|id| id.0))
 }
 
-/// Makes the commands of a run, one after the other.
+/// Generates the commands of a run.
 struct CommandGenerator {
     dice: SeededRng,
     at: u64,
     made: Vec<Envelope<ShardCommand>>,
     /// Commands that come next, before any random ones.
     planned: Vec<ShardCommand>,
-    /// Set if the run favours a topic, which would get few commands otherwise: that of relays, or else the post.
+    /// Biases the run towards a topic that would otherwise get few commands: `true` for relays, `false` for
+    /// notifications.
     favours_relays: Option<bool>,
-    /// Only such a run has commands about people.
+    /// Identity commands are generated only if this is set.
     favours_people: bool,
 }
 
@@ -395,7 +395,7 @@ impl CommandGenerator {
     fn new(seed: u64) -> Self {
         let mut dice = SeededRng::new(seed);
         let mut planned: Vec<ShardCommand> = Vec::new();
-        // Few seats bring up orphans, waitlists and splits.
+        // Scarce seats exercise orphans, waitlists and splits.
         let is_scarce = dice.one_in(2);
         let creations = [1, 2].map(|number| any::create(&mut dice, number));
         for ask in creations {
@@ -411,16 +411,16 @@ impl CommandGenerator {
             planned.push(ShardCommand::RaiseLevel(RaiseLevel { to: LEVEL_MAX, history: 1 }));
         }
         if dice.one_in(20) {
-            // Events are forgotten as soon as a page of them is full.
+            // Prune events as soon as a page is full.
             let limits = SetLimits { event_age_min: Some(Millis(0)), ..SetLimits::default() };
             planned.push(ShardCommand::SetLimits(limits));
         }
         if seed % 1_000 >= 998 {
-            // More sinks than there is room for.
+            // Exceed the sink limit.
             planned.extend((0..150).map(|n| ShardCommand::RegisterSink(RegisterSink { sink: format!("sink {n}") })));
         }
         if seed % 200 < 2 {
-            // More events than are kept, and sinks that never acknowledge any.
+            // Exceed the event limit, with sinks that never acknowledge.
             let limits = SetLimits { events_max: Some(1_000), ..SetLimits::default() };
             planned.push(ShardCommand::SetLimits(limits));
             planned.extend(["lazy", "idle"].map(|sink| ShardCommand::RegisterSink(RegisterSink { sink: sink.into() })));
@@ -455,7 +455,7 @@ impl CommandGenerator {
             _ => dice.below(30_000) * u64::from(dice.one_in(8)),
         };
         if self.favours_relays == Some(false) && dice.one_in(80) {
-            // Contacts end a day after the start.
+            // Contacts expire a day after the start.
             self.at += 86_400_000;
         }
         let request = dice.one_in(2).then(|| RequestId(u128::from(dice.below(1 << 40))));
@@ -465,13 +465,13 @@ impl CommandGenerator {
             None => commands::random(dice, model),
         };
         let fresh = Envelope { request, command };
-        // Sometimes a request is retried, now and then with another body.
+        // Sometimes a request is retried, occasionally with another body.
         let earlier = dice.below(self.made.len() as u64) as usize;
         let envelope = match dice.below(30) {
             0 => self.made[earlier].clone(),
             1 if dice.one_in(4) => Envelope { request: self.made[earlier].request, ..fresh },
             2 if dice.one_in(50) => {
-                // One order is paid again and again: failures beyond the limit are forgotten, successes never.
+                // Pay one order repeatedly: failures beyond the limit are dropped, but successes never are.
                 if let ShardCommand::RecordPayment(pay) = &fresh.command {
                     let again = |n| ShardCommand::RecordPayment(RecordPayment { payment: PaymentId(n), ..pay.clone() });
                     self.planned.extend((100..210).map(again));
@@ -499,9 +499,9 @@ pub(super) fn log(seed: u64, count: usize) -> Vec<Step> {
     (0..count).map(step).collect()
 }
 
-/// Plays random commands from one seed. A failure panics with the shortest list that still fails.
+/// Runs random commands from one seed. On failure, panics with the shortest failing sequence.
 fn run(mut maker: CommandGenerator, seed: u64, count: u64, tally: &mut Tally) {
-    // Some runs have the bounds of the product; the others reach theirs.
+    // Some runs use the production bounds. The others use bounds small enough to reach.
     let bounds = if seed % 50 >= 48 { Bounds::PRODUCTION } else { Bounds::SMALL };
     let mut pair = Pair::new(bounds);
     let mut moves = Vec::new();
@@ -526,25 +526,25 @@ fn run(mut maker: CommandGenerator, seed: u64, count: u64, tally: &mut Tally) {
     }
 }
 
-/// How many commands are played in all. `VESTIBULE_RANDOM_COMMANDS` sets another number.
+/// The total number of commands. `VESTIBULE_RANDOM_COMMANDS` overrides it.
 #[expect(clippy::disallowed_methods, reason = "how long the test plays is no matter of the engine")]
 fn commands_wanted(usual: u64) -> u64 {
     let wanted = std::env::var("VESTIBULE_RANDOM_COMMANDS").ok();
     wanted.map_or(usual, |wanted| wanted.parse().expect("VESTIBULE_RANDOM_COMMANDS is a number"))
 }
 
-/// The number for `cargo test`.
+/// The command count for `cargo test`.
 const SHORT: u64 = 20_000;
-/// The number for `just long`: enough to meet every command, refusal and event.
+/// The command count for `just long`: enough to cover every command, refusal and event.
 const LONG: u64 = 1_000_000;
 
-/// Half of the seeds; the halves run side by side.
+/// Runs half of the seeds, so that two tests can run in parallel.
 fn half(number: u64, usual: u64) {
     let mut tally = Tally::default();
     let wanted = commands_wanted(usual) / 2;
     let (mut seed, mut played) = (number, 0);
     while played < wanted {
-        // Now and then a long run, in which pages fill.
+        // Occasionally a long run, in which pages fill.
         let count = match seed {
             _ if seed % 200 < 2 => 1_100,
             _ if seed % 40 < 2 => 500,
@@ -554,11 +554,11 @@ fn half(number: u64, usual: u64) {
         played += count;
         seed += 2;
     }
-    // Every refusal that happened is in the table of precedence, which is tested by itself.
+    // Every observed refusal is in the precedence table, which is tested separately.
     let unknown = crate::precedence::unknown(&tally.reasons, &precedence::reasons());
     assert!(unknown.is_empty(), "refusals that the table of precedence lacks: {unknown:?}");
     if wanted < LONG / 2 {
-        // Too few commands to meet everything.
+        // Too few commands for full coverage.
         return;
     }
     assert_eq!(played, tally.commands.values().sum::<u64>(), "{tally:?}");

@@ -1,4 +1,4 @@
-//! Compares the answers to what relays ask.
+//! Compares the results of relay queries.
 
 use super::{Pair, same};
 use crate::*;

@@ -1,4 +1,4 @@
-//! What staff book for one order: a transfer that has arrived, a refund that the house has paid, or its end.
+//! Manual bookings on an order: staff record an incoming bank transfer or a manual refund, or cancel the order.
 
 use crate::services::{WriteResult, ManualTransaction};
 use crate::http::extract::Id;

@@ -1,4 +1,4 @@
-//! The page of a house's money: the ledger, what is owed, and the accounts.
+//! The finance page: an organisation's ledger, outstanding refunds and payment accounts.
 
 use crate::services::{Ledger, BANK_ACCOUNT_FIELDS, NextRefundStatus, LedgerSelection, ledger_line_kind, ledger_line_reference, ledger_line_method};
 use crate::common::error::ServiceError;
@@ -22,10 +22,10 @@ use vestibule_web::View;
 use vestibule_web::views::{LedgerPart, MoneyPage, MoneyRow, OwingRow, Unreadable};
 
 pub(super) const PATH: &str = "/organiser/money";
-/// How many lines of the ledger the page shows, and how many orders that owe money.
+/// Maximum number of ledger entries shown, and of orders with an outstanding refund.
 const ROWS_MAX: usize = 100;
 
-/// What a page shows besides the books.
+/// The filters and form errors to show on the page.
 #[derive(Default)]
 struct Extras<'a> {
     query: Option<&'a Query>,
@@ -41,7 +41,7 @@ pub(crate) async fn show_ledger(caller: Caller, visit: Visit, query: Query) -> R
 /// `POST /organiser/money/bank`
 pub(crate) async fn save_bank(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, organisation) = (visit.app.clone(), caller.organiser()?.organisation()?);
-    // Both, or neither: that removes the account.
+    // Both fields are required, unless both are empty, which removes the account.
     let needed = ["accountHolder", "iban"];
     let is_removed = needed.iter().all(|name| form.text(name).is_empty());
     let (texts, wrong) = parse_profile_form(&form, BANK_ACCOUNT_FIELDS, if is_removed { &[] } else { &needed });
@@ -58,7 +58,7 @@ pub(crate) async fn save_bank(caller: Caller, visit: Visit, form: Form) -> Resul
     }
 }
 
-/// The page after a file was refused: `of` is the form that sent it.
+/// Renders the page after a rejected upload. `of` names the form that submitted the file.
 pub(super) async fn render_upload_error(caller: Caller, visit: Visit, of: &'static str, error: ServiceError) -> Result<Response, Problem> {
     let ServiceError::BadFile(bad) = error else { return Err(error.into()) };
     let (why, line) = match bad {
@@ -71,7 +71,7 @@ pub(super) async fn render_upload_error(caller: Caller, visit: Visit, of: &'stat
     render_ledger(caller, visit, Extras { unreadable, ..Extras::default() }).await
 }
 
-/// A page below that of the books.
+/// Renders the finance page or one of its subpages.
 pub(super) async fn render_finance_page(
     caller: Caller,
     mut visit: Visit,
@@ -113,7 +113,7 @@ async fn render_ledger(
     forms.values.insert("way".to_owned(), span.method.clone().unwrap_or_default());
 
     let mut owing = with_retry(|| app.list_outstanding_refunds(caller)).await?;
-    // Those first for which somebody has to do something.
+    // List refunds that need staff action first.
     owing.sort_by_key(|it| {
         (it.is_partial_payment, !matches!(it.repayment, NextRefundStatus::Manual(_) | NextRefundStatus::Failed | NextRefundStatus::Unanswered))
     });

@@ -1,5 +1,5 @@
-//! The money of a house. `books`: the ledger and the accounts. `statement`, `payout`: the files of banks and providers.
-//! `booking`: what staff book for one order.
+//! Finance pages: the `ledger` and accounts, bank `statement` imports, `payout` reconciliation, and manual `booking` on
+//! orders.
 
 pub(crate) mod booking;
 pub(crate) mod ledger;

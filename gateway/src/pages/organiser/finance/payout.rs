@@ -1,4 +1,4 @@
-//! A provider's payout list beside the ledger.
+//! Reconciles a payment provider's payout report with the ledger.
 
 use super::ledger::{render_finance_page, render_upload_error};
 use crate::services::ledger_line_reference;

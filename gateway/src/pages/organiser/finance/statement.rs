@@ -1,4 +1,4 @@
-//! Loads a bank statement, and books the lines for which staff name an order.
+//! Imports a bank statement, and lets staff assign unmatched lines to orders.
 
 use super::ledger::{render_finance_page, render_upload_error};
 use crate::services::{StatementLineStatus, AppState, ManualTransaction, parse_order_id};
@@ -20,12 +20,13 @@ use vestibule_engine::{Currency, Money, OrderId};
 use vestibule_web::View;
 use vestibule_web::views::{StatementPage, StatementRow};
 
-/// How many lines a page shows, and how many characters of their texts. All of them fit into one form.
+/// Limits on the number of lines shown and the length of their texts, chosen so that all lines fit into one form.
 const ROWS_MAX: usize = 300;
 const PAYER_LEN_MAX: usize = 50;
 const TEXT_LEN_MAX: usize = 100;
 
-/// A line, as a form carries it. Staff may book any amount for their orders, so it needs no signature.
+/// A statement line, serialised into a form field. It needs no signature, because staff may book any amount on their
+/// orders anyway.
 #[derive(Serialize, Deserialize)]
 struct Line(String, String, Money, String, String);
 
@@ -81,7 +82,7 @@ pub(crate) async fn load(caller: Caller, visit: Visit, request: Request) -> Resu
     render_finance_page(caller, visit, StatusCode::OK, &View::Statement(view)).await
 }
 
-/// `POST /organiser/money/lines`: shows the same lines again, with what has become of them.
+/// `POST /organiser/money/lines`: assigns lines to orders, and shows the result for each line.
 pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<Response, Problem> {
     let (app, mut rows, mut counts) = (visit.app.clone(), Vec::new(), BTreeMap::new());
     caller.organiser()?;
@@ -104,8 +105,8 @@ pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<R
     render_finance_page(caller, visit, status, &View::Statement(view)).await
 }
 
-/// Books a line for the order with the typed number, if that is the order that the page has `shown` beside it. Otherwise it
-/// only shows it: most mistyped numbers are those of other orders, and a booking cannot be undone.
+/// Books a line on the order whose number was entered, but only if the page has already `shown` that order. Otherwise
+/// shows the order for confirmation: most mistyped numbers match another order, and a booking cannot be undone.
 async fn book(
     app: &AppState,
     caller: Caller,

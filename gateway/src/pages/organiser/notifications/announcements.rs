@@ -1,4 +1,4 @@
-//! An organiser writes to all who have tickets for a showtime, and is asked once before it goes.
+//! Announcements to all ticket holders of a showtime. Sending requires confirmation.
 
 use super::{form_state, render_notifications_page, unvalidated_template, parse_template};
 use crate::http::extract::{Id, Query};
@@ -47,13 +47,13 @@ pub(crate) async fn send(
     render_page(id, caller, visit, form_state(["subject", "text"].map(|name| (name, form.text(name))), wrong, None), asks).await
 }
 
-/// `GET /organiser/showtimes/{id}/messages/preview`: where the words will stand.
+/// `GET /organiser/showtimes/{id}/messages/preview`: previews the email with placeholder text.
 pub(crate) async fn preview(Id(id): Id<ShowtimeId>, caller: Caller, visit: Visit) -> Result<Response, Problem> {
     let words = Words::of(visit.language);
     render_preview(id, caller, visit, EmailTemplate { subject: words.word("mail-subject"), text: words.word("mail-text") }).await
 }
 
-/// `POST` of the same: with the words as they are typed.
+/// `POST /organiser/showtimes/{id}/messages/preview`: previews the email with the submitted text.
 pub(crate) async fn preview_unsaved(
     Id(id): Id<ShowtimeId>,
     caller: Caller,

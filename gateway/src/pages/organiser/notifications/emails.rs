@@ -1,4 +1,4 @@
-//! The mails of a house: its colour, and its words for each. Organisers see them as buyers would, and send themselves one.
+//! Email template settings: the organisation's colour and wording, with previews and test emails.
 
 use super::{form_state, render_notifications_page, parse_template};
 use crate::http::extract::Query;
@@ -79,7 +79,7 @@ pub(crate) async fn send_test_email(
     }
 }
 
-/// `GET /organiser/mail/{kind}/{language}/preview`: as it is saved.
+/// `GET /organiser/mail/{kind}/{language}/preview`: previews the saved template.
 pub(crate) async fn preview(
     EmailPath((kind, language)): EmailPath,
     caller: Caller,
@@ -88,7 +88,8 @@ pub(crate) async fn preview(
     render_email_frame(&visit.app, with_retry(|| visit.app.preview_email(caller, kind, language, None)).await?).await
 }
 
-/// `POST` of the same: as it is typed. It saves nothing, so it refuses nothing: what is wrong can be seen.
+/// `POST /organiser/mail/{kind}/{language}/preview`: previews an unsaved template. Nothing is saved or validated, so
+/// mistakes show up in the preview.
 pub(crate) async fn preview_unsaved(
     EmailPath((kind, language)): EmailPath,
     caller: Caller,

@@ -1,4 +1,4 @@
-//! What a house sends: the words of its `mails`, `messages` to ticket holders, and `webhooks`.
+//! Notification pages: templates for `emails`, `announcements` to ticket holders, and `webhooks`.
 
 pub(crate) mod emails;
 pub(crate) mod announcements;
@@ -15,7 +15,7 @@ use vestibule_notifications::{OrganisationSettings, EmailKind, EmailTemplate, un
 use vestibule_web::View;
 use vestibule_web::views::{Forms, NotificationsPage};
 
-/// The words in a form, or what is wrong with them.
+/// Parses and validates the subject and text in a form.
 fn parse_template(form: &Form, kind: Option<EmailKind>) -> Result<EmailTemplate, FieldErrors> {
     validate_email_template(kind, form.text("subject"), form.text("text")).map_err(|_| {
         let why = |text: &str| match unknown_placeholder(text, &EmailKind::placeholders(kind)) {
@@ -23,14 +23,14 @@ fn parse_template(form: &Form, kind: Option<EmailKind>) -> Result<EmailTemplate,
             Some(_) => "placeholder",
             None => "text",
         };
-        // Each field is checked beside one that is right, so that both are marked at once.
+        // Validate each field with a valid dummy for the other, so that both errors are reported together.
         let alone = [("subject", form.text("subject"), "-"), ("text", "-", form.text("text"))];
         let wrong = alone.into_iter().filter(|(_, subject, text)| validate_email_template(kind, subject, text).is_err());
         wrong.map(|(name, ..)| (name.to_owned(), why(form.text(name)))).collect()
     })
 }
 
-/// The same unchecked, for a preview. They are cut to what could be sent.
+/// Reads the subject and text without validation, for a preview. Both are truncated to their length limits.
 fn unvalidated_template(form: &Form) -> EmailTemplate {
     let cut = |name, max| form.text(name).chars().take(max).collect();
     EmailTemplate {
@@ -39,7 +39,7 @@ fn unvalidated_template(form: &Form) -> EmailTemplate {
     }
 }
 
-/// Fields with these values.
+/// Builds a page's form state from these values and errors.
 fn form_state<const N: usize>(values: [(&str, &str); N], wrong: FieldErrors, written: Option<&str>) -> Forms {
     let mut forms = Forms::default();
     forms.values = values.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
@@ -47,7 +47,7 @@ fn form_state<const N: usize>(values: [(&str, &str); N], wrong: FieldErrors, wri
     forms
 }
 
-/// A page of a house at this path.
+/// Renders one of the notification pages.
 async fn render_notifications_page(
     mut visit: Visit,
     organisation: &OrganisationSettings,

@@ -1,6 +1,6 @@
-//! The endpoints of a house for webhooks, each with its log.
+//! An organisation's webhook endpoints and their delivery logs.
 //!
-//! A form that makes a secret answers with the page itself, and not with a redirect: no address may show a secret twice.
+//! A form that creates a secret responds with the page instead of a redirect, so that no URL can show the secret again.
 
 use super::{form_state, render_notifications_page};
 use crate::services::{EndpointChange, WebhookLogEntry};
@@ -19,11 +19,11 @@ use vestibule_notifications::{ENDPOINTS_MAX, Endpoint, DisabledReason, endpoint_
 use vestibule_web::views::{EndpointRow, NotificationsPage, DeliveryAttemptRow};
 
 const PATH: &str = "/organiser/webhooks";
-/// What is offered before single types.
+/// Wildcard patterns, listed before the individual event types.
 const WILDCARD_PATTERNS: [&str; 7] = ["orders.*", "payments.*", "showtimes.*", "inventory.*", "queue.*", "waitlist.*", "*"];
 const DONE: [&str; 6] = ["saved", "tested", "failed", "pending", "sending", "dropped"];
 
-/// What a page shows besides its endpoint.
+/// The result of the last form submission, shown alongside the endpoint.
 #[derive(Default)]
 struct Extras<'a> {
     done: Option<&'a str>,
@@ -36,7 +36,8 @@ fn row(endpoint: &Endpoint) -> EndpointRow {
     EndpointRow { id: endpoint_name(endpoint.id), url, events, state: endpoint.off.map_or("on", DisabledReason::name) }
 }
 
-/// All that can be ticked, and whether it is. A pattern that only the API can set ticks the types that it stands for.
+/// Lists the event type checkboxes and their states. A pattern that only the API can set selects all types that it
+/// matches.
 fn event_type_options(ticked: &[String]) -> Vec<(String, bool)> {
     let offered: Vec<&str> = WILDCARD_PATTERNS.into_iter().chain(EVENT_TYPES).collect();
     let is_ticked = |name: &str| {
@@ -48,7 +49,7 @@ fn event_type_options(ticked: &[String]) -> Vec<(String, bool)> {
     offered.iter().map(|&name| (name.to_owned(), is_ticked(name))).collect()
 }
 
-/// The field that a problem is about.
+/// Converts a problem into a field error, or returns the problem if it concerns no form field.
 fn to_field_errors(problem: Problem) -> Result<FieldErrors, Problem> {
     let field = ["url", "events"].into_iter().find(|name| problem.member("field").is_some_and(|field| field == name));
     field.map(|name| FieldErrors::from([(name.to_owned(), name)])).ok_or(problem)
@@ -86,7 +87,7 @@ pub(crate) async fn show_one(
     .await
 }
 
-/// `POST /organiser/webhooks/{id}`: all of its buttons.
+/// `POST /organiser/webhooks/{id}`: handles every action on an endpoint.
 pub(crate) async fn handle_action(
     Path(name): Path<String>,
     caller: Caller,

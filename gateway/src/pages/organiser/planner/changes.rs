@@ -1,5 +1,5 @@
-//! What others have saved of a draft since a page was opened: see [`seen`](super::super::seen). The page also has the
-//! version of the draft, so that a whole draft is only published or discarded as it was shown.
+//! Detects concurrent edits of a draft: see [`edit_conflicts`](super::super::edit_conflicts). Pages also carry the
+//! draft's version, so that a draft is published or discarded only in the state that the user saw.
 
 use super::context::PlannerContext;
 use super::step::Step;
@@ -39,7 +39,7 @@ fn fields(context: &PlannerContext, step: Step) -> Vec<Field> {
         }
         PlanStep::Schedule(schedule) => vec![
             Field::new("method", &schedule.method),
-            // A suggested opening was not saved by anybody.
+            // A suggested opening time is not a saved value.
             Field::time("opens", if context.outline.sale.opens_at.is_some() { &schedule.opens } else { "" }),
             Field::time("joins", &schedule.joins),
             Field::time("closes", &schedule.closes),
@@ -57,14 +57,14 @@ fn fields(context: &PlannerContext, step: Step) -> Vec<Field> {
     }
 }
 
-/// The version and hashes for a page.
+/// The draft version and field hashes to embed in a page.
 pub(super) fn draft_fingerprint(context: &PlannerContext, step: Step) -> String {
     let Some(draft) = &context.draft else { return String::new() };
     format!("{} {}", draft.version, field_fingerprints(&fields(context, step))).trim_end().to_owned()
 }
 
-/// What others have saved of a step since the page was opened. Fields that were not edited on the page get the saved
-/// values.
+/// Returns the changes that other users saved to this step after the page was loaded. Form fields that were not edited
+/// take the saved values.
 pub(super) fn merge_step_changes(context: &PlannerContext, step: Step, form: &mut Form) -> Vec<SavedField> {
     if context.draft.as_ref().is_none_or(|draft| version_of(form) == Some(draft.version)) {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! What all steps of the planner are made from.
+//! The data shared by all steps of the planner.
 
 use super::local_time::VenueTimeZone;
 use crate::services::{AppState, Draft, Outline, recommended_sale};
@@ -10,7 +10,7 @@ use std::sync::Arc;
 use vestibule_engine::{Timestamp, VenueDetails};
 use vestibule_web::views::SavedField;
 
-/// The data for all steps.
+/// A draft with its venues and layout, loaded for one request.
 pub(super) struct PlannerContext {
     pub(super) app: Arc<AppState>,
     pub(super) caller: Caller,
@@ -19,7 +19,7 @@ pub(super) struct PlannerContext {
     pub(super) outline: Outline,
     pub(super) venues: Vec<VenueDetails>,
     pub(super) layout: Option<Arc<Layout>>,
-    /// What somebody else has saved since the page was opened.
+    /// Changes that another user saved after the page was loaded.
     pub(super) conflicts: Option<Vec<SavedField>>,
     /// The title of the existing event, if the draft adds a showtime to one.
     pub(super) existing_title: Option<String>,
@@ -31,7 +31,7 @@ impl PlannerContext {
         let venues = with_retry(|| app.list_own_venues(caller)).await?;
         let layout = with_retry(|| app.draft_layout(&draft.outline)).await?;
         let known = match draft.event {
-            // The house itself can see an event that has only drafts.
+            // Only the organisation itself can see an event that has only drafts.
             Some(event) => Some(with_retry(|| app.get_event(event, Some(caller))).await?.0.details.title),
             None => None,
         };
@@ -40,7 +40,7 @@ impl PlannerContext {
         Ok(Self { app, caller, draft: Some(draft), outline, venues, layout, conflicts: theirs, existing_title: known, now })
     }
 
-    /// A draft that is not saved yet.
+    /// Starts a new, unsaved draft.
     pub(super) async fn new(app: &Arc<AppState>, caller: Caller) -> Result<Self, Problem> {
         let venues = with_retry(|| app.list_own_venues(caller)).await?;
         let zone = venues.iter().rev().find_map(|venue| venue.time_zone.clone());

@@ -1,4 +1,5 @@
-//! Draws a venue from above, so that organisers recognise it. The server draws it, so it needs no script.
+//! Draws a preview of a seating plan, so that organisers can check it. It is rendered on the server and needs no
+//! JavaScript.
 
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -22,7 +23,7 @@ struct Dot {
     is_marked: bool,
 }
 
-/// A venue. Seats that are not for sale are marked.
+/// Draws a venue, marking the seats that are not for sale.
 pub(super) fn draw_seat_map(map: &SeatMap) -> Option<Drawing> {
     let dots = map.seats().map(|seat| Dot {
         x: seat.x.into(),
@@ -33,7 +34,7 @@ pub(super) fn draw_seat_map(map: &SeatMap) -> Option<Drawing> {
     draw(dots.collect())
 }
 
-/// A seating plan with errors, as far as it can be drawn. Seats with errors are marked.
+/// Draws as much of an invalid seating plan as possible, marking the seats with errors.
 pub(super) fn draw_invalid_plan(plan: &str, problems: &PlanProblems) -> Option<Drawing> {
     let plan: Value = serde_json::from_str(plan).ok()?;
     let place = |of: &Value| {

@@ -1,4 +1,4 @@
-//! The addresses of the planner: shows a step, and saves it.
+//! Page handlers that show and save the steps of the planner.
 
 use super::context::PlannerContext;
 use super::step::{Step, path_of};
@@ -50,7 +50,7 @@ pub(crate) async fn create_draft(caller: Caller, visit: Visit, form: Form) -> Re
     context.render_page(visit, now, wrong, problem).await
 }
 
-/// A draft, or if it was published, the address of its showtime.
+/// Loads a draft or, if it was published, returns the path of its showtime.
 async fn draft_or_redirect(app: &AppState, caller: Caller, id: ShowtimeId) -> Result<Result<Draft, String>, Problem> {
     match with_retry(|| app.get_own_draft(caller, id)).await {
         Err(problem) if problem.code().is_absence() => {
@@ -91,7 +91,7 @@ pub(crate) async fn show_step(
     context.render_page(visit, now, FieldErrors::new(), None).await
 }
 
-/// `POST /organiser/drafts/{id}/{step}`, also for the whole draft: `publish` and `discard`.
+/// `POST /organiser/drafts/{id}/{step}`: saves a step. The pseudo-steps `publish` and `discard` act on the whole draft.
 pub(crate) async fn save(
     Id(id): Id<ShowtimeId>,
     Path((_, step)): Path<(String, String)>,
@@ -100,13 +100,13 @@ pub(crate) async fn save(
     request: Request,
 ) -> Result<Response, Problem> {
     let app = Arc::clone(&visit.app);
-    // Read before the draft: while a file is uploaded, somebody may save another step.
+    // Read the body before the draft, because another user may save a step during a long upload.
     let (form, file) = Form::with_file(request, &app).await?;
     if step == "publish" {
         return publish::publish(id, caller, visit, &form).await;
     }
     let draft = match draft_or_redirect(&app, caller, id).await {
-        // Pressed twice: the draft is deleted already.
+        // Duplicate submission: the draft is already deleted.
         Err(problem) if step == "discard" && problem.code().is_absence() => {
             return visit.redirect("/organiser?drafts=1", None, None);
         }
@@ -115,7 +115,7 @@ pub(crate) async fn save(
     };
     if step == "discard" {
         if changes::version_of(&form).is_some_and(|seen| seen != draft.version) {
-            // Somebody else has worked on it since: they may want to keep it.
+            // Another user has edited the draft in the meantime and may want to keep it.
             return render_conflict(caller, visit, draft, Step::Review, &form).await;
         }
         with_retry(|| app.delete_draft(caller, &form.key, id)).await?;
@@ -170,8 +170,7 @@ pub(crate) async fn save(
     context.render_page(visit, now, wrong, problem).await
 }
 
-/// The page of a step that somebody else has saved since it was opened, with the values of both. Nothing is saved until
-/// the form is sent again.
+/// Renders a step after an edit conflict, with both users' values. Nothing is saved until the form is resubmitted.
 async fn render_conflict(caller: Caller, visit: Visit, draft: Draft, step: Step, form: &Form) -> Result<Response, Problem> {
     let mut context = PlannerContext::from_draft(&visit.app, caller, draft).await?;
     let mut both = form.clone();
@@ -180,8 +179,8 @@ async fn render_conflict(caller: Caller, visit: Visit, draft: Draft, step: Step,
     context.render_page(visit, now, FieldErrors::new(), None).await
 }
 
-/// The sale with a round of drand that is published after its opening. With an earlier one, everybody would know the
-/// order while they can still join.
+/// Gives the sale a drand round that is published after its opening. With an earlier round, the draw's result would be
+/// known while buyers can still join.
 fn with_drand_round(sale: &Sale, before: &Sale) -> Result<Sale, Problem> {
     let opening = SalePatch { opens_at: Some(sale.opens_at), ..SalePatch::default() };
     Ok(with_round(opening, None, before)?.apply(sale))

@@ -1,4 +1,4 @@
-//! Limits: how many seats each buyer gets, how long they may take, and how fast the line moves.
+//! The limits step: seats per buyer, time limits and the admission rate.
 
 use super::context::PlannerContext;
 use crate::pages::form::Form;

@@ -33,13 +33,13 @@ impl VenueTimeZone {
         time_zones::local(at, &self.0)
     }
 
-    /// `2027-03-13T19:30`
+    /// Formats a local time as `2027-03-13T19:30`.
     pub(in crate::pages::organiser) fn format(&self, at: Timestamp) -> String {
         self.local(at).map(|at| at.strftime("%Y-%m-%dT%H:%M").to_string()).unwrap_or_default()
     }
 
-    /// Reads a local time. In the night in which the clocks go back some come twice: then `which` tells the `first` from
-    /// the `second`. Without it, the `kept` time is meant if it looks like this.
+    /// Parses a local time. When daylight saving time ends, some times occur twice, and `which` selects the `first` or
+    /// the `second`. Without `which`, an ambiguous time resolves to a matching `saved` time.
     pub(in crate::pages::organiser) fn parse(
         &self,
         text: &str,
@@ -63,7 +63,7 @@ impl VenueTimeZone {
         at.ok().and_then(to_timestamp).ok_or(PlannerFieldError::Time)
     }
 
-    /// The time at which the clock in this zone shows what the other zone showed at `at`.
+    /// The instant at which this zone has the same wall-clock time as `other` has at `at`.
     pub(in crate::pages::organiser) fn same_wall_time(&self, other: &Self, at: Timestamp) -> Timestamp {
         other.local(at).and_then(|local| time_zones::instant(local, &self.0)).unwrap_or(at)
     }

@@ -1,12 +1,12 @@
-//! A new sale, step by step. Each step is saved in a draft that only its house sees, so an interrupted organiser can
-//! continue later.
+//! The wizard that sets up a new sale. Each step is saved in a draft that only the organisation can see, so an
+//! organiser can continue later.
 //!
 //! ```text
 //!   show ─▶ venue ─▶ prices ─▶ schedule ─▶ limits ─▶ review ─▶ on sale
 //! ```
 //!
-//! Each step has a function that reads its fields into the outline (`read`), and one that makes its page from that, or
-//! from the fields as they were typed (`view`).
+//! In each step, `apply_form` parses the fields into the draft's outline, and `view` builds the page from the outline
+//! or from the submitted values.
 
 mod changes;
 pub(super) mod local_time;

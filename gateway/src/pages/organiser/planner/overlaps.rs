@@ -1,4 +1,4 @@
-//! Other showtimes that the venue has at the time of a draft.
+//! Scheduling conflicts: other showtimes at a draft's venue and time.
 
 use super::context::PlannerContext;
 use crate::http::problem::Problem;
@@ -7,17 +7,17 @@ use crate::pages::view_models::show;
 use vestibule_engine::{ShowtimeRecord, ShowtimeState, VenueId};
 use vestibule_web::views::{Details, ShowtimeListRow};
 
-/// How many other showtimes the page names. If there are more, it asks again.
+/// Maximum number of overlapping showtimes listed. If there are more, the page asks again.
 pub(super) const OVERLAPS_MAX: usize = 20;
 
-/// The venue and the version of the layout of the show of which the draft is a copy.
+/// The venue and layout version of the showtime from which the draft was copied.
 async fn original_layout(context: &PlannerContext) -> Option<(VenueId, u32)> {
     let original = context.app.cache.showtime(context.outline.original?).await.ok()?;
     Some((original.info.venue, original.layout.seat_map_version))
 }
 
-/// Showtimes at the planned time in what may be the same hall: a corrected seat list makes a venue of its own, and the
-/// directory knows nothing of that.
+/// Finds overlapping showtimes in venues that may be the same hall. A corrected seat list creates a new venue, which
+/// the directory treats as unrelated.
 pub(super) async fn overlaps_on_other_plans(context: &PlannerContext) -> Result<Vec<ShowtimeRecord>, Problem> {
     let Some(own) = context.venues.iter().find(|venue| Some(venue.venue) == context.outline.venue) else {
         return Ok(Vec::new());
@@ -36,8 +36,8 @@ pub(super) async fn overlaps_on_other_plans(context: &PlannerContext) -> Result<
     Ok(found)
 }
 
-/// Other showtimes that the venue has at the time of a planned one, and what a copy takes over. If the directory does not
-/// answer, there are none: it decides when the draft is published.
+/// Adds the overlapping showtimes to the page, and whether a copied draft keeps its original's layout. Lists none if
+/// the directory is unavailable; the directory checks again on publication.
 pub(super) async fn add_overlaps(context: &PlannerContext, details: &mut Details) {
     let (app, outline) = (&context.app, &context.outline);
     let (Some(venue), Some(layout)) = (outline.venue, &context.layout) else { return };
@@ -48,7 +48,7 @@ pub(super) async fn add_overlaps(context: &PlannerContext, details: &mut Details
         if (record.venue, record.seat_map_version) != (venue, layout.seat_map_version) {
             details.other_plans.push(record.showtime.to_string());
         }
-        // One that is only half made is not shown to anybody yet.
+        // Skip a showtime that is still being created.
         let Ok(showtime) = app.cache.showtime(record.showtime).await else { continue };
         let cached_event = app.cached_event(record.event).await.ok();
         let figures = match showtime.status().await {

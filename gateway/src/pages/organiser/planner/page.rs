@@ -1,4 +1,4 @@
-//! The page of a step.
+//! Renders a step of the planner.
 
 use super::context::PlannerContext;
 use super::step::Step;
@@ -15,7 +15,7 @@ use vestibule_web::View;
 use vestibule_web::views::{VenueStep, PlanStep, Planner};
 
 impl PlannerContext {
-    /// The page of a step, with saved or typed values.
+    /// Renders a step with its saved or submitted values.
     pub(super) async fn render_page(
         mut self,
         mut visit: Visit,
@@ -33,7 +33,7 @@ impl PlannerContext {
         }
         visit.details.office.expects_rush = self.outline.crowd.is_hot();
         let zone = self.outline.effective_time_zone(&self.venues);
-        // If somebody else has saved a change, a message of its own says so.
+        // An edit conflict has its own message.
         let (theirs, problem) = match problem {
             Some(problem) if problem.status() == StatusCode::PRECONDITION_FAILED => {
                 (Some(self.conflicts.take().unwrap_or_default()), None)
@@ -51,7 +51,7 @@ impl PlannerContext {
         let organisation = self.caller.organiser()?.organisation()?;
         let settings = FrameSettings {
             heading: self.app.organisation_name(organisation).await,
-            // The review asks what these ask.
+            // The review step shows these problems as questions instead.
             notice: problem
                 .as_ref()
                 .filter(|problem| ![Code::VenueTaken, Code::OpeningPassed].contains(&problem.code()))

@@ -1,4 +1,4 @@
-//! Prices. A category without one is not an error in this step: the review lists it.
+//! The prices step. A category without a price is not an error here; the review step lists it.
 
 use super::currency;
 use super::context::PlannerContext;
@@ -12,7 +12,7 @@ use vestibule_seatlist::{Price, PriceError};
 use vestibule_web::minor_digits;
 use vestibule_web::views::{CurrencyChoice, PriceField, PricesStep, PlannerFieldError};
 
-/// An amount in minor units, from what people write: `72`, `72.50`, `72,50 €`.
+/// Parses user input such as `72`, `72.50` or `72,50 €` into minor units.
 pub(in crate::pages::organiser) fn parse_amount(text: &str, code: &str) -> Result<i64, PlannerFieldError> {
     match Price::typed(text, code, minor_digits(code)) {
         Ok(amount) if amount <= PRICE_MAX => Ok(amount),

@@ -1,5 +1,5 @@
-//! Puts a draft on sale. Two questions may come before: whether to open at once, if the planned opening has passed, and
-//! which show takes place, if the venue has another one then. The review asks them.
+//! Publishes a draft. The review step may first ask two questions: whether to open immediately, if the planned opening
+//! has passed, and which showtime takes place, if another overlaps at the venue.
 
 use super::changes;
 use super::overlaps::{OVERLAPS_MAX, overlaps_on_other_plans};
@@ -17,7 +17,6 @@ use std::sync::Arc;
 use vestibule_api::Code;
 use vestibule_engine::ShowtimeId;
 
-/// The answers that a form has.
 fn parse_answers(form: &Form) -> PublishOptions {
     let mut named = OverlapResolution::default();
     for (id, answer) in form.fields_with_prefix("other-").take(OVERLAPS_MAX) {
@@ -31,8 +30,8 @@ fn parse_answers(form: &Form) -> PublishOptions {
     PublishOptions { opens_now: form.text("open") == "now", overlaps: Some(named) }
 }
 
-/// Publishes a draft, or finishes an interrupted publication. If something is missing, or has to be asked, the review
-/// shows it.
+/// Publishes a draft, or resumes an interrupted publication. Shows the review step again if a value or an answer is
+/// missing.
 pub(super) async fn publish(
     id: ShowtimeId,
     caller: Caller,

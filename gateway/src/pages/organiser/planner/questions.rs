@@ -1,4 +1,5 @@
-//! Questions about a file. Nothing is stored until they are answered, so the page carries the file, and sends it back.
+//! Questions about an uploaded seating file. Nothing is stored until they are answered, so the file is round-tripped in
+//! a form field.
 
 use crate::http::problem::Problem;
 use crate::pages::form::Form;
@@ -10,17 +11,17 @@ use std::io::Read;
 use vestibule_engine::plan::{Answer, Answers, PLAN_LEN_MAX, Question};
 use vestibule_web::views::SeatQuestion;
 
-/// How many rows of seats the page names for a question.
+/// Maximum number of seat rows listed for a question.
 const ROWS_MAX: usize = 300;
 
-/// The file as the text of a field.
+/// Compresses and Base64-encodes a file for a form field.
 pub(super) fn encode_file(file: &[u8]) -> Result<String, Problem> {
     let mut compressed = Vec::new();
     DeflateEncoder::new(file, Compression::fast()).read_to_end(&mut compressed).map_err(Problem::internal)?;
     Ok(URL_SAFE_NO_PAD.encode(compressed))
 }
 
-/// The file that a page has carried.
+/// Decodes and decompresses a file from a form field.
 pub(super) fn decode_file(text: &str) -> Result<Vec<u8>, Problem> {
     let damaged = || Problem::malformed("the file in the form is damaged: choose it again").with("field", "carried");
     let (compressed, mut file) = (URL_SAFE_NO_PAD.decode(text).map_err(|_| damaged())?, Vec::new());
@@ -28,7 +29,6 @@ pub(super) fn decode_file(text: &str) -> Result<Vec<u8>, Problem> {
     len.is_ok_and(|len| len <= PLAN_LEN_MAX).then_some(file).ok_or_else(damaged)
 }
 
-/// The answers that a form has.
 pub(super) fn parse_answers(form: &Form) -> Answers {
     form.fields_with_prefix("answer-").filter_map(|(number, name)| Some((number.parse().ok()?, Answer::named(name)?))).collect()
 }

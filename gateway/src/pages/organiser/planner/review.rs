@@ -1,4 +1,4 @@
-//! All settings of the draft, how buyers will see them, and what is missing.
+//! The review step: a summary of the draft as buyers will see it, and any missing values.
 
 use super::context::PlannerContext;
 use super::step::Step;

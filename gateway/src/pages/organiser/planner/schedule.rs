@@ -1,4 +1,4 @@
-//! The order in which buyers are admitted, and the times of the sale.
+//! The schedule step: the admission method and the times of the sale.
 
 use super::context::PlannerContext;
 use crate::pages::form::Form;
@@ -8,8 +8,8 @@ use vestibule_web::views::{ScheduleStep, PlannerFieldError};
 
 const MINUTE: u64 = 60_000;
 const DAY: u64 = 24 * 60 * MINUTE;
-/// Organisers who want to sell at once enter the current time, which has passed when the form is read. So recent times
-/// are accepted.
+/// How far in the past an opening time may be. To sell immediately, organisers enter the current time, which has passed
+/// when the form arrives.
 const PAST_OPENING_TOLERANCE: u64 = 60 * MINUTE;
 /// How long before the opening people can join, unless the organiser sets another time.
 const DEFAULT_PREQUEUE_LEAD: u64 = 30 * MINUTE;
@@ -59,7 +59,7 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>) -> ScheduleSte
     let tomorrow = clock.format(Timestamp(context.now.0 + DAY));
     let ten = tomorrow.split_once('T').and_then(|(day, _)| clock.parse(&format!("{day}T10:00"), "", &[]).ok());
     let ten = ten.filter(|ten| context.outline.dates.first().is_none_or(|first| ten < first));
-    // A joining time that follows from the opening is left empty, so that it goes on following it.
+    // Leave a default pre-queue time empty, so that it keeps tracking the opening time.
     let joins = sale.prequeue_at.filter(|at| sale.opens_at.is_none_or(|opens| at.0 + DEFAULT_PREQUEUE_LEAD != opens.0));
     let write = |at: Option<Timestamp>| at.map(|at| clock.format(at)).unwrap_or_default();
     ScheduleStep {

@@ -1,4 +1,4 @@
-//! The event and its dates.
+//! The first step: the event and its dates.
 
 use super::context::PlannerContext;
 use crate::common::error::ServiceError;
@@ -8,7 +8,7 @@ use crate::pages::organiser::fields::{FieldErrors, submitted_or_saved};
 use vestibule_engine::Timestamp;
 use vestibule_web::views::{ShowStep, PlannerFieldError};
 
-/// How many empty fields are offered for more dates, and how many to somebody who asks for more without a script.
+/// The number of empty date fields shown by default, and after a user without JavaScript asks for more.
 const EMPTY_DATE_FIELDS: usize = 2;
 const EMPTY_DATE_FIELDS_EXPANDED: usize = 6;
 
@@ -19,7 +19,7 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> FieldErro
     if context.existing_title.is_none() {
         let event = &mut outline.event;
         let mut take = |name: &str, len_max: usize, check: fn(&str, &str) -> Result<(), ServiceError>| {
-            // Forms send a line break as two characters.
+            // Browsers submit line breaks as CRLF.
             let text = form.text(name).replace("\r\n", "\n");
             if text.chars().count() > len_max || check(name, &text).is_err() {
                 wrong.insert(name.to_owned(), PlannerFieldError::Text);
@@ -63,7 +63,7 @@ pub(super) fn apply_form(context: &mut PlannerContext, form: &Form) -> FieldErro
     wrong
 }
 
-/// Whether nothing was typed. The city is filled in from the start.
+/// Whether the form is empty, ignoring the prefilled city.
 pub(super) fn is_blank(form: &Form) -> bool {
     ["title", "category", "description", "date"].iter().all(|name| form.all(name).is_empty())
 }

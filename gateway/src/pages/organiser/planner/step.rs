@@ -1,4 +1,4 @@
-//! The steps of the planner, and their addresses.
+//! The steps of the planner, and their URLs.
 
 use crate::services::PublishBlocker;
 use vestibule_engine::ShowtimeId;

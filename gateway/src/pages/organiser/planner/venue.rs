@@ -1,4 +1,4 @@
-//! The venue: an existing one, or a new one from a file or from a few numbers.
+//! The venue step: choose an existing venue, upload a file, or generate a layout from seat and row counts.
 
 use super::local_time::{VenueTimeZone, ZONES};
 use super::context::PlannerContext;
@@ -20,9 +20,9 @@ use vestibule_seatlist::CategoryPrice;
 use vestibule_web::minor_digits;
 use vestibule_web::views::{Details, Drawing, VenuePart, VenueStep, PlanNote, ChosenVenue, VenueChoice, PlannerFieldError};
 
-/// The most seats of a venue that is made from numbers.
+/// Maximum number of seats in a generated layout.
 const SEATS_MAX: u32 = 20_000;
-/// For how many venues the page shows the number of seats.
+/// Maximum number of venues whose seat count is shown.
 const COUNTED_MAX: usize = 20;
 /// How many warnings about a file are saved.
 const NOTES_MAX: usize = 20;
@@ -114,7 +114,7 @@ pub(super) async fn apply_form(
 /// The number of seats and places for sale in each venue. Only for the newest venues, since each must be loaded.
 async fn count_seats(app: &AppState, venues: &[VenueDetails]) -> BTreeMap<VenueId, u64> {
     let asked = venues.iter().rev().take(COUNTED_MAX).map(|venue| async {
-        // If this fails, the page lacks a number.
+        // If this fails, the page only omits the count.
         let layout = app.cache.layout(venue.venue).await.ok()?;
         Some((venue.venue, seats_by_category(&layout.map).iter().sum()))
     });
@@ -134,7 +134,7 @@ async fn set_venue(context: &mut PlannerContext, venue: VenueId, before: &VenueT
     Ok(())
 }
 
-/// An identical venue with this name, so that uploading a file twice does not make two.
+/// Finds an identical venue with this name, so that uploading a file twice creates no duplicate.
 async fn find_identical_venue(context: &PlannerContext, new: &NewVenue, map: &SeatMap) -> Result<Option<VenueId>, Problem> {
     let is_alike = |venue: &&VenueDetails| {
         venue.name == new.name && (venue.city == new.city || new.city.is_empty()) && venue.time_zone == new.time_zone
@@ -147,8 +147,8 @@ async fn find_identical_venue(context: &PlannerContext, new: &NewVenue, map: &Se
     Ok(None)
 }
 
-/// Takes over the prices of a seat list, in place of earlier ones, and notes which have changed. If it names no currency,
-/// that of the draft or of the venue is used.
+/// Replaces the draft's prices with those of a seat list, and records the changes. If the list names no currency, the
+/// draft's or the venue's is used.
 fn set_prices(context: &mut PlannerContext, prices: &[CategoryPrice]) {
     let venue = context.venues.iter().find(|venue| Some(venue.venue) == context.outline.venue);
     let usual = currency::of_venue(venue, context.outline.effective_time_zone(&context.venues)).and_then(Currency::new);
@@ -161,7 +161,7 @@ fn set_prices(context: &mut PlannerContext, prices: &[CategoryPrice]) {
     for CategoryPrice { category, price, .. } in prices {
         let is_sold =
             context.layout.iter().flat_map(|layout| &layout.map.categories).any(|known| known.name == *category);
-        // Where the list contradicts itself, the next step asks.
+        // If the list has conflicting prices, leave the price empty for the next step.
         match price.as_ref().filter(|price| is_sold && price.currency.as_ref().is_none_or(|named| *named == code)) {
             Some(price) => outline
                 .prices
@@ -183,7 +183,7 @@ struct FileContent {
     notes: Vec<PlanNote>,
     drawing: Option<Drawing>,
     prices: Vec<CategoryPrice>,
-    /// Its questions and the file itself, packed, unless all are answered.
+    /// The file's questions and the compressed file, unless all questions are answered.
     unanswered: Option<(Vec<Question>, String)>,
 }
 
@@ -207,7 +207,7 @@ fn notes_of(problems: &PlanProblems) -> Vec<PlanNote> {
     notes
 }
 
-/// The places for standing of a venue that is made from numbers. They have a price of their own.
+/// The standing area of a generated layout. It has its own price category.
 fn generate_standing_area(form: &Form, wrong: &mut FieldErrors) -> Option<ExtraArea> {
     let name = Some(form.text("area")).filter(|name| !name.is_empty()).unwrap_or("Standing");
     let capacity =
@@ -215,7 +215,7 @@ fn generate_standing_area(form: &Form, wrong: &mut FieldErrors) -> Option<ExtraA
     Some(ExtraArea { name: name.to_owned(), capacity, category: name.to_owned() })
 }
 
-/// The seats of a venue that is made from numbers: rows of equal length, and any remainder in the first rows.
+/// The seats of a generated layout: rows of equal length, with any remainder in the first rows.
 fn generate_rows(form: &Form, wrong: &mut FieldErrors) -> Option<Vec<ListedSeat>> {
     if matches!(form.text("seats"), "" | "0") && !matches!(form.text("standing"), "" | "0") {
         return wrong.is_empty().then(Vec::new);
@@ -311,7 +311,7 @@ pub(super) fn view(context: &PlannerContext, form: Option<&Form>, seen: VenueSte
         notes: if is_refused { seen.notes } else { kept.collect() },
         drawing: seen.drawing.or_else(|| drawing::draw_seat_map(map?)),
         taken,
-        // Added by `choices`, which has to count them.
+        // Filled in later by `choices`, which must load each venue to count its seats.
         venues: Vec::new(),
         way: submitted_or_saved(form, "house", || context.outline.venue.map(|venue| venue.to_string()).unwrap_or_default()),
         name: submitted_or_saved(form, "name", String::new),

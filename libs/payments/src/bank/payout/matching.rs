@@ -1,24 +1,24 @@
-//! Pairs the rows of a payout list with the lines of the ledger.
+//! Matches the rows of a payout report to ledger lines.
 //!
-//! A *return* is any line but a payment: a refund or a dispute, in either direction. The rows are gone through several times,
-//! from the surest kind of match to the least sure, so that a weak match never takes the line of a better one.
+//! A *return* is any line other than a payment: a refund or a dispute, in either direction. Matching runs in several
+//! passes, from the most to the least certain, so that a weak match never takes a line from a stronger one.
 
 use super::{Comparison, Row, Verdict};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use vestibule_engine::{LedgerLine, Money, OrderId, TransactionKind};
 
-/// How a row can point at a line.
+/// A key by which a row can refer to a ledger line.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Key<'a> {
     Return(&'a str),
     Payment(&'a str),
     ReturnOf(OrderId),
-    /// A return whose reference the ledger does not know.
+    /// A return without a provider reference in the ledger.
     UnnamedReturnOf(OrderId),
     PaymentOf(OrderId),
 }
 
-/// What must agree besides.
+/// How the amount must match, in addition to the key.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum AmountMatch {
     Amount(Money),
@@ -28,7 +28,7 @@ enum AmountMatch {
 #[derive(Default)]
 struct Index<'a> {
     lines: BTreeMap<(Key<'a>, AmountMatch), VecDeque<usize>>,
-    /// The order of each line that has this name.
+    /// The order that each key belongs to.
     orders: BTreeMap<Key<'a>, OrderId>,
     is_used: Vec<bool>,
 }
@@ -74,13 +74,13 @@ impl<'a> Index<'a> {
         index
     }
 
-    /// The keys of the lines that a row names itself, and those of other lines of the same order.
+    /// Returns the keys of the lines that a row references directly, then those of other lines of the same order.
     fn keys(&self, row: &'a Row) -> [Vec<Key<'a>>; 2] {
         let names = || row.names.iter().map(String::as_str);
         let known = |key: fn(&'a str) -> Key<'a>| names().map(key).filter(|key| self.orders.contains_key(key));
         let has = |prefixes: &[&str]| names().any(|name| prefixes.iter().any(|prefix| name.starts_with(prefix)));
 
-        // A row that names a return is that return, whatever else it names.
+        // A return's id takes precedence over any other id in the row.
         let returns: Vec<_> = known(Key::Return).collect();
         if !returns.is_empty() {
             return [returns, Vec::new()];
@@ -93,12 +93,12 @@ impl<'a> Index<'a> {
             || has(&["du_", "dp_"])
             || ["refund", "dispute", "chargeback", "adjustment"].iter().any(|word| label.contains(word));
         if has(&["re_", "pyr_", "chb_"]) {
-            // A return with another reference is another return, even if it has the same amount.
+            // A return with a different reference never matches, even if the amount is equal.
             [Vec::new(), by_payment.chain(by_order).map(Key::UnnamedReturnOf).collect()]
         } else if is_return {
             [Vec::new(), by_payment.chain(by_order).map(Key::ReturnOf).collect()]
         } else if !payments.is_empty() || has(&["pay_", "tr_"]) {
-            // Not by the id of the order: a second payment must not pass for the first.
+            // Do not match by order id: a second payment must not be mistaken for the first.
             let relatives = by_payment.map(Key::ReturnOf).collect();
             [payments, relatives]
         } else {

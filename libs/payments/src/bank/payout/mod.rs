@@ -1,4 +1,4 @@
-//! The payout list of a provider, compared with our ledger line by line.
+//! Payout reconciliation: compares a provider's payout report with the ledger, line by line.
 
 mod report;
 mod matching;
@@ -9,54 +9,55 @@ use super::statement::BadFile;
 use jiff::civil::Date;
 use vestibule_engine::{LedgerLine, Money};
 
-/// A line of a payout list.
+/// A row of a payout report.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Row {
-    /// Its line in the file, from 1.
+    /// The line number in the file, from 1.
     pub line: usize,
-    /// When the money moved, if the list says so.
+    /// The transaction date, if the report has one.
     pub day: Option<Date>,
-    /// What the provider calls it, for people.
+    /// The provider's human-readable description.
     pub label: String,
-    /// All ids that stand in it.
+    /// All ids found in the row.
     pub names: Vec<String>,
-    /// Before fees. Above 0 if it came to the house.
+    /// The amount before fees. Positive if the organisation received it.
     pub gross: Money,
-    /// What the provider has kept. If it has converted the money, this is in the currency that it pays out.
+    /// The provider's fee. After a currency conversion, it is in the payout currency.
     pub fee: Money,
-    /// Whether it is about the account and no order: a fee, a payout, a reserve. A row that is only a fee has a `gross` of 0.
+    /// Whether the row is an account-level entry without an order, such as a fee, payout or reserve. A fee-only row has
+    /// a `gross` of 0.
     pub is_of_account: bool,
 }
 
-/// What the comparison has found of one row.
+/// The reconciliation result for one row.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Verdict {
-    /// The ledger has it at this index, with the same amount.
+    /// Matches the ledger line at this index, with the same amount.
     Same(usize),
-    /// The ledger has it at this index, with another amount or currency.
+    /// Matches the ledger line at this index, but the amount or currency differs.
     Differs(usize),
-    /// The ledger does not have it.
+    /// No ledger line matches.
     Unknown,
-    /// It is about the account.
+    /// An account-level entry without an order.
     OfAccount,
 }
 
-/// A payout list beside the ledger.
+/// The result of reconciling a payout report with the ledger.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Comparison {
     /// One for each row.
     pub verdicts: Vec<Verdict>,
-    /// The indexes of lines of the ledger that the list lacks: those of the same ways, between the first and the last line
-    /// that it has.
+    /// The indexes of ledger lines that the report lacks. Only lines of the same payment accounts, between the first
+    /// and last matched line, are considered.
     pub missing: Vec<usize>,
 }
 
-/// Reads a payout list of Stripe or Mollie, as CSV.
+/// Parses a Stripe or Mollie payout report in CSV format.
 pub fn read(file: &[u8]) -> Result<Vec<Row>, BadFile> {
     report::read(file)
 }
 
-/// Compares. No line of the ledger is used twice.
+/// Matches rows to ledger lines, using each line at most once.
 pub fn compare(rows: &[Row], ledger: &[LedgerLine]) -> Comparison {
     matching::compare(rows, ledger)
 }

@@ -1,4 +1,4 @@
-//! Reads a payout list: an itemised report of Stripe, its export of one payout, or a settlement of Mollie.
+//! Parses a payout report: a Stripe itemised report, a Stripe single-payout export, or a Mollie settlement.
 
 use super::Row;
 use crate::bank::statement::{BadFile, dates::parse_date, numbers::Notation};
@@ -8,7 +8,7 @@ use vestibule_engine::Money;
 
 const LABEL_LEN_MAX: usize = 120;
 
-// In each list the better name comes first.
+// Column names, in order of preference.
 const DATE: &[&str] = &["created", "createdutc", "date", "datum"];
 const ID: &[&str] = &["sourceid", "source", "id", "balancetransactionid"];
 const KIND: &[&str] = &["reportingcategory", "type"];
@@ -20,23 +20,23 @@ const FEE: &[&str] = &["fee", "fees"];
 const SETTLED: &[&str] = &["convertedamount", "settlementamount", "uitbetalingsbedrag"];
 const SETTLED_CURRENCY: &[&str] = &["convertedcurrency", "settlementcurrency", "uitbetalingsvaluta"];
 
-/// Parts of Stripe's words for what it charges.
+/// Substrings of Stripe's transaction types for fees.
 const FEE_KINDS: &[&str] = &["fee", "tax", "networkcost"];
-/// Parts of Stripe's words for other movements that belong to no order.
+/// Substrings of Stripe's other transaction types that belong to no order.
 const ACCOUNT_KINDS: &[&str] =
     &["payout", "reserve", "topup", "transfer", "minimumbalance", "contribution", "advance", "otheradjustment"];
 
 /// The columns of an amount and of its currency.
 type MoneyColumns = (Option<usize>, Option<usize>);
 
-/// Where a list has what.
+/// The report's column indexes.
 struct Columns {
     date: Option<usize>,
     ids: Vec<usize>,
     kind: Option<usize>,
     description: Option<usize>,
     gross: MoneyColumns,
-    /// What the buyer has paid, in a report whose gross is converted already.
+    /// The amount that the buyer paid, in reports whose gross amount is already converted.
     paid: MoneyColumns,
     /// The gross in the currency of the payout.
     settled: MoneyColumns,
@@ -106,7 +106,7 @@ impl Columns {
     }
 }
 
-/// The words of a record that look like ids, each once.
+/// Returns the distinct words of a record that look like ids.
 fn extract_ids(record: &Record) -> Vec<String> {
     let words = record.cells().flat_map(|cell| cell.split(|it: char| !it.is_ascii_alphanumeric() && it != '_'));
     let mut seen = BTreeSet::new();

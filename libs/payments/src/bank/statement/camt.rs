@@ -10,7 +10,7 @@ use vestibule_engine::{Currency, Money};
 
 const MESSAGES: [&str; 3] = ["BkToCstmrStmt", "BkToCstmrAcctRpt", "BkToCstmrDbtCdtNtfctn"];
 const DEPTH_MAX: usize = 40;
-/// The most attributes of an element and of those around it, together.
+/// The maximum number of attributes on an element and its ancestors combined.
 const ATTRIBUTES_MAX: usize = 32;
 
 pub(super) fn read(text: &str) -> Result<Statement, BadFile> {
@@ -38,7 +38,7 @@ fn add_entry(entries: &mut Entries, entry: Node<'_, '_>, bad: impl Fn() -> BadFi
         return entries.count_other();
     }
     let day = first_text(entry, &["BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm"]);
-    // A date may have a time zone behind it.
+    // A date may have a time zone suffix.
     let day = day.and_then(|day| dates::parse_date(day.get(..10)?)).ok_or_else(&bad)?;
     let amount = money(entry, "Amt").ok_or_else(&bad)?;
     let details = find_all(entry, "NtryDtls/TxDtls");
@@ -51,7 +51,7 @@ fn add_entry(entries: &mut Entries, entry: Node<'_, '_>, bad: impl Fn() -> BadFi
     entries.add_booked(day, amount, &payers.join(", "), &text.join(" "))
 }
 
-/// The amounts of the transfers in a batch, if they add up to what was booked.
+/// The amounts of the transfers in a batch, if they add up to the booked total.
 fn parts(details: &[Node<'_, '_>], whole: Money) -> Option<Vec<Money>> {
     let part = |&detail: &Node<'_, '_>| {
         let mut amounts =
@@ -97,7 +97,7 @@ fn find_all<'a, 'input>(node: Node<'a, 'input>, path: &str) -> Vec<Node<'a, 'inp
 
 /// `None` for a DTD, deep nesting or many attributes. No statement has these, and they make parsing costly.
 fn check_xml_limits(mut rest: &str) -> Option<()> {
-    // How many attributes are in force in each open element.
+    // The cumulative attribute count of each open element.
     let mut open: Vec<usize> = Vec::new();
     while let Some((_, tag)) = rest.split_once('<') {
         let skipped = [("!--", "-->"), ("![CDATA[", "]]>"), ("?", "?>")];

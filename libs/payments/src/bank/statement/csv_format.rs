@@ -8,7 +8,7 @@ use crate::bank::reference::orders_in;
 use crate::bank::table::{self, Record, Table, normalise};
 use vestibule_engine::{Currency, Money};
 
-// In each list the better name comes first.
+// Column names, in order of preference.
 #[rustfmt::skip]
 const DATE: &[&str] = &[
     "bookingdate", "postingdate", "postdate", "entrydate", "completeddate", "datecompleted", "buchungstag", "buchungsdatum",
@@ -38,7 +38,7 @@ const TEXT: &[&str] = &[
     "beschreibung", "mitteilung", "buchungsdetails", "betalingskenmerk", "omschrijving", "omschrijving1", "omschrijving2",
     "omschrijving3", "mededeling", "mededelingen",
 ];
-/// Most banks write the kind of booking there, but some the whole text.
+/// Most banks put the transaction type in these columns, but some put the whole remittance text.
 const FALLBACK_TEXT: &[&str] = &["buchungstext", "umsatztext"];
 #[rustfmt::skip]
 const PAYER: &[&str] = &[
@@ -48,7 +48,7 @@ const PAYER: &[&str] = &[
     "naamtegenrekening", "tegenrekeninghouder", "naamomschrijving", "name", "naam", "payee", "namedescription",
 ];
 const STATUS: &[&str] = &["status", "state", "info"];
-/// What stands in the column of the status or the date while money has not moved.
+/// Values in the status or date column that mark an entry as not booked.
 #[rustfmt::skip]
 const NOT_BOOKED: &[&str] = &[
     "pending", "pdng", "notbooked", "reverted", "reversed", "declined", "failed", "cancelled", "vorgemerkt", "offen",
@@ -60,14 +60,14 @@ const BALANCES: &[&str] = &[
     "kontostand", "alterkontostand", "neuerkontostand", "beginsaldo", "eindsaldo",
 ];
 
-/// Where a table has what.
+/// The statement's column indexes.
 struct Columns {
     date: usize,
-    /// With or without a sign, or only what has come in.
+    /// A signed or unsigned amount column, or a credit-only column.
     amount: usize,
     debit: Option<usize>,
     sign: Option<usize>,
-    /// The kind of booking. It may say "debit" in some rows and something else in others.
+    /// The transaction type. It may be "debit" in some rows and something else in others.
     kind: Option<usize>,
     currency: Option<usize>,
     payer: Option<usize>,
@@ -99,7 +99,7 @@ pub(super) fn read(text: &str, default_currency: Currency) -> Result<Statement, 
         if !has_order && record.cells().any(|cell| BALANCES.contains(&normalise(cell).as_str())) {
             continue;
         }
-        // A row whose date is in an unknown form must not pass for a summary.
+        // A row with an unknown date format must not be mistaken for a summary row.
         let is_summary = !has_order
             && match dated.last() {
                 Some(last) => record.line > last.line && !date.starts_with(|it: char| it.is_ascii_digit()),
@@ -131,7 +131,7 @@ impl Columns {
         if texts.is_empty() {
             return Err(BadFile::Column("text"));
         }
-        // A column of signs may have any name, or none. If it were missed, money that has left would count as paid.
+        // The debit/credit column may have any name, or none. Missing it would count debits as payments.
         let dated: Vec<_> = table.records.iter().filter(|record| parse_date(record.cell(date)).is_some()).collect();
         let all = |at: usize, is_so: fn(&str) -> bool| dated.iter().all(|record| is_so(record.cell(at)));
         let is_sign = |cell: &str| cell != "-" && is_debit(cell).is_some();
@@ -158,9 +158,9 @@ impl Columns {
         cells.any(|cell| NOT_BOOKED.iter().any(|word| cell.contains(word)))
     }
 
-    /// Above 0 only if money has come in.
+    /// Returns the amount, which is positive only for a credit.
     fn amount(&self, record: &Record, notation: Notation, currency: Currency) -> Option<Money> {
-        // The record must reach this far, or it was cut off.
+        // A record without this column is truncated.
         record.cells().nth(self.amount)?;
         let amount = notation.parse(record.cell(self.amount), currency)?;
         if amount.amount <= 0 {

@@ -1,8 +1,8 @@
-//! Dates as tables write them.
+//! Parses dates in CSV files.
 
 use jiff::civil::Date;
 
-/// Reads a date that begins with its year of four digits, or else with its day. A time after it is ignored.
+/// Parses a date that starts with a four-digit year or with the day. A trailing time is ignored.
 pub(in crate::bank) fn parse_date(text: &str) -> Option<Date> {
     let date = text.trim().split([' ', 'T', ',']).next()?;
     let parts: Vec<&str> = date.splitn(4, ['-', '.', '/']).collect();

@@ -1,4 +1,4 @@
-//! Collects the lines of a statement, and gives each credit its checksum. All formats end here.
+//! Collects statement entries from all formats, and gives each credit a checksum for deduplication.
 
 use super::{BadFile, Credit, LINES_MAX, Statement};
 use crate::bank::reference::orders_in;
@@ -11,11 +11,11 @@ use vestibule_engine::Money;
 const PAYER_LEN_MAX: usize = 70;
 const TEXT_LEN_MAX: usize = 300;
 
-/// A statement while it is read.
+/// A statement under construction.
 #[derive(Default)]
 pub(super) struct Entries {
     pub(super) statement: Statement,
-    /// How many credits so far had these facts.
+    /// How many credits so far had the same checksum input.
     occurrences: BTreeMap<String, usize>,
 }
 
@@ -27,7 +27,7 @@ impl Entries {
         }
         self.check_line_limit()?;
         let orders = orders_in(text);
-        // Checksums are stored. If these facts are ever written differently, old statements are booked a second time.
+        // Checksums are stored. Changing this input format would book old statements a second time.
         let about = if orders.is_empty() {
             format!("text {}{}", normalise(payer), normalise(text))
         } else {
@@ -44,7 +44,7 @@ impl Entries {
         Ok(())
     }
 
-    /// Counts a line that is no credit.
+    /// Counts a line that is not a credit.
     pub(super) fn count_other(&mut self) -> Result<(), BadFile> {
         self.check_line_limit()?;
         self.statement.others += 1;
@@ -56,7 +56,7 @@ impl Entries {
     }
 }
 
-/// Adds a technical field to a text, but only if a reference stands there that the text lacks.
+/// Appends a technical field to the text, but only if the field contains an order reference that the text lacks.
 pub(super) fn with_references(text: String, field: &str) -> String {
     let known = orders_in(&text);
     let has_more = orders_in(field).iter().any(|order| known.binary_search(order).is_err());

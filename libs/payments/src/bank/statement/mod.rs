@@ -13,54 +13,54 @@ use super::table;
 use jiff::civil::Date;
 use vestibule_engine::{Currency, Money, OrderId};
 
-/// The most lines of a statement or a payout list.
+/// The maximum number of lines in a statement or payout report.
 pub const LINES_MAX: usize = 20_000;
 
-/// What a file has.
+/// A parsed bank statement.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Statement {
-    /// The money that has arrived, in the order of the file.
+    /// The incoming payments, in file order.
     pub credits: Vec<Credit>,
-    /// How many lines are something else: money that has left, or is not booked yet.
+    /// The number of other lines: debits and entries that are not booked yet.
     pub others: usize,
 }
 
-/// Money that has arrived.
+/// An incoming payment.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Credit {
-    /// When the bank booked it.
+    /// The booking date.
     pub day: Date,
-    /// Above 0.
+    /// The amount, always positive.
     pub amount: Money,
-    /// Who sent it. It may be empty.
+    /// The payer's name. May be empty.
     pub payer: String,
-    /// What they wrote, on one line.
+    /// The remittance text, on one line.
     pub text: String,
-    /// The orders whose references stand in it.
+    /// The orders referenced in the text.
     pub orders: Vec<OrderId>,
-    /// 32 hexadecimal digits: the same whenever this line is loaded, and another for each other line of the file, even an
-    /// equal one. For a line with a reference it does not depend on the format of the file.
+    /// The deduplication key, 32 hex digits. It is stable across imports and unique within the file, even for identical
+    /// lines. For a line with an order reference, it is also independent of the file format.
     pub checksum: String,
 }
 
-/// Why a file cannot be read. Nothing of it is used then.
+/// Why a file cannot be parsed. The whole file is rejected.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum BadFile {
-    /// It is empty, or none of the formats.
+    /// The file is empty or has an unsupported format.
     #[error("it is not in a format that can be read")]
     Format,
-    /// A table has no column for this: `date`, `amount`, `text` or `currency`.
+    /// A required column is missing: `date`, `amount`, `text` or `currency`.
     #[error("it has no column for the {0}")]
     Column(&'static str),
-    /// Something cannot be read on this line of the file, counted from 1.
+    /// This line, counted from 1, cannot be parsed.
     #[error("line {0} cannot be read")]
     Line(usize),
-    /// It is too long.
+    /// The file has too many lines.
     #[error("it has more than {LINES_MAX} lines: export a shorter span of time")]
     TooLong,
 }
 
-/// Reads a statement, whatever its format and encoding. `usual` is the currency of a table that names none.
+/// Parses a statement, detecting its format and encoding. `default_currency` applies to a CSV file that specifies none.
 pub fn read(file: &[u8], default_currency: Currency) -> Result<Statement, BadFile> {
     let text = table::decode(file)?;
     if text.trim_start().starts_with('<') {

@@ -1,4 +1,4 @@
-//! The SWIFT statement MT940: a field `:61:` for each line, and a field `:86:` after it with the text.
+//! Parses SWIFT MT940 statements. Each entry is a `:61:` field, followed by an `:86:` field with the remittance text.
 
 use super::entries::{Entries, with_references};
 use super::{BadFile, Statement};
@@ -6,9 +6,9 @@ use crate::amounts::from_decimal;
 use jiff::civil::Date;
 use vestibule_engine::{Currency, Money};
 
-/// Only these begin a field: a line of a text may begin with a colon too.
+/// Only these tags start a field, because a line of free text may also start with a colon.
 const TAGS: [&str; 14] = ["20", "21", "25", "28", "28C", "60F", "60M", "61", "62F", "62M", "64", "65", "86", "NS"];
-/// The words that divide the texts of Dutch banks.
+/// The subfield markers that Dutch banks use.
 const DUTCH_MARKS: [&str; 18] = [
     "/TRTP/", "/IBAN/", "/BIC/", "/NAME/", "/REMI/", "/EREF/", "/MARF/", "/CSID/", "/ORDP/", "/BENM/", "/ADDR/",
     "/CNTP/", "/PURP/", "/ISDT/", "/RTRN/", "/ULTD/", "/ULTC/", "/PREF/",
@@ -28,7 +28,7 @@ pub(super) fn is_mt940(text: &str) -> bool {
 
 pub(super) fn read(text: &str) -> Result<Statement, BadFile> {
     let mut entries = Entries::default();
-    // Known from the opening balance of a statement to its closing balance.
+    // Set between a statement's opening and closing balance.
     let mut currency = None;
     let mut is_closed = false;
     let mut fields = fields(text).peekable();
@@ -52,7 +52,7 @@ pub(super) fn read(text: &str) -> Result<Statement, BadFile> {
             _ => {}
         }
     }
-    // A file that is cut off may have lost a part of its last text, and with it the reference.
+    // A truncated file may have lost part of its last remittance text, including the reference.
     if is_closed { Ok(entries.statement) } else { Err(BadFile::Line(text.lines().count())) }
 }
 
@@ -68,20 +68,21 @@ fn fields(text: &str) -> impl Iterator<Item = Field<'_>> {
     })
 }
 
-/// The tag and the rest of a line that begins a field. An envelope may stand before the first field.
+/// Splits a line that starts a field into tag and value. A SWIFT envelope may precede the first field.
 fn split_tag(line: &str) -> Option<(&str, &str)> {
     let line = line.trim_start_matches(char::is_control);
     let line = if line.starts_with('{') || line.starts_with("-}") { line.split_once("{4:")?.1 } else { line };
     line.strip_prefix(':')?.split_once(':').filter(|(tag, _)| TAGS.contains(tag))
 }
 
-/// The day, the amount and the rest of a field `:61:`. The amount is above 0 only for a credit that is no reversal.
+/// Parses a `:61:` field into date, amount and remainder. The amount is positive only for a credit that is not a
+/// reversal.
 fn parse_entry(value: &str, currency: Currency) -> Option<(Date, Money, &str)> {
     let pair = |at: usize| value.get(at..at + 2)?.parse::<i8>().ok();
     let (mut year, mut month, mut day) = (2_000 + i16::from(pair(0)?), pair(2)?, pair(4)?);
     let mut rest = value.get(6..)?.trim_start();
     if let (Some(booked_month), Some(booked_day)) = (pair(6), pair(8)) {
-        // The day of booking has no year. It is near the value date, and New Year may lie between them.
+        // The booking date has no year. It is close to the value date, but may fall in an adjacent year.
         year += (i16::from(month) - i16::from(booked_month)) / 7;
         (month, day, rest) = (booked_month, booked_day, value.get(10..)?);
     }
@@ -97,12 +98,12 @@ fn parse_entry(value: &str, currency: Currency) -> Option<(Date, Money, &str)> {
 }
 
 fn payer_and_text(details: &str) -> (String, String) {
-    // Lines are cut at a fixed length, even within a mark.
+    // Lines wrap at a fixed length, even inside a marker.
     let joined = details.replace('\n', "");
     parse_german_details(&joined).or_else(|| parse_dutch_details(&joined)).unwrap_or_else(|| (String::new(), details.to_owned()))
 }
 
-/// A code of three digits, then subfields that each begin with `?` and two digits.
+/// Parses the German format: a three-digit code, then subfields that each start with `?` and two digits.
 fn parse_german_details(details: &str) -> Option<(String, String)> {
     let subfields = details.trim_start_matches(|it: char| it.is_ascii_digit() || it == ' ').strip_prefix('?')?;
     let number = |piece: &str| piece.get(..2).filter(|it| !it.starts_with('+'))?.parse::<u8>().ok();
@@ -129,7 +130,7 @@ fn parse_dutch_details(details: &str) -> Option<(String, String)> {
         let rest = details.split_once(mark)?.1;
         Some(&rest[..DUTCH_MARKS.iter().filter_map(|next| rest.find(next)).min().unwrap_or(rest.len())])
     };
-    // The other party is written as account, bank, name and town.
+    // The counterparty is given as account, bank, name and town.
     let payer = part("/NAME/").or_else(|| part("/CNTP/")?.split('/').nth(2));
     let text = part("/REMI/").map(|it| it.trim_start_matches("USTD/").trim_start_matches("STRD/"));
     payer.or(text)?;

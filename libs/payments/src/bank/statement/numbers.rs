@@ -1,14 +1,14 @@
-//! Amounts as tables write them. `1.234` has two readings, so the whole column decides which mark is the decimal one.
+//! Parses amounts in CSV files. `1.234` is ambiguous, so the decimal separator is inferred from the whole column.
 
 use crate::amounts::{digits, from_decimal};
 use crate::bank::table::{self, normalise};
 use vestibule_engine::{Currency, Money};
 
-/// The decimal mark of a column, if any of its cells shows it.
+/// A column's decimal separator, if any cell reveals it.
 #[derive(Debug, Clone, Copy)]
 pub(in crate::bank) struct Notation(Option<char>);
 
-/// A cell, taken apart.
+/// A cell split into sign, number and currency.
 struct RawAmount {
     is_negative: bool,
     /// Digits, points and commas.
@@ -17,7 +17,7 @@ struct RawAmount {
 }
 
 impl Notation {
-    /// The first cell with only one reading decides. A later cell in the other notation then cannot be read.
+    /// Infers the notation from the first unambiguous cell. Later cells in the other notation fail to parse.
     pub(in crate::bank) fn infer<'a>(cells: impl Iterator<Item = &'a str>) -> Self {
         Self(cells.filter_map(RawAmount::new).find_map(|it| match (it.decimal('.'), it.decimal(',')) {
             (Some(_), None) => Some('.'),
@@ -26,13 +26,13 @@ impl Notation {
         }))
     }
 
-    /// `None` if the cell is no amount in this currency, or has two readings. An empty cell is 0.
+    /// Returns `None` if the cell is ambiguous or not an amount in this currency. An empty cell is 0.
     pub(in crate::bank) fn parse(self, cell: &str, currency: Currency) -> Option<Money> {
         if cell.is_empty() {
             return Some(Money::zero(currency));
         }
         let written = RawAmount::new(cell).filter(|it| it.currency.is_none_or(|named| named == currency))?;
-        // Many currencies use this symbol. The codes of dollars end in D.
+        // Many currencies use this symbol. Dollar currency codes end in D.
         if cell.contains('$') && currency.0[2] != b'D' {
             return None;
         }
@@ -47,12 +47,12 @@ impl Notation {
     }
 }
 
-/// The currency that stands beside the number in a cell.
+/// Returns the currency given next to the number in a cell.
 pub(super) fn currency_in(cell: &str) -> Option<Currency> {
     RawAmount::new(cell)?.currency
 }
 
-/// Whether a word says that money has left. `None` if it says neither that nor the opposite.
+/// Whether an indicator means debit or credit. `None` if it means neither.
 pub(super) fn is_debit(word: &str) -> Option<bool> {
     match (word, normalise(word).as_str()) {
         ("-", _) | (_, "s" | "soll" | "af" | "d" | "db" | "dr" | "dbit" | "debit" | "debet") => Some(true),

@@ -1,4 +1,4 @@
-//! More groups, zones, leaders by cost, and the calm around an opening.
+//! Tests of adding groups, zones, load-based leader balancing and the rebalancing freeze.
 
 use super::*;
 use crate::controller::reasons::explain;
@@ -8,7 +8,7 @@ use vestibule_cluster::placement::Zones;
 const ALL: [NodeId; 3] = [1, 2, 3];
 const FOUR: [(NodeId, NodeState); 4] = [(1, ACTIVE), (2, ACTIVE), (3, ACTIVE), (4, ACTIVE)];
 
-/// A group on nodes 1 to 3 that costs so many hundredths of a core.
+/// A group on nodes 1 to 3 that uses this percentage of a core.
 fn costing(leader: NodeId, percent: u64) -> SeenGroup {
     let mut group = group(&ALL, leader, &ALL);
     group.led.iter_mut().for_each(|led| (led.cost, led.has_history) = (percent * 10_000, true));
