@@ -109,7 +109,7 @@ async fn group_count(cluster: &dyn Cluster) -> anyhow::Result<u32> {
     let query = DirectoryQuery::Groups;
     let answer = cluster.query::<Directory>(GroupId::DIRECTORY, &query, Consistency::Linearizable, TIMEOUT).await?;
     let DirectoryAnswer::Groups(groups) = answer.0 else {
-        bail!("asked for groups, the directory answered {answer:?}")
+        bail!("unexpected answer to a groups query: {answer:?}")
     };
     Ok(u32::try_from(groups.len())?)
 }
@@ -132,7 +132,7 @@ async fn write(cluster: &GrpcCluster, draft: &Path) -> anyhow::Result<()> {
             if Instant::now() > deadline || attempts == ATTEMPTS_MAX || error.downcast_ref::<io::Error>().is_some() {
                 return Err(error).with_context(|| format!("no backup of {group}"));
             }
-            tracing::info!(%group, error = format!("{error:#}"), "the group is asked again");
+            tracing::info!(%group, error = format!("{error:#}"), "retrying the backup of a group");
             tokio::time::sleep(RETRY_DELAY).await;
             writer.rewind(mark.clone(), |file, len| {
                 file.set_len(len)?;
@@ -141,7 +141,7 @@ async fn write(cluster: &GrpcCluster, draft: &Path) -> anyhow::Result<()> {
         }
         // The directory in the file must name no group that the file lacks.
         if group == GroupId::DIRECTORY && group_count(cluster).await? != head.groups {
-            bail!("the cluster has got more groups while the backup began: take it again");
+            bail!("groups were added while the backup was starting: run it again");
         }
     }
     writer.finish()?.sync_all()?;
@@ -201,7 +201,7 @@ fn report(file: &Path, verified: &Verified, json: bool) -> anyhow::Result<()> {
         println!("{}", serde_json::to_string(&line)?);
         return Ok(());
     }
-    println!("{}: cluster {:?}, {} groups and the directory", file.display(), head.cluster, head.groups);
+    println!("{}: cluster {:?}, {} groups and the metadata group", file.display(), head.cluster, head.groups);
     println!("{:>6} {:>6} {:>12} {:>10} {:>12}  state", "group", "term", "index", "rows", "events");
     for group in &verified.groups {
         let (term, index) = group.head.last.map_or((0, 0), |last| (last.term, last.index));

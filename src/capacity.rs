@@ -128,8 +128,8 @@ pub(crate) fn run(args: CapacityArgs) -> anyhow::Result<ExitCode> {
     let (it, cores) = (estimate(args), args.cores);
     anyhow::ensure!(
         args.minutes >= it.minutes_min,
-        "one group sells a show, and it cannot take so many in {} min. Let people join for {} minutes or more before a draw, \
-         or sell more shows",
+        "each show runs on one group, which cannot process this many joins in {} min. \
+         Let buyers join for {} minutes or more before a draw, or sell more shows",
         args.minutes,
         it.minutes_min
     );
@@ -147,14 +147,14 @@ pub(crate) fn run(args: CapacityArgs) -> anyhow::Result<ExitCode> {
     );
     println!("network   {} Mbit/s, between buyers, gateways and nodes together", it.megabits_per_second);
     println!();
-    println!("That is twice what {} joins and {} statuses a second take.", it.joins_per_second, it.statuses_per_second);
+    println!("This is twice the capacity needed for {} joins and {} status requests per second.", it.joins_per_second, it.statuses_per_second);
     if it.streams < args.buyers {
         println!(
-            "{} of those who wait can have a live stream. The others ask, through a proxy that holds their connections.",
+            "{} waiting buyers can have a live stream. The others poll through a proxy that holds their connections.",
             it.streams
         );
     }
-    println!("Not counted: the proxy and TLS, relays, files of pages, and the shows that the cluster has already.");
+    println!("Not included: the proxy and TLS, relays, static assets, and existing shows.");
     Ok(ExitCode::SUCCESS)
 }
 

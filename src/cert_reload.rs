@@ -113,7 +113,7 @@ impl Reminders {
                 if self.refusal.as_ref() != Some(&reason) {
                     tracing::error!(
                         reason,
-                        "the files of the certificates cannot be used: those that were read before stay"
+                        "failed to reload certificates; keeping the previous ones"
                     );
                     self.refusal = Some(reason);
                 }

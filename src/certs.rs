@@ -56,7 +56,7 @@ pub(crate) fn issue(args: &CertsArgs) -> anyhow::Result<ExitCode> {
     let bearers = args.gateways.iter().map(|name| (name, GATEWAY));
     for (name, role) in bearers.chain(args.operators.iter().map(|name| (name, OPERATOR))) {
         let is_plain = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-');
-        ensure!(is_plain, "{name:?} is not made of letters, digits and '-'");
+        ensure!(is_plain, "invalid name {name:?}: expected letters, digits and '-'");
         // With a server certificate, the holder could impersonate a node to clients that do not check names.
         let usages = vec![ExtendedKeyUsagePurpose::ClientAuth];
         authority.sign(directory, name, vec![role.to_owned()], usages, validity)?;
@@ -93,7 +93,7 @@ impl CertificateAuthority {
             let params = Self::params()?;
             if validity.renew && expires_before(&certificate, validity.end())? {
                 write(&certificate, &params.self_signed(&pair)?.pem(), false)?;
-                println!("{}, which is for all nodes and gateways", certificate.display());
+                println!("{} (distribute this CA certificate to all nodes and gateways)", certificate.display());
             }
             return Ok(Self(Issuer::new(params, pair)));
         }

@@ -234,7 +234,7 @@ fn print_certificates(overview: &Overview) {
     let nodes = overview.answers().filter_map(|it| Some((format!("node {}", it.node), it.certificate_seconds_left?)));
     let callers = overview.caller_certificates().into_iter().map(|(bearer, left)| (bearer.to_owned(), left));
     let authority = overview.answers().filter_map(|report| report.authority_seconds_left).min();
-    let all: Vec<_> = nodes.chain(callers).chain(authority.map(|left| ("the authority".to_owned(), left))).collect();
+    let all: Vec<_> = nodes.chain(callers).chain(authority.map(|left| ("the CA".to_owned(), left))).collect();
     if !all.is_empty() {
         println!("\ndays left  certificate of");
     }
@@ -254,8 +254,8 @@ fn list_problems(overview: &Overview, faults: &[HealthIssue]) -> Vec<String> {
     let mut troubles = Vec::new();
     if answers < asked {
         let stand = match leaderless {
-            0 => "every group has a leader all the same".to_owned(),
-            _ => format!("{leaderless} of {} groups have no leader: what needs one is refused", led.len()),
+            0 => "every group still has a leader".to_owned(),
+            _ => format!("{leaderless} of {} groups have no leader: requests that need one fail", led.len()),
         };
         troubles.push(format!("{} of {asked} nodes do not answer, and {stand}", asked - answers));
     }
@@ -294,7 +294,7 @@ async fn wait_for_placement(admin: &Admin, until: WaitArgs, is_done: impl Fn(&Ov
         }
         if Instant::now() >= deadline {
             let differences: Vec<String> = differences.iter().map(ToString::to_string).collect();
-            bail!("after {} s this is still to come: {}", until.timeout_seconds, differences.join("; "));
+            bail!("timed out after {} s; still pending: {}", until.timeout_seconds, differences.join("; "));
         }
         tokio::time::sleep(POLL_INTERVAL).await;
     }
@@ -365,12 +365,12 @@ pub(crate) async fn remove_node(nodes: Nodes, id: u64, force: bool, until: WaitA
         let is_removed =
             |overview: &Overview| overview.nodes.get(&id).is_some_and(|record| record.state == NodeState::Removed);
         wait_for_placement(&admin, until, is_removed).await?;
-        record = admin.nodes().await?.remove(&id).context("the cluster does not know the node any more")?;
+        record = admin.nodes().await?.remove(&id).context("the node is no longer in the cluster")?;
     }
     print_node(until, &record);
     if !until.json {
         println!(
-            "Once it is removed, take away its container or unit too: a restart policy would start it in vain for ever."
+            "After removal, delete its container or unit too, or a restart policy will keep restarting it."
         );
     }
     Ok(ExitCode::SUCCESS)
@@ -397,7 +397,8 @@ pub(crate) async fn groups(nodes: Nodes, count: Option<u32>, until: WaitArgs) ->
         if Instant::now() >= deadline {
             let (seconds, formed) = (until.timeout_seconds, plan.count);
             bail!(
-                "after {seconds} s, {formed} of {count} groups are formed. The cluster goes on: `ctl status` says what it waits for"
+                "after {seconds} s, {formed} of {count} groups are formed. \
+                 The change continues in the background: see `ctl status`"
             );
         }
         tokio::time::sleep(POLL_INTERVAL).await;
@@ -414,7 +415,7 @@ pub(crate) async fn groups(nodes: Nodes, count: Option<u32>, until: WaitArgs) ->
         more => println!("Groups: {}, and {more} more that get shows once they are formed.", plan.count),
     }
     for (group, kept) in &plan.kept {
-        println!("{group} is kept for {} until {}.", kept.showtime, utc(kept.until));
+        println!("{group} is dedicated to {} until {}.", kept.showtime, utc(kept.until));
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -423,7 +424,7 @@ pub(crate) async fn rebalance(nodes: Nodes, until: WaitArgs) -> anyhow::Result<E
     let admin = admin(&nodes)?;
     let Rebalanced { changed, left_out } = admin.rebalance().await?;
     for node in &left_out {
-        eprintln!("Nothing was put on node {node}, which gives no answer or has a full disk.");
+        eprintln!("Skipped node {node}, which is unreachable or has a full disk.");
     }
     if !until.no_wait {
         wait_for_placement(&admin, until, |_| true).await?;

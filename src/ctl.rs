@@ -70,7 +70,7 @@ pub(crate) async fn run(command: CtlCommand) -> anyhow::Result<ExitCode> {
         CtlCommand::Erasures(args) => {
             let text = args.text()?;
             let lines = with_gateway(&args.nodes, async |gateway| match &text {
-                Some(text) => Ok(vec![format!("{} erasures are repeated", gateway.repeat_erasures(text).await?)]),
+                Some(text) => Ok(vec![format!("{} erasures replayed", gateway.repeat_erasures(text).await?)]),
                 None => gateway.erasures().await,
             });
             lines.await?.iter().for_each(|line| println!("{line}"));

@@ -100,7 +100,7 @@ pub(crate) async fn run(args: DemoArgs) -> anyhow::Result<ExitCode> {
     if on_sale.is_some() {
         let client = Client::new([&url], Settings::default(), entropy_seed())?;
         if let Err(error) = add_details(&client, &Token::new(token.clone())).await {
-            tracing::warn!(%error, "the shows of the demo have no pictures");
+            tracing::warn!(%error, "failed to add pictures and details to the demo shows");
         }
     }
     // Pages offer email only once the relay has registered its sinks.
@@ -159,7 +159,7 @@ async fn bind_nodes(root: &Path, args: &DemoArgs) -> anyhow::Result<(DemoState, 
     match std::fs::read(&path) {
         Ok(bytes) => {
             let state: DemoState = serde_json::from_slice(&bytes)
-                .with_context(|| format!("{} is not what a demo wrote", path.display()))?;
+                .with_context(|| format!("{} is not a valid demo state file", path.display()))?;
             for (id, address) in &state.nodes {
                 listeners.insert(
                     *id,
@@ -242,11 +242,11 @@ async fn sign_in_links(gateway: &Gateway) -> Option<SignInLinks> {
         match links().await {
             Ok(links) => return Some(links),
             Err(error) if Instant::now() < deadline => {
-                tracing::debug!(%error, "there is no link to sign in yet");
+                tracing::debug!(%error, "cannot create sign-in links yet");
                 tokio::time::sleep(Duration::from_millis(200)).await;
             }
             Err(error) => {
-                tracing::warn!(%error, "there is no link to sign in");
+                tracing::warn!(%error, "failed to create sign-in links");
                 return None;
             }
         }

@@ -33,7 +33,7 @@ fn verdict(found: &[CheckResult]) -> (bool, String) {
         0 if is_foreign => {
             "The receipt is not of this draw as it was saved. Everything else that can be checked holds.".to_owned()
         }
-        0 => "Everything that these files let anybody check holds.".to_owned(),
+        0 => "All checks that these files allow have passed.".to_owned(),
         1 => "This draw was not made as it says: 1 of the statements above is wrong.".to_owned(),
         _ => format!("This draw was not made as it says: {wrong} of the statements above are wrong."),
     };
@@ -48,9 +48,9 @@ pub(crate) async fn submit_round(
     file: Option<&Path>,
 ) -> anyhow::Result<ExitCode> {
     let draw: Draw = serde_json::from_value(client.draw(showtime).await?)?;
-    let plan = draw.beacon_plan.context("this line waits for no public randomness")?;
+    let plan = draw.beacon_plan.context("this queue is not waiting for public randomness")?;
     let chain = Chain::of(&plan.source).with_context(|| {
-        format!("this line waits for round {} of {:?}, which is no chain of drand", plan.round, plan.source)
+        format!("this queue is waiting for round {} of {:?}, which is not a known drand chain", plan.round, plan.source)
     })?;
     let path = format!("{}/public/{}", chain.hash, plan.round);
     let Some(file) = file else {
@@ -100,7 +100,7 @@ fn check(draw: &Draw, receipt: Option<&Receipt>) -> Vec<CheckResult> {
     let mut all = Vec::new();
     match (draw.entrants, &draw.secret) {
         (None, _) => all.push(CheckResult::NotChecked(
-            "Who takes part is not fixed yet. Save this draw again once the line is due to open.".into(),
+            "The entrants are not fixed yet. Save this draw again once the queue is due to open.".into(),
         )),
         (Some(count), None) => all.push(CheckResult::NotChecked(format!(
             "{count} take part, and nothing is drawn yet. Keep this file: number and root must be the same afterwards."
@@ -112,7 +112,7 @@ fn check(draw: &Draw, receipt: Option<&Receipt>) -> Vec<CheckResult> {
     match receipt {
         Some(receipt) => all.extend(check_receipt(draw, receipt)),
         None => all.push(CheckResult::NotChecked(
-            "Whether you took part, and your place: add --receipt with the file of your receipt.".into(),
+            "Whether you took part, and your queue position: add --receipt with the file of your receipt.".into(),
         )),
     }
     all
@@ -121,7 +121,7 @@ fn check(draw: &Draw, receipt: Option<&Receipt>) -> Vec<CheckResult> {
 /// Checks the secret and the seed of a draw.
 fn check_drawn(draw: &Draw, count: u64) -> Vec<CheckResult> {
     let (Some(secret), Some(root)) = (&draw.secret, &draw.merkle_root) else {
-        return vec![CheckResult::Failed("The draw has members missing: it needs secret and merkleRoot.".into())];
+        return vec![CheckResult::Failed("The draw is incomplete: secret and merkleRoot are required.".into())];
     };
     let beacon = draw.beacon.as_ref().map(|beacon| beacon.0.as_slice());
     vec![
@@ -165,14 +165,15 @@ fn check_randomness(draw: &Draw) -> CheckResult {
     let Some(plan) = &draw.beacon_plan else {
         return CheckResult::NotChecked(match &draw.beacon {
             Some(_) => "Where the randomness comes from: the draw does not say.".into(),
-            None => "Whether somebody chose the order: this draw uses no public randomness, so whoever knew the secret could try \
-                     out orders by adding people until the line opened."
+            None => "Whether somebody chose the order: this draw uses no public randomness, so anyone who knew \
+             the secret could try out orders by adding entrants until the queue opened."
                 .into(),
         });
     };
     let Some(chain) = Chain::of(&plan.source) else {
         return CheckResult::NotChecked(format!(
-            "The randomness: compare it with what {:?} published as round {}, and see that this was after the line was due to open.",
+            "The randomness: compare it with what {:?} published as round {}, and check that this was \
+             after the queue was due to open.",
             plan.source, plan.round
         ));
     };
@@ -183,21 +184,21 @@ fn check_randomness(draw: &Draw) -> CheckResult {
             return CheckResult::Failed(format!("The randomness, {name}, was public before the list was closed."));
         }
         Some(opens_at) if published_at <= opens_at.0 => {
-            return CheckResult::Failed(format!("The randomness, {name}, was public before the line was due to open."));
+            return CheckResult::Failed(format!("The randomness, {name}, was public before the queue was due to open."));
         }
         None => {
-            return CheckResult::Failed(format!("The draw waits for {name}, and does not say when the line was due to open."));
+            return CheckResult::Failed(format!("The draw waits for {name}, and does not say when the queue was due to open."));
         }
         Some(_) => {}
     }
     match &draw.beacon {
         Some(beacon) => pass_or_fail(
             chain.check(plan.round, &beacon.0).is_ok(),
-            format!("The randomness is {name}, signed by drand, and nobody knew it before the line was due to open."),
+            format!("The randomness is {name}, signed by drand, and nobody knew it before the queue was due to open."),
             format!("The randomness is not {name}: drand has not signed it."),
         ),
         None if draw.secret.is_none() => {
-            CheckResult::Passed(format!("The draw waits for {name}, which nobody knows before the line is due to open."))
+            CheckResult::Passed(format!("The draw waits for {name}, which nobody knows before the queue is due to open."))
         }
         None => CheckResult::Failed(format!("The draw was to use {name}, and has used none.")),
     }

@@ -69,14 +69,14 @@ impl RotateArgs {
     pub(crate) async fn run(&self, gateway: &Gateway) -> Result<&'static str, GatewayError> {
         let (old, message) = match (self.lost, self.spare_nothing) {
             (false, _) => {
-                (OldKeys::Overlap, "The keys have turned. What the old ones have signed counts for 30 more days.")
+                (OldKeys::Overlap, "Keys rotated. Tokens signed with the old keys stay valid for 30 more days.")
             }
             (true, false) => (
                 OldKeys::Retire,
-                "The keys have turned. Within 5 seconds the old ones open only what guests have, and codes.\n\
-                 The lost gateway's certificate can read the new keys too: make sure that no node accepts it any more.",
+                "Keys rotated. Within 5 seconds the old keys will be valid only for guest tokens and codes.\n\
+                 The compromised gateway's certificate can read the new keys too: make sure that no node accepts it any more.",
             ),
-            (true, true) => (OldKeys::Drop, "The keys have turned. Within 5 seconds the old ones open nothing."),
+            (true, true) => (OldKeys::Drop, "Keys rotated. Within 5 seconds the old keys will be invalid."),
         };
         gateway.rotate_keys(old).await.map(|()| message)
     }
@@ -106,7 +106,8 @@ fn read_erasures(path: &Path) -> anyhow::Result<String> {
 pub(crate) fn store_pending_erasures(from: Option<&Path>, data: &Path) -> anyhow::Result<()> {
     let Some(from) = from else {
         eprintln!(
-            "warning: whoever was erased since this backup is back. Give --erasures, or run `ctl erasures --repeat` later."
+            "warning: personal data erased since this backup has been restored. \
+             Pass --erasures, or run `ctl erasures --repeat` later."
         );
         return Ok(());
     };
@@ -133,7 +134,7 @@ pub(crate) async fn run_maintenance(mut listens: SocketAddr, security: Security,
         let work = async {
             if let Ok(text) = std::fs::read_to_string(&path) {
                 let count = gateway.repeat_erasures(&text).await?;
-                tracing::info!(count, "the erasures since the backup are repeated");
+                tracing::info!(count, "replayed the erasures made since the backup");
                 // If removal fails, the erasures are just replayed again.
                 let _ = std::fs::remove_file(&path);
             }
@@ -141,11 +142,11 @@ pub(crate) async fn run_maintenance(mut listens: SocketAddr, security: Security,
         };
         match work.await {
             Ok(has_rotated) => {
-                has_rotated.then(|| tracing::info!("the keys of tokens have turned"));
+                has_rotated.then(|| tracing::info!("token keys rotated"));
                 is_first = false;
             }
             Err(error) if is_first || error.code == "version_mismatch" => {
-                tracing::debug!(%error, "the keys are looked at later")
+                tracing::debug!(%error, "token key check failed; will retry")
             }
             Err(error) => tracing::warn!(%error, "the age of the token keys cannot be checked"),
         }

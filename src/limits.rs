@@ -60,8 +60,8 @@ pub(crate) fn apply_limits(gateway: Gateway, args: &LimitArgs) -> anyhow::Result
     match named[..] {
         [] => {
             tracing::warn!(
-                "requests are not limited by address: name the proxies in front of this gateway with --trusted-proxies, or \
-                 say `none`"
+                "requests are not limited by address: set --trusted-proxies to the proxies in front of \
+                 this gateway, or to `none`"
             );
             Ok(gateway)
         }

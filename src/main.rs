@@ -124,8 +124,8 @@ fn start_logging(filter: &str, format: LogFormat) -> anyhow::Result<()> {
 /// Resolves on Ctrl-C or SIGTERM. These signals kill the process until this is called, so call it before reporting
 /// readiness.
 fn shutdown_signal() -> anyhow::Result<impl Future<Output = ()>> {
-    let mut interrupt = signal(SignalKind::interrupt()).context("signals cannot be received")?;
-    let mut terminate = signal(SignalKind::terminate()).context("signals cannot be received")?;
+    let mut interrupt = signal(SignalKind::interrupt()).context("cannot install the signal handler")?;
+    let mut terminate = signal(SignalKind::terminate()).context("cannot install the signal handler")?;
     Ok(async move {
         tokio::select! {
             _ = interrupt.recv() => {}

@@ -16,7 +16,7 @@ use tokio::net::TcpListener;
 use vestibule_raft::node::metrics::NodeMetrics;
 
 /// Why a node that was just started is not ready.
-const STARTING_REASON: &str = "the node opens its data: that takes a while where there is much of it";
+const STARTING_REASON: &str = "the node is loading its data, which can take a while";
 /// The maximum response size for `ctl health`, in bytes.
 const RESPONSE_LEN_MAX: usize = 64 << 10;
 
@@ -33,7 +33,7 @@ pub(crate) async fn serve(listener: TcpListener, metrics: MetricsHandle) {
 pub(crate) async fn serve_router(listener: TcpListener, router: Router) {
     let live = get(|| async { json(StatusCode::OK, &serde_json::json!({ "status": "live" })) });
     if let Err(error) = axum::serve(listener, router.route("/health/live", live)).await {
-        tracing::error!(%error, "the metrics are not served any more");
+        tracing::error!(%error, "metrics server failed");
     }
 }
 
@@ -80,8 +80,8 @@ pub(crate) async fn health(url: &str, timeout: Duration) -> anyhow::Result<ExitC
     };
     let (status, body) = tokio::time::timeout(timeout, asked)
         .await
-        .with_context(|| format!("{url} gave no answer in {timeout:?}"))?
-        .with_context(|| format!("{url} cannot be asked"))?;
+        .with_context(|| format!("{url} timed out after {timeout:?}"))?
+        .with_context(|| format!("request to {url} failed"))?;
     println!("{status} {body}");
     Ok(if status.is_success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }

@@ -48,7 +48,7 @@ pub(crate) async fn start(
         Ok(store) => store,
         Err(error) if error.is_damage() => quarantine_checkpoints(&data, id, &error)?,
         Err(error) => {
-            return Err(error).context("the checkpoints cannot be opened, and may be good: nothing is touched");
+            return Err(error).context("cannot open the checkpoints; they may be intact, so nothing was changed");
         }
     };
     let mut seams = NodeSeams {
@@ -80,7 +80,7 @@ pub(crate) async fn start(
     if let Some((segment, offset)) = node.recovery.trimmed {
         tracing::warn!(
             node = id,
-            "what may have been an unfinished write was cut off in segment {segment:016x} at byte {offset}"
+            "truncated a possibly incomplete write in segment {segment:016x} at byte {offset}"
         );
     }
     Ok(RunningNode { node, _data: data })
@@ -98,7 +98,7 @@ fn quarantine_checkpoints(
         node,
         error,
         aside = %aside.display(),
-        "the checkpoints are of no use, and were put aside; they will be made again from the log and from peers"
+        "damaged checkpoints were quarantined; rebuilding them from the log and from peers"
     );
     Ok(store)
 }
@@ -110,7 +110,7 @@ async fn watch_recovery(node: NodeId, aside: Aside, metrics: NodeMetrics) {
         let quarantined = match aside.list() {
             Ok(quarantined) if quarantined.is_empty() => return,
             Ok(quarantined) => quarantined,
-            Err(error) => return tracing::warn!(node, %error, "cannot see what was put aside"),
+            Err(error) => return tracing::warn!(node, %error, "cannot list quarantined checkpoints"),
         };
         tokio::time::sleep(RECOVERY_CHECK_INTERVAL).await;
         match metrics.missing() {
@@ -120,8 +120,8 @@ async fn watch_recovery(node: NodeId, aside: Aside, metrics: NodeMetrics) {
                     .await
                     .unwrap_or_else(|error| Err(error.into()))
                 {
-                    Ok(()) => tracing::info!(node, "everything is here again; what was put aside has been removed"),
-                    Err(error) => tracing::warn!(node, %error, "what was put aside cannot be removed"),
+                    Ok(()) => tracing::info!(node, "recovery complete; quarantined checkpoints removed"),
+                    Err(error) => tracing::warn!(node, %error, "cannot remove quarantined checkpoints"),
                 }
                 return;
             }
@@ -131,8 +131,8 @@ async fn watch_recovery(node: NodeId, aside: Aside, metrics: NodeMetrics) {
                     node,
                     missing,
                     copies = copies.join(", "),
-                    "not everything has come back from the log and from peers; if no peer has it, these checkpoints that were put aside are \
-                     the only copy"
+                    "recovery from the log and from peers is incomplete; if no peer has the data, \
+                     these quarantined checkpoints are the only copy"
                 );
             }
             Some(_) => {}
@@ -172,7 +172,7 @@ fn memory(args: &NodeArgs) -> ProcessMemory {
     {
         tracing::warn!(
             node = args.id,
-            "--memory-mib is {given}, and this container or machine has {available} MiB: the node counts on these"
+            "--memory-mib is {given}, but this container or machine has {available} MiB: using the lower limit"
         );
     }
     memory
@@ -216,7 +216,7 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
         data = %args.data.display(),
         segments = recovery.segments,
         records = recovery.records,
-        "the node has opened its data, and looks for the others"
+        "the node has opened its data and is connecting to peers"
     );
     tokio::select! {
         () = asked_to_stop => {}
@@ -227,7 +227,7 @@ pub(crate) async fn run(args: NodeArgs) -> anyhow::Result<ExitCode> {
             return Ok(ExitCode::FAILURE);
         }
     }
-    tracing::info!(node = args.id, "the node stops");
+    tracing::info!(node = args.id, "the node is shutting down");
     running.node.shutdown().await?;
     Ok(ExitCode::SUCCESS)
 }

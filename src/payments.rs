@@ -37,8 +37,8 @@ pub(crate) fn configure(gateway: Gateway, accounts: Accounts, args: &GatewayArgs
     }
     if args.accounts.payments.is_none() {
         tracing::warn!(
-            "there is no payment provider: orders that cost something are refused. --payments names accounts, and \
-             --sandbox-payments takes orders without money"
+            "there is no payment provider, so only free orders are accepted: configure accounts with \
+             --payments, or simulate payments with --sandbox-payments"
         );
     }
     Ok(gateway.with_accounts(accounts)?)

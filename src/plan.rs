@@ -16,7 +16,7 @@ pub(crate) fn run(command: PlanCommand) -> anyhow::Result<ExitCode> {
         PlanCommand::Check { file } => {
             let plan = plan::read(&read(&file)?, &[]);
             let plan::ReadPlan { map, warnings, .. } =
-                plan.map_err(|problems| anyhow::anyhow!("{} cannot be taken\n{problems}", file.display()))?;
+                plan.map_err(|problems| anyhow::anyhow!("{} is invalid\n{problems}", file.display()))?;
             if !warnings.is_empty() {
                 eprintln!("{warnings}");
             }
@@ -33,7 +33,7 @@ pub(crate) fn run(command: PlanCommand) -> anyhow::Result<ExitCode> {
             if !list.warnings.is_empty() {
                 eprintln!("{}", list.warnings);
             }
-            anyhow::ensure!(list.problems.is_empty(), "{} cannot be taken\n{}", file.display(), list.problems);
+            anyhow::ensure!(list.problems.is_empty(), "{} is invalid\n{}", file.display(), list.problems);
             for price in &list.prices {
                 let known = price.price.as_ref().map_or("several prices".to_owned(), ToString::to_string);
                 eprintln!("{}: {known}", price.category);

@@ -49,7 +49,7 @@ pub(crate) async fn run(args: &RecoverArgs) -> anyhow::Result<ExitCode> {
 async fn write(survivors: &[Survivor], draft: &Path, args: &RecoverArgs) -> anyhow::Result<()> {
     let cluster = survivors.first().context("name a directory with --data")?.cluster.clone();
     ensure!(survivors.iter().all(|survivor| survivor.cluster == cluster), "these nodes are of different clusters");
-    let directory = newest_replica(survivors, GroupId::DIRECTORY).await?.context("no node has the directory of the cluster")?;
+    let directory = newest_replica(survivors, GroupId::DIRECTORY).await?.context("no node has a replica of the metadata group")?;
     let (groups, nodes) = directory.cluster();
     drop(directory);
     for (node, address) in nodes {

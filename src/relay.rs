@@ -73,7 +73,7 @@ fn parse_origin(text: &str) -> Result<String, &'static str> {
         .ok()
         .filter(is_origin)
         .map(|_| text.to_owned())
-        .ok_or("it is no address such as https://tickets.example, without a path")
+        .ok_or("expected a URL without a path, such as https://tickets.example")
 }
 
 impl RelayFile {
@@ -153,7 +153,7 @@ fn router(running: Arc<RunningRelay>) -> Router {
     let get_metrics = async |State(running): State<Arc<RunningRelay>>| metrics::open_metrics(running.relay.metrics().await);
     let ready = async |State(running): State<Arc<RunningRelay>>| {
         metrics::readiness(
-            (!running.relay.is_ready().await).then_some("not every group keeps its events for this relay yet"),
+            (!running.relay.is_ready().await).then_some("the relay's sinks are not registered in every group yet"),
         )
     };
     Router::new().route("/metrics", get(get_metrics)).route("/health/ready", get(ready)).with_state(running)

@@ -140,7 +140,7 @@ pub(crate) async fn create_show(client: &Client, token: &Token, show: &Show<'_>)
     let made = client.create_showtime(token, &showtime, &client.new_key()).await.context("the showtime was refused")?;
     if show.sale.opens_at.is_none() {
         let order = client.order_queue(token, &made.showtime_id, QueueOrder::Open, &client.new_key()).await;
-        order.context("the line could not be opened")?;
+        order.context("the queue could not be opened")?;
     }
     Ok(OnSale { showtime_id: made.showtime_id.0, venue: map.name.clone(), seats: venue.seats })
 }

@@ -29,7 +29,7 @@ impl Security {
             (None, None, None) if args.insecure_plaintext => Ok(Self::Insecure),
             (None, None, None) => Ok(Self::Loopback),
             // The command line requires all or none of them.
-            _ => bail!("--tls-ca, --tls-cert and --tls-key belong together"),
+            _ => bail!("--tls-ca, --tls-cert and --tls-key must be given together"),
         }
     }
 
@@ -85,7 +85,7 @@ pub(crate) fn cluster(nodes: &Nodes) -> anyhow::Result<Arc<GrpcCluster>> {
     let security = Security::new(&nodes.security)?;
     if let Some(tls) = security.tls() {
         let is_known = [GATEWAY, OPERATOR].into_iter().any(|name| tls.is_named(name));
-        ensure!(is_known, "the certificate names neither {GATEWAY} nor {OPERATOR}: no node would answer");
+        ensure!(is_known, "the certificate names neither {GATEWAY} nor {OPERATOR}: nodes would reject it");
     }
     security.check_connect(&nodes.nodes)?;
     security.watch_certificates();
@@ -105,7 +105,7 @@ pub(crate) fn operator_cluster(
     let (tls_cert, tls_key) = (admin.admin_cert.clone(), admin.admin_key.clone());
     let operator = Security::new(&SecurityArgs { tls_cert, tls_key, ..nodes.security.clone() })?;
     let is_operator = operator.tls().is_some_and(|tls| tls.is_named(OPERATOR));
-    ensure!(is_operator, "{} does not name {OPERATOR}: nodes would take no change from it", certificate.display());
+    ensure!(is_operator, "{} does not name {OPERATOR}: nodes would reject changes made with it", certificate.display());
     operator.watch_certificates();
     Ok(Some(GrpcCluster::new(nodes.nodes.clone(), operator.connector())))
 }

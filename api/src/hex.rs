@@ -25,5 +25,5 @@ pub fn bytes_of_hex(text: &str) -> Option<Vec<u8>> {
 /// Deserialises a hex string field.
 pub fn from_hex<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<u8>, D::Error> {
     let text = String::deserialize(deserializer)?;
-    bytes_of_hex(&text).ok_or_else(|| de::Error::custom("bytes are given in hex, two digits each"))
+    bytes_of_hex(&text).ok_or_else(|| de::Error::custom("invalid hex: expected two hex digits per byte"))
 }

@@ -34,7 +34,7 @@ pub(crate) fn each_once<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
             let mut map = BTreeMap::new();
             while let Some(name) = members.next_key::<String>()? {
                 if map.contains_key(&name) {
-                    return Err(de::Error::custom(format!("{name:?} is there twice")));
+                    return Err(de::Error::custom(format!("duplicate key {name:?}")));
                 }
                 let value = members.next_value()?;
                 map.insert(name, value);

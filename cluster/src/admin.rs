@@ -51,7 +51,7 @@ type Report = Result<v1::StatusResponse, String>;
 #[derive(Debug, thiserror::Error)]
 pub enum AdminError {
     /// The directory refused the command.
-    #[error("the directory refuses: {0}")]
+    #[error("refused by the metadata group: {0}")]
     Refused(Refusal),
     /// The directory gave no answer. The command may still take effect; sending it again is safe.
     #[error(transparent)]
@@ -64,8 +64,8 @@ pub enum AdminError {
     NoSuchNode(NodeId),
     /// Too few nodes would be left.
     #[error(
-        "without node {node} there are {left} active nodes, fewer than the {REPLICAS} that a group is kept on; add a \
-         node first, or force it"
+        "without node {node} there are {left} active nodes, fewer than the {REPLICAS} replicas of each \
+         group; add a node first, or force it"
     )]
     TooFewNodes {
         /// The node to drain or remove.
@@ -248,16 +248,16 @@ impl Admin {
         let own = status.members.iter().find(is_itself).map(|member| member.address.as_str());
         if let Some(own) = own.filter(|own| *own != address) {
             return Err(AdminError::Failed(format!(
-                "node {node} is reached at {address}, and says itself that it is at {own}, which is what it would register: add \
-                 it as {own}, or start it with `--advertise {address}`"
+                "node {node} was reached at {address}, but advertises and would register {own}: add it as {own}, \
+                 or start it with `--advertise {address}`"
             )));
         }
         let level = self.level().await;
         let program_level = status.level_max.max(1);
         if program_level < level {
             return Err(AdminError::Failed(format!(
-                "the cluster follows level {level}, and the program of node {node} up to {program_level}: start a newer version \
-                 there"
+                "the cluster is at level {level}, but node {node} supports only up to {program_level}: start a \
+                 newer version there"
             )));
         }
         let ours = self.cluster.name(address).await.map_err(AdminError::Failed)?;
@@ -269,7 +269,7 @@ impl Admin {
             )));
         }
         let incarnation = u128::from_str_radix(&status.incarnation, 16)
-            .map_err(|_| AdminError::Failed(format!("{address} does not say which data it has")))?;
+            .map_err(|_| AdminError::Failed(format!("{address} did not report a valid data incarnation")))?;
         let (number, address) = (NodeNumber(node), address.to_owned());
         let ask = RegisterNode { node: number, expected_version: None, address, incarnation };
         self.propose_to_directory(DirectoryCommand::RegisterNode(ask)).await?;
@@ -342,7 +342,7 @@ impl Admin {
         let open = reports.iter().filter(|report| !report.disk_full).map(|report| report.node);
         let open: BTreeSet<NodeId> = open.filter(|node| active.contains(node)).collect();
         let DirectoryAnswer::Groups(formed) = self.query_directory(DirectoryQuery::Groups, TIMEOUT).await? else {
-            return Err(AdminError::Failed("the directory does not say which groups there are".to_owned()));
+            return Err(AdminError::Failed("the metadata group did not return the list of groups".to_owned()));
         };
         // A group is formed on the nodes that it was placed on first.
         let wanted = wanted.into_iter().filter(|(group, _)| group.0 as usize <= formed.len()).collect();
@@ -355,7 +355,7 @@ impl Admin {
             let ask = SetPlacement { group, voters: voters.clone(), expected_version };
             match self.propose_to_directory(DirectoryCommand::SetPlacement(ask)).await? {
                 Outcome::Stored { version } => changed.push(PlacementRecord { group, voters, version }),
-                other => return Err(AdminError::Failed(format!("an unexpected outcome: {other:?}"))),
+                other => return Err(AdminError::Failed(format!("unexpected outcome: {other:?}"))),
             }
         }
         Ok(Rebalanced { changed, left_out: active.difference(&open).copied().collect() })
@@ -388,20 +388,20 @@ impl Admin {
             (status.leader == report.node).then_some((status.term, address))
         });
         let Some((_, address)) = led.max() else {
-            return Err(AdminError::Failed(format!("{group} has no leader that answers")));
+            return Err(AdminError::Failed(format!("{group} has no leader that is reachable")));
         };
         self.cluster.hand_over(address, group, to, TIMEOUT).await.map_err(AdminError::Failed)
     }
 }
 
 fn not_upgraded() -> AdminError {
-    let why = "the cluster does not follow level 3 yet: upgrade all nodes and gateways first. `vestibule ctl status` names \
-               those that it waits for";
+    let why = "the cluster is not at level 3 yet: upgrade all nodes and gateways first. `vestibule ctl status` \
+     lists the outdated ones";
     AdminError::Failed(why.to_owned())
 }
 
 fn unexpected(answer: &DirectoryAnswer) -> AdminError {
-    AdminError::Failed(format!("an unexpected answer of the directory: {answer:?}"))
+    AdminError::Failed(format!("unexpected response from the metadata group: {answer:?}"))
 }
 
 #[cfg(test)]

@@ -106,7 +106,7 @@ pub enum Consistency {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ProposeError {
     /// Not applied: no leader was found before the timeout.
-    #[error("group {0} has no leader that answers")]
+    #[error("group {0} has no leader that is reachable")]
     NoLeader(GroupId),
     /// Not applied: the group's proposal queue is full.
     #[error("group {0} is overloaded")]
@@ -115,7 +115,7 @@ pub enum ProposeError {
     #[error("group {0} has no room left on its disk")]
     DiskFull(GroupId),
     /// The command may still take effect: retry with the same request id.
-    #[error("group {0} gave no answer in time; the command may take effect yet")]
+    #[error("group {0} gave no answer in time; the command may still take effect")]
     UnknownOutcome(GroupId),
     /// Not applied: the command exceeds the maximum log entry size.
     #[error("the request is too large: {0}")]

@@ -49,7 +49,7 @@ impl RowDigest {
             return Err(Status::data_loss(format!("{} of {count} rows arrived", self.count)));
         }
         if digest != Some(self.bytes().as_slice()) {
-            return Err(Status::data_loss(format!("the {count} rows that arrived are not those that were sent")));
+            return Err(Status::data_loss(format!("digest mismatch in the {count} received rows")));
         }
         Ok(())
     }

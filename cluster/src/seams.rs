@@ -82,7 +82,7 @@ pub struct TcpConnector;
 impl Connector for TcpConnector {
     fn channel(&self, address: &str) -> io::Result<Channel> {
         if !is_loopback(address) {
-            let reason = format!("{address} is not on this machine, and plain text may not leave it");
+            let reason = format!("{address} is not a loopback address, and plain text is allowed only on this machine");
             return Err(io::Error::new(io::ErrorKind::PermissionDenied, reason));
         }
         Ok(endpoint("http", address)?.connect_lazy())
@@ -114,12 +114,12 @@ pub fn check_address(address: &str) -> Result<(), String> {
         return Err(format!("{address:?} is not of the form host:port, with a port from 1 to 65535"));
     }
     if host.contains(['/', '@']) || host.contains(char::is_whitespace) || host.contains(':') && !host.starts_with('[') {
-        return Err(format!("{address:?} is not of the form host:port: {host:?} is no host"));
+        return Err(format!("{address:?} is not of the form host:port: invalid host {host:?}"));
     }
     let bare = host.strip_prefix('[').and_then(|host| host.strip_suffix(']')).unwrap_or(host);
     match bare.parse::<IpAddr>() {
         Ok(ip) if ip.is_unspecified() => {
-            Err(format!("{address:?} stands for all addresses of a machine: name one of them"))
+            Err(format!("{address:?} is a wildcard address: name one specific address"))
         }
         _ => Ok(()),
     }
@@ -175,9 +175,9 @@ mod tests {
             (":7101", "host:port"),
             ("node-1:0", "from 1"),
             ("node-1:65536", "to 65535"),
-            ("http://node-1:80", "no host"),
-            ("a b:1", "no host"),
-            ("::1:7101", "no host"),
+            ("http://node-1:80", "invalid host"),
+            ("a b:1", "invalid host"),
+            ("::1:7101", "invalid host"),
             ("0.0.0.0:7101", "name one"),
             ("[::]:7101", "name one"),
         ] {

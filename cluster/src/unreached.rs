@@ -73,10 +73,10 @@ impl Unreached {
             return Some(Self::AsksForCertificates);
         }
         if let Some((_, reason)) = text.split_once("invalid peer certificate: ") {
-            return Some(Self::Certificate(format!("this side does not accept the node's: {reason}")));
+            return Some(Self::Certificate(format!("this client rejected the node's certificate: {reason}")));
         }
         if let Some((_, alert)) = text.split_once("received fatal alert: ") {
-            return Some(Self::Certificate(format!("the node does not accept this side's: {alert}")));
+            return Some(Self::Certificate(format!("the node rejected this client's certificate: {alert}")));
         }
         (has("deadline has elapsed") || has("timed out")).then_some(Self::Silent)
     }
@@ -86,10 +86,10 @@ impl Unreached {
         match self {
             Self::Refused => "the connection is refused",
             Self::NoSuchHost => "there is no such host",
-            Self::NoWay => "there is no way there",
+            Self::NoWay => "no route to host",
             Self::Silent => "there is no answer",
-            Self::Closed => "the connection breaks",
-            Self::AsksForCertificates | Self::SpeaksPlainText | Self::Certificate(_) => "the certificates do not fit",
+            Self::Closed => "the connection was closed",
+            Self::AsksForCertificates | Self::SpeaksPlainText | Self::Certificate(_) => "the TLS settings do not match",
             Self::Other(_) => "the connection fails",
         }
     }
@@ -99,17 +99,17 @@ impl fmt::Display for Unreached {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Refused => out.write_str("the connection is refused: no node listens there"),
-            Self::NoSuchHost => out.write_str("there is no such host: its name cannot be looked up"),
-            Self::NoWay => out.write_str("the network knows no way there"),
-            Self::Silent => out.write_str("there is no answer in time"),
-            Self::Closed => out.write_str("the connection breaks before there is an answer"),
+            Self::NoSuchHost => out.write_str("there is no such host: DNS lookup failed"),
+            Self::NoWay => out.write_str("no route to host"),
+            Self::Silent => out.write_str("the request timed out"),
+            Self::Closed => out.write_str("the connection was closed before a response"),
             Self::AsksForCertificates => out
-                .write_str("it asks for certificates, and this side has none: give --tls-ca, --tls-cert and --tls-key"),
+                .write_str("the node requires TLS, but this client has no certificate: set --tls-ca, --tls-cert and --tls-key"),
             Self::SpeaksPlainText => out.write_str(
-                "it speaks plain text, and this side asks for certificates: start the nodes with theirs, or leave out \
-                 --tls-ca, --tls-cert and --tls-key here",
+                "the node uses plain text, but this client requires TLS: start the nodes with certificates, or \
+                 omit --tls-ca, --tls-cert and --tls-key here",
             ),
-            Self::Certificate(reason) => write!(out, "the certificates do not fit: {reason}"),
+            Self::Certificate(reason) => write!(out, "certificate verification failed: {reason}"),
             Self::Other(reason) => out.write_str(reason),
         }
     }
@@ -152,9 +152,9 @@ mod tests {
     #[test]
     fn library_error_texts_are_classified() {
         let of = |text: &str| Unreached::of_text(text).map(|reason| reason.to_string()).unwrap_or_default();
-        assert!(of("received corrupt message of type InvalidContentType").contains("speaks plain text"));
-        assert!(of("invalid peer certificate: Expired").ends_with("does not accept the node's: Expired"));
-        assert!(of("received fatal alert: CertificateExpired").ends_with("this side's: CertificateExpired"));
+        assert!(of("received corrupt message of type InvalidContentType").contains("uses plain text"));
+        assert!(of("invalid peer certificate: Expired").ends_with("rejected the node's certificate: Expired"));
+        assert!(of("received fatal alert: CertificateExpired").ends_with("this client's certificate: CertificateExpired"));
         assert_eq!(of("something else"), "");
         let refused = Status::permission_denied("the caller's certificate does not name node-1.vestibule");
         assert_eq!(Unreached::of(&refused).to_string(), refused.message());

@@ -70,7 +70,7 @@ impl Calls {
         let is_step =
             self.step.0 >= MINUTE && self.step.0.is_multiple_of(MINUTE) && (self.step.0 / MINUTE).is_power_of_two();
         let is_known = all.is_some_and(|all| all <= called) && late.is_some_and(|late| Some(late) <= all);
-        if fits && is_step && is_known { Ok(()) } else { Err("the record of calls does not match the line".into()) }
+        if fits && is_step && is_known { Ok(()) } else { Err("the call history does not match the queue".into()) }
     }
 }
 

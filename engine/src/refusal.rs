@@ -149,7 +149,7 @@ pub enum Refusal {
         seats: Vec<SeatId>,
     },
     /// The selection would leave these single seats isolated.
-    #[error("the pick would leave {} free seats alone", .seats.len())]
+    #[error("the selection would leave {} single seats isolated", .seats.len())]
     LeavesOrphan {
         /// In order of seat id.
         seats: Vec<SeatId>,

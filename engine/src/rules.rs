@@ -19,7 +19,8 @@ pub fn check_not_outdated(level: Level) -> Result<(), String> {
         return Ok(());
     }
     Err(format!(
-        "follows level {level}, and this program none below {LEVEL_MIN}: upgrade to a version that knows both first"
+        "follows level {level}, but this binary supports only level {LEVEL_MIN} and above: \
+         first upgrade to a version that supports both"
     ))
 }
 

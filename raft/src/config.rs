@@ -93,7 +93,7 @@ impl NodeOptions {
     pub fn check(&self) -> Result<(), StartError> {
         match &self.zone {
             Some(zone) if !is_name(zone) || zone.len() > ZONE_LEN_MAX => Err(StartError::Config(format!(
-                "the zone {zone:?} is not made of 1 to {ZONE_LEN_MAX} letters, digits, '-', '_' and '.'"
+                "invalid zone {zone:?}: expected 1 to {ZONE_LEN_MAX} letters, digits, '-', '_' or '.'"
             ))),
             _ => Ok(()),
         }
@@ -168,7 +168,7 @@ impl NodeConfig {
         let bad = |reason: String| Err(StartError::Config(reason));
         if !is_name(&self.cluster) {
             return bad(format!(
-                "the cluster's name {:?} is not made of letters, digits, '-', '_' and '.'",
+                "invalid cluster name {:?}: expected letters, digits, '-', '_' or '.'",
                 self.cluster
             ));
         }
@@ -179,24 +179,24 @@ impl NodeConfig {
             return bad(format!("node {} is not among the peers", self.id));
         }
         check_address(&self.address).map_err(|reason| {
-            StartError::Config(format!("the address that others are to reach node {} at: {reason}", self.id))
+            StartError::Config(format!("invalid advertised address of node {}: {reason}", self.id))
         })?;
         for address in self.peers.values().chain(&self.join) {
-            check_address(address).map_err(|reason| StartError::Config(format!("the address of a peer: {reason}")))?;
+            check_address(address).map_err(|reason| StartError::Config(format!("invalid peer address: {reason}")))?;
         }
         let names = [tls::NODE.to_owned(), tls::node_name(self.id)];
         if let Some(missing) = names.iter().find(|name| self.tls.as_ref().is_some_and(|tls| !tls.is_named(name))) {
             return bad(format!("the certificate of node {} does not name {missing}", self.id));
         }
         if self.groups == 0 || self.groups > GROUPS_MAX {
-            return bad(format!("{} groups: from 1 to {GROUPS_MAX} are possible", self.groups));
+            return bad(format!("invalid number of groups {}: expected 1 to {GROUPS_MAX}", self.groups));
         }
         let Bounds { len_max, bytes_max, batch_len_max, .. } = self.proposals;
         if len_max == 0 || batch_len_max == 0 || bytes_max < self.wal.entry_len_max() {
             let entry_len_max = self.wal.entry_len_max();
             return bad(format!(
-                "a command of {entry_len_max} bytes, which the log takes, would never get into a queue of {len_max} \
-                 commands and {bytes_max} bytes, or out of it {batch_len_max} at a time"
+                "the log accepts commands of {entry_len_max} bytes, which cannot pass a proposal queue limited to \
+                 {len_max} commands, {bytes_max} bytes and batches of {batch_len_max}"
             ));
         }
         Ok(())
@@ -260,7 +260,7 @@ pub enum StartError {
     #[error("{0}")]
     Checkpoint(#[source] io::Error),
     /// Its checkpoints cannot be read now. They may be intact and the only copy, so they must not be quarantined.
-    #[error("the checkpoints cannot be read, and may be good: {0}")]
+    #[error("the checkpoints cannot be read, but may be intact: {0}")]
     CheckpointUnread(#[source] io::Error),
     /// Its checkpoints belong to another node, so they must not be deleted.
     #[error(transparent)]

@@ -49,10 +49,10 @@ impl Metrics {
     /// Renders the metrics as OpenMetrics. `sinks` come from all groups that responded.
     pub(crate) fn render(&self, sinks: &[SinkView], now: Timestamp, leases: u32, silent: usize) -> String {
         let mut registry = Registry::with_prefix("vestibule_relay");
-        registry.register("delivered", "Deliveries that have arrived", self.delivered.clone());
-        registry.register("failures", "Tries that have failed", self.failures.clone());
-        registry.register("parked", "Deliveries that were parked", self.parked.clone());
-        registry.register("dropped", "Webhooks that there was no room to park", self.dropped.clone());
+        registry.register("delivered", "Successful deliveries", self.delivered.clone());
+        registry.register("failures", "Failed delivery attempts", self.failures.clone());
+        registry.register("parked", "Deliveries moved to the dead-letter queue", self.parked.clone());
+        registry.register("dropped", "Webhooks dropped because the dead-letter queue was full", self.dropped.clone());
         let mut sums: BTreeMap<&str, [u64; 3]> = BTreeMap::new();
         for view in sinks {
             let [delay, parked, given_up] = sums.entry(&view.sink).or_default();
@@ -60,9 +60,9 @@ impl Metrics {
             (*parked, *given_up) = (*parked + view.parked, *given_up + view.given_up);
         }
         let gauges = [
-            ("delay_seconds", "The age of the oldest event that is neither delivered nor parked"),
-            ("dead_letters", "Deliveries that are parked now"),
-            ("given_up", "Those of them that are not tried again by themselves"),
+            ("delay_seconds", "Age of the oldest event that is neither delivered nor dead-lettered"),
+            ("dead_letters", "Deliveries currently in the dead-letter queue"),
+            ("given_up", "Dead-lettered deliveries that are no longer retried automatically"),
         ];
         for (index, (name, help)) in gauges.into_iter().enumerate() {
             let gauges = BySink::<Gauge>::default();
@@ -72,8 +72,8 @@ impl Metrics {
             registry.register(name, help, gauges);
         }
         for (name, help, value) in [
-            ("leases", "Sinks of groups that this relay serves now", i64::from(leases)),
-            ("groups_silent", "Groups that gave no answer for these figures", silent as i64),
+            ("leases", "Sink leases currently held by this relay", i64::from(leases)),
+            ("groups_silent", "Groups that did not respond during this scrape", silent as i64),
         ] {
             let gauge = Gauge::<i64>::default();
             gauge.set(value);

@@ -56,7 +56,7 @@ fn parse_seconds(place: &str, given: Option<u32>, usual: Duration) -> Result<Dur
     match given {
         None => Ok(usual),
         Some(seconds @ 1..=3_600) => Ok(Duration::from_secs(seconds.into())),
-        Some(_) => Err(invalid_setting(place)("it is not between 1 and 3600")),
+        Some(_) => Err(invalid_setting(place)("must be between 1 and 3600")),
     }
 }
 
@@ -106,12 +106,12 @@ impl Settings {
         }
         let type_prefix = self.event_type_prefix.unwrap_or_else(|| reversed_host(&composer.url("/")));
         if self.brokers.len() > BROKERS_MAX {
-            return Err(invalid_setting("[brokers]")(format!("there are more than {BROKERS_MAX}")));
+            return Err(invalid_setting("[brokers]")(format!("at most {BROKERS_MAX} brokers are allowed")));
         }
         for (name, settings) in &self.brokers {
             let place = format!("[brokers.{name}]");
             if !(1..=40).contains(&name.len()) || !name.bytes().all(|it| it.is_ascii_alphanumeric() || it == b'-') {
-                return Err(invalid_setting(&place)("a name has 1 to 40 letters, digits and hyphens"));
+                return Err(invalid_setting(&place)("the name must be 1 to 40 letters, digits and hyphens"));
             }
             let (sink, broker) = (format!("broker:{name}"), Broker::new(settings).map_err(invalid_setting(&place))?);
             deliverers.push(Arc::new(BrokerDeliverer {

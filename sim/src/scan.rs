@@ -90,6 +90,6 @@ mod tests {
     #[tokio::test]
     async fn a_log_that_begins_behind_the_checkpoint_is_damage() {
         let found = damage(&disk(Some(5)).await).await;
-        assert_eq!(found, ["the checkpoint ends before entry 0, and the log begins behind entry 5"]);
+        assert_eq!(found, ["the checkpoint ends before entry 0, but the log begins after entry 5"]);
     }
 }

@@ -67,7 +67,7 @@ fn seats_are_blocked_by_dragging_or_typing() {
     office.see("a[href='/organiser/orders']");
     office.open(&format!("{path}/seats"));
     office.see(".map canvas");
-    axe::check(&office, "seats kept back");
+    axe::check(&office, "blocked seats");
     office.run("document.querySelector('.map').scrollIntoView()");
     let [left, top, width, height] = ["left", "top", "width", "height"].map(|side| {
         let side = office.run(&format!("return document.querySelector('.map canvas').getBoundingClientRect().{side}"));

@@ -45,7 +45,7 @@ fn organiser_creates_a_sale_from_a_plan_and_pauses_its_queue() {
         window.write(&format!("[name=price-{group}]"), price);
     }
     // The sum is updated while prices are typed.
-    eventually("a full house has its sum", || window.text("[data-total]").filter(|sum| sum.contains("73,440")));
+    eventually("the sell-out total is shown", || window.text("[data-total]").filter(|sum| sum.contains("73,440")));
     go_on(&window, "prices", "#currency");
     window.press("[name=method][value=fifo]");
     go_on(&window, "schedule", "#opens");

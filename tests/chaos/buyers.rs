@@ -43,7 +43,7 @@ impl SharedState {
     async fn serve<T, F: Future<Output = Result<T, Error>>>(&self, step: &str, call: impl FnMut() -> F) -> T {
         let asked = Instant::now();
         let answer = retry_until_answered(step, call).await;
-        let waited = u64::try_from(asked.elapsed().as_millis()).expect("patience is short");
+        let waited = u64::try_from(asked.elapsed().as_millis()).expect("the timeout is short");
         self.longest_wait_millis.fetch_max(waited, Ordering::SeqCst);
         self.acknowledged.fetch_add(1, Ordering::SeqCst);
         answer

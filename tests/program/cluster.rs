@@ -65,7 +65,7 @@ fn long_corruption_is_reported_and_checkpoints_are_rebuilt() {
     std::fs::rename(&checkpoint, &elsewhere).expect("it can be renamed");
     std::fs::write(&checkpoint, "not a directory").expect("it can be written");
     let says = cluster.start_expecting_failure(2);
-    assert!(says.contains("may be good: nothing is touched"), "{says}");
+    assert!(says.contains("may be intact, so nothing was changed"), "{says}");
     assert!(!aside.exists() && checkpoint.is_file(), "nothing is touched");
     std::fs::remove_file(&checkpoint).expect("it can be removed");
     std::fs::rename(&elsewhere, &checkpoint).expect("it can be renamed");

@@ -47,7 +47,7 @@ fn quorum_loss_is_reported_everywhere() {
     let mut cluster = Cluster::start_logging(3, LOG);
     cluster.token();
     cluster.targets();
-    wait_for_log(&cluster, 1, "INFO", &["the node is up: it hears 2 of 2 other nodes, and", "groups here have a leader"]);
+    wait_for_log(&cluster, 1, "INFO", &["the node is up: it reaches 2 of 2 other nodes, and", "groups here have a leader"]);
     eventually("all is ready", || {
         let all = (1..=3).map(|id| cluster.metrics_address(id)).chain([cluster.http_address()]);
         all.map(readiness).all(|ready| ready.is_ok()).then_some(())
@@ -55,10 +55,10 @@ fn quorum_loss_is_reported_everywhere() {
 
     cluster.kill_node(2);
     let (second, third) = (cluster.node_address(2), cluster.node_address(3));
-    wait_for_log(&cluster, 1, "WARN", &["node 2", &second, "is lost: the connection is refused"]);
+    wait_for_log(&cluster, 1, "WARN", &["node 2", &second, "is unreachable: the connection is refused"]);
     cluster.kill_node(3);
-    wait_for_log(&cluster, 1, "WARN", &["node 3", &third, "is lost"]);
-    wait_for_log(&cluster, 1, "ERROR", &["a majority of the nodes is gone: 1 of 3"]);
+    wait_for_log(&cluster, 1, "WARN", &["node 3", &third, "is unreachable"]);
+    wait_for_log(&cluster, 1, "ERROR", &["quorum lost: 1 of 3"]);
 
     // `ctl status`, metrics and health checks all report that no group has a leader.
     let output = cluster.ctl(&["status"]).output().expect("the binary runs");
@@ -78,13 +78,13 @@ fn quorum_loss_is_reported_everywhere() {
     let reason = readiness(cluster.metrics_address(1)).expect_err("nobody leads");
     assert!(reason.contains("5 of 5 groups here have no leader") && reason.contains(&second), "{reason}");
     let reason = readiness(cluster.http_address()).expect_err("nobody leads");
-    assert!(reason.contains("not ready: the directory gave no answer in 800 ms"), "{reason}");
+    assert!(reason.contains("not ready: the metadata group did not respond within 800 ms"), "{reason}");
 
     cluster.start_node(2);
-    wait_for_log(&cluster, 1, "WARN", &["node 2", &second, "is there again"]);
-    wait_for_log(&cluster, 1, "WARN", &["a majority of the nodes is there again: 2 of 3"]);
+    wait_for_log(&cluster, 1, "WARN", &["node 2", &second, "is reachable again"]);
+    wait_for_log(&cluster, 1, "WARN", &["quorum restored: 2 of 3"]);
     // Each message was logged only once.
-    for (level, part) in [("WARN", "node 2 at"), ("WARN", "node 3 at"), ("ERROR", "a majority")] {
+    for (level, part) in [("WARN", "node 2 at"), ("WARN", "node 3 at"), ("ERROR", "quorum")] {
         assert!(count(&cluster, 1, level, &[part]) <= 2, "{part}: {:?}", says(&cluster, 1));
     }
     assert_eq!(count(&cluster, 1, "INFO", &["the node is up"]), 1);
@@ -143,11 +143,11 @@ fn ctl_reports_missing_or_unexpected_certificates() {
         let bare = vestibule(&["ctl", "status", "--nodes", &secured.node_list()]).output().expect("the binary runs");
         let says = text(&bare);
         assert!(!bare.status.success(), "{says}");
-        (says.contains("it asks for certificates") && says.contains("--tls-ca")).then_some(())
+        (says.contains("the node requires TLS") && says.contains("--tls-ca")).then_some(())
     });
     eventually("another says so too", || {
         let says = refusal(&["ctl", "token", "--nodes", &secured.node_list()]);
-        says.contains("it asks for certificates").then_some(())
+        says.contains("the node requires TLS").then_some(())
     });
 
     let mut args = vec!["ctl".to_owned(), "status".to_owned(), "--nodes".to_owned(), plain.node_list()];
@@ -155,7 +155,7 @@ fn ctl_reports_missing_or_unexpected_certificates() {
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     let dressed = vestibule(&args).output().expect("the binary runs");
     let says = text(&dressed);
-    assert!(!dressed.status.success() && says.contains("it speaks plain text"), "{says}");
+    assert!(!dressed.status.success() && says.contains("the node uses plain text"), "{says}");
 }
 
 #[test]

@@ -40,7 +40,7 @@ fn sales_continue_while_a_node_is_low_on_memory() {
     assert!(metrics.contains("\nvestibule_node_memory_short 1\n"), "{metrics}");
     let log = std::fs::read_to_string(cluster.node_log(3)).expect("its log");
     let told: Vec<&str> = log.lines().filter(|line| line.contains("of 20 MiB of memory")).collect();
-    assert!(told.len() == 1 && told[0].contains("what is on sale sells on"), "{told:?}");
+    assert!(told.len() == 1 && told[0].contains("running sales continue"), "{told:?}");
 
     // An organiser gets an immediate refusal with the reason.
     let refused = eventually("something new is refused", || {

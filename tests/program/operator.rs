@@ -119,7 +119,7 @@ fn long_leadership_transfers_to_the_requested_node() {
         assert_eq!(granted(transferred.expect("the binary runs"))["leader"], to);
         assert_eq!(cluster.leader(group), to);
     }
-    for (group, to, why) in [(name.as_str(), "9", "no voter"), (&format!("g{}", GROUPS + 1), "1", "no leader")] {
+    for (group, to, why) in [(name.as_str(), "9", "not a voter"), (&format!("g{}", GROUPS + 1), "1", "no leader")] {
         let says = refused(cluster.ctl(&["transfer", group, to, "--json"]).output().expect("the binary runs"));
         assert!(says.contains(why), "{group} to {to}: {says}");
     }

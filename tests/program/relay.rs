@@ -82,7 +82,7 @@ fn bounces_appear_on_their_orders_unless_forged() {
     assert_eq!(bounces(&arrived.0), json!([]));
     let page = page(&arrived.0);
     assert!(page.contains(arrived.1) && !page.contains("did not arrive"), "{page}");
-    assert_eq!(relay.figure("dead_letters{sink=\"mail\"}"), 0, "only the box office can mend a bounce");
+    assert_eq!(relay.figure("dead_letters{sink=\"mail\"}"), 0, "only the box office can fix a bounce");
 }
 
 #[test]

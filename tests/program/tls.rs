@@ -306,8 +306,8 @@ fn unusable_certificates_are_reported_at_startup() {
         ("node-3.pem", "node-3.key", "does not name node-1.vestibule"),
         ("gateway.pem", "gateway.key", "does not name node.vestibule"),
         ("node-1.pem", "node-2.key", "the certificate and its key cannot be used"),
-        ("expired.pem", "expired.key", "not one that others would accept"),
-        ("foreign.pem", "foreign.key", "not one that others would accept"),
+        ("expired.pem", "expired.key", "would be rejected by peers"),
+        ("foreign.pem", "foreign.key", "would be rejected by peers"),
         ("node-1.key", "node-1.key", "holds no certificate"),
         ("nowhere.pem", "node-1.key", "cannot read"),
     ] {
@@ -439,13 +439,13 @@ async fn long_expired_certificate_is_reported_and_renewed_without_a_restart() {
     assert!(refused.message().contains(&says), "{refused:?}");
     let status = cluster.ctl(&["status"]).output().expect("the binary runs");
     assert!(String::from_utf8_lossy(&status.stdout).contains(&says), "{status:?}");
-    assert_eq!(logged(2, "a caller is turned away")["fields"]["whose"], node_name(1));
-    logged(2, "a node is not connected to: its certificate has expired");
+    assert_eq!(logged(2, "client rejected")["fields"]["whose"], node_name(1));
+    logged(2, "cannot connect to a node: its certificate has expired");
     clean_report(cluster.start_rush(&showtime, "60", &["--seed", "37"]).finish());
 
     // Replacing only the key has no effect.
     write("key", &Pair::read(&directory, "node-2").key);
-    logged(1, "those that were read before stay");
+    logged(1, "keeping the previous ones");
     write("key", &short.key);
 
     let renew: Vec<&str> = renew.split(' ').skip(1).collect();

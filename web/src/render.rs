@@ -30,7 +30,7 @@ pub const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self'
 
 /// A page could not be rendered. This is always a bug, never caused by the visitor.
 #[derive(Debug, Clone, thiserror::Error)]
-#[error("a page could not be made: {0}")]
+#[error("failed to render page: {0}")]
 pub struct RenderError(String);
 
 /// Renders a view as a complete HTML page.
@@ -221,7 +221,7 @@ fn environment(language: Language) -> Result<Environment<'static>, RenderError> 
     about::add_functions(&mut pages, &texts);
     for path in Files::iter() {
         let source = Files::get(&path).and_then(|file| String::from_utf8(file.data.into_owned()).ok());
-        let source = source.ok_or_else(|| RenderError(format!("{path} is no text")))?;
+        let source = source.ok_or_else(|| RenderError(format!("{path} is not valid UTF-8")))?;
         pages.add_template_owned(path.into_owned(), source).map_err(RenderError::new)?;
     }
     Ok(pages)

@@ -40,7 +40,7 @@ impl Texts {
         }));
         let mut ids = Vec::new();
         for path in Files::iter().filter(|path| path.starts_with(&format!("{}/", language.code()))) {
-            let source = read(&path).ok_or_else(|| TextError::new(&path, "is no text"))?;
+            let source = read(&path).ok_or_else(|| TextError::new(&path, "not valid UTF-8"))?;
             let resource =
                 FluentResource::try_new(source).map_err(|(_, errors)| TextError::new(&path, &format!("{errors:?}")))?;
             ids.extend(resource.entries().filter_map(|entry| match entry {
@@ -78,7 +78,7 @@ impl Texts {
     }
 
     fn format(&self, id: &str, args: Option<&FluentArgs<'_>>) -> Result<String, TextError> {
-        let message = self.bundle.get_message(id).ok_or_else(|| TextError::new(id, "there is none"))?;
+        let message = self.bundle.get_message(id).ok_or_else(|| TextError::new(id, "no such message"))?;
         let pattern = message.value().ok_or_else(|| TextError::new(id, "has no value"))?;
         let (mut text, mut errors) = (String::new(), Vec::new());
         let written = self.bundle.write_pattern(&mut text, pattern, args, &mut errors);

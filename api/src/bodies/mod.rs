@@ -2,7 +2,7 @@
 //!
 //! The doc comment of a type or field is its description in the OpenAPI document.
 
-#![allow(missing_docs, reason = "a member whose name says it all has no description in the document")]
+#![allow(missing_docs, reason = "self-explanatory fields need no OpenAPI description")]
 
 pub mod about;
 pub mod accounts;

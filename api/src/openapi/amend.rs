@@ -9,78 +9,81 @@ use crate::code::Code;
 use serde_json::{Value, json};
 
 pub(super) const GROUPS: &[Group] = &[
-    Group { name: "Corrections", about: "Move a showtime, change its prices, or call it off.", calls: corrections },
-    Group { name: "About a show", about: "Its picture and facts, the way there, and who sells.", calls: about },
+    Group { name: "Corrections", about: "Reschedule, reprice or cancel a showtime.", calls: corrections },
+    Group { name: "About a show", about: "An event's picture, facts, venues and seller.", calls: about },
     Group { name: "Links to tickets", about: "Open the tickets of an order in any browser.", calls: links },
 ];
 
 fn corrections() -> Vec<Call> {
     vec![
-        call("moveShowtime", "POST /showtimes/{showtime}/move", "Gives a showtime another start.")
-            .about("Tickets stay valid. The end of a running sale keeps its distance to the start. Sales that this one has replaced move along.")
+        call("moveShowtime", "POST /showtimes/{showtime}/move", "Reschedules a showtime.")
+            .about("Tickets stay valid. The closing time of a running sale shifts by the same amount. \
+             Showtimes that this one replaced are rescheduled too.")
             .takes_idempotency_key()
             .takes::<MoveInput>(json!({"startsAt": "2027-04-10T18:30:00Z", "reason": "The singer is ill."}))
-            .returns::<ShowtimeBody>(200, "The showtime as it is now")
+            .returns::<ShowtimeBody>(200, "The updated showtime")
             .errors(&[Code::OutOfBounds, Code::VenueTaken, Code::ShowtimeCanceled, Code::Replaced, Code::InUse]),
         call("changePrices", "PATCH /showtimes/{showtime}/prices", "Changes prices, up to 100 times.")
-            .about("Holds and orders that exist keep their prices, and are refunded at those.")
+            .about("Existing holds and orders keep their original prices, also for refunds.")
             .takes_idempotency_key()
             .takes::<PricesInput>(json!({"prices": {"Stalls": {"amount": 4500, "currency": "EUR"}}}))
-            .returns::<ShowtimeBody>(200, "The showtime as it is now")
+            .returns::<ShowtimeBody>(200, "The updated showtime")
             .errors(&[Code::OutOfBounds, Code::NoSuchCategory, Code::ShowtimeCanceled, Code::AtCapacity]),
-        call("cancelShowtime", "POST /showtimes/{showtime}/cancel", "Calls a showtime off, for good.")
-            .about("The sale ends, unpaid orders are cancelled, and all others are refunded. That goes on by itself, whatever crashes.")
+        call("cancelShowtime", "POST /showtimes/{showtime}/cancel", "Cancels a showtime permanently.")
+            .about("The sale ends, unpaid orders are cancelled, and all others are refunded. \
+             Refunds run in the background and survive crashes.")
             .takes_idempotency_key()
             .takes::<CancelInput>(json!({"reason": "A storm is coming."}))
-            .returns::<RepaymentBody>(202, "How far the refunds are")
+            .returns::<RepaymentBody>(202, "The refund progress")
             .errors(&[Code::OutOfBounds]),
-        call("getRepayment", "GET /showtimes/{showtime}/repayment", "Tells how far buyers have got their money back.")
-            .returns::<RepaymentBody>(200, "How far the refunds are"),
+        call("getRepayment", "GET /showtimes/{showtime}/repayment", "Returns a showtime's refund progress.")
+            .returns::<RepaymentBody>(200, "The refund progress"),
     ]
 }
 
 fn about() -> Vec<Call> {
     vec![
-        call("getAbout", "GET /events/{event}/about", "Tells what buyers are told of an event.")
-            .about("It may be ten seconds old.")
+        call("getAbout", "GET /events/{event}/about", "Returns the public information about an event.")
+            .about("Cached for up to ten seconds.")
             .returns::<AboutBody<'_>>(200, "Facts, picture, venues and seller"),
-        call("setFacts", "POST /events/{event}/facts", "Sets length, interval, doors and age.")
+        call("setFacts", "POST /events/{event}/facts", "Sets running time, interval, door time and minimum age.")
             .takes_idempotency_key()
             .takes::<FactsInput>(json!({"lengthMinutes": 165, "intervalMinutes": 20, "ageMin": 12}))
-            .returns_empty(204, "They are set")
+            .returns_empty(204, "Updated")
             .errors(&[Code::OutOfBounds]),
-        call("setPicture", "POST /events/{event}/picture", "Gives an event a picture, in place of its last one.")
+        call("setPicture", "POST /events/{event}/picture", "Uploads or replaces an event's picture.")
             .about(
-                "The file itself is the body: JPEG, PNG or WebP, of at most 5 MiB and 25 megapixels. It is written anew, in two \
-                 small sizes. An organisation has room for 16 MiB of those, which is more than 100 pictures.",
+                "Send the file as the raw body: JPEG, PNG or WebP, at most 5 MiB and 25 megapixels. \
+                 The image is re-encoded in two small sizes. Each organisation has a quota of 16 MiB, \
+                 enough for more than 100 pictures.",
             )
             .takes_idempotency_key()
             .takes_as("application/octet-stream", file, Value::Null)
-            .returns_empty(204, "It is stored")
+            .returns_empty(204, "Stored")
             .errors(&[Code::NoPicture, Code::AtCapacity, Code::NoGroups]),
-        call("removePicture", "DELETE /events/{event}/picture", "Takes the picture of an event away.")
+        call("removePicture", "DELETE /events/{event}/picture", "Deletes an event's picture.")
             .takes_idempotency_key()
-            .returns_empty(204, "It is gone")
+            .returns_empty(204, "Deleted")
             .errors(&[Code::NoGroups]),
         call("changeVenue", "PATCH /venues/{venue}", "Changes the name, the time zone or the address of a venue.")
             .takes_idempotency_key()
             .takes::<VenuePatch>(json!({"address": "12 Market Street"}))
-            .returns_empty(204, "It is changed")
+            .returns_empty(204, "Updated")
             .errors(&[Code::OutOfBounds, Code::UnknownTimeZone]),
-        call("changeSeller", "PATCH /seller", "Changes how buyers reach your organisation, and its terms.")
+        call("changeSeller", "PATCH /seller", "Updates your organisation's contact details and terms.")
             .takes_idempotency_key()
             .takes::<SellerInput>(json!({"email": "tickets@theatre.example", "termsUrl": "https://theatre.example/terms"}))
-            .returns_empty(204, "It is changed")
+            .returns_empty(204, "Updated")
             .errors(&[Code::OutOfBounds, Code::SignInAgain]),
     ]
 }
 
 fn links() -> Vec<Call> {
     vec![
-        call("getShortLink", "GET /orders/{order}/short-link", "Gives the short link to the tickets of an order.")
+        call("getShortLink", "GET /orders/{order}/short-link", "Returns the short link to an order's tickets.")
             .returns::<ShortLinkBody>(200, "The link"),
-        call("renewShortLink", "POST /orders/{order}/short-link", "Replaces that link, up to 31 times.")
-            .about("The old one opens nothing any more. The codes of the passes stay as they are.")
+        call("renewShortLink", "POST /orders/{order}/short-link", "Replaces an order's short link, up to 31 times.")
+            .about("The old link stops working. Pass codes are unchanged.")
             .takes_idempotency_key()
             .returns::<ShortLinkBody>(200, "The new link")
             .errors(&[Code::AtCapacity]),

@@ -21,15 +21,15 @@ use utoipa::openapi::schema::OneOfBuilder;
 use utoipa::openapi::{RefOr, Schema};
 
 pub(super) const GROUPS: &[Group] = &[
-    Group { name: "What is on", about: "Events, showtimes and their seats, for everybody.", calls: catalogue },
+    Group { name: "What is on", about: "The public catalogue: events, showtimes and seats.", calls: catalogue },
     Group {
         name: "The line",
-        about: "Join the line of a showtime, wait until your ticket is called, and claim it. A sale with the method \
-                `passthrough` has no line.",
+        about: "Join a showtime's queue, wait until your queue ticket is called, and claim it. \
+         A sale with the method `passthrough` has no queue.",
         calls: queue,
     },
-    Group { name: "Holds", about: "Keep seats for a buyer until they are paid.", calls: holds },
-    Group { name: "Orders", about: "Order what is held, pay, and get the passes.", calls: orders },
+    Group { name: "Holds", about: "Reserve seats for a buyer until payment.", calls: holds },
+    Group { name: "Orders", about: "Order held seats, pay, and get the passes.", calls: orders },
 ];
 
 const STREAM_TOKEN_DESCRIPTION: &str = "The buyer's token, for clients that cannot send `Authorization`. The buyer counts as present while the stream is open. \
@@ -39,37 +39,37 @@ fn catalogue() -> Vec<Call> {
     vec![
         call("listEvents", "GET /events", "Lists the events of the catalogue.")
             .about(
-                "An `Age` header tells how many seconds ago the gateway last heard of changes, if that is more than one.",
+                "If the gateway's cache is more than one second old, the `Age` header gives its age.",
             )
             .query("q", text(), "Words in the title, description, city, performers or venue. More than 1,000 bytes match nothing.")
-.query("order", super::call::one_of(&["made", "next"]), "`next`: the next show first. Default `made`.")
+.query("order", super::call::one_of(&["made", "next"]), "`next` sorts by next showtime. Default `made`.")
             .query("city", text(), "Only events in this city.")
             .query("category", text(), "Only events of this category.")
-            .query("from", text(), "Only events with a showtime from this time on. A day, `2027-03-13`, is the venue's.")
+            .query("from", text(), "Only events with a showtime from this time or venue-local date (`2027-03-13`).")
             .query("to", text(), "Only events with a showtime up to this time or day.")
-            .query("limit", number(1, 1_000), "How many at most. Default 50.")
-            .query("cursor", text(), "The `nextCursor` of the page before.")
+            .query("limit", number(1, 1_000), "The page size. Default 50.")
+            .query("cursor", text(), "The `nextCursor` of the previous page.")
             .returns::<EventList<'_>>(200, "A page of events"),
-        call("getEvent", "GET /events/{event}", "Shows an event with its showtimes.")
+        call("getEvent", "GET /events/{event}", "Returns an event with its showtimes.")
             .returns::<EventWithShowtimes<'_>>(200, "The event"),
-        call("getShowtime", "GET /showtimes/{showtime}", "Shows a showtime: when, at what prices, and how it is sold.")
-            .about("Organisers of the house see their drafts as well: the body of `GET /api/v1/drafts`.")
+        call("getShowtime", "GET /showtimes/{showtime}", "Returns a showtime with its prices and sale settings.")
+            .about("Organisers can also read their own drafts, in the format of `GET /api/v1/drafts`.")
             .returns_as(200, JSON, Some(showtime_or_draft), "The showtime"),
-        call("getSeatMap", "GET /venues/{venue}/seatmap", "Gives the layout of a venue, which never changes.")
-            .about("Ask for the compact form by `Accept`: 60,000 seats then take less than 60 kB with gzip.")
-            .header("If-None-Match", "The `ETag` that you have: 304 if it is still the same.")
-            .returns::<SeatMapBody<'_>>(200, "The layout")
+        call("getSeatMap", "GET /venues/{venue}/seatmap", "Returns a venue's seat map, which is immutable.")
+            .about("Request the compact form with `Accept`: 60,000 seats then take less than 60 kB with gzip.")
+            .header("If-None-Match", "Your cached `ETag`. The response is 304 if it still matches.")
+            .returns::<SeatMapBody<'_>>(200, "The seat map")
             .returns_as(200, Media::CompactSeatMap.name(), Some(Schemas::response::<CompactSeatMap<'_>>), "")
-            .returns_empty(304, "You have it already"),
-        call("getSeats", "GET /showtimes/{showtime}/seats", "Tells which seats are free.")
-            .about("Ask for the compact form by `Accept`. With `since` you get only what has changed.")
-            .query("since", text(), "`{history}-{sequence}` of the last answer.")
+            .returns_empty(304, "Not modified"),
+        call("getSeats", "GET /showtimes/{showtime}/seats", "Returns seat availability.")
+            .about("Request the compact form with `Accept`. With `since`, only changes are returned.")
+            .query("since", text(), "`{history}-{sequence}` of the last response.")
             .returns::<SeatsBody>(200, "The seats")
             .returns_as(200, Media::CompactSeats.name(), Some(Schemas::response::<CompactSeats<'_>>), ""),
-        call("watchSeats", "GET /showtimes/{showtime}/live", "Opens a WebSocket that tells which seats are free.")
+        call("watchSeats", "GET /showtimes/{showtime}/live", "Streams seat availability over a WebSocket.")
             .about(
-                "The first message has all seats in the compact form of `GET …/seats`, the others have what changes, up to ten \
-                 times a second. Send no messages. When it ends, connect again with `since`.",
+                "The first message is a snapshot in the compact form of `GET …/seats`. Later messages are \
+                 deltas, up to ten per second. Do not send messages. After a disconnect, reconnect with `since`.",
             )
             .query("since", text(), "`{history}-{sequence}` of the last message.")
             .query("token", text(), STREAM_TOKEN_DESCRIPTION)
@@ -85,32 +85,32 @@ fn showtime_or_draft(schemas: &mut Schemas) -> RefOr<Schema> {
 
 fn queue() -> Vec<Call> {
     vec![
-        call("getLine", "GET /showtimes/{showtime}/queue", "Shows how the line stands. The same for everybody.")
-            .about("While the sale gives no answer, this is the last known state, and `Age` says how many seconds old it is.")
-            .returns::<StatusBody<'_>>(200, "The line"),
-        call("watchLine", "GET /showtimes/{showtime}/queue/live", "Opens a stream of server-sent events about the line.")
-            .about("Each event `status` has the body of `GET …/queue`. There is at most one a second.")
-            .header("Last-Event-ID", "The last event that you have. Browsers send it by themselves.")
+        call("getLine", "GET /showtimes/{showtime}/queue", "Returns the public status of the queue.")
+            .about("While the sale is unreachable, returns the last known status, with its age in seconds in `Age`.")
+            .returns::<StatusBody<'_>>(200, "The queue status"),
+        call("watchLine", "GET /showtimes/{showtime}/queue/live", "Streams the queue status as server-sent events.")
+            .about("Each `status` event has the body of `GET …/queue`. At most one is sent per second.")
+            .header("Last-Event-ID", "The id of the last event received. Browsers send it automatically.")
             .query("token", text(), STREAM_TOKEN_DESCRIPTION)
             .returns_as(200, "text/event-stream", None, "The stream")
             .errors(&[Code::TooManyStreams]),
-        call("joinLine", "POST /showtimes/{showtime}/queue/entries", "Takes a ticket, which is a place in line.")
+        call("joinLine", "POST /showtimes/{showtime}/queue/entries", "Joins the queue and returns a queue ticket.")
             .about(
-                "Each buyer has one ticket in a line. Whoever has one gets the same again. Whoever missed the call, too: the \
-                 ticket keeps its place, and is called before the others.",
+                "Each buyer has one ticket per queue, and joining again returns the same ticket. \
+                 A buyer who missed their call and rejoins keeps their position and is called first.",
             )
             .takes_idempotency_key()
             .returns::<TicketBody>(201, "A new ticket")
-            .returns::<TicketBody>(200, "The ticket that this buyer has already")
+            .returns::<TicketBody>(200, "The buyer's existing ticket")
             .errors(&[Code::WrongQueueState, Code::NoLine, Code::SaleRejects, Code::QueueFull])
             .errors(&[Code::NotEligible, Code::AlreadyUsed, Code::HasPlace]),
-        call("getTicket", "GET /showtimes/{showtime}/queue/entries/{ticket}", "Shows how a ticket stands.")
-            .about("Ask again after `pollAfterSeconds`.")
+        call("getTicket", "GET /showtimes/{showtime}/queue/entries/{ticket}", "Returns the status of a queue ticket.")
+            .about("Poll again after `pollAfterSeconds`.")
             .returns::<TicketBody>(200, "The ticket"),
         call(
             "claimTicket",
             "POST /showtimes/{showtime}/queue/entries/{ticket}/claim",
-            "Claims a ticket that is called, and gives the token for holds.",
+            "Claims a called queue ticket and returns an admission token for holds.",
         )
         .takes_idempotency_key()
         .returns::<AdmissionGrant>(200, "The token")
@@ -118,37 +118,37 @@ fn queue() -> Vec<Call> {
         call(
             "extendTicket",
             "POST /showtimes/{showtime}/queue/entries/{ticket}/extend",
-            "Gives a buyer inside more time to choose seats, and a token for it.",
+            "Extends an admitted buyer's session and returns a new admission token.",
         )
         .about(
-            "The time ends `sessionSeconds` from now. It can be extended as often as a hold: see `holdTotalSeconds`. While \
-             something is held, it goes on by itself.",
+            "The session then ends `sessionSeconds` from now. It can be extended as often as a hold: \
+             see `holdTotalSeconds`. While the buyer has a hold, the session is extended automatically.",
         )
         .takes_idempotency_key()
         .returns::<AdmissionGrant>(200, "The token")
         .errors(&[Code::SessionTotalReached, Code::NotAdmitted, Code::TicketOver, Code::WrongQueueState, Code::NoLine]),
-        call("leaveLine", "DELETE /showtimes/{showtime}/queue/entries/{ticket}", "Gives up a place in line.")
+        call("leaveLine", "DELETE /showtimes/{showtime}/queue/entries/{ticket}", "Leaves the queue.")
             .takes_idempotency_key()
-            .returns_empty(204, "It is given up")
+            .returns_empty(204, "The buyer has left the queue")
             .errors(&[Code::TicketOver, Code::NoLine]),
         call(
             "linkTicket",
             "POST /showtimes/{showtime}/queue/entries/{ticket}/link",
-            "Makes a link that opens this place on another device.",
+            "Creates a link that opens this queue ticket on another device.",
         )
         .returns::<LinkBody>(200, "The link")
         .errors(&[Code::TicketOver, Code::InvalidIdempotencyKey]),
-        call("getDraw", "GET /showtimes/{showtime}/queue/draw", "Publishes how the line is drawn, so that anybody can check it.")
+        call("getDraw", "GET /showtimes/{showtime}/queue/draw", "Returns the public, verifiable record of the draw.")
             .about(
-                "Before the opening there is only the commitment, then who takes part, then the rest. `vestibule draw verify` \
-                 reads it.",
+                "Before the opening, the record has only the commitment. The entrants are added next, \
+                 then the result. Check it with `vestibule draw verify`.",
             )
-            .returns::<DrawBody>(200, "What is public so far")
+            .returns::<DrawBody>(200, "The record so far")
             .errors(&[Code::NoLine]),
         call(
             "getReceipt",
             "GET /showtimes/{showtime}/queue/entries/{ticket}/receipt",
-            "Proves that a ticket takes part in the draw.",
+            "Returns the proof that a queue ticket was entered in the draw.",
         )
         .returns::<ReceiptBody>(200, "The proof")
         .errors(&[Code::NoReceipt, Code::NoLine]),
@@ -174,28 +174,28 @@ fn holds() -> Vec<Call> {
         Code::SaleRejects,
     ];
     vec![
-        call("holdSeats", "POST /showtimes/{showtime}/holds", "Keeps seats for a buyer for a while.")
+        call("holdSeats", "POST /showtimes/{showtime}/holds", "Reserves seats temporarily.")
             .about(
-                "Say what you want in one of three ways: `seats`, `best`, or `area` with `quantity`. Send the admission token, \
-                 or the access token where the sale has no line.",
+                "Send one of `seats`, `best`, or `area` with `quantity`. Use the admission token, \
+                 or the access token if the sale has no queue.",
             )
             .requires_idempotency_key()
             .takes::<HoldInput>(json!({"best": {"quantity": 2, "category": "Stalls", "together": true}}))
             .returns::<HoldBody>(201, "The hold")
             .errors(SEATS)
             .errors(&[Code::CodeRequired, Code::NoSuchCode, Code::NoSuchTicket, Code::NotEligible, Code::AlreadyUsed]),
-        call("getHold", "GET /holds/{hold}", "Shows a hold.").returns::<HoldBody>(200, "The hold").errors(&[Code::HoldGone]),
-        call("changeHold", "PATCH /holds/{hold}", "Adds seats to a hold and takes others out, all or nothing.")
+        call("getHold", "GET /holds/{hold}", "Returns a hold.").returns::<HoldBody>(200, "The hold").errors(&[Code::HoldGone]),
+        call("changeHold", "PATCH /holds/{hold}", "Adds and removes seats in a hold atomically.")
             .requires_idempotency_key()
             .takes::<ChangeInput>(json!({"add": {"seats": ["Stalls-C-13"]}, "remove": {"seats": ["Stalls-C-12"]}}))
-            .returns::<HoldBody>(200, "The hold as it is now")
+            .returns::<HoldBody>(200, "The updated hold")
             .errors(SEATS)
             .errors(&[Code::HoldGone, Code::HoldHasOrder, Code::NotHeld]),
-        call("extendHold", "POST /holds/{hold}/extend", "Gives the buyer of a hold more time.")
+        call("extendHold", "POST /holds/{hold}/extend", "Extends a hold.")
             .takes_idempotency_key()
-            .returns::<HoldBody>(200, "The hold with its new end")
+            .returns::<HoldBody>(200, "The hold with its new expiry")
             .errors(&[Code::HoldGone, Code::HoldHasOrder, Code::HoldTotalReached, Code::NotAdmitted, Code::WrongQueueState]),
-        call("releaseHold", "DELETE /holds/{hold}", "Gives back what is held.")
+        call("releaseHold", "DELETE /holds/{hold}", "Releases a hold.")
             .takes_idempotency_key()
             .returns_empty(204, "The seats are free again")
             .errors(&[Code::HoldGone, Code::HoldHasOrder]),
@@ -204,8 +204,8 @@ fn holds() -> Vec<Call> {
 
 fn orders() -> Vec<Call> {
     vec![
-        call("placeOrder", "POST /orders", "Makes an order of a hold.")
-            .about("Its seats are kept until `payBy`.")
+        call("placeOrder", "POST /orders", "Creates an order from a hold.")
+            .about("The seats stay reserved until `payBy`.")
             .requires_idempotency_key()
             .takes::<OrderInput>(
                 json!({"holdId": "hold_0008000000003", "email": "ann@example.org", "name": "Ann Example"}),
@@ -221,17 +221,17 @@ fn orders() -> Vec<Call> {
                 Code::ShowtimeCanceled,
                 Code::AddressLimit,
             ]),
-        call("getOrder", "GET /orders/{order}", "Shows an order.").returns::<OrderBody>(200, "The order"),
+        call("getOrder", "GET /orders/{order}", "Returns an order.").returns::<OrderBody>(200, "The order"),
         call("payOrder", "POST /orders/{order}/payments", "Pays an order.")
             .about(
-                "Without a token the answer is 202: send the buyer to `redirectUrl`, and read the order until it is completed. \
-                 Repeated with its key, this call asks the provider how the payment stands. After `failed`, try again with a \
-                 new key.",
+                "Without a card token the response is 202: send the buyer to `redirectUrl` and poll the order \
+                 until it is completed. Repeating the request with the same idempotency key queries the \
+                 provider for the payment's status. After `failed`, retry with a new key.",
             )
             .requires_idempotency_key()
             .takes::<PaymentInput>(json!({"method": {"type": "card", "token": "tok_ok"}}))
-            .returns::<PaidBody>(200, "How the payment ended")
-            .returns::<PaymentUnderWayBody>(202, "What the payment waits for")
+            .returns::<PaidBody>(200, "The payment's outcome")
+            .returns::<PaymentUnderWayBody>(202, "The payment is in progress")
             .errors(&[
                 Code::WrongOrderState,
                 Code::PaymentInProgress,
@@ -242,16 +242,17 @@ fn orders() -> Vec<Call> {
                 Code::OutOfBounds,
                 Code::AtCapacity,
             ]),
-        call("cancelOrder", "POST /orders/{order}/cancel", "Gives up an order that is not paid.")
+        call("cancelOrder", "POST /orders/{order}/cancel", "Cancels an unpaid order.")
             .takes_idempotency_key()
             .returns::<OrderBody>(200, "The order")
             .errors(&[Code::WrongOrderState, Code::PaymentInProgress]),
         call(
             "getPasses",
             "GET /orders/{order}/passes",
-            "Gives the passes of a paid order, one for each seat or place.",
+            "Returns the passes of a paid order, one per seat or standing place.",
         )
-        .about("Put `code` into a QR code. Doors check it offline with the keys at `/.well-known/pass-keys.json`.")
+        .about("Render `code` as a QR code. Scanners verify it offline with the keys at \
+         `/.well-known/pass-keys.json`.")
         .returns::<PassList>(200, "The passes"),
     ]
 }

@@ -134,7 +134,7 @@ impl Call {
 
     /// Declares `If-Match`, for optimistic concurrency control.
     pub(super) fn takes_if_match(self) -> Self {
-        let about = "The `ETag` that you read. If somebody has changed it since, nothing is done.";
+        let about = "The `ETag` that you read. The request fails if the resource has changed since.";
         self.header("If-Match", about).errors(&[Code::VersionMismatch, Code::MalformedRequest])
     }
 
@@ -191,7 +191,7 @@ impl Call {
             let key =
                 ParameterBuilder::new().name("Idempotency-Key").parameter_in(ParameterIn::Header).required(needed);
             let schema = ObjectBuilder::new().schema_type(Type::String).min_length(Some(1)).max_length(Some(255));
-            let about = "Names this request: repeated with the same key it is done once.";
+            let about = "Makes retries safe: requests with the same key are executed once.";
             operation = operation.parameter(key.description(Some(about)).schema(Some(schema)));
         }
         for parameter in self.parameters {
@@ -271,9 +271,9 @@ impl Call {
 const fn describe_callers(who: Who) -> &'static str {
     match who {
         Who::Anybody => "Anybody, without a token",
-        Who::Owner => "Whoever has a token, for their own things",
-        Who::OwnerOrHouse => "The buyer it belongs to, and organisers of its organisation",
-        Who::House => "Members and API keys with the scope for it, for their own organisation",
+        Who::Owner => "Any authenticated caller, for their own resources",
+        Who::OwnerOrHouse => "The buyer who owns the resource, and the organisation's organisers",
+        Who::House => "Members and API keys with the required scope, for their own organisation",
         Who::Admin => "Operators of the cluster",
     }
 }
@@ -305,18 +305,18 @@ fn path_param(name: &str, path: &str) -> PathParam {
         |about, example: &str, absent| PathParam { about, example: example.into(), absent: Some(absent), is_number: false };
     match name {
         ShowtimeId::PARAM => id("The showtime.", "showtime_0008000000001", ShowtimeId::ABSENT),
-        TicketId::PARAM => id("The ticket.", "ticket_00080000000010000000000001", TicketId::ABSENT),
+        TicketId::PARAM => id("The queue ticket.", "ticket_00080000000010000000000001", TicketId::ABSENT),
         HoldId::PARAM => id("The hold.", "hold_0008000000003", HoldId::ABSENT),
         OrderId::PARAM => id("The order.", "order_0008000000005", OrderId::ABSENT),
         VenueId::PARAM => id("The venue.", "venue_0000000000001", VenueId::ABSENT),
         EventId::PARAM => id("The event.", "event_0000000000002", EventId::ABSENT),
-        "provider" => id("The name of the account in the gateway's settings.", "stripe", Code::NotFound),
+        "provider" => id("The provider account's name in the gateway configuration.", "stripe", Code::NotFound),
         "endpoint" => id("The endpoint.", "endpoint_5f3a9c01d2e4b687", Code::NoSuchEndpoint),
-        "delivery" => id("The `deliveryId` of a try.", "1-42-0", Code::NoSuchDelivery),
+        "delivery" => id("The `deliveryId` of an attempt.", "1-42-0", Code::NoSuchDelivery),
         "member" => id("The member.", "user_00000000000000000000000001", Code::NoSuchUser),
         "organisation" => id("The organisation.", "org_0000000000001", Code::NoSuchOrganisation),
         "invitation" => id("The invitation.", "5f3a9c01d2e4b687", Code::NoSuchSignIn),
-        "session" => id("The session, or `others` for all but that of this call.", "5f3a9c01d2e4b687", Code::NotFound),
+        "session" => id("The session, or `others` for all but the current one.", "5f3a9c01d2e4b687", Code::NotFound),
         "key" => id("The API key.", "key_00000000000000015f3a9c01d2e4b687", Code::NoSuchKey),
         "sink" => id("The name of the sink.", "mail", Code::NoSuchSink),
         "kind" => id(

@@ -12,15 +12,15 @@ use utoipa::openapi::schema::{Object, Schema, Type};
 pub(super) const GROUPS: &[Group] = &[
     Group {
         name: "Signing in",
-        about: "Send the token of the guest along, and their places, holds and orders become those of the account. The access \
-                token lives for 15 minutes.",
+        about: "Include a guest's token to merge the guest's queue tickets, holds and orders into the \
+         account. The access token is valid for 15 minutes.",
         calls: sessions,
     },
-    Group { name: "Accounts", about: "With the access token of an account.", calls: accounts },
-    Group { name: "Teams", about: "Members, API keys, the audit log, and the end of personal data.", calls: teams },
+    Group { name: "Accounts", about: "These operations require an account's access token.", calls: accounts },
+    Group { name: "Teams", about: "Members, API keys, the audit log, data retention and erasure.", calls: teams },
     Group { name: "Programs", about: "OAuth 2 and OpenID Connect. A client is an API key.", calls: oauth },
-    Group { name: "Fair places", about: "Who may join a line or, in a sale without one, hold seats.", calls: entry },
-    Group { name: "Organisations", about: "The houses of a cluster.", calls: organisations },
+    Group { name: "Fair places", about: "Entry rules for joining a queue or, without one, holding seats.", calls: entry },
+    Group { name: "Organisations", about: "The tenants of a cluster.", calls: organisations },
 ];
 
 const EMAIL: &str = "buyer@example.org";
@@ -40,11 +40,12 @@ fn object(_: &mut Schemas) -> RefOr<Schema> {
 
 fn sessions() -> Vec<Call> {
     vec![
-        call("register", "POST /auth/register", "Makes an account, and mails a link that confirms its address.")
-            .about("The answer is the same if the address has an account: then the mail says so. Until it is confirmed, the account may do what a guest may, for 30 days.")
+        call("register", "POST /auth/register", "Creates an account and emails a confirmation link.")
+            .about("If the address is already registered, the response is the same and only the email says so. \
+             An unconfirmed account has a guest's permissions, for 30 days.")
             .takes_idempotency_key()
             .takes::<RegisterInput>(json!({"email": EMAIL, "password": PASSWORD, "name": "A. Buyer"}))
-            .returns::<SignedInBody>(201, "Its first session")
+            .returns::<SignedInBody>(201, "The account's first session")
             .errors(&[Code::OutOfBounds, Code::WeakPassword, Code::NotRelayed, Code::InvalidToken, Code::SessionOver]),
         call("login", "POST /auth/login", "Signs in with a password.")
             .takes_idempotency_key()
@@ -53,28 +54,30 @@ fn sessions() -> Vec<Call> {
             .errors(&[Code::WrongCredentials, Code::TooManyTries, Code::InvalidToken])
             .errors(&ORGANISATION_ERRORS),
         call("refresh", "POST /auth/refresh", "Exchanges a refresh token for new tokens.")
-            .about("A token that was used before ends its session, unless the call has the same `Idempotency-Key` as then. For a house it works for a day after the second factor, and an hour after the last refresh.")
+            .about("Reusing a refresh token ends its session, unless the `Idempotency-Key` is also the same. \
+             Access to an organisation expires a day after the second factor, or an hour after the \
+             last refresh.")
             .takes_idempotency_key()
             .takes::<RefreshInput>(json!({"refreshToken": TOKEN}))
             .returns::<SignedInBody>(200, "The session")
             .errors(&ORGANISATION_ERRORS),
-        call("logout", "POST /auth/logout", "Ends a session.").takes::<LogoutInput>(json!({"refreshToken": TOKEN})).returns_empty(204, "It has ended"),
-        call("askForLink", "POST /auth/mail", "Mails a link that signs in, or sets a new password.")
+        call("logout", "POST /auth/logout", "Ends a session.").takes::<LogoutInput>(json!({"refreshToken": TOKEN})).returns_empty(204, "The session has ended"),
+        call("askForLink", "POST /auth/mail", "Emails a magic link or a password reset link.")
             .takes::<MailInput>(json!({"email": EMAIL, "purpose": "signIn"}))
-            .returns_empty(202, "The same whether or not the address has an account")
+            .returns_empty(202, "Accepted, whether or not the address is registered")
             .errors(&[Code::OutOfBounds, Code::TooManyTries, Code::NotRelayed]),
-        call("loginByLink", "POST /auth/link", "Signs in with a mailed link.")
+        call("loginByLink", "POST /auth/link", "Signs in with a magic link.")
             .takes_idempotency_key()
             .takes::<LinkInput>(json!({"token": TOKEN}))
             .returns::<SignedInBody>(200, "The session")
             .errors(&[Code::NoSuchSignIn, Code::SecondFactorRequired, Code::WrongCredentials, Code::TooManyTries, Code::InvalidToken]),
         call("confirmAddress", "POST /auth/confirm", "Confirms the address of a new account.")
             .takes::<ConfirmInput>(json!({"token": TOKEN}))
-            .returns_empty(204, "It is confirmed")
+            .returns_empty(204, "Confirmed")
             .errors(&[Code::NoSuchSignIn, Code::WrongCredentials, Code::TooManyTries, Code::AddressTaken, Code::InvalidToken]),
-        call("resetPassword", "POST /auth/reset", "Sets a password by a mailed link, and ends all sessions.")
+        call("resetPassword", "POST /auth/reset", "Sets a password with a reset link, and ends all sessions.")
             .takes::<ResetInput>(json!({"token": TOKEN, "password": PASSWORD}))
-            .returns_empty(204, "It is set")
+            .returns_empty(204, "Updated")
             .errors(&[Code::NoSuchSignIn, Code::WeakPassword, Code::AddressTaken]),
     ]
 }
@@ -84,60 +87,60 @@ fn accounts() -> Vec<Call> {
         call(
             "closeAccount",
             "DELETE /account",
-            "Removes the account. Orders stay with the houses that have sold them.",
+            "Deletes the account. Organisations keep their records of its orders.",
         )
-        .returns_empty(204, "It is gone")
+        .returns_empty(204, "Deleted")
         .errors(&[Code::LastAdmin]),
         call("setPassword", "POST /account/password", "Sets the password, and ends all other sessions.")
             .takes::<PasswordInput>(json!({"password": PASSWORD}))
-            .returns_empty(204, "It is set")
+            .returns_empty(204, "Updated")
             .errors(&[Code::WeakPassword, Code::OutOfBounds]),
-        call("wantAddress", "POST /account/email", "Mails a link to a new address.")
+        call("wantAddress", "POST /account/email", "Emails a confirmation link to a new address.")
             .takes::<AddressInput>(json!({"email": EMAIL}))
-            .returns_empty(202, "The same if another account has the address")
+            .returns_empty(202, "Accepted, even if another account has the address")
             .errors(&[Code::OutOfBounds, Code::TooManyTries, Code::NotRelayed]),
         call(
             "setAuthenticator",
             "POST /account/authenticator",
-            "Sets the app that makes the codes of the second factor.",
+            "Sets up a TOTP authenticator as the second factor.",
         )
         .takes_idempotency_key()
         .takes::<AuthenticatorInput>(json!({"secret": "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ", "code": "287082"}))
-        .returns::<RecoveryBody>(200, "It is set, and this session has two factors")
+        .returns::<RecoveryBody>(200, "The authenticator is set up, and this session counts as two-factor")
         .errors(&[Code::OutOfBounds]),
-        call("removeAuthenticator", "DELETE /account/authenticator", "Removes it.")
-            .returns_empty(204, "It is gone")
+        call("removeAuthenticator", "DELETE /account/authenticator", "Removes the TOTP authenticator.")
+            .returns_empty(204, "Removed")
             .errors(&[Code::OutOfBounds]),
-        call("leaveOrganisation", "DELETE /account/memberships/{organisation}", "Ends your membership of a house.")
-            .returns_empty(204, "It has ended")
+        call("leaveOrganisation", "DELETE /account/memberships/{organisation}", "Leaves an organisation.")
+            .returns_empty(204, "The membership has ended")
             .errors(&[Code::LastAdmin]),
     ];
     let any = [
-        call("getAccount", "GET /account", "Gives the account.").returns::<UserBody>(200, "The account"),
-        call("changeAccount", "PATCH /account", "Changes name, language, and which mails are wanted.")
+        call("getAccount", "GET /account", "Returns the account.").returns::<UserBody>(200, "The account"),
+        call("changeAccount", "PATCH /account", "Updates name, language and email preferences.")
             .takes::<AccountPatch>(json!({"reminders": false}))
             .returns::<UserBody>(200, "The account")
             .errors(&[Code::OutOfBounds]),
         call("listOwnOrders", "GET /account/orders", "Lists your orders, and those with your confirmed address.")
             .returns::<OwnOrderList>(200, "The orders"),
-        call("exportAccount", "GET /account/export", "Gives all that is stored about you.")
-            .returns::<ExportBody>(200, "As a file"),
+        call("exportAccount", "GET /account/export", "Exports all your personal data.")
+            .returns::<ExportBody>(200, "The export, as a download"),
         call("listSessions", "GET /account/sessions", "Lists your sessions.")
-            .returns::<SessionList>(200, "Those that have not ended"),
-        call("endSession", "DELETE /account/sessions/{session}", "Ends a session.").returns_empty(204, "It has ended"),
-        call("askForConfirmation", "POST /account/confirmation", "Mails the link again that confirms your address.")
-            .returns_empty(202, "It is on its way")
+            .returns::<SessionList>(200, "The active sessions"),
+        call("endSession", "DELETE /account/sessions/{session}", "Ends a session.").returns_empty(204, "The session has ended"),
+        call("askForConfirmation", "POST /account/confirmation", "Resends the confirmation email.")
+            .returns_empty(202, "Queued for delivery")
             .errors(&[Code::OutOfBounds, Code::TooManyTries]),
-        call("takeAddress", "POST /account/email/confirm", "Takes the new address to which a link was mailed.")
+        call("takeAddress", "POST /account/email/confirm", "Confirms a change of email address.")
             .takes::<TokenInput>(json!({"token": TOKEN}))
             .returns::<UserBody>(200, "The account")
             .errors(&[Code::NoSuchSignIn, Code::OtherAddress, Code::AddressTaken]),
-        call("prove", "POST /account/proof", "Shows again that it is you, for calls that answer `sign_in_again`.")
+        call("prove", "POST /account/proof", "Reauthenticates after a `sign_in_again` error.")
             .takes::<ProofInput>(json!({"secret": "287082"}))
-            .returns_empty(204, "It counts for ten minutes")
+            .returns_empty(204, "Valid for ten minutes")
             .errors(&[Code::WrongCredentials, Code::TooManyTries]),
-        call("listMemberships", "GET /account/memberships", "Lists the houses for which you work.")
-            .returns::<MembershipList>(200, "The houses"),
+        call("listMemberships", "GET /account/memberships", "Lists the organisations you belong to.")
+            .returns::<MembershipList>(200, "The memberships"),
         call("acceptInvitation", "POST /account/memberships", "Accepts an invitation to your confirmed address.")
             .takes::<TokenInput>(json!({"token": TOKEN}))
             .returns::<MembershipBody>(201, "The membership")
@@ -149,7 +152,8 @@ fn accounts() -> Vec<Call> {
 
 fn invitation(id: &'static str, route: &'static str, summary: &'static str) -> Call {
     call(id, route, summary)
-        .about("It is for this address, works once and for seven days, and replaces an earlier one.")
+        .about("The invitation is single-use, bound to this address and valid for seven days. \
+         It replaces any earlier one.")
         .takes_idempotency_key()
         .takes::<InvitationInput>(json!({"email": "door@theatre.example", "role": "door"}))
         .returns::<InvitationBody>(201, "The invitation")
@@ -158,56 +162,57 @@ fn invitation(id: &'static str, route: &'static str, summary: &'static str) -> C
 
 fn teams() -> Vec<Call> {
     vec![
-        call("listMembers", "GET /members", "Lists the members, and who is invited.")
+        call("listMembers", "GET /members", "Lists members and pending invitations.")
             .returns::<TeamBody>(200, "The team"),
-        invitation("invite", "POST /invitations", "Invites somebody by mail."),
+        invitation("invite", "POST /invitations", "Invites a member by email."),
         call("withdrawInvitation", "DELETE /invitations/{invitation}", "Withdraws an invitation.")
-            .returns_empty(204, "Its link opens nothing"),
-        call("changeMember", "PATCH /members/{member}", "Gives a member another role.")
+            .returns_empty(204, "The invitation link is revoked"),
+        call("changeMember", "PATCH /members/{member}", "Changes a member's role.")
             .takes::<MemberPatch>(json!({"role": "finance"}))
-            .returns_empty(204, "They have it")
+            .returns_empty(204, "Updated")
             .errors(&[Code::LastAdmin]),
         call("removeMember", "DELETE /members/{member}", "Removes a member.")
-            .returns_empty(204, "Within five seconds no gateway lets them in")
+            .returns_empty(204, "Access is revoked on all gateways within five seconds")
             .errors(&[Code::LastAdmin]),
         call(
             "signMemberOut",
             "DELETE /members/{member}/sessions",
-            "Has a member show their second factor again, on every device.",
+            "Requires a member to present their second factor again on every device.",
         )
-        .returns_empty(204, "They are signed out"),
-        call("addApiKey", "POST /api-keys", "Makes a key for a program. No key makes keys or members.")
+        .returns_empty(204, "The member is signed out"),
+        call("addApiKey", "POST /api-keys", "Creates an API key. API keys cannot create keys or members.")
             .takes_idempotency_key()
             .takes::<ApiKeyInput>(json!({"name": "Shop", "scopes": ["buyers"], "expiresAt": "2027-06-30T00:00:00Z"}))
             .returns::<ApiKeyBody>(201, "The key, which is shown only here")
             .errors(&[Code::OutOfBounds]),
-        call("listApiKeys", "GET /api-keys", "Lists the keys.").returns::<ApiKeyList>(200, "Those that have not ended"),
-        call("getApiKey", "GET /api-keys/{key}", "Gives a key.").returns::<ApiKeyBody>(200, "All but its text"),
-        call("removeApiKey", "DELETE /api-keys/{key}", "Removes a key.")
-            .returns_empty(204, "Within five seconds it opens nothing"),
-        call("listDeeds", "GET /audit-log", "Lists who has changed what.")
-            .query("subject", text(), "Only what was done to the order, showtime, event or venue with this id.")
-            .query("limit", number(1, 200), "50 by default.")
-            .query("cursor", text(), "The `nextCursor` of the page before.")
+        call("listApiKeys", "GET /api-keys", "Lists API keys.").returns::<ApiKeyList>(200, "The active keys"),
+        call("getApiKey", "GET /api-keys/{key}", "Returns an API key.").returns::<ApiKeyBody>(200, "The key without its secret"),
+        call("removeApiKey", "DELETE /api-keys/{key}", "Revokes an API key.")
+            .returns_empty(204, "The key stops working within five seconds"),
+        call("listDeeds", "GET /audit-log", "Lists audit log entries.")
+            .query("subject", text(), "Only entries for the order, showtime, event or venue with this id.")
+            .query("limit", number(1, 200), "The page size. Default 50.")
+            .query("cursor", text(), "The `nextCursor` of the previous page.")
             .returns::<AuditEntryList>(200, "A page"),
-        call("getRetention", "GET /retention", "Tells when names and addresses leave past orders.")
+        call("getRetention", "GET /retention", "Returns the retention period for personal data in orders.")
             .returns::<RetentionBody>(200, "The setting"),
-        call("setRetention", "POST /retention", "Sets that. Seats, sums and payments stay.")
+        call("setRetention", "POST /retention", "Sets the retention period. Seats, totals and payments are kept.")
             .takes::<RetentionInput>(json!({"months": 24}))
             .returns::<RetentionBody>(200, "The setting")
             .errors(&[Code::OutOfBounds]),
-        call("erase", "POST /erasures", "Takes name and address out of all your orders from one address, now.")
+        call("erase", "POST /erasures", "Erases name and email from all your orders with an address, now.")
             .takes::<AddressInput>(json!({"email": EMAIL}))
-            .returns::<ErasedBody>(200, "What was done")
+            .returns::<ErasedBody>(200, "The result")
             .errors(&[Code::OutOfBounds]),
     ]
 }
 
 fn oauth() -> Vec<Call> {
     let authorize = |id, route| {
-        call(id, route, "Begins the code flow, with PKCE, by which somebody signs in to a program.")
-            .about("It takes the parameters of OpenID Connect. The key needs the scope `openid`, and the `redirect_uri` letter by letter.")
-            .returns_empty(303, "To the page that asks them, or back with an `error`")
+        call(id, route, "Starts the authorisation code flow with PKCE, to sign a user in to a client.")
+            .about("Takes the OpenID Connect parameters. The API key needs the `openid` scope, \
+             and `redirect_uri` must match exactly.")
+            .returns_empty(303, "A redirect to the consent page, or back to the client with an `error`")
             .errors(&[Code::UnauthorizedClient, Code::MalformedRequest])
     };
     vec![
@@ -216,20 +221,20 @@ fn oauth() -> Vec<Call> {
         call(
             "exchangeCode",
             "POST /auth/token",
-            "Gives an access token for `client_credentials`, or an ID token for an `authorization_code`.",
+            "Issues an access token for `client_credentials`, or an ID token for an `authorization_code`.",
         )
-        .about("Id and secret stand in the form, or in a header for Basic.")
+        .about("Send the client id and secret in the form or with HTTP Basic authentication.")
         .takes_as(FORM, object, json!({"grant_type": "client_credentials"}))
         .returns_as(200, "application/json", Some(object), "As RFC 6749 says")
         .errors(&[Code::InvalidClient, Code::InvalidGrant, Code::InvalidScope, Code::UnsupportedGrantType]),
         call(
             "getUserInfo",
             "GET /auth/userinfo",
-            "Tells whom the access token of an `authorization_code` is about. It opens nothing else.",
+            "Returns the user of an `authorization_code` access token, which is valid only here.",
         )
-        .returns_as(200, "application/json", Some(object), "As OpenID Connect says")
+        .returns_as(200, "application/json", Some(object), "The OpenID Connect UserInfo response")
         .errors(&[Code::InvalidToken]),
-        call("vouch", "POST /buyers", "Vouches for a buyer of your own shop. It needs a key with the scope `buyers`.")
+        call("vouch", "POST /buyers", "Signs in a buyer from your own shop. Requires an API key with the `buyers` scope.")
             .takes::<VouchInput>(json!({"subject": "customer-4711"}))
             .returns::<VouchedBody>(201, "The buyer")
             .errors(&[Code::OutOfBounds, Code::NoSuchShowtime]),
@@ -238,31 +243,32 @@ fn oauth() -> Vec<Call> {
 
 fn entry() -> Vec<Call> {
     vec![
-        call("getEntry", "GET /showtimes/{showtime}/entry", "Tells who may take part.").returns::<EntryBody>(200, "What is asked"),
-        call("changeEntry", "PATCH /showtimes/{showtime}/entry", "Sets that. Who has a place keeps it.")
+        call("getEntry", "GET /showtimes/{showtime}/entry", "Returns a sale's entry rules.").returns::<EntryBody>(200, "The entry rules"),
+        call("changeEntry", "PATCH /showtimes/{showtime}/entry", "Updates the entry rules. Queued buyers keep their positions.")
             .takes::<EntryInput>(json!({"admits": "confirmed"}))
-            .returns::<EntryBody>(200, "What is asked")
+            .returns::<EntryBody>(200, "The entry rules")
             .errors(&[Code::OutOfBounds]),
-        call("passEntry", "POST /showtimes/{showtime}/entry", "Shows an invitation code or work, before joining.")
-            .about("Each code, address and sign-in lets one person in. Accounts and vouched buyers need this call only for a code or work.")
+        call("passEntry", "POST /showtimes/{showtime}/entry", "Submits an invitation code or proof of work before joining.")
+            .about("Each code, email address and sign-in admits one person. Accounts and shop-authenticated \
+             buyers need this request only for a code or proof of work.")
             .takes_optional::<PassInput>(json!({"code": "7Q2M-X9AB-CDEF"}))
             .returns_empty(204, "You may take part")
             .errors(&[Code::NotEligible, Code::NoSuchInvitationCode, Code::AlreadyUsed]),
-        call("getChallenge", "GET /showtimes/{showtime}/challenge", "Gives the work that you have to do, by version 2 of ALTCHA.").returns_as(200, "application/json", Some(object), "It counts for 30 minutes"),
-        call("addInvitationCodes", "POST /showtimes/{showtime}/invitation-codes", "Adds invitation codes, 200,000 in all.")
+        call("getChallenge", "GET /showtimes/{showtime}/challenge", "Returns a proof-of-work challenge (ALTCHA version 2).").returns_as(200, "application/json", Some(object), "The challenge, valid for 30 minutes"),
+        call("addInvitationCodes", "POST /showtimes/{showtime}/invitation-codes", "Adds invitation codes, up to 200,000 in total.")
             .takes_idempotency_key()
             .takes::<CodesInput>(json!({"count": 100}))
             .returns::<CodesBody>(201, "The codes")
             .errors(&[Code::OutOfBounds]),
-        call("countInvitationCodes", "GET /showtimes/{showtime}/invitation-codes", "Counts them.").returns::<CodesBody>(200, "Without the codes"),
+        call("countInvitationCodes", "GET /showtimes/{showtime}/invitation-codes", "Counts a sale's invitation codes.").returns::<CodesBody>(200, "The counts, without the codes"),
     ]
 }
 
 fn organisations() -> Vec<Call> {
     vec![
         call("listOrganisations", "GET /admin/organisations", "Lists the organisations.")
-            .returns::<OrganisationList>(200, "All of them"),
-        call("addOrganisation", "POST /admin/organisations", "Makes an organisation, unless one has the name.")
+            .returns::<OrganisationList>(200, "All organisations"),
+        call("addOrganisation", "POST /admin/organisations", "Creates an organisation, unless the name exists.")
             .takes_idempotency_key()
             .takes::<OrganisationInput>(json!({"name": "Theatre Royal"}))
             .returns::<OrganisationBody>(201, "The organisation")
@@ -270,7 +276,7 @@ fn organisations() -> Vec<Call> {
         call(
             "changeOrganisation",
             "PATCH /admin/organisations/{organisation}",
-            "Renames, closes or reopens one. One with a show to come is not closed.",
+            "Renames, closes or reopens an organisation. Upcoming showtimes prevent closing.",
         )
         .takes::<OrganisationPatch>(json!({"name": "New Theatre Royal"}))
         .returns::<OrganisationBody>(200, "The organisation")
@@ -278,11 +284,11 @@ fn organisations() -> Vec<Call> {
         invitation(
             "inviteTo",
             "POST /admin/organisations/{organisation}/invitations",
-            "Invites somebody to it, such as its first admin.",
+            "Invites a member to an organisation, such as its first admin.",
         ),
-        call("signAccountOut", "POST /admin/sign-outs", "Ends all sessions of the account with an address.")
+        call("signAccountOut", "POST /admin/sign-outs", "Ends all sessions of an account, by email address.")
             .takes::<AddressInput>(json!({"email": EMAIL}))
-            .returns_empty(204, "They have ended")
+            .returns_empty(204, "The sessions have ended")
             .errors(&[Code::OutOfBounds, Code::NoSuchUser]),
     ]
 }

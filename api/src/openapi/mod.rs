@@ -32,35 +32,37 @@ use utoipa::openapi::{ComponentsBuilder, InfoBuilder, License, OpenApi, OpenApiB
 pub const RULES: &[(&str, &str)] = &[
     (
         "Buying a seat",
-        "`POST /api/v1/auth/guest` gives an access token. Join the line with it (`joinLine`), read the ticket until it is \
-         called (`getTicket`), and claim it (`claimTicket`): that gives an `admissionToken`. Hold seats with that one \
-         (`holdSeats`). Then order and pay with the access token (`placeOrder`, `payOrder`), and get the passes \
-         (`getPasses`). A sale without a line begins at the hold, with the access token.",
+        "`POST /api/v1/auth/guest` returns an access token. Use it to join the queue (`joinLine`), \
+         poll the queue ticket until it is called (`getTicket`), and claim the ticket (`claimTicket`). \
+         Hold seats with the returned `admissionToken` (`holdSeats`). Then order and pay with the access \
+         token (`placeOrder`, `payOrder`), and get the passes (`getPasses`). In a sale without a queue, \
+         start by holding seats with the access token.",
     ),
     (
         "Tokens",
-        "Send `Authorization: Bearer` and a token. An access token comes from `POST /api/v1/auth/guest`, from \
-         signing in, or from `vestibule ctl token` for organisers and operators. An API key is sent in the same way. A browser that is signed in sends a cookie instead. What belongs \
-         to somebody else looks as if it did not exist: 404.",
+        "Send a token or API key as `Authorization: Bearer`. Access tokens come from \
+         `POST /api/v1/auth/guest`, from signing in, or from `vestibule ctl token` for organisers and \
+         operators. A signed-in browser sends a cookie instead. Other users' resources return 404.",
     ),
     (
-        "Repeating a call",
-        "Send an `Idempotency-Key` of 1 to 255 printable ASCII characters with a call that changes something. Repeat the call \
-         with the same key and body, on any gateway, and you get the first answer again, with `Idempotency-Replayed: true`. \
-         Keys are remembered for 24 hours.",
+        "Idempotency",
+        "Send an `Idempotency-Key` of 1 to 255 printable ASCII characters with a mutating request. \
+         A retry with the same key and body, on any gateway, returns the original response with \
+         `Idempotency-Replayed: true`. Keys expire after 24 hours.",
     ),
     (
         "Problems",
-        "Errors are `application/problem+json` (RFC 9457). `code` is stable, `detail` is for people, and `requestId` is in the \
-         logs as well. After a 429 or 503, wait for as long as `Retry-After` says and repeat the call with the same key.",
+        "Errors are `application/problem+json` (RFC 9457). `code` is stable, `detail` is human-readable, \
+         and `requestId` also appears in the logs. After a 429 or 503, wait for `Retry-After` and retry \
+         with the same idempotency key.",
     ),
     (
         "Values",
-        "Times are in RFC 3339 and UTC. Money is `{\"amount\": 12050, \"currency\": \"EUR\"}`, in minor units: this is 120.50 \
-         EUR. Ids are opaque. The length of a text is counted in bytes of UTF-8. Bodies may get new members; unknown members \
-         that you send are refused.",
+        "Times are in RFC 3339 and UTC. Money is `{\"amount\": 12050, \"currency\": \"EUR\"}`, in minor \
+         units: this is 120.50 EUR. Ids are opaque. String lengths are counted in UTF-8 bytes. Responses \
+         may gain new fields; unknown fields in requests are rejected.",
     ),
-    ("Lists", "Send the `nextCursor` of a list as `cursor` to get its next page. After the last page it is `null`."),
+    ("Lists", "For pagination, send a list's `nextCursor` as `cursor`. On the last page it is `null`."),
 ];
 
 const GROUPS: &[&[Group]] = &[

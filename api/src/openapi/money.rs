@@ -12,43 +12,46 @@ use serde_json::{Value, json};
 const XLSX: &str = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
 pub(super) const GROUPS: &[Group] = &[
-    Group { name: "Transfers", about: "Money that moves between bank accounts, without a provider.", calls: transfers },
+    Group { name: "Transfers", about: "Bank transfers, which need no payment provider.", calls: transfers },
     Group { name: "Books", about: "Every payment, refund and dispute.", calls: accounting },
     Group {
         name: "Payment providers",
-        about: "Their notices, and the sandbox that stands in for them.",
+        about: "Provider webhooks and the payment sandbox.",
         calls: providers,
     },
 ];
 
 fn transfers() -> Vec<Call> {
     vec![
-        call("getTransferTerms", "GET /showtimes/{showtime}/transfer", "Tells whether a sale takes bank transfers.")
+        call("getTransferTerms", "GET /showtimes/{showtime}/transfer", "Returns a sale's bank transfer terms.")
             .returns::<TransferTermsBody>(200, "The terms"),
         call("offerTransfer", "POST /showtimes/{showtime}/transfer", "Lets buyers pay by bank transfer.")
-            .about("The seller needs `accountHolder` and `iban` (`changeSeller`). No order waits beyond the start of its show.")
+            .about("The seller needs `accountHolder` and `iban` (`changeSeller`). \
+             The payment deadline is never later than the showtime's start.")
             .takes_idempotency_key()
             .takes::<TransferTermsInput>(json!({"days": 7, "until": "2027-04-05T22:00:00Z"}))
-            .returns_empty(204, "They can")
+            .returns_empty(204, "Enabled")
             .errors(&[Code::OutOfBounds]),
-        call("stopTransfers", "DELETE /showtimes/{showtime}/transfer", "Offers no more transfers.")
-            .about("Orders that wait for one keep their deadline.")
+        call("stopTransfers", "DELETE /showtimes/{showtime}/transfer", "Stops offering bank transfer.")
+            .about("Orders already awaiting a transfer keep their deadline.")
             .takes_idempotency_key()
-            .returns_empty(204, "None is offered"),
-        call("confirmTransfer", "POST /orders/{order}/transfers", "Books a transfer that has arrived.")
-            .about("Parts add up. What is too much, or comes for an order that has ended and lost its seats, is owed to the buyer.")
+            .returns_empty(204, "Disabled"),
+        call("confirmTransfer", "POST /orders/{order}/transfers", "Records a received bank transfer.")
+            .about("Partial payments accumulate. Overpayments, and payments for an order that has ended \
+             and lost its seats, are owed back to the buyer.")
             .requires_idempotency_key()
             .takes::<ArrivedInput>(json!({"amount": {"amount": 9000, "currency": "EUR"}}))
             .returns::<OrderBody>(200, "The order")
             .errors(&[Code::OutOfBounds, Code::WrongOrderState, Code::PaymentIdReused, Code::AtCapacity]),
-        call("loadStatement", "POST /statements", "Books the transfers in a bank statement, each line once.")
-            .about("The file itself is the body: CAMT.053, MT940 or CSV, of at most 16 MiB and 20,000 lines. It may be loaded again.")
-            .query("currency", text(), "Of a table that names none. Default `EUR`.")
+        call("loadStatement", "POST /statements", "Imports a bank statement, booking each transfer once.")
+            .about("Send the file as the raw body: CAMT.053, MT940 or CSV, at most 16 MiB and 20,000 lines. \
+             Importing it again is safe.")
+            .query("currency", text(), "The currency of a file that names none. Default `EUR`.")
             .takes_as("application/octet-stream", file, Value::Null)
-            .returns::<StatementBody>(200, "What has become of each line")
+            .returns::<StatementBody>(200, "The result for each line")
             .errors(&[Code::UnreadableFile]),
-        call("bookOwnRefund", "POST /orders/{order}/own-refunds", "Books money that the house has paid back itself.")
-            .about("It is refused while a provider has a refund of the order, which would pay the buyer twice.")
+        call("bookOwnRefund", "POST /orders/{order}/own-refunds", "Records a refund that was paid manually.")
+            .about("Refused while a provider is processing a refund for the order, to avoid paying twice.")
             .requires_idempotency_key()
             .takes::<OwnRefundInput>(json!({"amount": {"amount": 4500, "currency": "EUR"}, "way": "cash"}))
             .returns::<OrderBody>(200, "The order")
@@ -63,21 +66,21 @@ fn accounting() -> Vec<Call> {
             "GET /orders/{order}/transactions",
             "Lists the payments, refunds and disputes of an order.",
         )
-        .about("Unlike the order's `payments`, it has those that are under way.")
+        .about("Unlike the order's `payments`, this includes transactions in progress.")
         .returns::<TransactionList>(200, "The transactions"),
-        call("getLedger", "GET /ledger", "Lists all money of your organisation that moved in a span of days.")
-            .about("It has at most 200,000 lines.")
-            .query("from", text(), "The first day, such as `2027-01-01`. Default: the first of the last day's month.")
+        call("getLedger", "GET /ledger", "Returns your organisation's ledger for a date range.")
+            .about("Limited to 200,000 entries.")
+            .query("from", text(), "The first day, such as `2027-01-01`. Default: the start of the month of `to`.")
             .query("to", text(), "The last day. Default: today.")
-            .query("timeZone", text(), "In which days are counted. Default: that of your first venue.")
-            .query("way", text(), "Only this way of payment.")
+            .query("timeZone", text(), "The time zone of the dates. Default: that of your first venue.")
+            .query("way", text(), "Only this payment method or account.")
             .query("format", one_of(&["json", "csv", "xlsx"]), "Default `json`.")
             .returns::<LedgerBody>(200, "The ledger")
             .returns_as(200, "text/csv", Some(file), "The ledger")
             .returns_as(200, XLSX, Some(file), "The ledger")
             .errors(&[Code::OutOfBounds, Code::UnknownTimeZone]),
         call("comparePayout", "POST /payouts", "Compares a provider's payout list with the ledger, line by line.")
-            .about("The file itself is the body: CSV from Stripe or Mollie. Nothing is changed.")
+            .about("Send the file as the raw body: CSV from Stripe or Mollie. Nothing is changed.")
             .takes_as("application/octet-stream", file, Value::Null)
             .returns::<PayoutBody>(200, "The comparison")
             .errors(&[Code::UnreadableFile, Code::OutOfBounds]),
@@ -86,13 +89,14 @@ fn accounting() -> Vec<Call> {
 
 fn providers() -> Vec<Call> {
     vec![
-        call("takeNotice", "POST /webhooks/payments/{provider}", "Takes a notice of a payment provider.")
-            .about("It is signed as the provider does. The gateway asks the provider what has happened, so a repeat changes nothing.")
+        call("takeNotice", "POST /webhooks/payments/{provider}", "Receives a payment provider's webhook.")
+            .about("Uses the provider's signature scheme. A webhook only triggers a status query to the \
+             provider, so duplicates are harmless.")
             .takes_as("application/octet-stream", file, Value::Null)
-            .returns_empty(204, "It is dealt with")
+            .returns_empty(204, "Processed")
             .errors(&[Code::InvalidNotice, Code::ProviderUnavailable, Code::MoreThanDue, Code::PaymentIdReused, Code::OutOfBounds]),
-        call("playSandbox", "POST /sandbox/payments/{reference}", "Does what a buyer does on the page of the sandbox.")
+        call("playSandbox", "POST /sandbox/payments/{reference}", "Simulates a buyer's action on the sandbox page.")
             .takes::<SandboxInput>(json!({"action": "pay", "notices": "late"}))
-            .returns::<SandboxBody>(200, "How the payment stands"),
+            .returns::<SandboxBody>(200, "The payment's status"),
     ]
 }

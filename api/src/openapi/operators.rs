@@ -11,34 +11,35 @@ use serde_json::json;
 pub(super) const GROUPS: &[Group] = &[
     Group {
         name: "Tokens and keys",
-        about: "Who somebody is, and what tokens and passes are checked with.",
+        about: "Guest tokens, and the public keys that verify tokens and passes.",
         calls: tokens,
     },
-    Group { name: "Cluster", about: "Look after the nodes. `vestibule ctl` does the same.", calls: cluster },
-    Group { name: "Health", about: "For whoever watches a gateway.", calls: health },
+    Group { name: "Cluster", about: "Manage the nodes, as `vestibule ctl` does.", calls: cluster },
+    Group { name: "Health", about: "Health checks and metrics for monitoring a gateway.", calls: health },
 ];
 
 fn tokens() -> Vec<Call> {
     vec![
-        call("becomeGuest", "POST /auth/guest", "Gives a new guest an access token.")
+        call("becomeGuest", "POST /auth/guest", "Creates a guest and returns an access token.")
             .returns::<GuestToken>(201, "The token")
-            .about("With the same random UUID as `Idempotency-Key` it is the same guest: keep that key as secret as the token.")
+            .about("Reusing a random UUID as `Idempotency-Key` returns the same guest, \
+             so keep that key as secret as the token.")
 .errors(&[Code::GuestsNotAllowed, Code::InvalidIdempotencyKey]),
-call("renewGuest", "POST /auth/guest/renew", "Gives the same guest a new token, before the old one ends.")
+call("renewGuest", "POST /auth/guest/renew", "Renews a guest's token before it expires.")
 .returns::<GuestToken>(200, "The token").errors(&[Code::WrongRole]),
-        call("getTokenKeys", "GET /.well-known/jwks.json", "Gives the public keys that tokens are checked with.")
+        call("getTokenKeys", "GET /.well-known/jwks.json", "Returns the public keys that verify tokens.")
             .returns::<KeySet>(200, "A JSON Web Key Set"),
         call(
             "getPassKeys",
             "GET /.well-known/pass-keys.json",
-            "Gives the public keys that the codes of passes are checked with.",
+            "Returns the public keys that verify pass codes.",
         )
-        .about("Keys are never changed or removed, so doors can keep them.")
+        .about("Keys are never changed or removed, so scanners can cache them.")
         .returns::<KeySet>(200, "A JSON Web Key Set. `kid` is the number of the key in the codes"),
         call(
             "getIssuer",
             "GET /.well-known/openid-configuration",
-            "Says who issues tokens, as OpenID Connect Discovery wants it.",
+            "Returns the OpenID Connect Discovery document.",
         )
         .returns::<AnyObject>(200, "The issuer"),
     ]
@@ -47,11 +48,11 @@ call("renewGuest", "POST /auth/guest/renew", "Gives the same guest a new token, 
 fn cluster() -> Vec<Call> {
     const NODES: &[Code] = &[Code::NoWayToNodes, Code::OnlyOperators, Code::NotDone];
     let forced = |call: Call| {
-        call.query("force", flag(), "Even if fewer active nodes are left than a group needs. Default `false`.")
+        call.query("force", flag(), "Proceed even if fewer active nodes remain than a group needs. Default `false`.")
             .errors(&[Code::TooFewNodes])
     };
     vec![
-        call("getCluster", "GET /admin/cluster", "Shows the nodes and groups, and what is wrong with them.")
+        call("getCluster", "GET /admin/cluster", "Returns the nodes, groups and current problems.")
             .returns::<ClusterBody>(200, "The cluster")
             .errors(NODES),
         call(
@@ -64,22 +65,22 @@ fn cluster() -> Vec<Call> {
         .errors(NODES)
         .errors(&[Code::AlreadyExists, Code::OutOfBounds]),
         forced(call("removeNode", "DELETE /admin/nodes/{id}", "Moves all groups away from a node, then removes it."))
-            .returns::<WantedNode>(200, "What is wanted of the node now")
+            .returns::<WantedNode>(200, "The node's desired state")
             .errors(NODES)
             .errors(&[Code::InUse]),
-        forced(call("drainNode", "POST /admin/nodes/{id}/drain", "Moves all groups away from a node, which stays."))
-            .returns::<WantedNode>(200, "What is wanted of the node now")
+        forced(call("drainNode", "POST /admin/nodes/{id}/drain", "Moves all groups off a node without removing it."))
+            .returns::<WantedNode>(200, "The node's desired state")
             .errors(NODES),
-        call("activateNode", "DELETE /admin/nodes/{id}/drain", "Lets a node take groups again.")
-            .returns::<WantedNode>(200, "What is wanted of the node now")
+        call("activateNode", "DELETE /admin/nodes/{id}/drain", "Reactivates a drained node.")
+            .returns::<WantedNode>(200, "The node's desired state")
             .errors(NODES),
         call("rebalance", "POST /admin/rebalance", "Spreads the groups evenly over the active nodes.")
-            .returns::<RebalancedBody>(200, "What moves")
+            .returns::<RebalancedBody>(200, "The planned moves")
             .errors(NODES)
             .errors(&[Code::VersionMismatch]),
-        call("transferLeader", "POST /admin/groups/{id}/transfer", "Has another node lead a group.")
+        call("transferLeader", "POST /admin/groups/{id}/transfer", "Transfers a group's leadership to another node.")
             .takes::<TransferInput>(json!({"to": 2}))
-            .returns::<TransferredBody>(200, "Who leads the group now")
+            .returns::<TransferredBody>(200, "The new leader")
             .errors(NODES)
             .errors(&[Code::NoSuchNode]),
     ]
@@ -87,20 +88,21 @@ fn cluster() -> Vec<Call> {
 
 fn health() -> Vec<Call> {
     vec![
-        call("isLive", "GET /health/live", "Answers as long as the process runs.").returns::<HealthBody>(200, "It runs"),
-        call("isReady", "GET /health/ready", "Tells whether gateway and directory can serve.")
-            .returns::<HealthBody>(200, "It can")
+        call("isLive", "GET /health/live", "Liveness check: the process is running.").returns::<HealthBody>(200, "Live"),
+        call("isReady", "GET /health/ready", "Readiness check: the gateway and the metadata group can serve.")
+            .returns::<HealthBody>(200, "Ready")
             .errors(&[Code::NotReady]),
-        call("isServing", "GET /health/serving", "Tells a proxy whether to send buyers to this gateway.")
-            .about("It fails only where another gateway may do better: this one has no token keys yet, or reaches no node.")
-            .returns::<HealthBody>(200, "It serves")
+        call("isServing", "GET /health/serving", "Load balancer check: the gateway should receive traffic.")
+            .about("Fails only if another gateway may do better: this one has no token keys yet, \
+             or cannot reach any node.")
+            .returns::<HealthBody>(200, "Serving")
             .errors(&[Code::NotReady]),
-        call("getMetrics", "GET /metrics", "Gives the metrics in the text format of OpenMetrics, for Prometheus.")
+        call("getMetrics", "GET /metrics", "Returns metrics in the OpenMetrics text format, for Prometheus.")
             .returns_as(200, "application/openmetrics-text", Some(file), "The metrics"),
-        call("getDescription", "GET /openapi.json", "Gives this description of all calls as an OpenAPI 3.1 document.")
-            .about("The page `/api/docs` shows it to people.")
-            .header("If-None-Match", "The `ETag` that you have: 304 if it is still the same.")
+        call("getDescription", "GET /openapi.json", "Returns this OpenAPI 3.1 document.")
+            .about("A human-readable version is at `/api/docs`.")
+            .header("If-None-Match", "Your cached `ETag`. The response is 304 if it still matches.")
             .returns::<AnyObject>(200, "The document")
-            .returns_empty(304, "You have it already"),
+            .returns_empty(304, "Not modified"),
     ]
 }

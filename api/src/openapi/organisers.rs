@@ -24,30 +24,30 @@ use utoipa::openapi::{RefOr, Schema};
 
 pub(super) const GROUPS: &[Group] = &[
     Group { name: "Venues", about: "Where shows take place, with their seats.", calls: venues },
-    Group { name: "Events", about: "The catalogue of a house.", calls: events },
+    Group { name: "Events", about: "An organisation's catalogue.", calls: events },
     Group { name: "Showtimes", about: "Plan a showtime, put it on sale, and change how it is sold.", calls: showtimes },
     Group {
         name: "Steering a line",
-        about: "Open, pause and close a line, and talk to those who wait.",
+        about: "Open, pause and close a queue, and show a message to waiting buyers.",
         calls: queue_control,
     },
     Group {
         name: "Seats kept back",
-        about: "Keep seats from the sale, or for those who have a code.",
+        about: "Block seats, or reserve them for buyers with an access code.",
         calls: blocked_seats,
     },
-    Group { name: "Box office", about: "Find orders, change them, and give money back.", calls: box_office },
-    Group { name: "Reports", about: "What was sold, and who comes.", calls: reports },
+    Group { name: "Box office", about: "Find, update and refund orders.", calls: box_office },
+    Group { name: "Reports", about: "Sales reports, statistics and guest lists.", calls: reports },
 ];
 
 fn venues() -> Vec<Call> {
     vec![
         call("listVenues", "GET /venues", "Lists the venues of your organisation.")
-            .query("limit", number(0, u32::MAX), "The most items to return. Without it, or with 0, all are returned.")
-            .query("cursor", text(), "The `nextCursor` of the page before.")
+            .query("limit", number(0, u32::MAX), "The page size. If omitted or 0, all items are returned.")
+            .query("cursor", text(), "The `nextCursor` of the previous page.")
             .returns::<VenueList<'_>>(200, "The venues"),
-        call("createVenue", "POST /venues", "Makes a venue of a seating plan.")
-            .about("The body can have 16 MiB.")
+        call("createVenue", "POST /venues", "Creates a venue from a seating plan.")
+            .about("The body is limited to 16 MiB.")
             .takes_idempotency_key()
             .takes::<VenueInput>(json!({
                 "name": "Theatre Royal", "city": "London", "country": "GB", "timeZone": "Europe/London",
@@ -64,32 +64,33 @@ fn venues() -> Vec<Call> {
             }))
             .returns::<MadeVenue<'_>>(201, "The venue")
             .errors(&[Code::InvalidPlan, Code::UnknownTimeZone, Code::OutOfBounds]),
-        call("previewVenue", "POST /venues/preview", "Shows what would become of a seating plan or a seat list.")
-            .about("Nothing is stored. The file itself is the body: JSON, CSV or XLSX. `plan` of the answer is what `POST /api/v1/venues` takes.")
+        call("previewVenue", "POST /venues/preview", "Previews the import of a seating plan or seat list.")
+            .about("Nothing is stored. Send the file as the raw body: JSON, CSV or XLSX. \
+             Pass the returned `plan` to `POST /api/v1/venues`.")
             .query("answers", text(), "Answers to the `questions` about this file, such as `1:sell,2:wheelchair`.")
             .takes_as("application/octet-stream", file, Value::Null)
-            .returns::<Preview<'_>>(200, "What was understood")
+            .returns::<Preview<'_>>(200, "The preview")
             .errors(&[Code::NotAFile, Code::InvalidPlan, Code::OutOfBounds]),
     ]
 }
 
 fn events() -> Vec<Call> {
     vec![
-        call("createEvent", "POST /events", "Makes an event.")
+        call("createEvent", "POST /events", "Creates an event.")
             .takes_idempotency_key()
             .takes::<EventInput>(json!({"title": "Hamlet", "category": "Theatre", "city": "London"}))
             .returns::<MadeEvent>(201, "The event")
             .errors(&[Code::OutOfBounds]),
-        call("changeEvent", "PATCH /events/{event}", "Changes any part of an event.")
+        call("changeEvent", "PATCH /events/{event}", "Updates an event.")
             .takes_idempotency_key()
             .takes_if_match()
             .takes::<EventPatch>(json!({"description": "With one interval."}))
-            .returns::<EventBody<'_>>(200, "The event as it is now")
+            .returns::<EventBody<'_>>(200, "The updated event")
             .errors(&[Code::OutOfBounds]),
         call("deleteEvent", "DELETE /events/{event}", "Deletes an event that has no showtimes.")
             .takes_idempotency_key()
             .takes_if_match()
-            .returns_empty(204, "It is gone")
+            .returns_empty(204, "Deleted")
             .errors(&[Code::InUse]),
     ]
 }
@@ -104,10 +105,10 @@ fn showtimes() -> Vec<Call> {
         Code::NoGroups,
     ];
     vec![
-        call("createShowtime", "POST /showtimes", "Puts a showtime on sale, or plans one with `draft`.")
+        call("createShowtime", "POST /showtimes", "Publishes a new showtime, or creates a `draft`.")
             .about(
-                "A draft can lack anything until it is published. The same event at the same moment in the same venue is refused \
-                 until you name the other showtime in `replaces` or `alongside`.",
+                "A draft may omit any field until it is published. A second showtime with the same event, \
+                 time and venue is refused unless `replaces` or `alongside` names the first.",
             )
             .takes_idempotency_key()
             .takes_as(
@@ -122,20 +123,20 @@ fn showtimes() -> Vec<Call> {
             .returns::<MadeShowtime>(201, "The showtime")
             .errors(SALE)
             .errors(&[Code::VenueTaken, Code::NoSuchShowtime]),
-        call("listDrafts", "GET /drafts", "Lists the showtimes that the house plans.")
-            .query("limit", number(0, u32::MAX), "The most items to return. Without it, or with 0, all are returned.")
-            .query("cursor", text(), "The `nextCursor` of the page before.")
+        call("listDrafts", "GET /drafts", "Lists your organisation's draft showtimes.")
+            .query("limit", number(0, u32::MAX), "The page size. If omitted or 0, all items are returned.")
+            .query("cursor", text(), "The `nextCursor` of the previous page.")
             .returns::<DraftList>(200, "The drafts"),
-        call("changeDraft", "PATCH /showtimes/{showtime}", "Changes any part of a draft.")
+        call("changeDraft", "PATCH /showtimes/{showtime}", "Updates a draft.")
             .takes_idempotency_key()
             .takes_if_match()
             .takes::<DraftInput>(json!({"startsAt": ["2027-03-13T19:30:00Z", "2027-03-14T19:30:00Z"]}))
-            .returns::<DraftBody>(200, "The draft as it is now")
+            .returns::<DraftBody>(200, "The updated draft")
             .errors(SALE)
             .errors(&[Code::AlreadyOnSale]),
-        call("discardDraft", "DELETE /showtimes/{showtime}", "Throws a draft away.")
+        call("discardDraft", "DELETE /showtimes/{showtime}", "Deletes a draft.")
             .takes_idempotency_key()
-            .returns_empty(204, "It is gone")
+            .returns_empty(204, "Deleted")
             .errors(&[Code::AlreadyOnSale]),
         call("publishDraft", "POST /showtimes/{showtime}/publish", "Puts a draft on sale.")
             .about("A draft with several dates becomes one showtime for each.")
@@ -145,29 +146,30 @@ fn showtimes() -> Vec<Call> {
             .returns::<ShowtimeBody>(200, "The first showtime")
             .errors(SALE)
             .errors(&[Code::DraftIncomplete, Code::AlreadyOnSale, Code::VenueTaken, Code::OpeningPassed]),
-        call("copyShowtime", "POST /showtimes/{showtime}/copy", "Plans the same again at other times.")
-.about("What the original keeps back when the copy is published is kept back there too.")
+        call("copyShowtime", "POST /showtimes/{showtime}/copy", "Copies a showtime to a draft with other dates.")
+.about("On publication, the copy inherits the original's current blocked seats.")
             .takes_idempotency_key()
             .takes::<CopyInput>(json!({"startsAt": "2027-03-20T19:30:00Z"}))
             .returns::<MadeShowtime>(201, "The draft")
             .errors(SALE),
-        call("getOwnGroup", "GET /showtimes/{showtime}/group", "Tells whether a showtime has a group of the cluster for itself.")
-            .returns::<OwnGroupBody>(200, "Its group"),
-        call("chooseOwnGroup", "POST /showtimes/{showtime}/group", "Gives a showtime a group for itself, or takes that back.")
+        call("getOwnGroup", "GET /showtimes/{showtime}/group", "Returns whether a showtime has a dedicated Raft group.")
+            .returns::<OwnGroupBody>(200, "The showtime's group"),
+        call("chooseOwnGroup", "POST /showtimes/{showtime}/group", "Assigns or releases a dedicated Raft group.")
             .about(
-                "If another group is emptier, the showtime moves there and gets a new id: its old page leads to the new one, and \
-                 access codes have to be made anew. It moves only while nobody has joined its line, or holds or has ordered a seat. \
-                 If the answer is lost, repeat the call with the same key: until then its sale may be closed.",
+                "If another group is emptier, the showtime moves there and gets a new id. Its old page \
+                 redirects to the new one, and access codes must be recreated. A showtime can move only while \
+                 it has no queue tickets, holds or orders. If the response is lost, retry with the same \
+                 idempotency key: the sale may be closed until then.",
             )
             .takes_idempotency_key()
             .takes::<OwnGroupInput>(json!({"own": true}))
-            .returns::<OwnGroupBody>(200, "Its group")
+            .returns::<OwnGroupBody>(200, "The showtime's group")
             .errors(&[Code::CannotMove, Code::Replaced]),
-        call("changeSale", "PATCH /showtimes/{showtime}/sale", "Changes any part of how a showtime is sold.")
+        call("changeSale", "PATCH /showtimes/{showtime}/sale", "Updates a showtime's sale settings.")
             .takes_idempotency_key()
             .takes_if_match()
             .takes::<SaleInput>(json!({"holdSeconds": 600, "admission": {"ratePerMinute": 300}}))
-            .returns::<SaleBody>(200, "All settings as they are now")
+            .returns::<SaleBody>(200, "The updated settings")
             .errors(&[Code::OutOfBounds, Code::WrongQueueState]),
     ]
 }
@@ -180,7 +182,7 @@ fn showtime_or_draft(schemas: &mut Schemas) -> RefOr<Schema> {
 
 fn queue_control() -> Vec<Call> {
     let control = |id, route, summary| {
-        call(id, route, summary).takes_idempotency_key().returns::<StatusBody<'_>>(200, "The line as it is now").errors(&[
+        call(id, route, summary).takes_idempotency_key().returns::<StatusBody<'_>>(200, "The updated queue status").errors(&[
             Code::WrongQueueState,
             Code::ShowtimeCanceled,
             Code::NoLine,
@@ -191,29 +193,29 @@ fn queue_control() -> Vec<Call> {
         ])
     };
     vec![
-        control("openLine", "POST /showtimes/{showtime}/queue/open", "Opens a line now: buyers are called.")
-            .about("A draw that was announced for later is moved to now. Its status and its proof say from when.")
+        control("openLine", "POST /showtimes/{showtime}/queue/open", "Opens the queue now and starts calling buyers.")
+            .about("A draw announced for later is brought forward. Its status and proof record the original time.")
             .errors(&[Code::DrawAnnounced]),
-        control("pauseLine", "POST /showtimes/{showtime}/queue/pause", "Calls nobody for a while. Those inside go on."),
-        control("resumeLine", "POST /showtimes/{showtime}/queue/resume", "Calls buyers again after a pause."),
+        control("pauseLine", "POST /showtimes/{showtime}/queue/pause", "Pauses admissions. Admitted buyers can continue."),
+        control("resumeLine", "POST /showtimes/{showtime}/queue/resume", "Resumes admissions."),
         control(
             "closeLine",
             "POST /showtimes/{showtime}/queue/close",
-            "Ends the sale. What is held can still be bought.",
+            "Ends the sale. Existing holds can still be ordered.",
         ),
         control(
             "awaitOpening",
             "POST /showtimes/{showtime}/queue/wait",
-            "Has a line that was opened early wait for its time again.",
+            "Makes a queue that was opened early wait for its opening time again.",
         ),
-        control("setMessage", "POST /showtimes/{showtime}/queue/message", "Tells everybody in line something.")
+        control("setMessage", "POST /showtimes/{showtime}/queue/message", "Sets the message shown in the queue.")
             .takes::<MessageInput>(json!({"text": "Doors open at seven."})),
         control(
             "recordRandomness",
             "POST /showtimes/{showtime}/queue/beacon",
-            "Brings a draw the public randomness that it waits for.",
+            "Submits the public randomness for a draw.",
         )
-        .about("Gateways do this by themselves for rounds of drand, where they are told where to fetch them.")
+        .about("Gateways submit drand rounds automatically if a drand URL is configured.")
         .takes::<BeaconInput>(json!({"round": 34120622, "randomness": "b0a1"}))
         .errors(&[Code::WrongBeacon, Code::AlreadyExists]),
     ]
@@ -228,31 +230,31 @@ fn blocked_seats() -> Vec<Call> {
             .errors(&[Code::NoSuchSeat, Code::OutOfBounds, Code::SeatsUnavailable])
     };
     vec![
-        call("listAreas", "GET /showtimes/{showtime}/areas", "Lists the areas for standing, with their places.")
+        call("listAreas", "GET /showtimes/{showtime}/areas", "Lists the standing areas with their inventory.")
             .returns::<AreaList>(200, "The areas"),
-        call("changeArea", "PATCH /showtimes/{showtime}/areas", "Changes the places of an area, or keeps some back.")
+        call("changeArea", "PATCH /showtimes/{showtime}/areas", "Sets an area's capacity or blocked places.")
             .takes_idempotency_key()
             .takes::<AreaChange>(json!({"area": "Standing", "capacity": 2800, "keptBack": 100}))
-            .returns::<AreaList>(200, "The areas as they are now")
+            .returns::<AreaList>(200, "The updated areas")
             .errors(&[Code::NoSuchArea, Code::OutOfBounds]),
-        call("listBlocks", "GET /showtimes/{showtime}/blocks", "Lists the seats that are kept back, by reason.")
+        call("listBlocks", "GET /showtimes/{showtime}/blocks", "Lists blocked seats, grouped by reason.")
             .returns::<BlockList<'_>>(200, "The seats"),
-        call("blockSeats", "POST /showtimes/{showtime}/blocks", "Keeps seats back, all or none.")
-            .about("With a `channel`, those who have a code for it can hold them.")
+        call("blockSeats", "POST /showtimes/{showtime}/blocks", "Blocks seats atomically.")
+            .about("With a `channel`, buyers who have its access code can hold the seats.")
             .takes_idempotency_key()
             .takes::<BlockInput>(json!({"seats": ["Stalls-A-1", "Stalls-A-2"], "reason": "Press", "channel": "press"}))
             .returns::<SeatsNamed>(200, "The seats")
             .errors(&[Code::NoSuchSeat, Code::SeatsUnavailable, Code::OutOfBounds]),
-        release("releaseSeats", "POST /showtimes/{showtime}/blocks/release", "Puts seats that were kept back on sale."),
+        release("releaseSeats", "POST /showtimes/{showtime}/blocks/release", "Unblocks seats."),
         release(
             "unblockSeats",
             "DELETE /showtimes/{showtime}/blocks",
-            "Does the same. Some proxies drop the body: use the other.",
+            "Unblocks seats. Prefer `POST …/blocks/release`: some proxies drop a DELETE body.",
         ),
         call(
             "createCode",
             "POST /showtimes/{showtime}/channels/{channel}/codes",
-            "Makes a code for the seats of a channel.",
+            "Creates an access code for a channel.",
         )
         .about("Nothing is stored: the same request gets the same code again.")
         .takes_optional::<CodeInput>(json!({"expiresAt": "2027-03-01T12:00:00Z"}))
@@ -263,30 +265,30 @@ fn blocked_seats() -> Vec<Call> {
 
 fn box_office() -> Vec<Call> {
     vec![
-        call("findOrders", "GET /orders", "Finds orders of the house, the newest first.")
+        call("findOrders", "GET /orders", "Searches your organisation's orders, newest first.")
             .query("showtimeId", text(), "Only orders of this showtime.")
             .query("q", text(), "Words of the name or address in any order, a seat, or the id of an order.")
             .query("state", OrderStates::schema(), "Only orders in this state.")
-            .query("limit", number(1, 1_000), "How many at most. Default 100.")
-            .query("cursor", text(), "The `nextCursor` of the page before.")
+            .query("limit", number(1, 1_000), "The page size. Default 100.")
+            .query("cursor", text(), "The `nextCursor` of the previous page.")
             .returns::<OrderList>(200, "A page of orders")
             .errors(&[Code::NoSuchShowtime]),
-        call("changeOrder", "PATCH /orders/{order}", "Sends the tickets of an order elsewhere, or changes the buyer's name.")
+        call("changeOrder", "PATCH /orders/{order}", "Updates an order's email address or buyer name.")
             .takes_idempotency_key()
             .takes::<OrderChange>(json!({"email": "ann@example.org"}))
-            .returns::<OrderBody>(200, "The order as it is now")
+            .returns::<OrderBody>(200, "The updated order")
             .errors(&[Code::OutOfBounds, Code::WrongOrderState]),
-        call("linkOrder", "POST /orders/{order}/link", "Makes a link that opens the tickets of an order on any device.")
+        call("linkOrder", "POST /orders/{order}/link", "Creates a link that opens an order's tickets on any device.")
             .returns::<LinkBody>(200, "The link")
             .errors(&[Code::WrongOrderState]),
-        call("refundOrder", "POST /orders/{order}/refunds", "Gives money back, for a whole order or a part of it.")
+        call("refundOrder", "POST /orders/{order}/refunds", "Refunds an order in full or in part.")
             .about(
-                "Name `seats`, `places` or an `amount`, or none of them for the whole order. `refunded` grows once the money has \
-                 gone back.",
+                "Send `seats`, `places` or `amount`, or none of them for a full refund. \
+                 `refunded` increases once the refund completes.",
             )
             .takes_idempotency_key()
             .takes::<RefundInput>(json!({"seats": ["Stalls-C-12"], "reason": "Ill"}))
-            .returns::<RefundedBody>(202, "The order. The money is on its way")
+            .returns::<RefundedBody>(202, "The order, with the refund pending")
             .errors(&[Code::OutOfBounds, Code::WrongOrderState, Code::MoreThanDue, Code::NotInOrder, Code::NoSuchSeat, Code::NoSuchArea, Code::SeatNamedTwice]),
     ]
 }
@@ -294,7 +296,7 @@ fn box_office() -> Vec<Call> {
 fn reports() -> Vec<Call> {
     let formats = || one_of(&["json", "csv", "xlsx"]);
     let table = |call: Call| {
-        call.query("format", formats(), "As a file for a spreadsheet. Default `json`.")
+        call.query("format", formats(), "The response format. Default `json`.")
             .returns_as(200, "text/csv", Some(file), "")
             .returns_as(200, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", Some(file), "")
     };
@@ -302,31 +304,31 @@ fn reports() -> Vec<Call> {
         call(
             "getReport",
             "GET /showtimes/{showtime}/report",
-            "Gives the figures of a sale: seats, money and the line.",
+            "Returns a sale's inventory, revenue and queue statistics.",
         )
-        .returns::<SaleReport<'_>>(200, "The figures"),
+        .returns::<SaleReport<'_>>(200, "The report"),
         table(
             call(
                 "getFigures",
                 "GET /showtimes/{showtime}/figures",
-                "Tells how far buyers got, where they gave up, and how fast a showtime sold.",
+                "Returns a showtime's conversion funnel and sales speed.",
             )
-            .returns::<FiguresBody>(200, "The figures")
+            .returns::<FiguresBody>(200, "The statistics")
             .errors(&[Code::Upgrading]),
         ),
         table(
-            call("compareFigures", "GET /figures", "Gives the figures of several showtimes side by side.")
-                .query("showtimeIds", text(), "Up to 20 ids, with commas between them. Default: the next 20 showtimes.")
-                .returns::<FiguresList>(200, "The figures of each")
+            call("compareFigures", "GET /figures", "Compares the statistics of several showtimes.")
+                .query("showtimeIds", text(), "Up to 20 comma-separated ids. Default: the next 20 showtimes.")
+                .returns::<FiguresList>(200, "The statistics per showtime")
                 .errors(&[Code::OutOfBounds, Code::NoSuchShowtime, Code::Upgrading]),
         ),
         table(
-            call("getSales", "GET /showtimes/{showtime}/sales", "Lists what was sold by day, channel and category.")
-                .returns::<SalesBody<'_>>(200, "What was sold"),
+            call("getSales", "GET /showtimes/{showtime}/sales", "Lists sales by day, channel and category.")
+                .returns::<SalesBody<'_>>(200, "The sales"),
         ),
         table(
-            call("listGuests", "GET /showtimes/{showtime}/guests", "Lists who comes, by last name.")
-                .returns::<GuestList<'_>>(200, "Who comes"),
+            call("listGuests", "GET /showtimes/{showtime}/guests", "Returns the guest list, sorted by last name.")
+                .returns::<GuestList<'_>>(200, "The guest list"),
         ),
     ]
 }

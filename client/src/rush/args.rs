@@ -99,7 +99,7 @@ impl RushArgs {
         match tokio::time::timeout(limit, run_with_redirects(client, options, absences, redirects, progress)).await {
             Ok(report) => Ok(report?),
             Err(_) => {
-                Err(format!("the rush did not end within {} s, so nothing could be checked", limit.as_secs()).into())
+                Err(format!("the load test timed out after {} s, so nothing could be checked", limit.as_secs()).into())
             }
         }
     }

@@ -29,7 +29,7 @@ pub(super) async fn wait_for_expiry<C: Connector>(rush: &Rush<C>) {
         if Instant::now() + wait > give_up {
             return;
         }
-        rush.progress.set_message(format!("waiting for {count} holds left behind to expire"));
+        rush.progress.set_message(format!("waiting for {count} abandoned holds to expire"));
         sleep(wait.min(EXPIRY_MARGIN)).await;
     }
 }
@@ -89,7 +89,7 @@ pub(super) async fn run_final_checks<C: Connector>(rush: &Rush<C>, buying: Durat
         let last = match fetch_final_snapshot(rush).await {
             Ok(last) => last,
             Err(error) => {
-                record.unexpected(format!("the last look: {error}"));
+                record.unexpected(format!("the final snapshot: {error}"));
                 FinalSnapshot::default()
             }
         };

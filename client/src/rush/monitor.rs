@@ -40,7 +40,7 @@ async fn sample<C: Connector>(rush: &Rush<C>) {
         }
         let counts = rush.stock().counts();
         rush.progress.set_message(format!(
-            "line {} · called {} · inside {} · held {} · sold {} of {}",
+            "joined {} · called {} · active {} · held {} · sold {} of {}",
             status.joined,
             status.cursor,
             status.active,

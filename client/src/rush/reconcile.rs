@@ -105,7 +105,7 @@ fn check_admission(input: &CheckInput, findings: &mut Findings) {
         let cursor = cursor.or_else(|| input.last.complete.then_some(input.last.cursor));
         if cursor.is_some_and(|cursor| claim.place > cursor) {
             found.push(format!(
-                "ticket {} shopped at place {}, but the line had only come to place {}",
+                "ticket {} was admitted at position {}, but the queue had only reached position {}",
                 claim.number,
                 claim.place,
                 cursor.unwrap_or_default()
@@ -128,7 +128,7 @@ fn check_admission(input: &CheckInput, findings: &mut Findings) {
         let Some((_, largest)) = before.checked_sub(1).map(|last| claims[last]) else { continue };
         looked_at += 1;
         if largest > place {
-            found.push(format!("ticket {} still waits at place {place}, and place {largest} is inside", join.number));
+            found.push(format!("ticket {} is still waiting at position {place}, but position {largest} was admitted", join.number));
         }
     }
     findings.add("nobody is called before a smaller place", looked_at, false, found);
@@ -147,7 +147,7 @@ fn check_join_order(input: &CheckInput, findings: &mut Findings) {
         if let Some(place) = join.place
             && let Some(other) = places.insert(place, join.number)
         {
-            found.push(format!("place {place} was given to number {other} and to number {}", join.number));
+            found.push(format!("position {place} was assigned to tickets {other} and {}", join.number));
         }
     }
     findings.add("every number and place is given once", joins.len(), false, found);
@@ -176,7 +176,7 @@ fn check_join_order(input: &CheckInput, findings: &mut Findings) {
         let in_order: Vec<_> = by_number.iter().collect();
         let found = in_order.windows(2).filter(|pair| pair[0].1 >= pair[1].1).map(|pair| {
             let [(a, at_a), (b, at_b)] = [pair[0], pair[1]];
-            format!("number {a} has place {at_a}, and number {b} has place {at_b}")
+            format!("ticket {a} has position {at_a}, and ticket {b} has position {at_b}")
         });
         findings.add("places follow numbers", by_number.len(), false, found.collect());
     }
@@ -205,7 +205,7 @@ fn check_rejoin_priority(input: &CheckInput, findings: &mut Findings) {
             && first.cursor < last.cursor
         {
             let (from, to) = (first.cursor, last.cursor);
-            found.push(format!("ticket {} was back and waited, while the line went from {from} to {to}", back.number));
+            found.push(format!("ticket {} rejoined and waited while the queue advanced from {from} to {to}", back.number));
         }
     }
     findings.add("who missed a call is called next", returns.len(), false, found);
@@ -425,7 +425,7 @@ fn check_deltas_match_snapshot(input: &CheckInput, findings: &mut Findings) {
     let differing = input.last.states.iter().filter(|(seat, state)| followed.get(*seat) != Some(state));
     let found = differing.map(|(seat, state)| {
         let followed = followed.get(seat).map_or("not there".to_owned(), |state| format!("{state:?}"));
-        format!("{seat} is {state:?}, but {followed} by the changes")
+        format!("{seat} is {state:?}, but {followed} according to the deltas")
     });
     findings.add("changes add up to the whole", input.last.states.len(), true, found.collect());
 }
@@ -438,7 +438,7 @@ fn check_holds_expire(input: &CheckInput, findings: &mut Findings) {
         if let HoldEnd::Vanished(vanished) = &hold.end {
             looked_at += usize::from(vanished.gone || vanished.overdue);
             if vanished.overdue {
-                found.push(format!("{} lives on after {}", name(hold), vanished.expires_at));
+                found.push(format!("{} still exists after its expiry at {}", name(hold), vanished.expires_at));
             }
         }
     }

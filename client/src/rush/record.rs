@@ -55,7 +55,7 @@ impl Record {
             let height = known.checked_sub(1).map_or(0, |last| self.cursor_marks[last].1);
             if cursor < height && self.cursor_regressions.len() < UNEXPECTED_MAX {
                 let ticket = ticket.number;
-                self.cursor_regressions.push(format!("the line was at {height}, and then at {cursor} for ticket {ticket}"));
+                self.cursor_regressions.push(format!("the queue cursor was at {height}, and then at {cursor} for ticket {ticket}"));
             }
         }
     }

@@ -95,12 +95,12 @@ impl fmt::Display for RedirectStats {
             ("  bank answered later", self.paid_later),
             ("  in two tabs", self.two_tabs),
             ("  never came back", self.never_back),
-            ("  notice late", self.notices_late),
-            ("  notice twice", self.notices_twice),
-            ("  notice out of order", self.notices_out_of_order),
-            ("  no notice", self.notices_never),
+            ("  webhook late", self.notices_late),
+            ("  webhook duplicated", self.notices_twice),
+            ("  webhook out of order", self.notices_out_of_order),
+            ("  webhook lost", self.notices_never),
             ("  have tickets", self.with_tickets),
-            ("  money went back", self.went_back),
+            ("  refunded", self.went_back),
         ];
         lines.iter().try_for_each(|(what, count)| writeln!(f, "  {what:<22}{count:>9}"))
     }

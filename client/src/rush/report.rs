@@ -206,7 +206,7 @@ impl StepLatencies {
 }
 
 impl RushReport {
-    #[expect(clippy::too_many_arguments, reason = "it gathers what everybody else made")]
+    #[expect(clippy::too_many_arguments, reason = "the report combines the results of every phase")]
     pub(super) fn new(
         options: &RushOptions,
         [buying, elapsed]: [Duration; 2],
@@ -236,7 +236,7 @@ impl RushReport {
             violations: unfinished,
         });
         if unfinished > 0 {
-            let detail = format!("{unfinished} buyers were sent home at the time limit");
+            let detail = format!("{unfinished} buyers were stopped at the time limit");
             violations.push(Violation { check: "every buyer comes to an end", detail, may_pass: false });
         }
         let violation_count = violations.len() as u64;

@@ -46,10 +46,10 @@ impl fmt::Display for Advice {
             }
             Self::DecisiveZone { zone, groups } => write!(
                 out,
-                "if zone {zone} is lost, {groups} of the groups have no majority: it takes nodes in three zones"
+                "if zone {zone} is lost, {groups} of the groups lose their quorum: run nodes in three zones"
             ),
             Self::NoZone(node) => {
-                write!(out, "node {node} names no zone, so it counts as one of its own: see `--zone`")
+                write!(out, "node {node} has no zone, so it counts as a separate zone: see `--zone`")
             }
         }
     }

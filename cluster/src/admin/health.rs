@@ -140,25 +140,25 @@ pub enum HealthIssue {
 impl fmt::Display for HealthIssue {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::SilentDirectory(why) => write!(out, "the directory does not answer: {why}"),
+            Self::SilentDirectory(why) => write!(out, "the metadata group does not answer: {why}"),
             Self::SilentNode { node, address, why } => write!(out, "node {node} at {address} does not answer: {why}"),
-            Self::Changing(group) => write!(out, "{group} changes its voters"),
-            Self::Misplaced { group, on, wanted } => write!(out, "{group} is on {on:?} and is to be on {wanted:?}"),
-            Self::NoLeader(group) => write!(out, "{group} has no leader that answers"),
-            Self::Lacking { node, group } => write!(out, "node {node} votes in {group} and does not have it yet"),
+            Self::Changing(group) => write!(out, "{group} is changing its voters"),
+            Self::Misplaced { group, on, wanted } => write!(out, "{group} is on {on:?} but should be on {wanted:?}"),
+            Self::NoLeader(group) => write!(out, "{group} has no leader that is reachable"),
+            Self::Lacking { node, group } => write!(out, "node {node} is a voter of {group} but has no replica yet"),
             Self::Obstacle(what) => out.write_str(what),
             Self::DiskFull(node) => write!(out, "the disk of node {node} is full"),
             Self::ClockOff { node, ahead_ms } => write!(out, "the clock of node {node} is off, by {ahead_ms:+} ms"),
             Self::ClockLeapt { node, leap_ms } => write!(
                 out,
-                "the clock of node {node} has leapt by {:+.0} min, and nothing is sold by it: set it back, or restart the \
-                 nodes if the new time is right",
+                "the clock of node {node} jumped by {:+.0} min and is not used for sales: set it back, or \
+                 restart the nodes if the new time is correct",
                 *leap_ms as f64 / 60_000.0
             ),
             Self::TimeAhead { group, ahead_ms } => write!(
                 out,
-                "the lines of {group} stand still and its holds do not end for {} min more: it was written to by clocks \
-                 that were ahead",
+                "the queues of {group} are frozen and its holds will not expire for {} min: its log was \
+                 timestamped by clocks that were ahead",
                 ahead_ms.div_ceil(60_000)
             ),
             Self::Behind { node, groups } => {
@@ -168,16 +168,16 @@ impl fmt::Display for HealthIssue {
             Self::CallerCertificate { bearer, standing } => write!(out, "the certificate of {bearer} {standing}"),
             Self::Certificate { node, standing } => write!(out, "the certificate of node {node} {standing}"),
             Self::Authority { node, standing } => {
-                write!(out, "the certificate of the authority that node {node} trusts {standing}")
+                write!(out, "the CA certificate that node {node} trusts {standing}")
             }
             Self::Memory { node, state, used, limit } => {
                 write!(out, "node {node} uses {} of {} MiB of memory", used >> 20, limit >> 20)?;
                 out.write_str(match state {
                     MemoryState::Enough => "",
-                    MemoryState::Scarce => ": with much more, no new venues, drafts and shows will be taken",
-                    MemoryState::Short => ": no new venues, drafts and shows are taken until it has more",
+                    MemoryState::Scarce => ": if usage keeps growing, no new venues, drafts and shows will be accepted",
+                    MemoryState::Short => ": no new venues, drafts and shows are accepted until it has more",
                     MemoryState::Spent => {
-                        ": no new venues, drafts and shows are taken, and nobody new into its lines, until it has more"
+                        ": no new venues, drafts and shows are accepted, and nobody can join its queues, until it has more"
                     }
                 })
             }
@@ -388,7 +388,7 @@ impl Overview {
     /// Nodes that some gateway cannot reach. Other nodes forward its requests, so this is not a cluster error.
     pub fn detours(&self) -> Vec<String> {
         let detour = |from: NodeId, to: &NodeId| {
-            format!("a gateway or tool did not reach node {to} a moment ago: node {from} sent its requests on")
+            format!("a gateway or tool recently could not reach node {to}: node {from} forwarded its requests")
         };
         self.answers().flat_map(|report| report.forwards_to.iter().map(move |to| detour(report.node, to))).collect()
     }
@@ -405,7 +405,7 @@ impl Overview {
             record.state != NodeState::Removed && reports().all(|(_, report)| report.is_err())
         };
         let silent =
-            self.nodes.values().filter(is_silent).map(|record| format!("node {} gives no answer", record.node.0));
+            self.nodes.values().filter(is_silent).map(|record| format!("node {} is unreachable", record.node.0));
         let old = self.answers().filter(|report| report.level_max < newest);
         let old = old.map(|report| format!("node {} runs an older version", report.node));
         let mut reasons: Vec<String> = old.chain(silent).collect();
@@ -413,10 +413,10 @@ impl Overview {
             // Old nodes are clients too. So old gateways and tools can be told apart only once all nodes are new.
             let used = self.answers().filter(|report| report.clients_level > 0 && report.clients_level < newest);
             let of_clients =
-                |node| format!("a gateway or tool that uses node {node} is of an older version, or was a moment ago");
+                |node| format!("a gateway or tool of an older version recently used node {node}");
             reasons.extend(used.map(|report| of_clients(report.node)));
         }
-        reasons.into_iter().map(|reason| format!("level {newest} waits: {reason}")).collect()
+        reasons.into_iter().map(|reason| format!("the upgrade to level {newest} is pending: {reason}")).collect()
     }
 }
 
@@ -473,7 +473,7 @@ mod tests {
     fn future_log_time_is_reported() {
         let mut overview = overview();
         overview.reports[0].1.as_mut().expect("it answers").groups[0].time_ahead_ms = 7_140_000;
-        assert!(texts(overview.ailments())[0].contains("stand still and its holds do not end for 119 min"));
+        assert!(texts(overview.ailments())[0].contains("are frozen and its holds will not expire for 119 min"));
     }
 
     #[test]
@@ -485,7 +485,7 @@ mod tests {
             overview
         };
         let lacking = with(|report| report.groups.clear());
-        assert_eq!(texts(lacking.faults()), ["node 3 votes in g0 and does not have it yet"]);
+        assert_eq!(texts(lacking.faults()), ["node 3 is a voter of g0 but has no replica yet"]);
         assert_eq!(lacking.differences(), lacking.faults(), "it is waited for");
         let full = with(|report| report.disk_full = true);
         assert_eq!(texts(full.faults()), ["the disk of node 3 is full"]);
@@ -500,32 +500,33 @@ mod tests {
         assert!(ending.faults().is_empty(), "there is time");
         assert_eq!(texts(ending.ending()), ["the certificate of node 3 expires in 10 days"]);
         let authority = with(|report| report.authority_seconds_left = Some(1));
-        let says = "the certificate of the authority that node 3 trusts expires in 1 second";
+        let says = "the CA certificate that node 3 trusts expires in 1 second";
         assert_eq!(texts(authority.ending()), [says]);
         let mut short = with(|report| {
             (report.memory_used_bytes, report.memory_limit_bytes) = (290 << 20, 400 << 20);
             report.set_memory(MemoryState::Scarce);
         });
         assert!(short.faults().is_empty(), "nothing is refused yet");
-        assert!(texts(short.filling())[0].starts_with("node 3 uses 290 of 400 MiB of memory: with much more"));
+        assert!(texts(short.filling())[0].starts_with("node 3 uses 290 of 400 MiB of memory: if usage keeps growing"));
         short.reports[2].1.as_mut().expect("it answers").set_memory(MemoryState::Short);
-        let says = "node 3 uses 290 of 400 MiB of memory: no new venues, drafts and shows are taken until it has more";
+        let says = "node 3 uses 290 of 400 MiB of memory: no new venues, drafts and shows are accepted until it \
+         has more";
         assert_eq!(texts(short.faults()), [says]);
         assert!(short.filling().is_empty() && short.differences().is_empty());
         let detour = with(|report| report.forwards_to = vec![1]);
-        let says = "a gateway or tool did not reach node 1 a moment ago: node 3 sent its requests on";
+        let says = "a gateway or tool recently could not reach node 1: node 3 forwarded its requests";
         assert!(detour.faults().is_empty() && detour.detours() == [says], "it is sold all the same");
         // Older versions are not an error.
         let mut mixed = with(|report| (report.level_max, report.clients_level) = (2, 1));
         assert!(mixed.faults().is_empty());
-        let waits = |why: &str| format!("level 2 waits: {why}");
+        let waits = |why: &str| format!("the upgrade to level 2 is pending: {why}");
         let runs = |node: u64| waits(&format!("node {node} runs an older version"));
         assert_eq!(mixed.outdated(), [runs(1), runs(2)]);
         let answering = |overview: &mut Overview, change: fn(&mut StatusResponse)| {
             overview.reports.iter_mut().for_each(|(_, report)| change(report.as_mut().expect("it answers")));
         };
         answering(&mut mixed, |report| report.level_max = 2);
-        let used = "a gateway or tool that uses node 3 is of an older version, or was a moment ago";
+        let used = "a gateway or tool of an older version recently used node 3";
         assert_eq!(mixed.outdated(), [waits(used)]);
         answering(&mut mixed, |report| report.groups[0].level = 2);
         assert!(mixed.outdated().is_empty(), "it has been raised");
@@ -545,7 +546,7 @@ mod tests {
         assert!(leads(&overview), "two of three are there");
         overview.reports[2].1 = Err("off".to_owned());
         assert!(!leads(&overview));
-        assert_eq!(texts(overview.faults()), ["g0 has no leader that answers"]);
+        assert_eq!(texts(overview.faults()), ["g0 has no leader that is reachable"]);
         // The caller may be cut off from nodes that the leader still reaches.
         let heard = |silent_ms| Follower { node: 2, matched_index: 0, silent_ms };
         let leader = overview.reports[0].1.as_mut().expect("it answers");

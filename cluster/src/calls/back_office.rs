@@ -12,7 +12,7 @@ impl ClusterCalls {
         let query = ShardQuery::Demand(showtime);
         match self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await? {
             Some(ShardAnswer::Demand(demand)) => Ok(demand),
-            Some(other) => Err(CallError::Bug(format!("the demand is {other:?}"))),
+            Some(other) => Err(CallError::Bug(format!("unexpected response to the demand query: {other:?}"))),
             None => Err(CallError::Upgrading),
         }
     }
@@ -22,7 +22,7 @@ impl ClusterCalls {
         let query = ShardQuery::OrderNotes(order);
         match self.query_if_supported::<Shard>(order.group(), &query, Consistency::Linearizable).await? {
             Some(ShardAnswer::OrderNotes(notes)) => Ok(notes),
-            Some(other) => Err(CallError::Bug(format!("the notes of an order are {other:?}"))),
+            Some(other) => Err(CallError::Bug(format!("unexpected response to the order notes query: {other:?}"))),
             None => Ok(Vec::new()),
         }
     }

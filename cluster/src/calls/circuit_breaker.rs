@@ -87,7 +87,7 @@ impl CircuitBreaker {
             silent.len() < before
         });
         if is_back {
-            tracing::warn!(%group, "the group answers again");
+            tracing::warn!(%group, "the group is responding again");
         }
     }
 
@@ -106,7 +106,7 @@ impl CircuitBreaker {
             is_news
         });
         if is_news {
-            tracing::warn!(group = %party.0, "the group gives no answer: requests for its shows are refused at once");
+            tracing::warn!(group = %party.0, "the group is not responding: requests for its showtimes fail fast");
         }
         is_news
     }
@@ -181,7 +181,7 @@ mod tests {
         advance(TIMEOUT).await;
         assert!(breaker.record_timeout(LEADER, begun, TIMEOUT) && !breaker.record_timeout(LEADER, begun, TIMEOUT));
         assert_eq!(breaker.overdue(LEADER, TIMEOUT), Some(TIMEOUT));
-        assert_eq!(breaker.overdue(LEADER, 2 * TIMEOUT), None, "whoever may wait longer still waits");
+        assert_eq!(breaker.overdue(LEADER, 2 * TIMEOUT), None, "a request with a longer timeout still waits");
         assert_eq!((breaker.overdue(REPLICA, TIMEOUT), breaker.groups()), (None, 1));
         breaker.record_response(LEADER, 7);
         assert_eq!((breaker.overdue(LEADER, TIMEOUT), breaker.groups()), (None, 0));

@@ -18,7 +18,7 @@ impl ClusterCalls {
     ) -> Result<Option<Option<Box<CataloguePart>>>, CallError> {
         match self.query_if_supported::<Directory>(GroupId::DIRECTORY, query, Consistency::AppliedMin(index)).await? {
             Some(DirectoryAnswer::Catalogue(part)) => Ok(Some(part)),
-            Some(_) => Err(CallError::Bug("asking for the catalogue gave something else".to_owned())),
+            Some(_) => Err(CallError::Bug("unexpected response to the catalogue query".to_owned())),
             None => Ok(None),
         }
     }
@@ -83,7 +83,7 @@ impl ClusterCalls {
         match self.query_if_supported::<Directory>(GroupId::DIRECTORY, &DirectoryQuery::PassKeys, consistency).await? {
             Some(DirectoryAnswer::PassKeys(keys)) => Ok(keys),
             // Not logged, since it holds private keys.
-            Some(_) => Err(CallError::Bug("asking for the pass keys gave something else".to_owned())),
+            Some(_) => Err(CallError::Bug("unexpected response to the pass keys query".to_owned())),
             None => Err(CallError::Upgrading),
         }
     }

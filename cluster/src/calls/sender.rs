@@ -257,7 +257,7 @@ impl ClusterCalls {
             AdminError::Refused(refusal) => CallError::Refused { refusal, replayed: false },
             AdminError::NotProposed(error) => self.with_connection_errors(CallError::of_command(showtime.group(), error)),
             AdminError::NotRead(error) => self.with_connection_errors(error.into()),
-            other => CallError::Bug(format!("taking over a sale gave: {other}")),
+            other => CallError::Bug(format!("inheriting from the replaced sale failed: {other}")),
         })
     }
 

@@ -19,7 +19,7 @@ impl ClusterCalls {
     ) -> Result<Option<(u64, Sequence)>, CallError> {
         match self.query_if_supported::<Shard>(group, &ShardQuery::History, consistency).await? {
             Some(ShardAnswer::History { history, sequence }) => Ok(Some((history, sequence))),
-            Some(other) => Err(CallError::Bug(format!("the history of {group} is {other:?}"))),
+            Some(other) => Err(CallError::Bug(format!("unexpected response to the history query of {group}: {other:?}"))),
             None => Ok(None),
         }
     }
@@ -29,7 +29,7 @@ impl ClusterCalls {
         let group = hold.group();
         match self.query_if_supported::<Shard>(group, &ShardQuery::Holder(hold), Consistency::Linearizable).await? {
             Some(ShardAnswer::Holder(holder)) => Ok(holder),
-            Some(other) => Err(CallError::Bug(format!("the holder of a hold is {other:?}"))),
+            Some(other) => Err(CallError::Bug(format!("unexpected response to the holder query: {other:?}"))),
             None => match self.ask_shard(group, &ShardQuery::Hold(hold), Consistency::Linearizable).await? {
                 (ShardAnswer::Hold(HoldAnswer::Live(hold)), _) => {
                     Ok(Some(Holder { showtime: hold.showtime, user: hold.user }))
@@ -45,7 +45,7 @@ impl ClusterCalls {
         let query = ShardQuery::KeptSeats { showtime, channel: channel.to_owned() };
         match self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await? {
             Some(ShardAnswer::KeptSeats(seats)) => Ok(seats),
-            Some(other) => Err(CallError::Bug(format!("the seats of a channel are {other:?}"))),
+            Some(other) => Err(CallError::Bug(format!("unexpected response to the channel seats query: {other:?}"))),
             None => Ok(Vec::new()),
         }
     }
@@ -56,7 +56,7 @@ impl ClusterCalls {
         let query = ShardQuery::AccessibleHours(showtime);
         match self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await? {
             Some(ShardAnswer::AccessibleHours(hours)) => Ok(hours),
-            Some(other) => Err(CallError::Bug(format!("the hours of accessible seats are {other:?}"))),
+            Some(other) => Err(CallError::Bug(format!("unexpected response to the accessible hours query: {other:?}"))),
             None => Ok(None),
         }
     }
@@ -65,7 +65,7 @@ impl ClusterCalls {
     pub async fn holdings(&self, group: GroupId, user: UserId) -> Result<Box<BuyerHoldings>, CallError> {
         match self.query_if_supported::<Shard>(group, &ShardQuery::Belongings(user), Consistency::Linearizable).await? {
             Some(ShardAnswer::Belongings(found)) => Ok(found),
-            Some(_) => Err(CallError::Bug("asking for belongings gave something else".to_owned())),
+            Some(_) => Err(CallError::Bug("unexpected response to the holdings query".to_owned())),
             None => Err(CallError::Upgrading),
         }
     }
@@ -138,7 +138,7 @@ impl ClusterCalls {
         let query = ShardQuery::PaymentsUnderWay { after, limit };
         match self.query::<Shard>(group, &query, consistency).await? {
             Ok((ShardAnswer::PaymentsUnderWay(found), _)) => Ok(found),
-            Ok(_) => Err(CallError::Bug("asking for money under way gave something else".to_owned())),
+            Ok(_) => Err(CallError::Bug("unexpected response to the pending payments query".to_owned())),
             Err(QueryError::Malformed(_)) => Err(CallError::Upgrading),
             Err(error) => Err(self.with_connection_errors(error.into())),
         }
@@ -148,12 +148,12 @@ impl ClusterCalls {
     pub async fn bought(&self, id: OrderId) -> Result<Option<Box<BoughtView>>, CallError> {
         match self.query_if_supported::<Shard>(id.group(), &ShardQuery::Bought(id), Consistency::Linearizable).await? {
             Some(ShardAnswer::Bought(bought)) => Ok(bought),
-            Some(other) => Err(CallError::Bug(format!("an order is {other:?}"))),
+            Some(other) => Err(CallError::Bug(format!("unexpected response to the order query: {other:?}"))),
             None => {
                 match self.ask_shard(id.group(), &ShardQuery::Order(id), Consistency::Linearizable).await? {
                     (ShardAnswer::Order(order), _) => Ok(order
                         .map(|order| Box::new(BoughtView { order: *order, refunded: Places::default(), name: None }))),
-                    (other, _) => Err(CallError::Bug(format!("an order is {other:?}"))),
+                    (other, _) => Err(CallError::Bug(format!("unexpected response to the order query: {other:?}"))),
                 }
             }
         }
@@ -163,7 +163,7 @@ impl ClusterCalls {
     pub async fn refund_of(&self, ask: RefundPart) -> Result<Result<Money, Refusal>, CallError> {
         match self.query_without_fallback(ask.order.group(), ShardQuery::RefundOf(ask)).await? {
             ShardAnswer::RefundOf(amount) => Ok(amount),
-            other => Err(CallError::Bug(format!("a refund is {other:?}"))),
+            other => Err(CallError::Bug(format!("unexpected response to the refund query: {other:?}"))),
         }
     }
 
@@ -175,7 +175,7 @@ impl ClusterCalls {
     ) -> Result<(Vec<BoughtView>, Option<OrderId>), CallError> {
         match self.query_without_fallback(group, ShardQuery::Orders(filter)).await? {
             ShardAnswer::Orders { orders, next } => Ok((orders, next)),
-            other => Err(CallError::Bug(format!("orders are {other:?}"))),
+            other => Err(CallError::Bug(format!("unexpected response to the orders query: {other:?}"))),
         }
     }
 
@@ -183,7 +183,7 @@ impl ClusterCalls {
     pub async fn sales(&self, showtime: ShowtimeId, days: Vec<Timestamp>) -> Result<SalesView, CallError> {
         match self.query_without_fallback(showtime.group(), ShardQuery::Sales { showtime, days }).await? {
             ShardAnswer::Sales(sold) => Ok(sold.unwrap_or_default()),
-            other => Err(CallError::Bug(format!("sales are {other:?}"))),
+            other => Err(CallError::Bug(format!("unexpected response to the sales query: {other:?}"))),
         }
     }
 
@@ -192,7 +192,7 @@ impl ClusterCalls {
         let query = ShardQuery::Calls(showtime);
         match self.query_if_supported::<Shard>(showtime.group(), &query, Consistency::Linearizable).await? {
             Some(ShardAnswer::Calls(calls)) => Ok(calls),
-            Some(other) => Err(CallError::Bug(format!("calls are {other:?}"))),
+            Some(other) => Err(CallError::Bug(format!("unexpected response to the queue calls query: {other:?}"))),
             None => Ok(None),
         }
     }
@@ -201,7 +201,7 @@ impl ClusterCalls {
     pub async fn blocks(&self, showtime: ShowtimeId) -> Result<Option<Vec<BlockView>>, CallError> {
         match self.query_without_fallback(showtime.group(), ShardQuery::Blocks(showtime)).await? {
             ShardAnswer::Blocks(blocks) => Ok(blocks),
-            other => Err(CallError::Bug(format!("blocks are {other:?}"))),
+            other => Err(CallError::Bug(format!("unexpected response to the blocks query: {other:?}"))),
         }
     }
 

@@ -28,10 +28,10 @@ impl GroupBackup {
         let mut chunk = next_chunk(&mut stream).await?;
         let header = chunk.header.take().ok_or_else(|| malformed("has no header"))?;
         if header.group != group.0 {
-            return Err(malformed("is of another"));
+            return Err(malformed("contains a different group"));
         }
         let position = |last: v1::LogId| {
-            let leader = last.leader.ok_or_else(|| malformed("does not say who led"))?;
+            let leader = last.leader.ok_or_else(|| malformed("has no leader in its log position"))?;
             Ok::<_, tonic::Status>(LogPosition { term: leader.term, node: leader.node, index: last.index })
         };
         let last = header.last.map(position).transpose()?;
@@ -56,6 +56,6 @@ async fn next_chunk(stream: &mut tonic::Streaming<v1::SnapshotChunk>) -> Result<
         Ok(Ok(Some(chunk))) => Ok(chunk),
         Ok(Ok(None)) => Err(tonic::Status::unavailable("the node ended the backup too early")),
         Ok(Err(status)) => Err(status),
-        Err(_) => Err(tonic::Status::deadline_exceeded("the node fell silent")),
+        Err(_) => Err(tonic::Status::deadline_exceeded("timed out waiting for the next backup chunk")),
     }
 }

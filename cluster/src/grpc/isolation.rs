@@ -92,7 +92,8 @@ mod tests {
         let isolation = cluster.known_isolation().expect("nobody answers");
         assert_eq!(
             isolation.without_addresses(),
-            "none of the cluster's nodes can be reached from here: the certificates do not fit, or the connection is refused"
+            "none of the cluster's nodes can be reached from here: the TLS settings do not match, or the \
+             connection is refused"
         );
         let text = isolation.to_string();
         assert!(text.contains("127.0.0.1:1: the connection is refused") && text.contains("--tls-ca"), "{text}");

@@ -41,7 +41,7 @@ impl GrpcCluster {
                 }
                 (Ok(status), None) => found = Some((status.cluster, seed)),
                 (Ok(status), Some((name, other))) if status.cluster != *name => {
-                    let reason = format!("{other} is of the cluster {name:?}, and {seed} of {:?}", status.cluster);
+                    let reason = format!("{other} belongs to the cluster {name:?}, but {seed} to {:?}", status.cluster);
                     return Err(tonic::Status::failed_precondition(reason));
                 }
                 (Ok(_), Some(_)) => {}

@@ -146,7 +146,7 @@ impl GrpcCluster {
 
     /// Starts a backup of a group from its leader: all rows in key order, and the position that they include.
     pub async fn backup(&self, group: GroupId) -> Result<GroupBackup, tonic::Status> {
-        let mut last = tonic::Status::unavailable(format!("no node says who leads {group}"));
+        let mut last = tonic::Status::unavailable(format!("no node reports a leader of {group}"));
         for address in self.leader_addresses(group).await {
             let channel =
                 self.connector.channel(&address).map_err(|error| tonic::Status::invalid_argument(error.to_string()))?;

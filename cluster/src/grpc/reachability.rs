@@ -135,8 +135,8 @@ impl GrpcCluster {
                 Some((why, since)) if !contact.is_logged && !is_isolated && since.elapsed() >= LOG_DELAY => {
                     contact.is_logged = true;
                     tracing::warn!(
-                        "the node at {address} cannot be reached from here: {why}. What it leads is sold through the \
-                         other nodes, if they reach it"
+                        "the node at {address} cannot be reached from here: {why}. Requests for its groups are \
+                         forwarded by other nodes, if they can reach it"
                     );
                 }
                 None if contact.is_logged => {

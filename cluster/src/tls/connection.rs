@@ -92,7 +92,7 @@ impl ClientCertVerifier for LoggingClientVerifier {
             let whose = certificate.valid_dns_names().next().unwrap_or("nobody");
             if self.log_throttle.is_due(whose) {
                 let seconds_ago = now.as_secs().saturating_sub(end.as_secs());
-                tracing::error!(whose, seconds_ago, "a caller is turned away: its certificate has expired");
+                tracing::error!(whose, seconds_ago, "client rejected: its certificate has expired");
             }
         }
         verified
@@ -138,7 +138,7 @@ where
             match timeout(HANDSHAKE_TIMEOUT, acceptor.accept(stream)).await {
                 Ok(Ok(stream)) => Some(Ok(stream)),
                 Ok(Err(error)) => {
-                    tracing::debug!(%error, "a caller was turned away");
+                    tracing::debug!(%error, "incoming TLS handshake failed");
                     None
                 }
                 Err(_) => None,
@@ -183,7 +183,7 @@ async fn connect_tls(tls: &Tls, uri: Uri, address: &str, name: &str) -> io::Resu
             return error;
         }
         if tls.log_throttle.is_due(address) {
-            tracing::error!(address, name, "a node is not connected to: its certificate has expired");
+            tracing::error!(address, name, "cannot connect to a node: its certificate has expired");
         }
         io::Error::new(error.kind(), format!("the certificate of {name} at {address} has expired"))
     })

@@ -56,7 +56,7 @@ impl fmt::Display for CertificateStatus {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let count = |number: i64, unit: &str| format!("{number} {unit}{}", if number == 1 { "" } else { "s" });
         let left = match self {
-            Self::Good => return out.write_str("is good"),
+            Self::Good => return out.write_str("is valid"),
             Self::Expired => return out.write_str("has expired"),
             Self::Ending { seconds_left } => match seconds_left {
                 ..120 => count(*seconds_left, "second"),
@@ -111,8 +111,8 @@ mod tests {
     #[test]
     fn warnings_start_thirty_days_before_expiry() {
         for (seconds_left, says) in [
-            (i64::MAX, "is good"),
-            (30 * 86_400 + 1, "is good"),
+            (i64::MAX, "is valid"),
+            (30 * 86_400 + 1, "is valid"),
             (30 * 86_400, "expires in 30 days"),
             (172_800, "expires in 2 days"),
             (172_799, "expires in 47 hours"),

@@ -21,19 +21,19 @@ const PROTOCOL: &[u8] = b"h2";
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TlsError {
     /// The CA file contains no certificate.
-    #[error("the file of the certificate authority holds no certificate in PEM form: {0}")]
+    #[error("the CA file holds no certificate in PEM format: {0}")]
     Authority(String),
     /// The certificate file contains no certificate.
-    #[error("the certificate's file holds no certificate in PEM form: {0}")]
+    #[error("the certificate file holds no certificate in PEM format: {0}")]
     Certificate(String),
     /// The key is invalid or does not match the certificate.
     #[error("the certificate and its key cannot be used: {0}")]
     Identity(String),
     /// The certificate is not signed by the CA, has expired, or is not valid yet.
-    #[error("the certificate is not one that others would accept: {0}")]
+    #[error("the certificate would be rejected by peers: {0}")]
     Unacceptable(String),
     /// The new certificate lacks a name that the old one has.
-    #[error("the certificate does not name {0}, which the one that it is to replace does")]
+    #[error("the certificate does not name {0}, unlike the certificate it replaces")]
     OtherBearer(String),
 }
 

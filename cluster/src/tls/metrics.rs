@@ -53,7 +53,7 @@ impl CertificateMetrics {
 
 impl Collector for CertificateMetrics {
     fn encode(&self, mut encoder: DescriptorEncoder<'_>) -> fmt::Result {
-        let help = "Seconds for which a certificate is good";
+        let help = "Seconds until a certificate expires";
         let mut metric = encoder.encode_descriptor("certificate_left_seconds", help, None, MetricType::Gauge)?;
         self.seconds().into_iter().try_for_each(|(name, seconds)| {
             ConstGauge::new(seconds).encode(metric.encode_family(&[("certificate", name)])?)

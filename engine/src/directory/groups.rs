@@ -208,13 +208,13 @@ impl Directory {
 
     pub(super) fn audit_groups(&self) -> Result<(), String> {
         if self.groups_planned.is_some_and(|planned| planned <= self.group_count || planned > GROUPS_MAX) {
-            return Err("groups are planned that there are, or cannot be".into());
+            return Err("the planned group count is out of range".into());
         }
         let is_theirs = |(group, kept): (&GroupId, &GroupReservation)| {
             kept.showtime.group() == *group && self.showtimes.contains_key(&kept.showtime)
         };
         if !self.reserved_groups.iter().all(is_theirs) {
-            return Err("a group is kept for a showtime that it does not have".into());
+            return Err("a group is reserved for a showtime that it does not have".into());
         }
         match self
             .renamed

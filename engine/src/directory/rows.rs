@@ -383,7 +383,7 @@ impl Directory {
                 self.settings.insert(OrganisationId(id), row.decode()?);
             }
             TABLE_GROUPS_PLANNED => {
-                let [0] = row.key_parts()? else { return Err(row.corrupt("there is only one plan")) };
+                let [0] = row.key_parts()? else { return Err(row.corrupt("unexpected key for the planned group count")) };
                 self.groups_planned = Some(row.decode()?);
             }
             TABLE_RESERVED_GROUPS => {
@@ -421,7 +421,7 @@ impl Directory {
         self.audit_groups()?;
         let fail = |what: String| Err(what);
         if self.keys.is_empty() != (self.keys_version == 0) {
-            return fail("the keys are of another version".into());
+            return fail("the token keys do not match their version".into());
         }
         if let Some((id, _)) = self.pass_keys.iter().find(|(id, key)| key.number != **id || **id == 0) {
             return fail(format!("pass key {id} has the wrong number"));
@@ -448,7 +448,7 @@ impl Directory {
         }
         let mut organisations = self.sign_ins.values().filter_map(|sign_in| sign_in.organisation);
         if organisations.any(|organisation| !self.organisations.contains_key(&organisation)) {
-            return fail("somebody may sign in to an organisation that is missing".into());
+            return fail("a sign-in refers to a missing organisation".into());
         }
         for (id, event) in &self.events {
             if event.event != *id || id.0 == 0 || id.0 > self.counters.event || event.version == 0 {
@@ -495,12 +495,12 @@ impl Directory {
         let is_provisioning =
             |id| self.showtimes.get(id).is_some_and(|showtime| showtime.state == ShowtimeState::Provisioning);
         if let Some(id) = self.accessible_hours.keys().find(|id| !is_provisioning(id)) {
-            return fail(format!("there are hours of {id}, which is not provisioning"));
+            return fail(format!("{id} has accessible seating hours but is not provisioning"));
         }
         if let Some((id, _)) =
             self.originals.iter().find(|(id, of)| !is_provisioning(id) || !self.showtimes.contains_key(of))
         {
-            return fail(format!("{id} is no copy that is provisioning"));
+            return fail(format!("{id} is a copy, but is not provisioning or its original is missing"));
         }
         if let Some(id) = self.moves.keys().find(|id| !self.showtimes.contains_key(id)) {
             return fail(format!("{id} has moved and is missing"));
@@ -520,7 +520,7 @@ impl Directory {
             }
         }
         if !self.successors.iter().map(|(old, new)| (*new, *old)).collect::<BTreeSet<_>>().eq(&self.replaced) {
-            return fail("what showtimes replaced is not what was replaced".into());
+            return fail("the index of replaced showtimes does not match their successors".into());
         }
         for (id, draft) in &self.drafts {
             let group = id.group().0;
@@ -578,7 +578,7 @@ impl Directory {
                 || id.0 > self.last_group()
                 || !placement.voters.iter().all(is_placed)
             {
-                return fail(format!("{id} is placed where it cannot be"));
+                return fail(format!("{id} has an invalid placement"));
             }
         }
         Ok(())

@@ -98,13 +98,13 @@ impl Shard {
         }
         for (counter, begun) in self.pending_payments.iter() {
             if self.orders.get(counter).is_none() || begun.begun_at > self.state.now {
-                return Err(format!("{} was begun for order {counter}, or will be, which is not there", begun.payment));
+                return Err(format!("pending payment {} has a future start time, or its order {counter} is missing", begun.payment));
             }
         }
         for (counter, planned) in self.due_refunds.iter() {
             let due = self.orders.get(counter).map_or(0, |order| due_in(order, planned.amount.currency));
             if !(1..=due).contains(&planned.amount.amount) {
-                return Err(format!("order {counter} is to give back {:?} and owes {due}", planned.amount));
+                return Err(format!("order {counter} has a planned refund of {:?} but owes {due}", planned.amount));
             }
         }
         self.audit_transactions()?;
@@ -181,10 +181,10 @@ impl Shard {
             // The buyer may have been refunded and kept the seats.
             let least = if order.state == OrderState::Completed { 0 } else { kept };
             if !(least..=kept).contains(&(i128::from(order.captured.amount) - gone)) {
-                return Err(format!("{id} has kept another sum than its seats cost"));
+                return Err(format!("the net captured amount of {id} does not match the price of its seats"));
             }
             if order.refund_due.amount < 0 || order.refunded.amount < 0 {
-                return Err(format!("{id} owes less than nothing"));
+                return Err(format!("{id} has a negative refund amount"));
             }
             let owes = owes(order);
             if self.state.rules().plans_refunds && owes != self.due_refunds.get(counter).is_some() {
@@ -233,7 +233,7 @@ impl Shard {
                 return Err(format!("{id} has changed in the future"));
             }
             if showtime.closing.get().is_some() && showtime.queue.head.state != QueueState::Closed {
-                return Err(format!("{id} was closed and is not"));
+                return Err(format!("{id} has a closing record, but its queue is not closed"));
             }
             let holders = holders.remove(&id).unwrap_or_default();
             showtime.queue.audit_presence(&holders).map_err(|reason| format!("{id}: {reason}"))?;
@@ -320,7 +320,7 @@ fn audit_payments<'a>(
             return Err(format!("it captured and refunded {told:?}, which its payments do not come to"));
         }
         if told.1 > told.0 || counted.refunded.currency != counted.captured.currency {
-            return Err("more went back than was taken".into());
+            return Err("more was refunded than was captured".into());
         }
     }
     if moved.is_empty() { Ok(()) } else { Err("it was paid in a currency that it does not count".into()) }

@@ -253,7 +253,7 @@ impl Shard {
             let showtime = self.showtimes.get_mut(&order.showtime);
             let showtime = showtime.ok_or_else(|| corrupt_state(format!("the showtime of {} is missing", order.order)))?;
             if order.order != OrderId::new(group, counter) {
-                return Err(corrupt_state(format!("order {counter} calls itself {}", order.order)));
+                return Err(corrupt_state(format!("order {counter} has the mismatched id {}", order.order)));
             }
             let buyer = showtime.buyers.entry(order.user).or_default();
             buyer.orders.push(order.order);

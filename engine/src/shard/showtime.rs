@@ -820,7 +820,7 @@ impl Showtime {
             self.queue.owner(number).is_some() && matches!(self.queue.standing(number), TicketStanding::Shopping { .. })
         };
         if self.extended.iter().any(|(number, given)| given.0 == 0 || !is_inside(number)) {
-            return Err("a session that is over was extended, or one for no time".into());
+            return Err("a session extension is zero or belongs to an ended session".into());
         }
         if self.draw_times().closed_at.is_some() && self.queue.entrants().is_none() {
             return Err("a draw has closed whose entrants are not fixed".into());

@@ -50,7 +50,7 @@ impl Slot {
         if let Self::Compressed(compressed) = self {
             *self = Self::Active(compressed.take_decompressed(bounds));
         }
-        let Self::Active(showtime) = self else { unreachable!("it was woken") };
+        let Self::Active(showtime) = self else { unreachable!("the showtime was just decompressed") };
         showtime
     }
 

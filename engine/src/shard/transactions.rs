@@ -197,20 +197,20 @@ impl Shard {
         for (counter, PaymentHistory { transactions, .. }) in self.transactions.histories.iter() {
             let ids: BTreeSet<PaymentId> = transactions.iter().map(|transaction| transaction.id).collect();
             if self.orders.get(counter).is_none() || ids.len() != transactions.len() {
-                return Err(format!("order {counter} has transactions and is missing, or has one twice"));
+                return Err(format!("order {counter} is missing but has transactions, or has a duplicate transaction"));
             }
             let begun = self.pending_payments.get(counter).map(|begun| begun.payment);
             let is_lost =
                 |it: &Transaction| it.kind == TransactionKind::Payment && it.is_under_way() && begun != Some(it.id);
             if transactions.iter().any(is_lost) {
-                return Err(format!("a payment of order {counter} is open, and nobody would ask for its outcome"));
+                return Err(format!("a payment of order {counter} is open, but its status would never be polled"));
             }
         }
         for (number, _) in self.transactions.polls.iter() {
             let (counter, is_refund) = (number / 2, number % 2 == 1);
             if !if is_refund { self.due_refunds.get(counter).is_some() } else { self.pending_payments.get(counter).is_some() }
             {
-                return Err(format!("there is nothing to ask about order {counter}"));
+                return Err(format!("order {counter} has a scheduled poll but no pending payment or refund"));
             }
         }
         if self.transactions.references != self.transactions.index() {

@@ -58,7 +58,7 @@ impl Entry {
         }
         match category {
             Some(category) if usize::from(category) >= showtime.seat_map.categories.len() => {
-                Err(format!("the house has no category {category}"))
+                Err(format!("the venue has no category {category}"))
             }
             _ => Ok(()),
         }
@@ -117,7 +117,7 @@ impl Waitlist {
     }
 
     fn dequeue(&mut self, key: MatchKey, counter: u64) {
-        let waiting = self.waiting.get_mut(&key).expect("an entry waits among those of its want");
+        let waiting = self.waiting.get_mut(&key).expect("a waiting entry is indexed by its key");
         assert!(waiting.remove(&counter), "entry {counter} did not wait");
         if self.heads.remove(&(counter, key)) {
             self.heads.extend(waiting.first().map(|&next| (next, key)));

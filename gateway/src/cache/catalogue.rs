@@ -398,7 +398,7 @@ impl Inner {
             (copy.history, copy.planned) = (part.history, part.planned.into_iter().collect());
             part.events.into_iter().for_each(|event| copy.put(IndexedEvent::new(event)));
             if copy.size > SIZE_MAX {
-                tracing::info!("the catalogue is too large for a copy, so the directory answers searches");
+                tracing::info!("catalogue too large to cache; the metadata group serves searches");
                 *self.copy.write() = None;
                 return Err(OVERSIZE_BACKOFF);
             }

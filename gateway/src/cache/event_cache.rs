@@ -178,7 +178,7 @@ async fn read_event_at(
     };
     let ((event, consistency), query) = (found.ok_or_else(no_such_event)?, DirectoryQuery::Showtimes(id));
     let DirectoryAnswer::Showtimes(mut showtimes) = cluster.ask_directory(&query, consistency).await? else {
-        return Err(ServiceError::internal("asking for showtimes gave something else"));
+        return Err(ServiceError::internal("unexpected answer to a showtimes query"));
     };
 
     if showtimes.is_empty() && !is_own(event.organisation) && !is_listed(cluster, id, consistency).await? {
@@ -193,6 +193,6 @@ async fn is_listed(cluster: &ClusterCalls, id: EventId, consistency: Consistency
     let just_this = EventFilter { after: Some(EventId(id.0.saturating_sub(1))), limit: 1, ..EventFilter::default() };
     match cluster.ask_directory(&DirectoryQuery::Events(just_this), consistency).await? {
         DirectoryAnswer::Events { events, .. } => Ok(events.iter().any(|event| event.event == id)),
-        _ => Err(ServiceError::internal("asking for events gave something else")),
+        _ => Err(ServiceError::internal("unexpected answer to an events query")),
     }
 }

@@ -117,7 +117,7 @@ impl Task {
             match self.watch(from, &mut pause).await {
                 WatchEnd::HandlesDropped => return,
                 WatchEnd::Broken(error) => {
-                    tracing::debug!(group = %self.group, %error, "a feed broke");
+                    tracing::debug!(group = %self.group, %error, "event feed interrupted");
                     if let WatchError::TooOld(_) = error {
                         self.next = None;
                     } else {
@@ -157,7 +157,7 @@ impl Task {
                     first.stop_following();
                 }
                 Err(error) => {
-                    tracing::debug!(group = %self.group, code = %error.code(), "no snapshot of the seats");
+                    tracing::debug!(group = %self.group, code = %error.code(), "failed to load seat snapshot");
                     drop(first);
                     tokio::time::sleep(pause).await;
                     pause = (pause * 2).min(BACKOFF_MAX);
@@ -192,14 +192,14 @@ impl Task {
                         // history mean nothing in the new one.
                         self.next = None;
                         self.events.begin_history();
-                        return WatchEnd::Broken(WatchError::Interrupted("another history has begun".to_owned()));
+                        return WatchEnd::Broken(WatchError::Interrupted("the history id changed".to_owned()));
                     }
                     if last < next {
                         *self.complete_at.lock() = Instant::now();
                         missed = None;
                     } else if missed.replace(next) == Some(next) {
                         // The last check missed the same event: the watch does not deliver it.
-                        return WatchEnd::Broken(WatchError::Interrupted(format!("event {next} does not come")));
+                        return WatchEnd::Broken(WatchError::Interrupted(format!("event {next} was not delivered")));
                     }
                 }
                 newcomer = self.subscribe_rx.recv() => {

@@ -72,7 +72,7 @@ impl GatewayConfig {
             return Ok(());
         }
         Err(format!(
-            "a request has {:?}, which leaves a payment provider less than {PROVIDER_TIMEOUT_MIN:?}",
+            "a request timeout of {:?} leaves a payment provider less than {PROVIDER_TIMEOUT_MIN:?}",
             self.request_timeout
         ))
     }

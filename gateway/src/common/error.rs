@@ -29,11 +29,11 @@ pub(crate) enum ServiceError {
     WrongToken(&'static str),
     #[error("{0}")]
     WrongRole(&'static str),
-    #[error("this needs the scope {}, which this role or key does not have", .0.as_str())]
+    #[error("this role or API key lacks the required scope {}", .0.as_str())]
     LacksScope(vestibule_api::rights::Scope),
-    #[error("this needs the code of an authenticator app, a recovery code, or a passkey")]
+    #[error("second factor required: an authenticator (TOTP) code, a recovery code or a passkey")]
     SecondFactor,
-    #[error("this needs a sign-in of the last ten minutes, with a second factor if the account has one")]
+    #[error("this requires a sign-in within the last ten minutes, with a second factor if the account has one")]
     SignInAgain,
     #[error(transparent)]
     WeakPassword(#[from] vestibule_auth::password::Weakness),
@@ -45,27 +45,27 @@ pub(crate) enum ServiceError {
     #[error(transparent)]
     Busy(#[from] vestibule_auth::password::Busy),
     /// Throttled. Holds the number of seconds until a retry is allowed.
-    #[error("there were too many tries for this address")]
+    #[error("too many attempts for this address")]
     Throttled(u32),
     #[error("this belongs to another organisation")]
     WrongOrganisation,
     #[error("{0}")]
     NotAdmitted(&'static str),
-    #[error("the seats of a channel are for those who have a code for it")]
+    #[error("seats in a channel require an access code")]
     CodeRequired,
     #[error("this code does not exist, or has expired")]
     NoSuchCode,
-    #[error("this link has been used, or has ended")]
+    #[error("this link has already been used or has expired")]
     SignInLinkExpired,
     #[error("this link was replaced by a new one")]
     LinkReplaced,
 
     // Invalid input.
-    #[error("this needs an Idempotency-Key header, so that repeating it is safe")]
+    #[error("an Idempotency-Key header is required, so that retries are safe")]
     IdempotencyKeyRequired,
     #[error("{0}")]
     Malformed(String),
-    #[error("one request names {max} seats at most")]
+    #[error("a request may name at most {max} seats")]
     TooManySeats { max: usize },
     #[error("a seat is named more than once")]
     DuplicateSeats { seats: Vec<String> },
@@ -77,10 +77,10 @@ pub(crate) enum ServiceError {
     #[error("there is no area called {area:?}")]
     UnknownArea { area: String },
     #[error(
-        "these seats are reserved for people who use a wheelchair and their companions: confirm the need with accessible"
+        "these seats are reserved for wheelchair users and their companions: set accessible to confirm the need"
     )]
     NeedNotStated { seats: Vec<String> },
-    #[error("there is no time zone called {name:?}; they are called like Europe/Vienna")]
+    #[error("unknown time zone {name:?}: expected an IANA name such as Europe/Vienna")]
     UnknownTimeZone { name: String },
     #[error("prices.{category}: every category needs a price")]
     PriceMissing { category: String },
@@ -92,21 +92,21 @@ pub(crate) enum ServiceError {
     WrongBeacon(String),
     #[error("the card is not known")]
     UnknownCard,
-    #[error("the payment provider does not take this payment")]
+    #[error("the payment provider rejected this payment")]
     PaymentRefused,
-    #[error("there is no such account, or no such payment of the sandbox")]
+    #[error("no such payment account or sandbox payment")]
     NoSuchAccount,
-    #[error("the notice is refused: {0}")]
+    #[error("invalid provider webhook: {0}")]
     InvalidWebhook(vestibule_payments::InvalidWebhook),
     #[error("the file cannot be used: {0}")]
     BadFile(vestibule_payments::bank::statement::BadFile),
-    #[error("the file makes no picture: {0}")]
+    #[error("invalid image: {0}")]
     InvalidImage(vestibule_picture::ImageError),
 
     // Conflicts with the current state.
     #[error("this ticket does not take part in a draw yet")]
     NoReceipt,
-    #[error("only wheelchair spaces and companion seats are left: whoever needs one asks with accessible")]
+    #[error("only wheelchair spaces and companion seats are left: set accessible to request them")]
     OnlyAccessible { replayed: bool },
     #[error("the hold has expired, was released, or was bought")]
     HoldGone,
@@ -116,7 +116,7 @@ pub(crate) enum ServiceError {
     AreaNotHeld { replayed: bool },
     #[error("the order does not have these places")]
     NotInOrder { replayed: bool },
-    #[error("no payment provider is set up here, so nothing that costs money can be bought")]
+    #[error("no payment provider is configured, so only free tickets are available")]
     NoPaymentProvider,
     /// The draft's opening time has passed. It would open immediately instead of as announced, and a draw would have no
     /// participants.
@@ -136,7 +136,7 @@ pub(crate) enum ServiceError {
     SoldBefore { old: ShowtimeId, seats: Vec<String> },
     #[error("{successor} has taken the place of this showtime, and sells its seats")]
     Replaced { successor: ShowtimeId },
-    #[error("this showtime cannot have a group for itself: {0}")]
+    #[error("this showtime cannot have a dedicated group: {0}")]
     CannotMove(&'static str),
 
     /// No relay has ever delivered this kind of message for the cluster.
@@ -164,13 +164,13 @@ pub(crate) enum ServiceError {
     Cluster(CallError),
     #[error("{0}")]
     Unavailable(String),
-    #[error("the payment provider does not answer")]
+    #[error("the payment provider did not respond")]
     ProviderTimeout,
     #[error("the payment provider cannot be reached just now")]
     ProviderUnavailable,
     #[error("there are more orders than a report can list")]
     TooManyOrders,
-    #[error("too many streams are open here: ask every few seconds instead")]
+    #[error("too many open streams: poll every few seconds instead")]
     TooManyStreams,
     /// A bug: see [`ServiceError::internal`].
     #[error("something went wrong on our side")]
@@ -180,9 +180,9 @@ pub(crate) enum ServiceError {
 /// Why a token is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub(crate) enum TokenError {
-    #[error("the token is not a signed token of ours")]
+    #[error("the token is malformed")]
     Malformed,
-    #[error("the token is signed with a key that is not known here")]
+    #[error("the token is signed with an unknown key")]
     UnknownKey,
     #[error("the signature of the token is not valid")]
     BadSignature,
@@ -196,7 +196,7 @@ pub(crate) enum TokenError {
     UnknownIssuer,
     #[error("the token is signed with a key that was retired")]
     RetiredKey,
-    #[error("the membership or API key behind the token has ended")]
+    #[error("the token's membership or API key is no longer valid")]
     Revoked,
     #[error("guests are not allowed here")]
     Guest,
@@ -205,7 +205,7 @@ pub(crate) enum TokenError {
 impl ServiceError {
     /// Reports a bug. The cause is logged and is not shown to the client.
     pub(crate) fn internal(what: impl Display) -> Self {
-        tracing::error!(%what, "a request met a mistake of ours");
+        tracing::error!(%what, "internal error while handling a request");
         Self::Internal
     }
 
@@ -383,7 +383,7 @@ pub(crate) fn out_of_bounds(field: &str, reason: impl Into<String>) -> ServiceEr
 
 /// An internal error for an outcome that does not match its command.
 pub(crate) fn unexpected(outcome: &Outcome) -> ServiceError {
-    ServiceError::internal(format!("a command gave {outcome:?}"))
+    ServiceError::internal(format!("unexpected command outcome: {outcome:?}"))
 }
 
 pub(crate) fn no_such_event() -> ServiceError {

@@ -129,25 +129,25 @@ impl Metrics {
         let seconds = Family::<RouteLabels, Histogram>::new_with_constructor(|| {
             Histogram::new(exponential_buckets(0.000_25, 2.0, 17))
         });
-        registry.register_with_unit("request_duration", "Time to answer", Unit::Seconds, seconds.clone());
+        registry.register_with_unit("request_duration", "Request duration", Unit::Seconds, seconds.clone());
         let in_flight = Gauge::default();
-        registry.register("requests_in_flight", "Requests under way", in_flight.clone());
+        registry.register("requests_in_flight", "Requests in flight", in_flight.clone());
         let connections = Gauge::default();
         registry.register("connections", "Connections open", connections.clone());
         let shed = Counter::default();
-        registry.register("requests_shed", "Requests turned away because too many were under way", shed.clone());
+        registry.register("requests_shed", "Requests rejected by load shedding", shed.clone());
         let limited = Counter::default();
-        registry.register("requests_limited", "Requests refused because their sender sent too many", limited.clone());
+        registry.register("requests_limited", "Requests rejected by a rate limit", limited.clone());
         let shed_from_share = Counter::default();
-        let help = "Requests turned away because their show, or its group, had its share of the places";
+        let help = "Requests shed because their showtime or group exceeded its share of request slots";
         registry.register("requests_shed_from_share", help, shed_from_share.clone());
         let groups_silent = Gauge::default();
-        let help = "Groups that give no answer, so that requests for their shows are refused at once";
+        let help = "Unresponsive groups, whose requests fail fast";
         registry.register("groups_silent", help, groups_silent.clone());
         let nodes_unreached = Family::<NodeLabels, Gauge>::default();
         registry.register("node_unreached", "Whether a node cannot be reached from here", nodes_unreached.clone());
         let clock_ahead = Gauge::default();
-        let help = "How far the clock is ahead of the median of the nodes', in milliseconds";
+        let help = "Clock skew relative to the median of the nodes, in milliseconds";
         registry.register("clock_ahead_milliseconds", help, clock_ahead.clone());
         let proposals = Family::default();
         registry.register("proposals", "Commands sent to the cluster, by result", proposals.clone());
@@ -156,7 +156,7 @@ impl Metrics {
         let mirror_age = Gauge::default();
         registry.register_with_unit(
             "mirror_age",
-            "Longest time since a feed was known to be complete",
+            "Longest time since a cache feed was known to be up to date",
             Unit::Seconds,
             mirror_age.clone(),
         );
@@ -165,7 +165,7 @@ impl Metrics {
         let mirror_snapshots = Counter::default();
         registry.register("mirror_snapshots", "Times the seats of a showtime were loaded", mirror_snapshots.clone());
         let streams = Family::<StreamLabels, Gauge>::default();
-        registry.register("streams", "Streams open, of the line (queue) and of the seats", streams.clone());
+        registry.register("streams", "Open queue and seat streams", streams.clone());
         let streams_ended = Family::<StreamEndLabels, Counter>::default();
         registry.register("streams_ended", "Streams that ended, by reason", streams_ended.clone());
         // Created at zero before the first stream, so that alerts have a value to compare with.
@@ -176,15 +176,15 @@ impl Metrics {
             }
         }
         let reconciled = Family::<ReconciledLabels, Counter>::default();
-        registry.register("money_settled", "Charges and refunds under way that were reconciled", reconciled.clone());
+        registry.register("money_settled", "Pending charges and refunds that were reconciled", reconciled.clone());
         for outcome in ReconcileOutcome::ALL {
             drop(reconciled.get_or_create(&ReconciledLabels { outcome: outcome.as_str() }));
         }
         let refunds_due = Gauge::default();
         registry.register("refunds_due", "Orders with a due refund, at the last check", refunds_due.clone());
         let [provider_errors, notices] = [(); 2].map(|()| Family::<AccountLabels, Counter>::default());
-        registry.register("provider_errors", "Calls to payment providers without a result", provider_errors.clone());
-        registry.register("payment_notices", "Notices of payment providers", notices.clone());
+        registry.register("provider_errors", "Failed calls to payment providers", provider_errors.clone());
+        registry.register("payment_notices", "Webhooks received from payment providers", notices.clone());
         let certificates = CertificateMetrics::new(clock);
         registry.register_collector(Box::new(certificates.clone()));
         Self(Arc::new(Counters {
@@ -332,7 +332,7 @@ impl Metrics {
         match encode(&mut text, &self.0.registry) {
             Ok(()) => text,
             Err(error) => {
-                tracing::error!(%error, "the metrics cannot be written");
+                tracing::error!(%error, "failed to encode metrics");
                 String::new()
             }
         }

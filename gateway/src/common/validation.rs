@@ -66,7 +66,7 @@ pub(crate) fn parse_email(text: &str) -> Result<String, ServiceError> {
     if is_address && !address.chars().any(|letter| is_blank(letter) || letter.is_control() || turns_text(letter)) {
         Ok(address.to_owned())
     } else {
-        Err(out_of_bounds("email", "it is no address"))
+        Err(out_of_bounds("email", "expected an email address such as ann@example.org"))
     }
 }
 

@@ -30,13 +30,13 @@ pub struct Chain {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum BadRound {
     /// The JSON cannot be parsed.
-    #[error("this is not a round as drand publishes it: {0}")]
+    #[error("invalid drand round: {0}")]
     Unreadable(String),
     /// The round number differs from the requested one.
-    #[error("this is round {0}, and round {1} is wanted")]
+    #[error("got round {0}, expected round {1}")]
     Other(u64, u64),
     /// The signature is not valid.
-    #[error("the chain {1} has not signed this as its round {0}")]
+    #[error("invalid signature for round {0} of chain {1}")]
     Forged(u64, &'static str),
 }
 

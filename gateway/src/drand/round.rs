@@ -40,9 +40,9 @@ fn resolve_round(RoundInput { source, round }: RoundInput, opens_at: Option<Time
     match (chain, round) {
         (None, _) if Chain::is_drand_source(&source) => {
             let known = Chain::KNOWN.map(|chain| format!("drand:{}", chain.name));
-            Err(out_of_bounds("beacon.source", format!("{source:?} is no chain that is known: {}", known.join(", "))))
+            Err(out_of_bounds("beacon.source", format!("unknown chain {source:?}: expected one of {}", known.join(", "))))
         }
-        (None, None) => Err(out_of_bounds("beacon.round", "only rounds of drand can be chosen automatically")),
+        (None, None) => Err(out_of_bounds("beacon.round", "a round is required unless the source is drand")),
         (None, Some(round)) => Ok(BeaconPlan { source, round }),
         (Some(chain), None) => {
             let opens_at = opens_at
@@ -52,7 +52,7 @@ fn resolve_round(RoundInput { source, round }: RoundInput, opens_at: Option<Time
         (Some(chain), Some(round)) => {
             if opens_at.is_some_and(|opens_at| chain.published_at(round) <= opens_at) {
                 let first = round_after(chain, opens_at.unwrap_or_default());
-                let reason = format!("round {round} is published before the line opens; round {first} comes after");
+                let reason = format!("round {round} is published before the queue opens; use a later one, such as {first}");
                 return Err(out_of_bounds("beacon.round", reason));
             }
             Ok(BeaconPlan { source: chain.source(), round })

@@ -15,18 +15,18 @@ pub(crate) struct DrandSources {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("rounds of drand are fetched from https:// addresses, or http:// ones of this machine, without ? and #: {0:?}")]
+#[error("invalid drand URL {0:?}: expected https://, or http:// on this machine, without ? or #")]
 pub(crate) struct InvalidDrandUrl(String);
 
 #[derive(Debug, thiserror::Error)]
 enum FetchError {
-    #[error("it did not answer in time")]
+    #[error("request timed out")]
     TimedOut,
     #[error(transparent)]
     NoAnswer(#[from] OutboundError),
-    #[error("it answered {0}")]
+    #[error("HTTP status {0}")]
     Refused(u16),
-    #[error("its answer cannot be read: {0}")]
+    #[error("invalid response: {0}")]
     Unreadable(String),
     #[error(transparent)]
     Bad(#[from] BadRound),
@@ -49,7 +49,7 @@ impl DrandSources {
             let fetched = tokio::time::timeout(FETCH_TIMEOUT, self.fetch_from(url, chain, round, pool)).await;
             match fetched.unwrap_or(Err(FetchError::TimedOut)) {
                 Ok(proof) => return Some(proof),
-                Err(error) => tracing::warn!(url, chain = chain.name, round, %error, "no round of drand from here"),
+                Err(error) => tracing::warn!(url, chain = chain.name, round, %error, "failed to fetch drand round"),
             }
         }
         None

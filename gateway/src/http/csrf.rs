@@ -5,7 +5,7 @@ use http::{HeaderMap, HeaderValue, Uri, header};
 
 /// The public URL is not a valid origin.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("a public URL is http:// or https:// with a host, and a port if need be; nothing follows: {0:?}")]
+#[error("invalid public URL {0:?}: expected http:// or https://, a host and an optional port, with no path")]
 pub(crate) struct InvalidOrigin(String);
 
 impl Site {

@@ -14,7 +14,7 @@ impl<S: Send + Sync> FromRequestParts<S> for EmailPath {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
-        let missing = || Problem::new(Code::NotFound, "there is no such mail, or none in this language");
+        let missing = || Problem::new(Code::NotFound, "unknown email kind or language");
         let Path((kind, language)) =
             Path::<(String, String)>::from_request_parts(parts, state).await.map_err(|_| missing())?;
         let language = Language::OFFERED.into_iter().find(|offered| offered.code() == language);

@@ -23,7 +23,7 @@ impl<T: FromStr + PathId, S: Send + Sync> FromRequestParts<S> for Id<T> {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Problem> {
-        let absent = || Problem::new(T::ABSENT, "there is no such thing");
+        let absent = || Problem::new(T::ABSENT, "not found: the id in the path is malformed");
         let params = RawPathParams::from_request_parts(parts, state).await.map_err(|_| absent())?;
         let text = params.iter().find(|&(name, _)| name == T::PARAM).map(|(_, value)| value);
         text.and_then(|text| text.parse().ok()).map(Self).ok_or_else(absent)
@@ -117,7 +117,7 @@ pub(crate) async fn read_body(request: Request, app: &AppState, len_max: usize) 
 pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem> {
     // serde would accept an array as positional fields.
     if bytes.trim_ascii_start().starts_with(b"[") {
-        return Err(Problem::malformed("the body is a list, and should be an object"));
+        return Err(Problem::malformed("the body must be a JSON object, not an array"));
     }
     // Tracking the field path costs more than parsing, so only invalid bodies are parsed again with tracking.
     if let Ok(value) = serde_json::from_slice(bytes) {
@@ -150,7 +150,7 @@ pub(crate) fn read_json<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Problem>
 /// Parses a date. `name` identifies the parameter or field in errors.
 pub(crate) fn day(name: &str, text: &str) -> Result<jiff::civil::Date, Problem> {
     let day = text.trim().parse().ok().filter(|_| text.trim().len() == "2027-01-31".len());
-    day.ok_or_else(|| Problem::malformed(format!("{name} is no day such as 2027-01-31")).with("field", name))
+    day.ok_or_else(|| Problem::malformed(format!("{name} must be a date such as 2027-01-31")).with("field", name))
 }
 
 /// The percent-decoded query parameters. If a name is repeated, the first value wins.
@@ -190,7 +190,7 @@ impl Query {
     /// Parses an RFC 3339 time, or a date that `of_day` converts to a time.
     pub(crate) fn time(&self, name: &str, of_day: fn(&str) -> Option<Timestamp>) -> Result<Option<Timestamp>, Problem> {
         let error =
-            || Problem::malformed(format!("the parameter {name} is neither a time nor a day")).with("field", name);
+            || Problem::malformed(format!("the parameter {name} must be an RFC 3339 time or a date")).with("field", name);
         let read = |text: &str| parse_time(text).or_else(|| of_day(text));
         self.text(name).map(|text| read(text.trim()).ok_or_else(error)).transpose()
     }

@@ -255,7 +255,7 @@ pub(crate) fn require_same_origin(site: &Site, headers: &HeaderMap) -> Result<()
     if site.is_same_origin(headers) {
         return Ok(());
     }
-    Err(Problem::new(Code::ForeignOrigin, "this was not sent from a page of this site"))
+    Err(Problem::new(Code::ForeignOrigin, "cross-origin request rejected: it must come from a page of this site"))
 }
 
 /// The cookie with an access token of `user`, who is a guest.

@@ -44,8 +44,8 @@ macro_rules! table {
             )))+
         }
     };
-    (@need House) => { compile_error!("a route of a house needs a scope") };
-    (@need OwnerOrHouse) => { compile_error!("a route of a house needs a scope") };
+    (@need House) => { compile_error!("an organisation route needs a scope") };
+    (@need OwnerOrHouse) => { compile_error!("an organisation route needs a scope") };
     (@need $who:ident) => { None };
     (@need $who:ident $scope:ident) => { Some((vestibule_api::rights::Scope::$scope, None)) };
     (@need $who:ident $scope:ident, $action:literal) => { Some((vestibule_api::rights::Scope::$scope, Some($action))) };

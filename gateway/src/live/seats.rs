@@ -51,7 +51,7 @@ pub(crate) async fn watch(
 ) -> Result<Response, Problem> {
     let since: Option<Since> = query.parsed("since")?;
     let upgrade = upgrade.map_err(|rejection| {
-        let detail = format!("this is a WebSocket: {}", rejection.body_text());
+        let detail = format!("this route requires a WebSocket upgrade: {}", rejection.body_text());
         Problem::new(Code::UpgradeRequired, detail)
     })?;
     let open = app.streams.try_open("seats")?;

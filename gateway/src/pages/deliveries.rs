@@ -50,7 +50,7 @@ pub(super) async fn apply_dead_letter_action(visit: Visit, form: Form) -> Result
         ("drop", _) => ("dropped", app.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Drop).await?),
         ("skip", Some(name)) => ("dropped", app.retry_or_drop_dead_letters(sink, lane, DeadLetterAction::Skip(name.first)).await?),
         ("remove", None) => ("removed", app.remove_sink(sink).await.map(|()| 1)?),
-        _ => return Err(Problem::malformed("the form does not say what to do")),
+        _ => return Err(Problem::malformed("invalid `do`: expected retry, drop, skip (with `lane`) or remove (without `lane`)")),
     };
     visit.redirect(&format!("{PATH}?{what}={count}"), None, None)
 }

@@ -74,7 +74,7 @@ fn linked_order(query: &Query, showtime: ShowtimeId) -> Option<OrderId> {
 pub(super) async fn get_qr_code(State(app): State<Arc<AppState>>, Path(token): Path<String>) -> Result<Response, Problem> {
     verify_link(&app, &token).await?;
     let picture = vestibule_web::qr_svg(&app.site().url(&format!("/place/{token}")));
-    let picture = picture.ok_or_else(|| Problem::internal("a link does not fit into a picture"))?;
+    let picture = picture.ok_or_else(|| Problem::internal("the link is too long for a QR code"))?;
     let headers = [
         (header::CONTENT_TYPE, HeaderValue::from_static("image/svg+xml")),
         (header::CACHE_CONTROL, HeaderValue::from_static("private, max-age=3600")),
@@ -96,11 +96,11 @@ async fn verify_link(app: &AppState, secret: &str) -> Result<(ShowtimeId, Verifi
     };
     let verified = app.tokens.verify(&token).await.map_err(|error| match error.code() {
         Code::TokenExpired => over("the show is over"),
-        Code::InvalidToken => Problem::new(Code::NotFound, "this link opens nothing"),
+        Code::InvalidToken => Problem::new(Code::NotFound, "invalid link"),
         _ => error.into(),
     })?;
     match verified.caller.grant {
         Grant::Place { showtime, .. } => Ok((showtime, verified, token)),
-        _ => Err(Problem::new(Code::NotFound, "this link opens nothing")),
+        _ => Err(Problem::new(Code::NotFound, "invalid link")),
     }
 }

@@ -24,7 +24,7 @@ pub(super) async fn show_draw(Id(id): Id<ShowtimeId>, mut visit: Visit) -> Resul
     let is_drawn = showtime.status().await?.view.method() == Method::Draw;
     let draw = app.get_draw(&showtime).await?;
     if !is_drawn && draw.lots_until.is_none() {
-        return Err(Problem::new(Code::NoDraw, "this line is not drawn"));
+        return Err(Problem::new(Code::NoDraw, "this queue has no draw"));
     }
     let ticket = ticket_of(&visit, &showtime).await?;
     let cached_event = load_event(&app, &showtime).await;

@@ -41,14 +41,14 @@ impl FromRequest<Arc<AppState>> for Form {
         let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok()).unwrap_or_default();
         let kind = kind.split(';').next().unwrap_or_default().trim();
         if !kind.eq_ignore_ascii_case("application/x-www-form-urlencoded") {
-            let detail = "a form is sent as application/x-www-form-urlencoded";
+            let detail = "invalid Content-Type: expected application/x-www-form-urlencoded";
             return Err(Problem::new(Code::NotAForm, detail));
         }
         let path = request.uri().path().to_owned();
         let body = read_body(request, app, LEN_MAX).await?;
         let fields: Vec<(String, String)> = form_urlencoded::parse(&body).into_owned().take(FIELDS_MAX + 1).collect();
         if fields.len() > FIELDS_MAX {
-            return Err(Problem::malformed(format!("a form has {FIELDS_MAX} fields at most")));
+            return Err(Problem::malformed(format!("too many form fields: at most {FIELDS_MAX} are accepted")));
         }
         Self::new(fields, &path, &body)
     }
@@ -58,7 +58,7 @@ impl Form {
     fn new(fields: Vec<(String, String)>, path: &str, body: &[u8]) -> Result<Self, Problem> {
         let page_key = fields.iter().find(|(name, _)| name == "key").map(|(_, key)| key.clone()).unwrap_or_default();
         if page_key.is_empty() {
-            return Err(Problem::malformed("the form has no key").with("field", "key"));
+            return Err(Problem::malformed("the form field `key` is required").with("field", "key"));
         }
         let key = IdempotencyKey::of_form(&digest(&[path.as_bytes(), body]));
         Ok(Self { fields, page_key, key })
@@ -74,7 +74,7 @@ impl Form {
         let (kind, path) = (kind.to_owned(), request.uri().path().to_owned());
         let body = read_body(request, app, app.config.plan_len_max).await?;
         let parts =
-            parse_multipart(&kind, body).await.ok_or_else(|| Problem::malformed("this is not a form as browsers send it"))?;
+            parse_multipart(&kind, body).await.ok_or_else(|| Problem::malformed("invalid multipart/form-data body"))?;
         let file = parts.iter().find(|part| part.is_file).map(|part| part.bytes.clone()).unwrap_or_default();
         let fields = parts.into_iter().filter(|part| !part.is_file);
         let fields = fields.map(|part| (part.name, String::from_utf8_lossy(&part.bytes).into_owned())).collect();

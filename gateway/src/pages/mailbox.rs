@@ -23,7 +23,7 @@ use vestibule_web::views::{MailRow, NotificationsPage};
 pub(super) struct LocalMailbox(Arc<Mailbox>);
 
 fn email_not_found() -> Problem {
-    Problem::new(Code::NotFound, "there is no such mail here")
+    Problem::new(Code::NotFound, "email not found")
 }
 
 impl FromRequestParts<Arc<AppState>> for LocalMailbox {

@@ -219,7 +219,7 @@ async fn passes(visit: &mut Visit, here: &OrderWithShowtime, opened: OrderAccess
         (_, Some(caller)) => match with_retry(|| app.get_order_passes(caller, id)).await {
             Ok((_, passes)) => (app.ticket_link_code_for_order(here).await.ok(), passes),
             Err(problem) => {
-                tracing::warn!(code = %problem.code(), "the passes of an order cannot be shown");
+                tracing::warn!(code = %problem.code(), "failed to load the passes of an order");
                 (None, Vec::new())
             }
         },

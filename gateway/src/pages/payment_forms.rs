@@ -40,9 +40,9 @@ pub(super) async fn order(Id(id): Id<HoldId>, mut visit: Visit, form: Form) -> R
     let has_moved = starts.zip(form.parsed::<u64>("starts")).is_some_and(|(now, seen)| now != seen);
     visit.details.about.is_just_moved = has_moved;
     let placed = match parse_payment_method(&form) {
-        _ if has_changed => Err(Problem::new(Code::HoldChanged, "the hold has other seats now")),
-        _ if has_moved => Err(Problem::new(Code::HoldChanged, "the show has another start now")),
-        Ok(_) if has_unconfirmed_email_typo(&form) => Err(out_of_bounds("email", "it looks mistyped").into()),
+        _ if has_changed => Err(Problem::new(Code::HoldChanged, "the seats in the hold have changed")),
+        _ if has_moved => Err(Problem::new(Code::HoldChanged, "the showtime has been rescheduled")),
+        Ok(_) if has_unconfirmed_email_typo(&form) => Err(out_of_bounds("email", "the address looks mistyped").into()),
         Ok(_) => {
             with_retry(|| {
                 app.place_order(caller, id, (form.text("email"), Some(form.text("name"))), visit.language, &place)

@@ -77,7 +77,7 @@ pub(crate) async fn render_error_page(
             Some(response)
         }
         Err(error) => {
-            tracing::error!(%error, "the page of a problem cannot be written");
+            tracing::error!(%error, "failed to render the error page");
             None
         }
     }

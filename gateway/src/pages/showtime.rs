@@ -94,7 +94,7 @@ async fn render_page(
         };
         if status.stale_age().is_some() && standing.ticket.is_some() {
             // A queued visitor gets the page that says that their position is safe.
-            return Err(Problem::new(Code::Unavailable, "the line gives no answer"));
+            return Err(Problem::new(Code::Unavailable, "the queue is unavailable"));
         }
         let channel = app.channel_from_cookie(id, visit.code_for(id)).await?;
         let opened = match &channel {

@@ -44,7 +44,7 @@ mod tests {
     fn read(body: &str) -> Option<Vec<(String, bool, String)>> {
         let parts = parse_multipart("multipart/form-data; boundary=x", Bytes::from(body.to_owned()))
             .now_or_never()
-            .expect("it is all there")?;
+            .expect("the body is already in memory")?;
         let text = |part: Part| (part.name, part.is_file, String::from_utf8_lossy(&part.bytes).into_owned());
         Some(parts.into_iter().map(text).collect())
     }

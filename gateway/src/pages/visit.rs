@@ -198,7 +198,7 @@ impl Visit {
 
     /// Returns the visitor, or a 404 problem if they have no session.
     pub(super) fn require_caller(&self) -> Result<Caller, Problem> {
-        self.caller.ok_or_else(|| Problem::new(Code::NotFound, "there is nothing here for this visitor"))
+        self.caller.ok_or_else(|| Problem::new(Code::NotFound, "not found: the visitor has no session"))
     }
 
     /// Resolves the visitor's identity for a showtime that cannot be derived from the path, such as that of an ended

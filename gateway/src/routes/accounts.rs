@@ -90,7 +90,7 @@ pub(super) async fn change(State(app): State<Arc<AppState>>, caller: Caller, Bod
         Language::OFFERED
             .into_iter()
             .find(|it| it.code() == code)
-            .ok_or_else(|| out_of_bounds("language", "it is en or de"))
+            .ok_or_else(|| out_of_bounds("language", "expected en or de"))
     };
     app.update_preferences(
         caller,
@@ -118,7 +118,7 @@ pub(super) async fn export(State(app): State<Arc<AppState>>, caller: Caller) -> 
     if !orders.complete {
         return Err(Problem::new(
             Code::Unavailable,
-            "a part of the cluster does not answer, so something might be missing",
+            "part of the cluster is unavailable, so the export would be incomplete",
         ));
     }
     let body = ExportBody {

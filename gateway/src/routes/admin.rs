@@ -18,7 +18,7 @@ use vestibule_cluster::admin::voters;
 use vestibule_engine::GroupId;
 
 fn parse_node_id(text: &str) -> Result<u64, Problem> {
-    text.parse().map_err(|_| Problem::new(Code::NoSuchNode, "nodes have numbers"))
+    text.parse().map_err(|_| Problem::new(Code::NoSuchNode, "invalid node id: expected a number"))
 }
 
 /// `?force=true` allows the change even if fewer active nodes remain than the replication factor.
@@ -75,7 +75,7 @@ pub(super) async fn transfer(
     Body(input): Body<TransferInput>,
 ) -> Result<Response, Problem> {
     let number = id.strip_prefix('g').unwrap_or(&id).parse();
-    let group = number.map_err(|_| Problem::new(Code::NoSuchGroup, "groups have numbers: 3 or g3"))?;
+    let group = number.map_err(|_| Problem::new(Code::NoSuchGroup, "invalid group id: expected a number such as 3 or g3"))?;
     app.transfer_leadership(GroupId(group), input.to).await?;
     json(StatusCode::OK, &TransferredBody { id: group, leader: input.to })
 }

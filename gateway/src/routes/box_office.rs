@@ -24,7 +24,7 @@ const DEFAULT_PAGE_SIZE: u32 = 100;
 /// `GET /orders`: the orders of the caller's organisation, newest first.
 pub(super) async fn list(State(app): State<Arc<AppState>>, caller: Caller, query: Query) -> Result<Response, Problem> {
     let state = query.text("state").map(|text| {
-        let error = || Problem::malformed(format!("state: no order is {text:?}")).with("field", "state");
+        let error = || Problem::malformed(format!("state: unknown order state {text:?}")).with("field", "state");
         order_state(text).ok_or_else(error)
     });
     let search = OrderSearch {

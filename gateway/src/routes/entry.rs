@@ -45,7 +45,7 @@ pub(super) async fn change(
     let admits = match (input.admits, input.provider) {
         (Some(AdmitsName::Provider), Some(name)) => SaleAudience::Provider(name),
         (Some(AdmitsName::Provider), None) | (_, Some(_)) => {
-            return Err(out_of_bounds("provider", "it goes with admits: provider").into());
+            return Err(out_of_bounds("provider", "required when admits is provider, and not allowed otherwise").into());
         }
         (Some(AdmitsName::Anybody), _) => SaleAudience::Anybody,
         (Some(AdmitsName::Confirmed), _) => SaleAudience::Confirmed,

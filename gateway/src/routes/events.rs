@@ -85,7 +85,7 @@ pub(super) async fn list(State(app): State<Arc<AppState>>, query: Query, headers
     let next_after = match query.text("order") {
         None | Some("made") => None,
         Some("next") => Some(app.clock.now()),
-        Some(_) => return Err(Problem::malformed("order: made or next").with("field", "order")),
+        Some(_) => return Err(Problem::malformed("order: expected made or next").with("field", "order")),
     };
     let calendar = DateOptions::new([query.text("from"), query.text("to")], next_after);
     let EventsFound { events, json, next, age } = app.list_events_by_calendar(filter, calendar).await?;

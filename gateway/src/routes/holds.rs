@@ -52,7 +52,7 @@ pub(super) async fn change(
 ) -> Result<Response, Problem> {
     let read = |field: &str, part: Option<HoldInput>| {
         let wanted = part.map(|part| match part.channel.as_ref().or(part.code.as_ref()) {
-            Some(_) => Err(Problem::malformed("a hold keeps the channel that it was made through")),
+            Some(_) => Err(Problem::malformed("channel and code are not allowed: the channel of a hold cannot be changed")),
             None => parse_seat_request(part),
         });
         wanted.transpose().map_err(|problem| problem.with("field", field))
@@ -114,7 +114,7 @@ fn parse_seat_request(input: HoldInput) -> Result<SeatRequest, Problem> {
     let accessible = input.accessible;
     match (input.seats, input.best, input.area, input.quantity) {
         (Some(labels), None, None, None) => Ok(SeatRequest::Seats { labels, accessible: accessible == Some(true) }),
-        _ if accessible.is_some() => Err(Problem::malformed("accessible stands beside seats, or inside best")),
+        _ if accessible.is_some() => Err(Problem::malformed("accessible is only allowed together with seats, or inside best")),
         (None, Some(best), None, None) => Ok(SeatRequest::Best(BestSeats {
             quantity: best.quantity,
             category: best.category,

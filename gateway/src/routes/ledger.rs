@@ -68,7 +68,7 @@ pub(super) async fn import_statement(
     request: Request,
 ) -> Result<Response, Problem> {
     let default_currency = Currency::new(query.text("currency").unwrap_or("EUR"));
-    let default_currency = default_currency.ok_or_else(|| Problem::malformed("currency is no code such as EUR").with("field", "currency"))?;
+    let default_currency = default_currency.ok_or_else(|| Problem::malformed("currency must be an ISO 4217 code such as EUR").with("field", "currency"))?;
     let file = read_body(request, &app, app.config.plan_len_max).await?;
     let loaded = app.import_bank_statement(caller, file, default_currency).await?;
     let items = loaded.lines.into_iter().map(|line| StatementLineBody {

@@ -121,11 +121,11 @@ fn parse_refund(input: RefundInput) -> Result<(RefundSelection, bool, String), P
         (Some(seats), None, None) => RefundSelection::Seats(seats),
         (None, Some(PlacesInput { area, quantity }), None) => RefundSelection::Area { area, quantity },
         (None, None, Some(_)) if input.keep_seats == Some(false) => {
-            let detail = "an amount takes no seats back: name the seats or places, or the whole order";
+            let detail = "a refund by amount cannot release seats: refund seats, places or the whole order instead";
             return Err(Problem::new(Code::OutOfBounds, detail).with("field", "keepSeats"));
         }
         (None, None, Some(amount)) => RefundSelection::Amount(amount.into()),
-        _ => return Err(Problem::malformed("only one of seats, places and amount can be given back at a time")),
+        _ => return Err(Problem::malformed("only one of seats, places and amount is allowed per refund")),
     };
     Ok((part, input.keep_seats.unwrap_or(false), input.reason))
 }

@@ -196,7 +196,7 @@ pub(super) async fn simulate_payment(
 ) -> Result<Response, Problem> {
     let choice = Choice::named(&input.action, input.notices.as_deref(), input.refunds.as_deref());
     let choice = choice
-        .map_err(|field| Problem::malformed(format!("{field}: the sandbox has no such choice")).with("field", field))?;
+        .map_err(|field| Problem::malformed(format!("{field}: unknown sandbox option")).with("field", field))?;
     let found = app.visit_sandbox_payment(&reference, Some(choice)).await?;
     let status = match found.status {
         Status::Paid { .. } => "paid",

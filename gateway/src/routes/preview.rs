@@ -32,7 +32,7 @@ pub(super) async fn show(
     let media = request.headers().get(header::CONTENT_TYPE).and_then(|media| media.to_str().ok()).unwrap_or_default();
     let media = media.to_ascii_lowercase();
     if media.starts_with("multipart/") {
-        let detail = "the file itself has to be the body, and not a part of a form: with curl, --data-binary @list.csv";
+        let detail = "multipart forms are not accepted: send the file as the body (with curl, --data-binary @list.csv)";
         return Err(Problem::new(Code::NotAFile, detail));
     }
     let answers = Answer::list(query.text("answers").unwrap_or_default());

@@ -88,7 +88,7 @@ pub(super) async fn compare(
     let (kind, organisation) = (parse_format(&query)?, caller.organiser()?.organisation()?);
     let ids = match query.text("showtimeIds") {
         Some(ids) => ids.split(',').map(|id| id.trim().parse()).collect::<Result<_, _>>().map_err(|_| {
-            Problem::malformed("showtimeIds: ids of showtimes, with commas between them").with("field", "showtimeIds")
+            Problem::malformed("showtimeIds: expected comma-separated showtime ids").with("field", "showtimeIds")
         })?,
         None => app.list_upcoming_showtimes(organisation).await?.into_iter().take(COMPARED_MAX).map(|(id, _)| id).collect(),
     };
@@ -210,7 +210,7 @@ pub(super) fn parse_format(query: &Query) -> Result<Option<ExportFormat>, Proble
         None | Some("json") => Ok(None),
         Some("csv") => Ok(Some(ExportFormat::Csv)),
         Some("xlsx") => Ok(Some(ExportFormat::Xlsx)),
-        Some(_) => Err(Problem::malformed("format: json, csv or xlsx").with("field", "format")),
+        Some(_) => Err(Problem::malformed("format: expected json, csv or xlsx").with("field", "format")),
     }
 }
 

@@ -138,7 +138,7 @@ pub(super) async fn add_key(
     Body(input): Body<ApiKeyInput>,
 ) -> HandlerResult {
     let showtimes =
-        input.showtime_ids.iter().map(|id| id.parse().map_err(|_| out_of_bounds("showtimeIds", "one is no id")));
+        input.showtime_ids.iter().map(|id| id.parse().map_err(|_| out_of_bounds("showtimeIds", "every entry must be a showtime id")));
     let (showtimes, ApiKeyInput { name, scopes, expires_at, redirect_uris, .. }) =
         (showtimes.collect::<Result<_, _>>()?, input);
     let (id, text) =

@@ -149,7 +149,7 @@ pub(super) async fn resolve_dead_letters(
     let action = match input.action {
         DeadLetterActionName::Retry => DeadLetterAction::Retry,
         DeadLetterActionName::Drop => DeadLetterAction::Drop,
-        DeadLetterActionName::Skip => DeadLetterAction::Skip(lane.ok_or_else(|| out_of_bounds("laneId", "skip needs one"))?.first),
+        DeadLetterActionName::Skip => DeadLetterAction::Skip(lane.ok_or_else(|| out_of_bounds("laneId", "required when action is skip"))?.first),
     };
     json(StatusCode::OK, &DeadLetterActionBody { count: app.retry_or_drop_dead_letters(&sink, lane, action).await? })
 }

@@ -29,7 +29,7 @@ impl Cors {
             let site = Site::new(url.trim()).ok().filter(|site| !site.origin.contains('*'));
             let origin = site.and_then(|site| HeaderValue::try_from(site.origin).ok());
             origin.ok_or_else(|| {
-                format!("an origin is http:// or https:// with one host, and a port if need be: {url:?}")
+                format!("invalid origin {url:?}: expected http:// or https://, one host and an optional port")
             })
         };
         origins.iter().map(|url| read(url.as_ref())).collect::<Result<_, _>>().map(Self)

@@ -142,8 +142,8 @@ async fn handle(Edge { app, limits, subjects, slots, reserve, .. }: &Edge, reque
         Err(full) => {
             app.metrics.shed(full);
             let detail = match full {
-                ShedReason::Gateway => "too many requests are under way",
-                ShedReason::Share => "too many requests for this show are under way; others are still served",
+                ShedReason::Gateway => "too many requests are in flight",
+                ShedReason::Share => "too many requests for this showtime are in flight; other showtimes are unaffected",
             };
             return Problem::new(Code::Overloaded, detail).into_response();
         }
@@ -157,7 +157,7 @@ async fn handle(Edge { app, limits, subjects, slots, reserve, .. }: &Edge, reque
             Problem::internal(format!("a handler panicked: {}", what.unwrap_or_default())).into_response()
         }
         Err(_) => {
-            let detail = "the request took too long, and may still be carried out";
+            let detail = "the request timed out and may still take effect";
             Problem::new(Code::OutcomeUnknown, detail).into_response()
         }
     }

@@ -116,7 +116,7 @@ impl Gateway {
     pub fn with_public_url(self, url: &str) -> Result<Self, GatewayError> {
         let site = Site::new(url).map_err(invalid_public_url)?;
         if site.is_insecure() {
-            tracing::warn!(url, "cookies travel unprotected: anybody on the way can take over what a buyer holds");
+            tracing::warn!(url, "public URL is not HTTPS: session cookies can be intercepted");
         }
         self.app.set_site(site);
         Ok(self)

@@ -31,7 +31,7 @@ pub(super) fn router(edge: Arc<Edge>) -> Router {
         .merge(pages::pages(&app))
         .merge(routes::fixed(&app))
         .fallback(|uri: Uri, headers: HeaderMap| async move {
-            let nothing = || Problem::new(Code::NotFound, "there is nothing at this path").into_response();
+            let nothing = || Problem::new(Code::NotFound, "no route matches this path").into_response();
             pages::redirect_trailing_slash(&uri, &headers).unwrap_or_else(nothing)
         })
         .method_not_allowed_fallback(|method: Method, uri: Uri, headers: HeaderMap| async move {

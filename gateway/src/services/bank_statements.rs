@@ -116,7 +116,7 @@ impl AppState {
             let booked = stream::iter(lines).map(|line| self.record_statement_line(organisation, (&zone, &file), required_status, line));
             lines = booked.buffered(CONCURRENCY).try_collect().await?;
         }
-        tracing::info!(house = %organisation, by = %caller.user, "a bank statement was loaded");
+        tracing::info!(house = %organisation, by = %caller.user, "bank statement imported");
         Ok(ImportedStatement { lines, others: read.others })
     }
 
@@ -179,7 +179,7 @@ impl AppState {
     pub(super) async fn check_statement_line_unused(&self, line: &str, order: OrderId) -> Result<(), ServiceError> {
         let digits = line.strip_prefix(LINE_PREFIX).filter(|digits| digits.len() == 32);
         if !digits.is_some_and(|digits| digits.bytes().all(|byte| byte.is_ascii_hexdigit())) {
-            return Err(out_of_bounds("lineId", "it is not the id of a line of a statement"));
+            return Err(out_of_bounds("lineId", "expected the id of a bank statement line"));
         }
         match self.find_recorded_statement_lines(&[line.to_owned()]).await?[..] {
             [Some(other)] if other != order => Err(out_of_bounds("lineId", "this line was booked for another order")),

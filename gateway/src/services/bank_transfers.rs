@@ -175,7 +175,7 @@ impl AppState {
         let Some(day) = day else { return Ok(Timestamp(u64::MAX)) };
         let zone = time_zones::named(self.organisation_time_zone(organisation).await?.as_deref());
         let noon = time_zones::instant(day.at(12, 0, 0, 0), &zone).filter(|_| day <= time_zones::day(self.clock.now(), &zone));
-        noon.ok_or_else(|| out_of_bounds("day", "it is still to come, or before 1970"))
+        noon.ok_or_else(|| out_of_bounds("day", "must be between 1970 and today"))
     }
 
     /// Records a transfer confirmed by staff. `line` is the id of the unmatched statement line it came from, if any.
@@ -227,7 +227,7 @@ impl AppState {
     ) -> Result<WriteResult<OrderWithShowtime>, ServiceError> {
         let (order, request) = (loaded.order.order, key.request_id(&*self.ids, caller.user));
         let written = self.cluster.shard(order.group(), request, command).await?.into_write_result(None, extract_recorded_order)?;
-        tracing::info!(%order, by = %caller.user, "money was booked by hand");
+        tracing::info!(%order, by = %caller.user, "manual transaction recorded");
         self.expedite_refund(&written.value);
         Ok(written.map(|order| OrderWithShowtime { order, ..loaded }))
     }

@@ -77,7 +77,7 @@ impl BeaconWatcher {
             match app.cluster.planned_beacons(group).await.map_err(ServiceError::from) {
                 Ok(planned) => drop(self.planned.insert(group, planned)),
                 Err(error) => {
-                    tracing::debug!(%group, code = %error.code(), "the group does not say for which rounds its lines wait")
+                    tracing::debug!(%group, code = %error.code(), "failed to query planned beacon rounds")
                 }
             }
         }
@@ -91,7 +91,8 @@ impl BeaconWatcher {
                 %showtime,
                 chain,
                 round,
-                "this line waits for its round of drand, and no --drand-url is given: bring it with `vestibule ctl beacon`"
+                "queue is waiting for its drand round and no --drand-url is set: \
+                 submit the round with `vestibule ctl beacon`"
             );
         }
     }
@@ -134,10 +135,10 @@ async fn deliver_round(app: &AppState, sources: &DrandSources, chain: &'static C
         let request = RequestId(app.ids.draw());
         let applied = app.cluster.shard(showtime.group(), request, ShardCommand::RecordBeacon(command)).await;
         match applied.and_then(Applied::outcome).map_err(ServiceError::from) {
-            Ok(_) => tracing::info!(%showtime, chain = chain.name, round, "the line is drawn"),
+            Ok(_) => tracing::info!(%showtime, chain = chain.name, round, "queue draw completed"),
             Err(error) => {
                 have_all = false;
-                tracing::warn!(%showtime, round, code = %error.code(), detail = %error, "the line does not take its round");
+                tracing::warn!(%showtime, round, code = %error.code(), detail = %error, "failed to record beacon round");
             }
         }
     }

@@ -58,7 +58,7 @@ impl AppState {
     /// Searches the orders of the caller's organisation, with cursor pagination.
     pub(crate) async fn search_orders(&self, caller: Caller, search: &OrderSearch) -> Result<OrderSearchResults, ServiceError> {
         if !(1..=LIMIT_MAX).contains(&search.limit) {
-            return Err(ServiceError::Malformed(format!("limit is not between 1 and {LIMIT_MAX}")).for_field("limit"));
+            return Err(ServiceError::Malformed(format!("limit must be between 1 and {LIMIT_MAX}")).for_field("limit"));
         }
         let (organisation, groups) = match search.showtime {
             Some(id) => (self.get_own_showtime(caller, id).await?.1.info.organisation, vec![id.group()]),
@@ -69,7 +69,7 @@ impl AppState {
         };
         let text = search.text.trim();
         if text.chars().count() > TEXT_LEN_MAX {
-            let detail = format!("a search for orders takes {TEXT_LEN_MAX} characters at most");
+            let detail = format!("the search text must be at most {TEXT_LEN_MAX} characters");
             return Err(ServiceError::Malformed(detail).for_field("q"));
         }
         if let Some(id) = parse_order_id(text) {
@@ -218,7 +218,7 @@ impl AppState {
             let request = key.step("name").request_id(&*self.ids, organiser.user);
             changed = Some(self.cluster.shard(id.group(), request, command).await?.into_write_result(None, extract_order)?);
         }
-        let changed = changed.ok_or_else(|| ServiceError::Malformed("neither an email nor a name is given".to_owned()))?;
+        let changed = changed.ok_or_else(|| ServiceError::Malformed("at least one of email and name is required".to_owned()))?;
         Ok(changed.map(|order| OrderWithShowtime { order, name: name.or(before.name), showtime: before.showtime }))
     }
 
@@ -227,7 +227,7 @@ impl AppState {
     pub(crate) async fn share_order(&self, caller: Caller, id: OrderId) -> Result<PlaceGrant, ServiceError> {
         let organiser = caller.organiser()?;
         let OrderWithShowtime { order, showtime, .. } = self.get_organisation_order(caller, id).await?.0;
-        tracing::info!(order = %id, by = %organiser.user, "a link to the tickets of an order was made");
+        tracing::info!(order = %id, by = %organiser.user, "ticket link created for order");
         let owner = Caller::plain(order.user, caller.grant, false);
         let ticket = TicketId { showtime: order.showtime, number: order.ticket.unwrap_or_default() };
         Ok(PlaceGrant { owner, ticket, position: 0, starts_at: showtime.starts_at() })
@@ -248,7 +248,7 @@ pub(crate) fn parse_order_id(text: &str) -> Option<OrderId> {
 fn parse_cursor(cursor: Option<&str>, groups: &[GroupId]) -> Result<Vec<OrderId>, ServiceError> {
     let Some(cursor) = cursor else { return Ok(groups.iter().map(|&group| OrderId::new(group, u64::MAX)).collect()) };
     let counters: Option<Vec<u64>> = cursor.split('-').map(|group_cursor| u64::from_str_radix(group_cursor, 16).ok()).collect();
-    let error = || ServiceError::Malformed("the cursor is not that of this list".to_owned()).for_field("cursor");
+    let error = || ServiceError::Malformed("invalid cursor: use the one from the previous page of this list".to_owned()).for_field("cursor");
     let counters = counters.filter(|counters| counters.len() == groups.len()).ok_or_else(error)?;
     Ok(groups.iter().zip(counters).map(|(&group, counter)| OrderId::new(group, counter)).collect())
 }

@@ -102,12 +102,12 @@ impl AppState {
         let consistency = Consistency::AppliedMin(index_min);
         let query = ShardQuery::TicketOf { showtime, user };
         let (ShardAnswer::Ticket(ticket), position) = self.cluster.ask_shard(group, &query, consistency).await? else {
-            return Err(ServiceError::internal("asking for a ticket gave something else"));
+            return Err(ServiceError::internal("unexpected response to the ticket query"));
         };
         let consistency = Consistency::AppliedMin(position.index);
         let query = ShardQuery::Buyer { showtime, user };
         let (ShardAnswer::Buyer(buyer), _) = self.cluster.ask_shard(group, &query, consistency).await? else {
-            return Err(ServiceError::internal("asking for a buyer gave something else"));
+            return Err(ServiceError::internal("unexpected response to the buyer query"));
         };
         let BuyerView { holds, orders, taken } = buyer.unwrap_or_default();
         let mut state = BuyerState { ticket, taken, ..BuyerState::default() };

@@ -22,7 +22,7 @@ impl AppState {
     /// Lists matching events, with dates interpreted in each venue's local calendar.
     pub(crate) async fn list_events_by_calendar(&self, filter: EventFilter, calendar: DateOptions) -> Result<EventsFound, ServiceError> {
         if !(1..=LIMIT_MAX).contains(&filter.limit) {
-            return Err(ServiceError::Malformed(format!("limit is not between 1 and {LIMIT_MAX}")).for_field("limit"));
+            return Err(ServiceError::Malformed(format!("limit must be between 1 and {LIMIT_MAX}")).for_field("limit"));
         }
         // An overlong text cannot match any event, so skip the search and the cache.
         if [&filter.text, &filter.city, &filter.category].into_iter().flatten().any(|text| text.len() > SEARCH_LEN_MAX)
@@ -36,7 +36,7 @@ impl AppState {
             DirectoryAnswer::Events { events, next } => {
                 Ok(EventsFound { events: events.into(), next, ..EventsFound::default() })
             }
-            _ => Err(ServiceError::internal("asking for events gave something else")),
+            _ => Err(ServiceError::internal("unexpected response to the events query")),
         }
     }
 
@@ -58,7 +58,7 @@ impl AppState {
     ) -> Result<Option<Box<EventEntry>>, ServiceError> {
         match self.cluster.ask_directory(&DirectoryQuery::Event(id), consistency).await? {
             DirectoryAnswer::Event(event) => Ok(event),
-            _ => Err(ServiceError::internal("asking for an event gave something else")),
+            _ => Err(ServiceError::internal("unexpected response to the event query")),
         }
     }
 

@@ -78,7 +78,7 @@ impl AppState {
         check_line("channel", channel)?;
         let until = until.unwrap_or(showtime.starts_at());
         if until <= self.clock.now() {
-            return Err(out_of_bounds("expiresAt", "a code that has ended opens nothing"));
+            return Err(out_of_bounds("expiresAt", "must be in the future"));
         }
         let code = self.tokens.issue_channel_code(showtime.id(), channel, until).await?.ok_or_else(|| {
             out_of_bounds(

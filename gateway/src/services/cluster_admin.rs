@@ -35,7 +35,7 @@ impl AppState {
             return Err(ServiceError::UseCommand { command });
         };
         let changed = change(admin).await;
-        tracing::info!(command, is_done = changed.is_ok(), "an operator asked for a change of the cluster");
+        tracing::info!(command, is_done = changed.is_ok(), "operator requested a cluster change");
         operators.invalidate();
         Ok(changed?)
     }

@@ -59,7 +59,7 @@ impl From<RelocationBlocker> for ServiceError {
             RelocationBlocker::Live => "buyers have come already, and a live showtime does not move",
             RelocationBlocker::NotSelling => "its sale is paused or closed, or the show has begun",
             RelocationBlocker::PlanChanged => "the plan of its venue has changed since it was put on sale",
-            RelocationBlocker::NoGroupAvailable => "half of all groups are given away: `vestibule ctl groups` makes more",
+            RelocationBlocker::NoGroupAvailable => "half of all groups are already reserved: add more with `vestibule ctl groups`",
         })
     }
 }
@@ -150,7 +150,7 @@ impl AppState {
         let gate = self.get_gate(id, true).await?;
         if gate.gate != vestibule_engine::Gate::default() || gate.codes > 0 {
             return Err(ServiceError::CannotMove(
-                "it says who may take part, and that would be lost: move a sale before you say so",
+                "its entry restrictions would be lost: relocate a sale before restricting entry",
             ));
         }
         let close = ShardCommand::CloseUnused(CloseUnused { showtime: id });
@@ -161,7 +161,7 @@ impl AppState {
             // On a retry, the sale may have been reopened since the first attempt.
             Ok(_) if is_unused(&view) && view.state == QueueState::Closed => {}
             Ok(_) => {
-                return Err(ServiceError::CannotMove("the attempt with this key has failed: make another with a new one"));
+                return Err(ServiceError::CannotMove("the attempt with this idempotency key failed: retry with a new key"));
             }
             Err(Refusal::InUse) => return Err(RelocationBlocker::Live.into()),
             Err(_) => return Err(RelocationBlocker::NotSelling.into()),

@@ -50,7 +50,7 @@ impl AppState {
     pub(crate) async fn compare_demand(&self, caller: Caller, ids: Vec<ShowtimeId>) -> Result<Vec<DemandReport>, ServiceError> {
         caller.organiser()?;
         if ids.len() > COMPARED_MAX {
-            return Err(out_of_bounds("showtimeIds", format!("{} are more than {COMPARED_MAX}", ids.len())));
+            return Err(out_of_bounds("showtimeIds", format!("got {} ids, expected at most {COMPARED_MAX}", ids.len())));
         }
         stream::iter(ids).map(|id| self.get_demand_report(caller, id)).buffered(CONCURRENCY).try_collect().await
     }

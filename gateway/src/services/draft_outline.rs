@@ -78,12 +78,12 @@ impl PublishBlocker {
     pub(crate) fn detail(&self) -> String {
         match self {
             Self::MissingTitle => "the event needs a title".to_owned(),
-            Self::MissingDate => "it needs a date".to_owned(),
+            Self::MissingDate => "at least one date is required".to_owned(),
             Self::DateInPast(at) => format!("{} has passed", time_text(*at)),
-            Self::MissingVenue => "it needs a venue".to_owned(),
+            Self::MissingVenue => "a venue is required".to_owned(),
             Self::MissingPrice(_) => "every category needs a price".to_owned(),
-            Self::OpensLate => "the sale has ended by then".to_owned(),
-            Self::SaleEnded => "this has passed".to_owned(),
+            Self::OpensLate => "must be before the sale closes".to_owned(),
+            Self::SaleEnded => "must be in the future".to_owned(),
         }
     }
 
@@ -122,7 +122,7 @@ impl Outline {
         if change.limit_by_address == Some(true) {
             return Err(out_of_bounds(
                 "limitByAddress",
-                "a draft cannot have it: switch it on once the showtime is on sale",
+                "not supported on drafts: enable it once the showtime is on sale",
             ));
         }
         if let Some(hours) = change.accessible_opens_hours {

@@ -157,7 +157,7 @@ impl AppState {
         outline: &Outline,
     ) -> Result<WriteResult<ShowtimeId>, ServiceError> {
         if outline.dates.len() > DATES_MAX {
-            let reason = format!("{} dates are more than {DATES_MAX}", outline.dates.len());
+            let reason = format!("got {} dates, expected at most {DATES_MAX}", outline.dates.len());
             return Err(out_of_bounds("startsAt", reason));
         }
         let plan = serde_json::to_string(outline).map_err(ServiceError::internal)?;
@@ -285,7 +285,7 @@ impl AppState {
         let DirectoryAnswer::Showtimes(mut left) =
             self.cluster.ask_directory(&query, Consistency::Linearizable).await?
         else {
-            return Err(ServiceError::internal("asking for showtimes gave something else"));
+            return Err(ServiceError::internal("unexpected response to the showtimes query"));
         };
         left.retain(|record| record.state == ShowtimeState::Provisioning);
         for record in left {

@@ -33,10 +33,10 @@ pub(crate) fn validate_email_template(kind: Option<EmailKind>, subject: &str, te
         [("subject", &subject, SUBJECT_LEN_MAX), ("text", &text, kind.map_or(MESSAGE_LEN_MAX, |_| INTRO_LEN_MAX))]
     {
         if !(1..=max).contains(&typed.chars().count()) {
-            return Err(out_of_bounds(field, format!("it needs 1 to {max} characters")));
+            return Err(out_of_bounds(field, format!("must be 1 to {max} characters")));
         }
         if let Some(name) = unknown_placeholder(typed, &known) {
-            return Err(out_of_bounds(field, format!("{{{name}}} is none of {{{}}}", known.join("}, {"))));
+            return Err(out_of_bounds(field, format!("unknown placeholder {{{name}}}: expected one of {{{}}}", known.join("}, {"))));
         }
     }
     Ok(EmailTemplate { subject, text })
@@ -74,7 +74,7 @@ impl AppState {
         key: &IdempotencyKey,
         colour: &str,
     ) -> Result<WriteResult<()>, ServiceError> {
-        let colour = parse_colour(colour).ok_or_else(|| out_of_bounds("colour", "it is no colour such as #ffc72c"))?;
+        let colour = parse_colour(colour).ok_or_else(|| out_of_bounds("colour", "expected a hex colour such as #ffc72c"))?;
         self.update_organisation_setting(caller, key, OrganisationSettings::with_colour(caller.organiser()?.organisation()?, colour)).await
     }
 

@@ -30,7 +30,8 @@ impl AppState {
             Err(_) => Err(self.cluster.isolation().unwrap_or_else(|| {
                 let timeout = READY_TIMEOUT.as_millis();
                 format!(
-                    "the directory gave no answer in {timeout} ms: most of its nodes are gone, or it elects a leader"
+                    "the metadata group did not respond within {timeout} ms: \
+                     quorum lost or leader election in progress"
                 )
             })),
         }
@@ -44,7 +45,7 @@ impl AppState {
         match (self.cluster.isolation(), keys) {
             (Some(isolation), _) => Err(isolation),
             (None, Ok(Ok(_))) => Ok(self.unreachable_nodes()),
-            (None, _) => Err("it has not read the token keys yet".to_owned()),
+            (None, _) => Err("the token keys are not loaded yet".to_owned()),
         }
     }
 
@@ -106,9 +107,9 @@ pub(crate) async fn monitor_clock_skew(app: Weak<AppState>) {
         let is_off = ahead_ms.unsigned_abs() > CLOCK_SKEW_MAX_MS;
         app.common_clock.set_skew(if is_off { ahead_ms } else { 0 });
         if is_off && !was_off {
-            tracing::warn!(ahead_ms, "the clock of this gateway is off: repair the time service of this machine");
+            tracing::warn!(ahead_ms, "gateway clock skew detected: check time synchronisation (NTP) on this machine");
         } else if was_off && !is_off {
-            tracing::warn!(ahead_ms, "the clock of this gateway is right again");
+            tracing::warn!(ahead_ms, "gateway clock is back in sync");
         }
         was_off = is_off;
     }

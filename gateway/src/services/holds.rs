@@ -91,17 +91,17 @@ impl AppState {
         let ticket = match caller.grant {
             Grant::Admission { showtime, number } if showtime == id => Some(number),
             Grant::Admission { .. } => {
-                return Err(ServiceError::NotAdmitted("this admission is to another showtime"));
+                return Err(ServiceError::NotAdmitted("this admission token is for another showtime"));
             }
             Grant::Place { .. } if !caller.covers_showtime(id) => {
-                return Err(ServiceError::NotAdmitted("this token is for another line"));
+                return Err(ServiceError::NotAdmitted("this token is for another queue"));
             }
             // Pages send no admission token. The engine checks whether this ticket was admitted.
             Grant::Access { .. } | Grant::Place { .. } if caller.by_cookie => self.latest_ticket_number(caller.user, id).await?,
             // Without a queue ticket, the engine allows a hold only if the sale has no queue.
             Grant::Access { .. } | Grant::Place { .. } => None,
             Grant::Ticket { .. } => {
-                return Err(ServiceError::NotAdmitted("holding needs the admission token: claim it first"));
+                return Err(ServiceError::NotAdmitted("holding seats requires an admission token: claim it first"));
             }
         };
         let user = caller.buyer()?;
@@ -157,7 +157,7 @@ impl AppState {
         let query = ShardQuery::TicketOf { showtime, user };
         match self.cluster.ask_shard(showtime.group(), &query, Consistency::Linearizable).await? {
             (ShardAnswer::Ticket(ticket), _) => Ok(ticket.map(|ticket| ticket.number)),
-            _ => Err(ServiceError::internal("asking for a ticket gave something else")),
+            _ => Err(ServiceError::internal("unexpected response to the ticket query")),
         }
     }
 

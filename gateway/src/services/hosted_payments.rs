@@ -75,7 +75,7 @@ impl AppState {
         if !account.provider.abilities().has_page {
             return Err(out_of_bounds(
                 "method.token",
-                "this payment provider has no page, and needs the token of a card",
+                "a card token is required because this payment provider has no hosted page",
             ));
         }
 

@@ -188,7 +188,7 @@ impl AppState {
         let to = span.to.unwrap_or_else(|| time_zones::day(self.clock.now(), &zone));
         let from = span.from.unwrap_or(to.first_of_month());
         if from > to {
-            return Err(out_of_bounds("from", "it is after the last day"));
+            return Err(out_of_bounds("from", "must not be after the end of the date range"));
         }
         let begin = |day: Date| time_zones::instant(day.at(0, 0, 0, 0), &zone);
         let until =
@@ -234,7 +234,7 @@ impl AppState {
             if lines.len() > LINES_MAX {
                 return Err(out_of_bounds(
                     "from",
-                    format!("these days have more than {LINES_MAX} lines: choose fewer"),
+                    format!("the date range has more than {LINES_MAX} lines: choose a shorter range"),
                 ));
             }
         }

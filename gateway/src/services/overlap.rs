@@ -42,7 +42,7 @@ impl AppState {
         let Some(overlaps) = overlaps else { return Ok(()) };
         for (field, ids) in [("alongside", &overlaps.alongside), ("replaces", &overlaps.replaces)] {
             if ids.len() > OVERLAPS_MAX {
-                return Err(out_of_bounds(field, format!("{} are more than {OVERLAPS_MAX}", ids.len())));
+                return Err(out_of_bounds(field, format!("got {} ids, expected at most {OVERLAPS_MAX}", ids.len())));
             }
             for &id in ids {
                 let finished = self.finish_provisioning(caller.organiser()?, id).await;

@@ -58,7 +58,7 @@ impl AppState {
                 });
                 self.await_provider(account, timeout, asked).await
             }
-            None => Err(ProviderError::NoAnswer("this gateway does not have its account".to_owned())),
+            None => Err(ProviderError::NoAnswer("the payment account is not configured on this gateway".to_owned())),
         };
 
         let note = NoteTransaction { order, id, reference: payment.reference.clone(), ..NoteTransaction::default() };

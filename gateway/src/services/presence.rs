@@ -46,7 +46,7 @@ impl AppState {
             let result = if is_down { None } else { Some(self.report_showtime_presence(showtime, &heard).await) };
             if let Some(Err(error)) = &result {
                 // This also happens during a cluster upgrade.
-                tracing::debug!(%showtime, code = %error.code(), "nobody was told who is here");
+                tracing::debug!(%showtime, code = %error.code(), "failed to report presence");
                 is_down = error.is_server_error();
             }
             if is_down {

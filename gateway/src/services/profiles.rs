@@ -66,25 +66,25 @@ impl ProfileFieldKind {
     pub(crate) fn validate(self, name: &str, text: &str) -> Result<String, ServiceError> {
         let (text, refuse) = (text.trim(), |reason: &str| Err(out_of_bounds(name, reason)));
         if text.chars().count() > PROFILE_TEXT_LEN_MAX {
-            return refuse("it has more than 1,000 characters");
+            return refuse("must be at most 1,000 characters");
         }
         match self {
             _ if text.is_empty() => {}
             Self::Number(max) if text.parse::<u32>().is_ok_and(|number| number <= max) => {}
-            Self::Number(max) => return refuse(&format!("it is no whole number from 0 to {max}")),
+            Self::Number(max) => return refuse(&format!("expected an integer from 0 to {max}")),
             Self::Line => check_line(name, text)?,
             Self::Lines => check_lines(name, text)?,
             Self::Email => return validation::parse_email(text),
             Self::Holder if text.chars().count() > payee::HOLDER_LEN_MAX => {
-                return refuse("it has more than 70 characters");
+                return refuse("must be at most 70 characters");
             }
             Self::Holder => check_line(name, text)?,
-            Self::Iban => return payee::iban(text).map_or_else(|| refuse("it is no IBAN, or has a wrong digit"), Ok),
-            Self::Bic => return payee::bic(text).map_or_else(|| refuse("it is no BIC"), Ok),
+            Self::Iban => return payee::iban(text).map_or_else(|| refuse("expected an IBAN with a valid checksum"), Ok),
+            Self::Bic => return payee::bic(text).map_or_else(|| refuse("expected a valid BIC"), Ok),
             Self::Phone if is_phone(text) => {}
-            Self::Phone => return refuse("it is no telephone number"),
+            Self::Phone => return refuse("expected a telephone number with 3 to 20 digits"),
             Self::Link if is_link(text) => {}
-            Self::Link => return refuse("it is no address that begins with https:// or http://"),
+            Self::Link => return refuse("expected a URL starting with https:// or http://"),
         }
         Ok(text.to_owned())
     }

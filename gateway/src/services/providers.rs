@@ -60,7 +60,7 @@ impl AppState {
         timeout: Duration,
         call: ProviderFuture<'_, T>,
     ) -> Result<T, ProviderError> {
-        let late = || ProviderError::NoAnswer(format!("{timeout:?} are over"));
+        let late = || ProviderError::NoAnswer(format!("timed out after {timeout:?}"));
         let error = match tokio::time::timeout(timeout, call).await.unwrap_or_else(|_| Err(late())) {
             Ok(answer) => return Ok(answer),
             Err(error) => error,
@@ -74,7 +74,7 @@ impl AppState {
         };
         self.metrics.provider_error(&account.name, outcome);
         if self.providers.may_warn() {
-            tracing::warn!(account = account.name, %error, "a call to a payment provider has failed");
+            tracing::warn!(account = account.name, %error, "payment provider call failed");
         }
         Err(error)
     }

@@ -200,7 +200,7 @@ fn new_sale_settings(starts_at: Timestamp, input: SaleChange, now: Timestamp) ->
     if patch.closes_at.is_none() {
         let opens = [("sale.prequeueAt", patch.prequeue_at), ("sale.opensAt", patch.opens_at)];
         if let Some((field, _)) = opens.into_iter().find(|(_, at)| at.flatten().is_some_and(|at| at >= starts_at)) {
-            return Err(out_of_bounds(field, "the show has begun by then; to sell after its start, name closesAt"));
+            return Err(out_of_bounds(field, "must be before the show starts; set closesAt to sell after the start"));
         }
         patch.closes_at = Some(Some(starts_at));
     }

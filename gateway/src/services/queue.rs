@@ -28,7 +28,7 @@ impl AppState {
     ) -> Result<WriteResult<QueueJoinResult>, ServiceError> {
         let user = caller.buyer()?;
         if !caller.covers_showtime(showtime) {
-            return Err(ServiceError::WrongToken("this token is for another line"));
+            return Err(ServiceError::WrongToken("this token is for another queue"));
         }
         self.cache.check_group(showtime.group(), no_such_showtime).await?;
         let applied = if caller.has_credentials() {
@@ -69,7 +69,7 @@ impl AppState {
     ) -> Result<PlaceGrant, ServiceError> {
         // The caller must already be allowed to buy: a token must not be exchanged for a more privileged one.
         if !matches!(caller.grant, Grant::Access { .. } | Grant::Place { .. }) {
-            return Err(ServiceError::WrongToken("this needs an access token"));
+            return Err(ServiceError::WrongToken("an access token is required"));
         }
         let id = TicketId { showtime: ticket.showtime, number: ticket.number };
         let (position, starts_at) = (self.cache.ticket_log_index(id), showtime.starts_at());

@@ -28,7 +28,7 @@ fn phone(typed: &str) -> Result<String, ServiceError> {
     let digits = plain.strip_prefix('+').or_else(|| plain.strip_prefix("00"));
     let is_number =
         |it: &&str| (7..=15).contains(&it.len()) && !it.starts_with('0') && it.bytes().all(|it| it.is_ascii_digit());
-    let wrong = || out_of_bounds("phone", "it is no number with its country, such as +44 7700 900123");
+    let wrong = || out_of_bounds("phone", "expected a number with a country code, such as +44 7700 900123");
     digits.filter(is_number).map(|digits| format!("+{digits}")).ok_or_else(wrong)
 }
 

@@ -129,7 +129,7 @@ impl AppState {
             && closes_at <= self.clock.now()
             && showtime.status().await?.view.sale.closes_at != Some(closes_at)
         {
-            let reason = format!("{} has passed; to end the sale now, close the line", time_text(closes_at));
+            let reason = format!("{} has passed; to end the sale now, close the queue", time_text(closes_at));
             return Err(out_of_bounds("closesAt", reason));
         }
         let opens_at = patch.opens_at;

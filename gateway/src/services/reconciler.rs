@@ -172,13 +172,13 @@ impl AppState {
         let reconciled = match reconciled {
             Ok(None) => return,
             Ok(Some(reconciled)) => {
-                tracing::debug!(%order, %payment, reconciled = reconciled.as_str(), "a payment under way was reconciled");
+                tracing::debug!(%order, %payment, reconciled = reconciled.as_str(), "in-flight payment reconciled");
                 reconciled
             }
             Err(error) if error.is_server_error() => ReconcileOutcome::Unanswered,
             Err(error) => {
                 // The provider has moved money, but the engine refuses to record it.
-                tracing::error!(%order, %payment, code = %error.code(), "money cannot be booked: {error}");
+                tracing::error!(%order, %payment, code = %error.code(), "failed to record a provider transaction: {error}");
                 ReconcileOutcome::Unanswered
             }
         };

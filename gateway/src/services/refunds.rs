@@ -32,7 +32,7 @@ impl RefundSelection {
             Self::Seats(labels) => OrderPart::Seats(seat_ids(&labels, layout)?),
             Self::Area { area, quantity } => match (SeatRequest::Area { area, quantity }).into_choice(layout)? {
                 SeatChoice::Area { area, quantity } => OrderPart::Area { area, quantity },
-                other => return Err(ServiceError::internal(format!("places of an area are {other:?}"))),
+                other => return Err(ServiceError::internal(format!("expected an area choice, got {other:?}"))),
             },
             Self::Amount(amount) => OrderPart::Amount(amount),
         })

@@ -48,7 +48,7 @@ impl SaleChange {
     /// Builds the patch for the settings that the engine stores in [`Sale`].
     pub(crate) fn patch(self, before: &Sale) -> Result<SalePatch, ServiceError> {
         if self.settings.waitlist == Some(true) && !before.waitlist {
-            return Err(out_of_bounds("waitlist", "nobody can join one yet"));
+            return Err(out_of_bounds("waitlist", "waitlists are not supported yet"));
         }
         with_round(self.settings, self.round, before)
     }

@@ -50,7 +50,7 @@ impl AppState {
         while let Some(id) = open.pop() {
             for old in self.cluster.succession(id).await?.0 {
                 if found.len() == REPLACED_SALES_MAX {
-                    return Err(out_of_bounds("showtimeId", format!("it has replaced more than {REPLACED_SALES_MAX} sales")));
+                    return Err(out_of_bounds("showtimeId", format!("the showtime has replaced more than {REPLACED_SALES_MAX} sales")));
                 }
                 found.push(self.cache.showtime(old).await?);
                 open.push(old);
@@ -74,7 +74,7 @@ impl AppState {
         let cancel = async |showtime: &Showtime, key: &IdempotencyKey| {
             let ask = CancelShowtime { showtime: showtime.id(), reason: reason.to_owned() };
             let written = self.update_showtime_terms(showtime, organiser.user, key, ShardCommand::CancelShowtime(ask)).await?;
-            tracing::info!(showtime = %showtime.id(), by = %organiser.user, "a showtime was called off");
+            tracing::info!(showtime = %showtime.id(), by = %organiser.user, "showtime cancelled");
             self.due_groups.add(showtime.group());
             Ok::<_, ServiceError>(written)
         };

@@ -44,7 +44,7 @@ impl AppState {
         let applied = self.cluster.directory(RequestId(by.0), command).await?;
         match applied.outcome()? {
             Outcome::OrganisationCreated { organisation } => Ok(organisation),
-            other => Err(ServiceError::internal(format!("making an organisation gave {other:?}"))),
+            other => Err(ServiceError::internal(format!("unexpected outcome of creating an organisation: {other:?}"))),
         }
     }
 

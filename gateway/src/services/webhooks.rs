@@ -47,11 +47,11 @@ pub(crate) struct WebhookLogEntry {
 
 fn validate_event_types(mut events: Vec<String>) -> Result<Vec<String>, ServiceError> {
     if let Some(unknown) = events.iter().find(|pattern| !EVENT_TYPES.iter().any(|kind| matches_event_type(kind, pattern))) {
-        return Err(out_of_bounds("events", format!("no event is of the type {unknown:.100?}")));
+        return Err(out_of_bounds("events", format!("unknown event type {unknown:.100?}")));
     }
     events.sort();
     events.dedup();
-    if events.is_empty() { Err(out_of_bounds("events", "name at least one type, or *")) } else { Ok(events) }
+    if events.is_empty() { Err(out_of_bounds("events", "expected at least one event type, or *")) } else { Ok(events) }
 }
 
 /// A non-zero short form of a request id, stored in an endpoint to detect retries.
@@ -136,7 +136,7 @@ impl AppState {
                 return applied.into_write_result(None, |_| Ok(after));
             }
         }
-        Err(ServiceError::Unavailable("others are changing the endpoint at this moment".to_owned()))
+        Err(ServiceError::Unavailable("the endpoint is being modified concurrently: try again".to_owned()))
     }
 
     /// Updates an endpoint. If it is enabled, its pending deliveries are retried immediately.

@@ -103,10 +103,10 @@ impl Caller {
     pub(crate) fn buyer(&self) -> Result<UserId, ServiceError> {
         match self.grant {
             _ if matches!(self.via, AuthSource::Key(_)) => {
-                Err(ServiceError::WrongToken("an API key buys nothing: vouch for a buyer"))
+                Err(ServiceError::WrongToken("an API key cannot buy: get a buyer token from POST /buyers"))
             }
             Grant::Access { .. } | Grant::Admission { .. } | Grant::Place { .. } => Ok(self.user),
-            Grant::Ticket { .. } => Err(ServiceError::WrongToken("a ticket token only opens its ticket")),
+            Grant::Ticket { .. } => Err(ServiceError::WrongToken("a ticket token is only valid for its queue ticket")),
         }
     }
 

@@ -79,7 +79,7 @@ impl Tokens {
         let now = self.clock.now();
         let (private, public) = self.pool.run(move || generate_operator_key(now)).await?.map_err(ServiceError::internal)?;
         self.cluster.staff(RequestId(self.ids.draw()), StaffCommand::PutOperatorKey(private, public)).await?;
-        read().await?.ok_or_else(|| ServiceError::internal("the key of operators is missing"))
+        read().await?.ok_or_else(|| ServiceError::internal("the operator key is missing"))
     }
 
     /// Rotates all keys, unless they are younger than `age_min`. Returns whether they were rotated.

@@ -195,7 +195,7 @@ impl Tokens {
                 set.version = version;
                 Ok(set)
             }
-            other => Err(ServiceError::internal(format!("installing token keys gave {other:?}"))),
+            other => Err(ServiceError::internal(format!("unexpected outcome of installing token keys: {other:?}"))),
         }
     }
 

@@ -309,7 +309,7 @@ async fn a_file_is_read_and_its_problems_are_shown() {
         assert_eq!(send(&plan, "en").await.status, StatusCode::SEE_OTHER);
     }
     let venues = world.get("/venues").token(&token).send().await.expect(StatusCode::OK);
-    assert_eq!(venues["items"].as_array().unwrap().len(), 1, "the same file is the same house");
+    assert_eq!(venues["items"].as_array().unwrap().len(), 1, "uploading the same file again reuses the venue");
     assert_eq!(venues["items"][0]["timeZone"], "Europe/Vienna");
 }
 

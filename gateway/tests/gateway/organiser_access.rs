@@ -234,7 +234,7 @@ async fn organisations_are_isolated() {
         if right.path.replace("{kind}/{language}", "").contains('{') || path.ends_with("/showtimes") {
             assert!(
                 [StatusCode::FORBIDDEN, StatusCode::NOT_FOUND].contains(&status),
-                "{name} of another house: {status}"
+                "{name} of another organisation: {status}"
             );
         }
         let status = ask(Some(&own)).await;

@@ -452,7 +452,7 @@ async fn invalid_input_is_rejected_at_gateway() {
         ([price("Stalls", "ABC"), price("Circle", "ABC")].join(","), "ISO 4217"),
         (
             [price("Stalls", "EUR"), price("Circle", "EUR"), price("Stalls", "EUR")].join(","),
-            "\"Stalls\" is there twice",
+            "duplicate key \"Stalls\"",
         ),
     ] {
         let problem = send("/showtimes", showtime(&prices)).await.expect_problem(400, "malformed_request");
@@ -621,7 +621,7 @@ async fn a_gateway_without_token_keys_does_not_serve() {
     let world = World::new();
     world.cluster.down.store(true, Ordering::SeqCst);
     let refused = world.get("/health/serving").send().await.expect_problem(503, "not_ready");
-    assert_eq!(refused["detail"], "not serving: it has not read the token keys yet");
+    assert_eq!(refused["detail"], "not serving: the token keys are not loaded yet");
     world.cluster.down.store(false, Ordering::SeqCst);
     assert_eq!(world.get("/health/serving").send().await.expect(StatusCode::OK)["status"], "serving");
 }

@@ -62,7 +62,7 @@ async fn retention_erases_past_orders_and_unpaid_ones_sooner() {
     fixture.cancel(&unpaid).await;
     fixture.stop_reconciling();
     // The show is in 34 days.
-    assert_eq!(erased(63).await, [false, false], "the house has not said when");
+    assert_eq!(erased(63).await, [false, false], "the organisation has set no retention period");
     world.ok(&world.organizer().await, "POST /retention", json!({"months": 3})).await;
     assert_eq!([erased(0).await, erased(60).await, erased(2).await], [[false, true], [false, true], [true, true]]);
     assert_eq!(order_of(&fixture, &paid).await["total"]["amount"], 5_000);

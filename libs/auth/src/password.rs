@@ -83,7 +83,7 @@ pub struct HashPermit<'a>(&'a Pool, OwnedSemaphorePermit);
 
 /// The pool is full, or its threads could not be started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("too many people sign in at once")]
+#[error("too many concurrent sign-ins")]
 pub struct Busy;
 
 impl Pool {

@@ -9,7 +9,7 @@ use std::vec;
 
 /// The host resolves to an address that is not allowed.
 #[derive(Debug, thiserror::Error)]
-#[error("the name stands for a machine that is not public")]
+#[error("host resolves to a non-public IP address")]
 pub(crate) struct NonPublicHost;
 
 /// Returns a host's addresses only if all of them are allowed. The connector does no lookup of its own, which prevents

@@ -96,7 +96,7 @@ impl ApiClient {
         match reply.status {
             200..300 => serde_json::from_slice(&reply.body)
                 .map(Some)
-                .map_err(|error| ProviderError::NoAnswer(format!("its answer cannot be read: {error}"))),
+                .map_err(|error| ProviderError::NoAnswer(format!("cannot parse the response: {error}"))),
             // Omit the error message, which may quote the API key.
             401 | 403 => Err(ProviderError::BadKey(reply.status.to_string())),
             404 => Ok(None),
@@ -109,7 +109,7 @@ impl ApiClient {
 
     /// Requests a resource that must exist. A 404 means that the API key now belongs to a different account.
     pub(crate) async fn request<T: DeserializeOwned>(&self, call: Call) -> Result<T, ProviderError> {
-        self.request_optional(call).await?.ok_or_else(|| ProviderError::BadKey("404: this account does not have it".to_owned()))
+        self.request_optional(call).await?.ok_or_else(|| ProviderError::BadKey("404: the resource does not exist in this account".to_owned()))
     }
 
     async fn send_with_retries(&self, call: &Call) -> Result<Reply, ProviderError> {
@@ -166,6 +166,6 @@ pub(crate) fn checkout_redirect(reference: String, url: Option<String>) -> Resul
     let is_page = |url: &String| Address::of_operator(url.split('#').next().unwrap_or_default()).is_ok();
     match url.filter(|url| is_page(url) && url.len() <= vestibule_engine::URL_LEN_MAX) {
         Some(url) if is_reference(&reference) => Ok(crate::BeginOutcome::Away { reference, url }),
-        _ => Err(ProviderError::Refused("it names no page on which to pay".to_owned())),
+        _ => Err(ProviderError::Refused("the response has no valid checkout URL or payment id".to_owned())),
     }
 }

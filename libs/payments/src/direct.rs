@@ -77,7 +77,7 @@ pub struct Refund<'a> {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum RefundError {
     /// The provider cannot issue this refund, so it must be paid manually.
-    #[error("the payment provider does not give this money back")]
+    #[error("the payment provider cannot issue this refund")]
     ByHand,
     /// The provider does not answer: retry under the same refund id.
     #[error("the payment provider does not answer")]
@@ -156,7 +156,7 @@ impl From<ChargeError> for ProviderError {
     fn from(error: ChargeError) -> Self {
         match error {
             ChargeError::UnknownCard => Self::UnknownCard,
-            ChargeError::NoAnswer => Self::NoAnswer("it gives no reason".to_owned()),
+            ChargeError::NoAnswer => Self::NoAnswer("no reason given".to_owned()),
         }
     }
 }

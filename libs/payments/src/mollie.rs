@@ -65,7 +65,7 @@ impl Resource {
     fn money(&self) -> Result<Money, ProviderError> {
         let Amount { currency, value } = &self.amount;
         let money = Currency::new(currency).and_then(|currency| from_decimal(value, currency));
-        money.ok_or_else(|| ProviderError::NoAnswer(format!("{value} {currency} is no amount")))
+        money.ok_or_else(|| ProviderError::NoAnswer(format!("invalid amount: {value} {currency}")))
     }
 
     fn into_refund(self) -> Result<Return, ProviderError> {

@@ -195,13 +195,13 @@ pub struct WebhookEvent {
 #[non_exhaustive]
 pub enum InvalidWebhook {
     /// The webhook has no valid signature for this account.
-    #[error("it is not signed with a secret of this account")]
+    #[error("the webhook is not signed with a secret of this account")]
     Forged,
     /// The timestamp is out of tolerance, so this may be a replay.
-    #[error("its time is more than five minutes from ours")]
+    #[error("the webhook timestamp is more than five minutes from the current time")]
     Old,
     /// The payload cannot be parsed.
-    #[error("it is not what this provider sends")]
+    #[error("the webhook payload is not in this provider's format")]
     Malformed,
 }
 
@@ -209,27 +209,27 @@ pub enum InvalidWebhook {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum ProviderError {
     /// The outcome is unknown. Retry with the same arguments.
-    #[error("it does not answer: {0}")]
+    #[error("no usable response from the provider: {0}")]
     NoAnswer(String),
     /// The rate limit was reached. This attempt had no effect, but an earlier one may have.
-    #[error("its limit of calls is reached")]
+    #[error("provider rate limit reached")]
     Busy,
     /// The provider rejected the refund as a duplicate of a recent one. The same call succeeds later.
-    #[error("it has just made a refund of the same amount")]
+    #[error("the provider has just issued a refund of the same amount")]
     TooSoon,
     /// The provider rejected the account's API key.
-    #[error("it does not accept the key: {0}")]
+    #[error("the provider rejected the API key: {0}")]
     BadKey(String),
     /// The provider rejected the request.
-    #[error("it refuses: {0}")]
+    #[error("the provider rejected the request: {0}")]
     Refused(String),
     /// The provider does not support this amount or currency.
-    #[error("it does not take this amount: {0}")]
+    #[error("the provider does not accept this amount: {0}")]
     BadAmount(String),
     /// The card token is unknown.
-    #[error("it does not know the card")]
+    #[error("unknown card token")]
     UnknownCard,
     /// The provider cannot issue this refund, so the organisation must pay it manually.
-    #[error("it does not give this money back")]
+    #[error("the provider cannot issue this refund")]
     ByHand,
 }

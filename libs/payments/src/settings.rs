@@ -59,7 +59,7 @@ pub fn read(text: &str, transport: &Arc<dyn Transport>) -> Result<Accounts, BadS
         return Err(BadSettings(format!("gateways: {gateways} is not between 1 and 1000")));
     }
     if file.accounts.is_empty() {
-        return Err(BadSettings("it has no account: begin one with a line such as [accounts.stripe]".to_owned()));
+        return Err(BadSettings("no account is defined: add a section such as [accounts.stripe]".to_owned()));
     }
     let (mut accounts, mut served) = (Accounts::default(), BTreeSet::new());
     for (name, entry) in file.accounts {
@@ -70,7 +70,7 @@ pub fn read(text: &str, transport: &Arc<dyn Transport>) -> Result<Accounts, BadS
             organisations.as_ref().map_or(vec![None], |all| all.iter().copied().map(Some).collect());
         if let Some(twice) = named.into_iter().find(|organisation| !served.insert(*organisation)) {
             let who = twice.map_or("all other organisations".to_owned(), |organisation| organisation.to_string());
-            return Err(wrong(format!("another account takes the money of {who}: see `organisations`")));
+            return Err(wrong(format!("another account already takes payments for {who}: see `organisations`")));
         }
         accounts.add(&name, entry.provider(gateways, Arc::clone(transport)).map_err(wrong)?, organisations.as_deref());
     }
@@ -96,13 +96,13 @@ fn redact_parse_error(text: &str, error: &toml::de::Error) -> BadSettings {
 fn check_name(name: &str) -> Result<(), String> {
     let is_plain = name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
     if !is_plain || !(1..=WAY_LEN_MAX).contains(&name.len()) {
-        return Err(format!("a name has 1 to {WAY_LEN_MAX} small letters, digits and dashes"));
+        return Err(format!("the name must be 1 to {WAY_LEN_MAX} lower-case letters, digits and hyphens"));
     }
     if RESERVED.contains(&name) { Err("this name is reserved: choose another".to_owned()) } else { Ok(()) }
 }
 
 fn parse_organisations(ids: &[String]) -> Result<Vec<OrganisationId>, String> {
-    let read = |id: &String| id.parse().map_err(|_| "organisations: each is an id that begins with org_".to_owned());
+    let read = |id: &String| id.parse().map_err(|_| "organisations: expected ids that begin with org_".to_owned());
     ids.iter().map(read).collect()
 }
 
@@ -121,9 +121,9 @@ impl Entry {
             Address::of_operator(url).map(|_| url.to_owned()).map_err(|error| format!("url: {error}"))
         };
         let begins = |text: &str, starts: &[&str]| starts.iter().any(|start| text.starts_with(start));
-        let invalid_header = |_| "key or version has a character that no header can carry".to_owned();
+        let invalid_header = |_| "key or version contains a character that is invalid in an HTTP header".to_owned();
         match &*provider {
-            "stripe" if methods.is_some() => Err("methods is a setting of Mollie".to_owned()),
+            "stripe" if methods.is_some() => Err("methods applies only to Mollie".to_owned()),
             "stripe" if !begins(&key, &["sk_", "rk_"]) => {
                 Err("key: Stripe's secret keys begin with sk_ or rk_".to_owned())
             }
@@ -131,7 +131,7 @@ impl Entry {
                 let secrets =
                     webhook_secrets.filter(|all| !all.is_empty() && all.iter().all(|it| begins(it, &["whsec_"])));
                 let secrets =
-                    secrets.ok_or("webhook_secrets: a list of at least one secret that begins with whsec_")?;
+                    secrets.ok_or("webhook_secrets: expected a list of one or more secrets that begin with whsec_")?;
                 let limits = limits(if stripe::is_test_key(&key) { 25 } else { 100 });
                 let version = version.as_deref().unwrap_or(stripe::VERSION);
                 Ok(Arc::new(
@@ -139,7 +139,7 @@ impl Entry {
                 ))
             }
             "mollie" if version.is_some() || webhook_secrets.is_some() => {
-                Err("version and webhook_secrets are settings of Stripe".to_owned())
+                Err("version and webhook_secrets apply only to Stripe".to_owned())
             }
             "mollie" if !begins(&key, &["live_", "test_"]) => {
                 Err("key: Mollie's keys begin with live_ or test_".to_owned())
@@ -149,7 +149,7 @@ impl Entry {
                     methods.filter(|all| !all.is_empty()).unwrap_or_else(|| MOLLIE_METHODS.map(String::from).into());
                 Ok(Arc::new(Mollie::new(transport, &base(mollie::URL)?, &key, methods, limits(100)).map_err(invalid_header)?))
             }
-            _ => Err("provider is neither \"stripe\" nor \"mollie\"".to_owned()),
+            _ => Err("provider must be \"stripe\" or \"mollie\"".to_owned()),
         }
     }
 }

@@ -40,16 +40,16 @@ pub struct Prepared {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum ImageError {
     /// The format is not supported.
-    #[error("it is no JPEG, PNG or WebP file")]
+    #[error("expected JPEG, PNG or WebP")]
     Kind,
     /// The file size or pixel count exceeds the limit.
-    #[error("it has more than 5 MiB, or more than 25 megapixels")]
+    #[error("expected at most 5 MiB and 25 megapixels")]
     TooLarge,
     /// The width or height is below the minimum.
-    #[error("a side of it has fewer than 100 pixels")]
+    #[error("width and height must be at least 100 pixels")]
     TooSmall,
     /// The file has an image signature but cannot be decoded.
-    #[error("it is damaged")]
+    #[error("the file is damaged")]
     Damaged,
 }
 

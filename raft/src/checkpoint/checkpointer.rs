@@ -122,7 +122,7 @@ impl Checkpointer {
         let Some(sealed) = self.store.get(CATALOG, &key).await? else { return Ok(0) };
         match unseal(group, &key, &sealed)? {
             [number @ (0 | 1)] => Ok(*number),
-            _ => Err(damaged(group, "its row in the catalog makes no sense")),
+            _ => Err(damaged(group, "its catalog row is invalid")),
         }
     }
 
@@ -164,7 +164,7 @@ impl Checkpointer {
         let stored = self.slot(group).await?.durable.clone();
         if stored.last != state.applied().0 {
             // The store was replaced meanwhile, without this group.
-            return Err(damaged(group, "it is not what the state was made from"));
+            return Err(damaged(group, "it is not the checkpoint that the state was loaded from"));
         }
         state.count_dirt(self.dirt.clone());
         self.attached.insert(group, Attached::new(state, log, next_index(&stored)));
@@ -196,7 +196,7 @@ impl Checkpointer {
                 if let Some(level) = level_in(&row).filter(|level| *level > LEVEL_MAX) {
                     // The checkpoint is intact, so it must not be quarantined.
                     return Err(io::Error::other(format!(
-                        "{group} follows level {level}, and this program up to {LEVEL_MAX}: start a newer version"
+                        "{group} is at level {level}, but this version supports only up to {LEVEL_MAX}: start a newer version"
                     )));
                 }
                 if let Some(Err(reason)) = level_in(&row).map(check_not_outdated) {
@@ -213,8 +213,8 @@ impl Checkpointer {
         // The rows are intact. Every node has the same rows, so quarantining them and fetching a peer's would not help.
         let mut machine = loader.and_then(|loader| catch_loader_panic(|| loader.finish())).map_err(|reason| {
             io::Error::other(format!(
-                "the checkpoint of {group} is as it was written, but this program refuses it: {reason}. Start the version \
-                 that wrote it, and report this"
+                "the checkpoint of {group} is intact, but this version cannot load it: {reason}. Start the \
+                 version that wrote it, and report this"
             ))
         })?;
         // Groups are loaded and compressed one by one, so only one at a time has its whole sales history uncompressed.

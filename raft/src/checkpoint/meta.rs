@@ -24,7 +24,7 @@ pub(super) fn check_identity(identity: &[u8], owner: Owner) -> io::Result<()> {
     decode_stamp::<0>(IDENTITY_MAGIC, owner, identity).map(drop).map_err(|bad| match bad {
         BadStamp::Foreign(found) => foreign(found, owner),
         BadStamp::OtherFormat(_) | BadStamp::Blank | BadStamp::Damaged => {
-            let reason = format!("the checkpoints do not name their owner: {bad:?}");
+            let reason = format!("the checkpoints have no valid owner record: {bad:?}");
             io::Error::new(io::ErrorKind::InvalidData, reason)
         }
     })
@@ -113,8 +113,8 @@ impl CheckpointMeta {
     /// How the rows that were found differ from the expected ones.
     pub(super) fn other_rows_than(&self, expected: &Self) -> String {
         match (self.row_count, expected.row_count) {
-            (found, written) if found != written => format!("{found} rows are there where {written} were written"),
-            (found, _) => format!("not all of its {found} rows are those that were written last"),
+            (found, written) if found != written => format!("found {found} rows where {written} were written"),
+            (found, _) => format!("digest mismatch in its {found} rows"),
         }
     }
 

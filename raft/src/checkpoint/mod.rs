@@ -75,7 +75,7 @@ const CATALOG: &str = "catalog";
 
 /// Not a `StorageFull` error: no write to the store has failed, so it is still usable.
 fn no_room(group: GroupId) -> io::Error {
-    io::Error::other(format!("there is no room for a snapshot of {group}; nothing is kept of it"))
+    io::Error::other(format!("no disk space for a snapshot of {group}; it was discarded"))
 }
 
 fn namespace(group: GroupId, slot: u8) -> String {

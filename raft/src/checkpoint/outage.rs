@@ -44,7 +44,7 @@ pub(super) fn is_recoverable(error: &io::Error) -> bool {
 }
 
 fn without_store() -> io::Error {
-    let reason = "the checkpoints cannot be used until they are made anew: the disk was full, or they are damaged";
+    let reason = "the checkpoints cannot be used until they are rebuilt: the disk was full, or they are damaged";
     io::Error::new(io::ErrorKind::StorageFull, reason)
 }
 
@@ -60,7 +60,7 @@ impl Checkpointer {
                 self.fail.send_replace(Condition::Failed(error.to_string()));
                 return Err(error);
             }
-            tracing::error!(%error, "a checkpoint is damaged: all are made anew from memory");
+            tracing::error!(%error, "a checkpoint is damaged: rebuilding all checkpoints from memory");
             self.repairs.push(now);
             self.begin_outage(Outage { not_before: now, needed: 0 });
             return Ok(());
@@ -69,7 +69,7 @@ impl Checkpointer {
             return Err(error);
         }
         if self.outage.is_none() {
-            tracing::error!(%error, "the disk is full: no checkpoint is written and no log purged until there is room");
+            tracing::error!(%error, "the disk is full: checkpoints and log purging are suspended until space is freed");
         }
         let needed = self.outage.as_ref().map_or(0, |outage| outage.needed);
         self.begin_outage(Outage { not_before: now + PAUSE, needed });
@@ -145,7 +145,7 @@ impl Checkpointer {
             Ok(()) => {
                 self.outage = None;
                 self.pulse.set_without_store(false);
-                tracing::warn!("the checkpoints have been made anew");
+                tracing::warn!("the checkpoints were rebuilt");
                 Ok(())
             }
             Err(error) => {

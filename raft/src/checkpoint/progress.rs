@@ -65,7 +65,7 @@ pub enum NoAnswer {
     #[error("the checkpointer has stopped")]
     Stopped,
     /// It has made no progress for this long. The disk may hang.
-    #[error("the checkpointer has not got on for {0:?}")]
+    #[error("the checkpointer has made no progress for {0:?}")]
     Stalled(Duration),
 }
 

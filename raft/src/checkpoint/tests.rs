@@ -465,7 +465,7 @@ async fn loader_error_on_intact_rows_is_not_corruption() {
     // The version of the row, the level, and the histories.
     let level_0 = codec::encode(&(1_u8, 0_u32, vec![(1_u64, 1_u64)]));
     for (table, value, says) in
-        [(0x6e, vec![1], "6e"), (0x03, level_0, "follows level 0, and this program none below 1")]
+        [(0x6e, vec![1], "6e"), (0x03, level_0, "follows level 0, but this binary supports only level 1 and above")]
     {
         let world = World::with_twenty_entries().await;
         world.checkpoints.save(GROUP).await.expect("it is saved");

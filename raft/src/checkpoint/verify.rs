@@ -40,7 +40,7 @@ pub(crate) async fn verify(
             }
             match (parse_group(&key), unseal(GroupId(0), &key, &value)) {
                 (Some(group), Ok(&[slot @ (0 | 1)])) => drop(active.insert(group, slot)),
-                (group, Ok(_)) => report.add(finding(group, Some(&key), "a row of the catalog makes no sense")),
+                (group, Ok(_)) => report.add(finding(group, Some(&key), "a catalog row is invalid")),
                 (group, Err(error)) => report.add(finding(group, Some(&key), error.to_string())),
             }
         }
@@ -54,7 +54,7 @@ pub(crate) async fn verify(
             }
             _ => {
                 if !store.scan(name, None, 1).await?.is_empty() {
-                    report.add(finding(None, None, format!("{name:?} is no group's namespace, and holds rows")));
+                    report.add(finding(None, None, format!("the namespace {name:?} contains rows but belongs to no group")));
                 }
             }
         }
@@ -122,7 +122,7 @@ async fn verify_slot(
     }
     if (found.row_count, found.digest) != (expected.row_count, expected.digest) {
         let reason =
-            format!("the {} rows found are not the {} rows that were written", found.row_count, expected.row_count);
+            format!("the {} rows found do not match the {} rows that were written", found.row_count, expected.row_count);
         report.add(finding(Some(group), None, reason));
     } else if are_good {
         let audited = machine::load(group, rows.into_iter())

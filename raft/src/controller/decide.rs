@@ -48,13 +48,13 @@ impl std::fmt::Display for Step {
         let list = |nodes: &BTreeSet<NodeId>| nodes.iter().map(NodeId::to_string).collect::<Vec<_>>().join(",");
         match self {
             Self::Place { group, voters, .. } => write!(out, "place {group} on nodes {}", list(voters)),
-            Self::Form { group, voters, .. } => write!(out, "form {group} of nodes {}", list(voters)),
+            Self::Form { group, voters, .. } => write!(out, "form {group} on nodes {}", list(voters)),
             Self::AddLearner { group, node, .. } => write!(out, "add node {node} to {group}"),
-            Self::SetVoters { group, voters, .. } if voters.is_empty() => write!(out, "finish the change of {group}"),
+            Self::SetVoters { group, voters, .. } if voters.is_empty() => write!(out, "finish the membership change of {group}"),
             Self::SetVoters { group, voters, .. } => write!(out, "let nodes {} vote in {group}", list(voters)),
             Self::RemoveLearner { group, node, .. } => write!(out, "take node {node} out of {group}"),
             Self::Transfer { group, to, .. } => write!(out, "let node {to} lead {group}"),
-            Self::Drop { group, on, .. } => write!(out, "drop the copy of {group} on node {on}"),
+            Self::Drop { group, on, .. } => write!(out, "drop the replica of {group} on node {on}"),
             Self::Remove { node, .. } => write!(out, "remove node {node}"),
             Self::Raise { group, to } => write!(out, "raise {group} to level {to}"),
             Self::CountIn { to, .. } => write!(out, "give showtimes to {to} groups"),
@@ -116,7 +116,7 @@ pub(crate) fn decide(view: &View, may_place: bool) -> Decision {
         let minutes = left.as_secs() / 60 + 1;
         decision
             .obstacles
-            .push(format!("a sale of {group} opens about now: groups stay where they are for {minutes} min more"));
+            .push(format!("rebalancing is frozen for {minutes} min more, around the opening of a sale in {group}"));
     }
     decision.steps.extend(count_in(view));
     remove(view, &mut decision);
@@ -141,7 +141,7 @@ fn place(view: &View, may_place: bool, decision: &mut Decision) {
             // An existing group, such as the new directory, stays on those of its nodes that are registered.
             let there = group.led.as_ref().map(|led| led.voters.clone());
             if there.is_none() && open.len() < placement::replicas(active.len()) {
-                decision.obstacles.push(format!("{id} waits for nodes that answer and whose disks have room"));
+                decision.obstacles.push(format!("{id} is waiting for reachable nodes with free disk space"));
                 continue;
             }
             // A restored group has its data on its first voters, which may not have answered yet.
@@ -185,7 +185,7 @@ fn form(view: &View, id: GroupId, group: &SeenGroup, decision: &mut Decision) {
     let are_ready = 2 * awaited.len() > group.wanted.len()
         && awaited.iter().all(|node| view.answers(*node) && group.hosts.contains_key(node));
     if id == GroupId::DIRECTORY || !is_pristine {
-        decision.obstacles.push(format!("{id} has no leader that answers"));
+        decision.obstacles.push(format!("{id} has no leader that is reachable"));
     } else if !are_ready {
         decision.obstacles.push(format!("{id} waits for its nodes to be ready to form it"));
     } else if let Some(node) = may_have_formed(view, group) {
@@ -256,7 +256,7 @@ fn change_members(
     let can_vote = |node: &&NodeId| view.answers(**node) && group.hosts.get(node) == Some(&true);
     let set = |voters: BTreeSet<NodeId>| match voters.iter().filter(can_vote).count() {
         answering if answering > voters.len() / 2 => step(voters),
-        _ => Next::Blocked(format!("{id} would have too few voters that answer")),
+        _ => Next::Blocked(format!("{id} would have too few reachable voters for a quorum")),
     };
     if let Some(node) = missing.filter(|node| view.nodes.contains_key(node)) {
         return Next::Step(Step::AddLearner { group: id, leader, node, seen });

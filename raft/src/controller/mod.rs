@@ -11,7 +11,7 @@ mod unfinished;
 mod view;
 
 /// The former name of the module.
-#[deprecated(note = "it is `vestibule_cluster::placement` now")]
+#[deprecated(note = "moved to `vestibule_cluster::placement`")]
 pub mod placing {
     #![doc(hidden)]
     pub use vestibule_cluster::placement::*;
@@ -179,10 +179,10 @@ impl Controller {
             let is_news = *known != obstacles;
             let new: Vec<&String> = obstacles.iter().filter(|obstacle| !known.contains(obstacle)).collect();
             for obstacle in new.iter().take(OBSTACLES_NAMED) {
-                tracing::info!(obstacle, "the controller waits");
+                tracing::info!(obstacle, "the controller is waiting");
             }
             if new.len() > OBSTACLES_NAMED {
-                tracing::info!(count = new.len() - OBSTACLES_NAMED, "the controller waits for more than is named here");
+                tracing::info!(count = new.len() - OBSTACLES_NAMED, "the controller is waiting for further reasons, not logged");
             }
             *known = obstacles;
             is_news
@@ -227,7 +227,7 @@ impl Controller {
             Step::Raise { group, to } => return self.raise(group, to).await,
             Step::CountIn { from, to } => {
                 let ask = SetGroups { expected_version: Some(from.into()), count: to };
-                return self.propose_to_directory("count groups in", DirectoryCommand::SetGroups(ask)).await;
+                return self.propose_to_directory("activate planned groups", DirectoryCommand::SetGroups(ask)).await;
             }
             Step::Form { group, on, voters, placement } => {
                 let voters = voters.into_iter().map(|node| (node, address(node))).collect();
@@ -252,7 +252,7 @@ impl Controller {
         };
         if let Err(error) = self.peers.change_group(on, group, wire).await {
             // If the step is still needed, the next round tries it again.
-            tracing::info!(%group, node = on, error, "a step of the controller was not taken");
+            tracing::info!(%group, node = on, error, "a controller step failed");
         } else if let Some((what, why)) = moved {
             self.notes.send_modify(|ControllerNotes { moves, .. }| {
                 moves.push(v1::Move { at: self.clock.now().0, group: group.0, what, why });
@@ -306,13 +306,13 @@ impl Controller {
         let (showtime, group) = (record.showtime, record.showtime.group());
         let query = DirectoryQuery::SeatMap { venue: record.venue, version: record.seat_map_version };
         let Some(DirectoryAnswer::SeatMap(Some(seat_map))) = ask_directory(&directory.state, &query) else {
-            tracing::error!(%showtime, "a showtime in the making has no seat map");
+            tracing::error!(%showtime, "an unfinished showtime has no seat map");
             return;
         };
         // It ends the sales that the showtime replaces, so that no seat is sold in both.
         let inheritance = match inherit(&*self.cluster, showtime, FINISH_TIMEOUT).await {
             Ok(inheritance) => inheritance,
-            Err(error) => return tracing::info!(%showtime, %error, "a showtime in the making has to wait"),
+            Err(error) => return tracing::info!(%showtime, %error, "an unfinished showtime cannot be completed yet"),
         };
         let create = CreateShowtime {
             showtime,
@@ -347,14 +347,14 @@ impl Controller {
         }
         match made {
             Ok((Reply { result: Ok(_), .. }, _)) => {
-                tracing::warn!(%showtime, "a showtime was left half made; it is finished now");
+                tracing::warn!(%showtime, "completing a showtime whose creation was interrupted");
                 let activate = ActivateShowtime { showtime, expected_version: None };
                 self.propose_to_directory("activate a showtime", DirectoryCommand::ActivateShowtime(activate)).await;
             }
             Ok((Reply { result: Err(refusal), .. }, _)) => {
-                tracing::error!(%showtime, %refusal, "a showtime in the making is refused by its group");
+                tracing::error!(%showtime, %refusal, "an unfinished showtime was refused by its group");
             }
-            Err(error) => tracing::info!(%showtime, %error, "a showtime in the making has to wait"),
+            Err(error) => tracing::info!(%showtime, %error, "an unfinished showtime cannot be completed yet"),
         }
     }
 }
@@ -362,7 +362,7 @@ impl Controller {
 /// Logs the failure of a command. If it is still needed, the next round tries it again.
 fn log_failure(what: &str, told: Result<(Reply, Position), ProposeError>) {
     match told {
-        Ok((Reply { result: Err(refusal), .. }, _)) => tracing::info!(what, %refusal, "the group refuses"),
+        Ok((Reply { result: Err(refusal), .. }, _)) => tracing::info!(what, %refusal, "the group refused the command"),
         Ok(_) => {}
         Err(error) => tracing::info!(what, %error, "the group gave no answer"),
     }

@@ -38,7 +38,7 @@ fn of_transfer(view: &View, id: GroupId, from: NodeId, to: NodeId) -> Option<Str
         _ if view.is_unhealthy(from) => format!("node {from} has trouble with its disk, its clock or its certificate"),
         _ if !group.wanted.contains(&from) => format!("node {from} leaves the group"),
         Some(_) if leads_kept() => {
-            format!("node {from} leads a group that is kept for a hot sale, and one more that is busy or kept")
+            format!("node {from} leads a group reserved for a high-demand sale, and another busy or reserved group")
         }
         Some(_) => format!(
             "the busy groups of node {from} cost {} % of a core, those of node {to} {} %",
@@ -55,13 +55,13 @@ fn of_voters(view: &View, id: GroupId, voters: &BTreeSet<NodeId>) -> Option<(Str
     let what = match (goes, comes) {
         (Some(goes), Some(comes)) => format!("{id} moves from node {goes} to node {comes}"),
         (Some(goes), None) => format!("{id} leaves node {goes}"),
-        (None, comes) => format!("{id} comes to node {}", comes?),
+        (None, comes) => format!("{id} gets a replica on node {}", comes?),
     };
     let wanted = &view.groups[&id].wanted;
     let why = before.difference(wanted).find_map(|node| of_node(view, *node)).unwrap_or_else(|| match () {
-        () if before.len() < wanted.len() => "it had too few copies".to_owned(),
-        () if view.zones.count(wanted) > view.zones.count(before) => "it had two copies in one zone".to_owned(),
-        () => "an operator has spread the groups".to_owned(),
+        () if before.len() < wanted.len() => "it had too few replicas".to_owned(),
+        () if view.zones.count(wanted) > view.zones.count(before) => "it had two replicas in one zone".to_owned(),
+        () => "an operator rebalanced the groups".to_owned(),
     });
     Some((what, why))
 }

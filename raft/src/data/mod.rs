@@ -100,8 +100,8 @@ pub enum DataDirError {
     Checkpoints(#[from] SledOpenError),
     /// Too many corrupt checkpoint stores were quarantined without a successful rebuild in between.
     #[error(
-        "{ASIDE_MAX} checkpoints lie aside already as {0}.*, and no group has got another since: bring back a copy that is \
-         good as `checkpoint`, or remove those that are not"
+        "{ASIDE_MAX} damaged checkpoint stores are already quarantined as {0}.*, and none has been rebuilt \
+         since: restore an intact copy as `checkpoint`, or remove the damaged ones"
     )]
     TooManyAside(PathBuf),
 }
@@ -245,13 +245,14 @@ fn restrict_permissions(path: &Path) {
         Ok(was_open) if !was_open || !path.join("identity").exists() => {}
         Ok(_) => tracing::warn!(
             directory = %path.display(),
-            "other users of this machine could look into the directory, which has the cluster's signing keys; now they cannot"
+            "other users of this machine could read the data directory, which contains the cluster's signing \
+             keys; its permissions are now restricted"
         ),
         Err(error) => tracing::warn!(
             directory = %path.display(),
             %error,
-            "other users of this machine may be able to read the cluster's signing keys: this directory or something in it \
-             belongs to somebody else, and cannot be closed to them"
+            "other users of this machine may be able to read the cluster's signing keys: this directory or a \
+             file in it belongs to another user, so its permissions cannot be restricted"
         ),
     }
 }
@@ -346,7 +347,7 @@ fn parse_identity(text: &str) -> Option<(&str, NodeId, u128)> {
 pub(crate) fn read_identity(path: &Path) -> Result<Owner, String> {
     let text = std::fs::read_to_string(path.join("identity")).map_err(|error| error.to_string())?;
     let (cluster, node, incarnation) =
-        parse_identity(&text).ok_or("the file is damaged, or of another version of the data")?;
+        parse_identity(&text).ok_or("the file is damaged, or has an unsupported format")?;
     Ok(owner(cluster, node, incarnation))
 }
 

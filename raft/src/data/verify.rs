@@ -36,7 +36,7 @@ pub enum VerifyError {
         source: io::Error,
     },
     /// Reading the checkpoints took too long. They may still be good.
-    #[error("the checkpoints were not read to their end, and may be good: {0}")]
+    #[error("the checkpoints were not read completely, but may be intact: {0}")]
     Unread(String),
 }
 
@@ -73,7 +73,7 @@ pub fn verify(path: &Path, scratch: &Path, timeout: Duration) -> Result<Report, 
     } else if !report.purged.is_empty() {
         report.add(Finding::damage(
             "checkpoint",
-            "the checkpoints are missing, and the log no longer has all that was in them",
+            "the checkpoints are missing, and the log is too short to rebuild them",
         ));
     }
     compare(&mut report);
@@ -108,7 +108,7 @@ fn compare(report: &mut Report) {
             let reason = format!("only its vote and its purge point, entry {purged}, are left");
             report.add(Finding { group: Some(group), ..Finding::note("checkpoint", reason) });
         } else if next <= purged {
-            let reason = format!("the checkpoint ends before entry {next}, and the log begins behind entry {purged}");
+            let reason = format!("the checkpoint ends before entry {next}, but the log begins after entry {purged}");
             report.add(Finding { group: Some(group), ..Finding::damage("checkpoint", reason) });
         }
     }

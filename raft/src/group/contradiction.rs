@@ -33,9 +33,10 @@ pub(crate) fn find(
         None => (their.term > committed.term).then_some((LogPosition { index: their.index, ..committed }, their)),
     })?;
     Some(format!(
-        "entry {} of {} is committed here, of term {}, and node {}, which leads it in term {}, has another one of term {} in its \
-         place. The data of some node went back in time, and what was agreed on since was lost there. This node stops and keeps its \
-         log: if what it has is to be kept, stop the others, and see the operators' guide before anything is removed",
+        "entry {} of {} is committed here with term {}, but node {}, which leads it in term {}, has a \
+         conflicting entry with term {}. Some node's data was rolled back and lost committed entries. This \
+         node stops and keeps its log: to preserve its entries, stop the other nodes and read the \
+         operators' guide before removing anything",
         ours.index,
         log.id(),
         ours.term,

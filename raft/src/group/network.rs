@@ -86,7 +86,7 @@ impl Peer {
 
     async fn stream_snapshot(&self, vote: Vote, snapshot: Snapshot) -> Result<SnapshotResponse<TypeConfig>, Status> {
         let SnapshotHandle::Own(own) = snapshot.snapshot else {
-            return Err(Status::internal("a snapshot that is being received cannot be sent on"));
+            return Err(Status::internal("a snapshot that is being received cannot be forwarded"));
         };
         let reading = own.open().await.map_err(|error| Status::unavailable(error.to_string()))?;
         // The checkpoint may be newer than the one asked for. Its header says so.

@@ -133,7 +133,8 @@ async fn propose(group: &Group, command: bytes::Bytes, asked: &RequestInfo, limi
 
 /// The error message, if the client's level is too old for the group's.
 fn outdated(client: Level, group: Level) -> Option<String> {
-    let reason = || format!("the cluster follows level {group}, and this program up to {client}: take a newer version");
+    let reason = || format!("the cluster is at level {group}, but this client supports only up to {client}: upgrade to a newer \
+     version");
     (client < group).then(reason)
 }
 
@@ -158,7 +159,7 @@ async fn try_propose(
     let checked = machine::check_envelope(group.id, &command, limits.program_level)
         .map_err(|error| failure(Kind::Malformed, error.to_string()))?;
     if checked.is_for_operators && !limits.may_change_cluster {
-        return Err(failure(Kind::Forbidden, "only nodes and operators change the cluster itself"));
+        return Err(failure(Kind::Forbidden, "only nodes and operators may change the cluster itself"));
     }
     let level = group.state.progress().level;
     if let Some(reason) = outdated(limits.asker_level, level) {
@@ -174,7 +175,7 @@ async fn try_propose(
         return Err(failure(kind, reason));
     }
     if checked.level > level && group.is_leader() {
-        let detail = format!("the command needs level {}, and {} follows level {level} yet", checked.level, group.id);
+        let detail = format!("the command needs level {}, but {} is still at level {level}", checked.level, group.id);
         return Err(failure(Kind::Malformed, detail));
     }
     if !group.is_leader() {
@@ -213,7 +214,7 @@ async fn try_propose(
         Ok(Ok(Ok(applied))) => Ok(applied),
         Ok(Ok(Err(why))) => Err(explain(why)),
         Ok(Err(_)) => Err(failure(Kind::UnknownOutcome, "the node is stopping")),
-        Err(_) => Err(failure(Kind::UnknownOutcome, "no reply in the time given")),
+        Err(_) => Err(failure(Kind::UnknownOutcome, "timed out waiting for the reply")),
     }
 }
 
@@ -224,7 +225,7 @@ async fn query(group: &Group, query: v1::Query, timeout: Duration, limits: &Limi
         return Err(failure(Kind::Overloaded, reason));
     }
     if !limits.may_change_cluster && machine::is_for_operators(group.id, &query.query) {
-        return Err(failure(Kind::Forbidden, "only nodes and operators read the key of operators"));
+        return Err(failure(Kind::Forbidden, "only nodes and operators may read the operator key"));
     }
     let unavailable = |detail: String| failure(Kind::Unavailable, detail);
     if let Some(v1::query::Consistency::AppliedMin(_)) = query.consistency
@@ -239,27 +240,27 @@ async fn query(group: &Group, query: v1::Query, timeout: Duration, limits: &Limi
                 Ok(Ok(_)) => {}
                 Ok(Err(error)) if error.forward_to_leader().is_some() => return Err(not_leader(group.leader())),
                 Ok(Err(error)) => return Err(unavailable(error.to_string())),
-                Err(_) => return Err(unavailable("leadership was not confirmed in the time given".to_owned())),
+                Err(_) => return Err(unavailable("timed out confirming leadership".to_owned())),
             }
         }
         Some(v1::query::Consistency::AppliedMin(_)) if group.log.is_out_of_room() && !group.is_leader() => {
-            return Err(unavailable(format!("node {} has no room for new entries, and falls behind", group.node)));
+            return Err(unavailable(format!("node {} has no disk space for new entries and is falling behind", group.node)));
         }
         Some(v1::query::Consistency::AppliedMin(index)) if index > 0 => {
             let mut progress = group.state.watch();
             let reached = tokio::time::timeout(timeout, progress.wait_for(|now| now.next_index > index)).await;
             if !matches!(reached, Ok(Ok(_))) {
-                return Err(unavailable(format!("entry {index} was not applied here in the time given")));
+                return Err(unavailable(format!("timed out waiting for entry {index} to be applied here")));
             }
         }
         Some(_) => {}
-        None => return Err(failure(Kind::Malformed, "a query must say how fresh its answer has to be")),
+        None => return Err(failure(Kind::Malformed, "the query has no consistency level")),
     }
     // A skewed clock would treat deadlines as overdue, and promise buyers time that they do not have.
     let now = limits.clock_watch.trusted(&*limits.clock).unwrap_or_default();
     let answered = group.state.query_now(now, &query.query);
     let answered = tokio::time::timeout(timeout, answered).await;
-    let answered = answered.map_err(|_| unavailable("the query needs more time than it was given".to_owned()))?;
+    let answered = answered.map_err(|_| unavailable("the query timed out".to_owned()))?;
     let (answer, at) = answered.map_err(|error| failure(Kind::Malformed, error))?;
     Ok((answer, v1::Position { term: at.term, index: at.next_index.saturating_sub(1) }))
 }
@@ -401,7 +402,7 @@ impl Access for AccessService {
                             under_way.push(served.boxed());
                         }
                         Ok(Some(request)) => {
-                            let refused = failure(Kind::Overloaded, "too many requests of this session are under way");
+                            let refused = failure(Kind::Overloaded, "too many requests in flight on this session");
                             let body = Some(v1::response::Body::Failure(refused));
                             let response = v1::Response { id: request.id, body, ..v1::Response::default() };
                             under_way.push(async move { (0, response) }.boxed());
@@ -451,7 +452,7 @@ impl Access for AccessService {
                     tokio::select! {
                         changed = progress.changed() => if changed.is_err() { return },
                         () = removed.stopped() => {
-                            let reason = format!("{id} is hosted here no longer: watch it on another node");
+                            let reason = format!("{id} is no longer hosted here: watch it on another node");
                             let _ = end.send(Status::unavailable(reason));
                             return;
                         }
@@ -478,7 +479,7 @@ impl Access for AccessService {
                     Err(_) => {
                         instruments.watches_cut_off.fetch_add(1, Ordering::Relaxed);
                         let reason =
-                            format!("nothing was read for {READER_TIMEOUT:?}: watch again from where you are");
+                            format!("nothing was read for {READER_TIMEOUT:?}: resume the watch after the last event received");
                         let _ = end.send(Status::resource_exhausted(reason));
                         return;
                     }
@@ -512,7 +513,7 @@ impl Access for AccessService {
             let sent = snapshot::send(reading, header, &chunks).await;
             instruments.transferred(&instruments.snapshot_send, begun, &sent);
             if let Err(status) = sent {
-                tracing::info!(group = %id, %status, "a backup did not come to its end");
+                tracing::info!(group = %id, %status, "a backup was interrupted");
             }
         });
         Ok(Response::new(ReceiverStream::new(outbound).map(Ok).boxed()))

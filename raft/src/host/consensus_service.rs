@@ -46,8 +46,8 @@ impl ConsensusService {
         let (own_cluster, own) = (&self.cluster, self.replicas.shared.node);
         if cluster != own_cluster || to != own.to_string() {
             return Err(Status::permission_denied(format!(
-                "this is node {own} of cluster {own_cluster:?}, not node {to:?} of cluster {cluster:?} that node \
-                 {from:?} calls"
+                "this is node {own} of cluster {own_cluster:?}, but node {from:?} called node {to:?} of cluster \
+                 {cluster:?}"
             )));
         }
         let incarnation = |key: &str| u128::from_str_radix(value(key), 16).ok();
@@ -80,8 +80,8 @@ impl ConsensusService {
             return Ok(());
         }
         Err(permanent_rejection(format!(
-            "the cluster follows level {level}, and the program of node {from} up to {program_level}: start a newer version \
-             there"
+            "the cluster is at level {level}, but node {from} supports only up to {program_level}: start a \
+             newer version there"
         )))
     }
 
@@ -229,7 +229,7 @@ impl Consensus for ConsensusService {
         let request = request.into_inner();
         let group = self.replicas.groups.get(GroupId(request.group))?;
         if !self.replicas.unsettled.may_stand(&group) {
-            let refusal = "the end of this node's log was cut off, and it has not caught up yet".to_owned();
+            let refusal = "this node's log tail was truncated, and it has not caught up yet".to_owned();
             return Ok(Response::new(v1::TransferLeaderResponse { refusal }));
         }
         let answer = group.raft.handle_transfer_leader(convert::transfer_in(request)?).await.map_err(stopped)?;
@@ -255,7 +255,7 @@ impl Consensus for ConsensusService {
             let sent = snapshot::send(reading, header, &chunks).await;
             instruments.transferred(&instruments.snapshot_send, begun, &sent);
             if let Err(status) = sent {
-                tracing::info!(group = %group.id, %status, "a snapshot was not fetched to its end");
+                tracing::info!(group = %group.id, %status, "a snapshot fetch was interrupted");
             }
         });
         Ok(Response::new(tokio_stream::wrappers::ReceiverStream::new(outbound).map(Ok).boxed()))

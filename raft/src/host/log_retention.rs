@@ -50,7 +50,7 @@ pub(crate) async fn keep_log_short(
                 tracing::warn!(
                     group = %id,
                     segments,
-                    "a checkpoint was still being sent or backed up: that is broken off, because the log grows meanwhile"
+                    "aborted a snapshot transfer or backup, because the log grew too long meanwhile"
                 );
             }
             let snapshot = group.raft.metrics().borrow_watched().snapshot;
@@ -81,14 +81,14 @@ pub(crate) async fn keep_log_short(
 async fn move_up(wal: &Wal, group: GroupId, segments: usize, told: &mut BTreeSet<GroupId>) {
     match wal.group(group).move_up().await {
         Ok(MovedUp::TooLong) if told.insert(group) => {
-            tracing::warn!(%group, segments, "the group cannot purge, and has too much to be moved up: the log of the node grows");
+            tracing::warn!(%group, segments, "the group cannot purge, and has too many entries to relocate: the node's log is growing");
         }
         Ok(MovedUp::TooLong | MovedUp::NotNow) => {}
         Ok(MovedUp::Done) => {
             told.remove(&group);
-            tracing::info!(%group, segments, "the group cannot purge: its entries were moved up in the log");
+            tracing::info!(%group, segments, "the group cannot purge: its entries were relocated to the end of the log");
         }
-        Err(error) => tracing::warn!(%group, %error, "the entries of the group cannot be moved up in the log"),
+        Err(error) => tracing::warn!(%group, %error, "cannot relocate the group's entries to the end of the log"),
     }
 }
 

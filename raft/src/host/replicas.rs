@@ -110,7 +110,7 @@ impl Replicas {
             Err(error) if is_damage_of_group(&error) => {
                 let is_only_copy = self.wal.group(group).purged().is_some();
                 self.checkpoints.set_aside(group, is_only_copy).await.map_err(StartError::of_checkpoint)?;
-                tracing::error!(node = self.shared.node, %group, %error, is_only_copy, "the checkpoint is made again");
+                tracing::error!(node = self.shared.node, %group, %error, is_only_copy, "rebuilding a damaged checkpoint");
                 self.shared.instruments.checkpoints_remade.fetch_add(1, Ordering::Relaxed);
                 GroupState::open(group, &self.checkpoints).await
             }
@@ -228,13 +228,13 @@ impl Replicas {
     /// directory places the group here. The directory must have applied at least `directory_applied`.
     pub(crate) async fn remove_replica(&self, id: GroupId, seen: LogId, directory_applied: u64) -> Result<(), String> {
         if id == GroupId::DIRECTORY {
-            return Err("the directory is hosted by every node".to_owned());
+            return Err("every node must host the metadata group".to_owned());
         }
         let directory = self.groups.get(GroupId::DIRECTORY).map_err(|status| status.message().to_owned())?;
         let mut progress = directory.state.watch();
         let reached = progress.wait_for(|now| now.next_index > directory_applied);
         if !matches!(tokio::time::timeout(DIRECTORY_TIMEOUT, reached).await, Ok(Ok(_))) {
-            return Err("the directory here is behind".to_owned());
+            return Err("this node's replica of the metadata group is lagging".to_owned());
         }
         let group = self.groups.get(id).map_err(|status| status.message().to_owned())?;
         let metrics = group.raft.metrics().borrow_watched().clone();
@@ -245,7 +245,7 @@ impl Replicas {
 
         self.transitions.begin_if(id, || {
             match read_desired_placement(&directory.state).wants(id, self.shared.node) {
-                true => Err("the directory wants the group here".to_owned()),
+                true => Err("the group is still placed on this node".to_owned()),
                 false => Ok(()),
             }
         })?;
@@ -265,7 +265,7 @@ impl Replicas {
             return Ok(());
         }
         self.start_group(group.state.clone()).await.map_err(|error| error.to_string())?;
-        Err("what it has applied cannot be written now: the disk is full, or too slow".to_owned())
+        Err("cannot write the group's final checkpoint: the disk is full or too slow".to_owned())
     }
 
     /// Follows the directory: updates the list of nodes, and starts the groups that are placed here.

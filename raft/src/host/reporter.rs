@@ -251,8 +251,8 @@ impl Reporter {
         let millis = takes.as_millis();
         Some(if is_slow {
             LogLine::Notable(format!(
-                "the disk is slow: a sync of {name} takes {millis} ms, and whatever this node confirms waits for one. Others \
-                 lead where they can"
+                "the disk is slow: a sync of {name} takes {millis} ms, which delays every write that this node \
+                 acknowledges. Other nodes take over leadership where possible"
             ))
         } else {
             LogLine::Good(format!("the disk is fast enough again: a sync of {name} takes {millis} ms"))
@@ -275,17 +275,17 @@ impl Reporter {
             MemoryState::Scarce => {
                 let from = mib(threshold_bytes(MemoryState::Short, limit_bytes));
                 LogLine::Notable(format!(
-                    "memory runs short: {uses}. From {from} MiB on, the cluster takes no new venues, drafts and shows. Give \
-                     the node more"
+                    "memory is running low: {uses}. From {from} MiB on, the cluster accepts no new venues, drafts \
+                     and shows. Give the node more memory"
                 ))
             }
             MemoryState::Short => LogLine::Bad(format!(
-                "memory is short: {uses}. The cluster takes no new venues, drafts and shows until the node has more; what \
-                 is on sale sells on"
+                "memory is low: {uses}. The cluster accepts no new venues, drafts and shows until the node has \
+                 more; running sales continue"
             )),
             MemoryState::Spent => LogLine::Bad(format!(
-                "memory is nearly spent: {uses}. Its groups take nobody new into a line, and the cluster no new venues, \
-                 drafts and shows, until the node has more; what is on sale sells on"
+                "memory is critical: {uses}. Until the node has more, nobody can join its groups' queues and \
+                 the cluster accepts no new venues, drafts and shows; running sales continue"
             )),
         })
     }
@@ -308,7 +308,7 @@ impl Reporter {
         self.logged_leaderless = !leaderless.is_empty();
 
         let (heard, others, led) = (there - 1, all - 1, sight.led());
-        let counts = format!("the node is up: it hears {heard} of {others} other nodes, and {led}");
+        let counts = format!("the node is up: it reaches {heard} of {others} other nodes, and {led}");
         let outside = match &self.way_in {
             _ if !is_outside => None,
             JoinMode::Waits => Some(
@@ -316,7 +316,7 @@ impl Reporter {
                     .to_owned(),
             ),
             JoinMode::Joins(addresses) => {
-                Some(format!("the node is up, and has not been let in yet: it asks at {addresses}"))
+                Some(format!("the node is up, but has not joined yet: contacting {addresses}"))
             }
             JoinMode::Founds => None,
         };
@@ -338,9 +338,9 @@ impl Reporter {
         for (&node, Peer { address, silence }) in &sight.peers {
             let was_there = self.peers.get(&node).copied();
             match (was_there, silence) {
-                (Some(true), Some(why)) => news.push(LogLine::Notable(format!("node {node} at {address} is lost: {why}"))),
-                (Some(false), None) => news.push(LogLine::Notable(format!("node {node} at {address} is there again"))),
-                (None, None) => news.push(LogLine::Good(format!("node {node} at {address} has come"))),
+                (Some(true), Some(why)) => news.push(LogLine::Notable(format!("node {node} at {address} is unreachable: {why}"))),
+                (Some(false), None) => news.push(LogLine::Notable(format!("node {node} at {address} is reachable again"))),
+                (None, None) => news.push(LogLine::Good(format!("node {node} at {address} has joined"))),
                 // A node that was just added is about to call.
                 (None, Some(_)) => continue,
                 _ => {}
@@ -357,12 +357,12 @@ impl Reporter {
         }
         let (there, all) = sight.nodes();
         Some(if has_majority {
-            LogLine::Notable(format!("a majority of the nodes is there again: {there} of {all}"))
+            LogLine::Notable(format!("quorum restored: {there} of {all} nodes are reachable"))
         } else {
             let led = sight.led();
             LogLine::Bad(format!(
-                "a majority of the nodes is gone: {there} of {all} can be reached from here, and {led}. What needs a leader is \
-                 refused until more nodes are back"
+                "quorum lost: {there} of {all} nodes are reachable, and {led}. Requests that need a leader \
+                 fail until more nodes are back"
             ))
         })
     }
@@ -411,7 +411,7 @@ impl Reporter {
         self.logged_leaderless = true;
         let (groups, seconds) = (named(&leaderless), LEADERLESS_MAX.as_secs());
         Some(LogLine::Bad(format!(
-            "no leader for {seconds} s: {groups}. Most of the nodes that keep them are gone, or cannot reach each other"
+            "no leader for {seconds} s: {groups}. Most of their replicas are down, or cannot reach each other"
         )))
     }
 }
@@ -470,7 +470,7 @@ mod tests {
     #[test]
     fn startup_logs_one_summary_line() {
         let (_, _, news) = begun(&sight(1_000));
-        let all = "the node is up: it hears 2 of 2 other nodes, and 1000 of 1000 groups here have a leader";
+        let all = "the node is up: it reaches 2 of 2 other nodes, and 1000 of 1000 groups here have a leader";
         assert_eq!(news, [LogLine::Good(all.to_owned())]);
 
         let (_, _, news) = begun(&leaderless(without(sight(3), &[2, 3])));
@@ -483,7 +483,7 @@ mod tests {
         let (_, _, news) = begun(&without(sight(3), &[3]));
         let [LogLine::Notable(text)] = &news[..] else { panic!("{news:?}") };
         assert!(
-            text.contains("hears 1 of 2 other nodes, and 3 of 3 groups") && text.contains("node 3 at host-3:1"),
+            text.contains("reaches 1 of 2 other nodes, and 3 of 3 groups") && text.contains("node 3 at host-3:1"),
             "{text}"
         );
 
@@ -499,7 +499,7 @@ mod tests {
     #[test]
     fn unjoined_node_logs_how_it_joins() {
         let joins = JoinMode::Joins("host-1:1, host-2:1".to_owned());
-        for (way_in, says) in [(JoinMode::Waits, "ctl add-node"), (joins.clone(), "it asks at host-1:1, host-2:1")] {
+        for (way_in, says) in [(JoinMode::Waits, "ctl add-node"), (joins.clone(), "contacting host-1:1, host-2:1")] {
             let mut now = Instant::now();
             let news = told(&mut Reporter::new(now, way_in), &mut now, &ClusterView::default(), MINUTE);
             assert!(matches!(&news[..], [LogLine::Notable(text)] if text.contains(says)), "{news:?}");
@@ -511,7 +511,7 @@ mod tests {
             assert_eq!(told(&mut reporter, &mut now, &ClusterView::default(), POLL_INTERVAL), []);
             let news = told(&mut reporter, &mut now, &sight(3), MINUTE);
             assert!(
-                matches!(&news[..], [LogLine::Good(text)] if text.contains("it hears 2 of 2 other nodes")),
+                matches!(&news[..], [LogLine::Good(text)] if text.contains("it reaches 2 of 2 other nodes")),
                 "{news:?}"
             );
         }
@@ -521,18 +521,18 @@ mod tests {
     fn a_lost_or_returned_node_is_logged_once() {
         let (mut reporter, mut now, _) = begun(&sight(3));
         let mut told = |sight: &ClusterView| told(&mut reporter, &mut now, sight, MINUTE);
-        let lost = "node 3 at host-3:1 is lost: the connection is refused: no node listens there";
+        let lost = "node 3 at host-3:1 is unreachable: the connection is refused: no node listens there";
         assert_eq!(told(&without(sight(3), &[3])), [LogLine::Notable(lost.to_owned())]);
 
         let news = told(&leaderless(without(sight(3), &[2, 3])));
         let [LogLine::Notable(lost), LogLine::Bad(gone)] = &news[..] else { panic!("{news:?}") };
         assert!(lost.starts_with("node 2 at"), "{lost}");
-        assert!(gone.contains("1 of 3 can be reached from here, and 0 of 3 groups here have a leader"), "{gone}");
+        assert!(gone.contains("1 of 3 nodes are reachable, and 0 of 3 groups here have a leader"), "{gone}");
 
         let news = told(&sight(3));
-        let again = |node| LogLine::Notable(format!("node {node} at host-{node}:1 is there again"));
+        let again = |node| LogLine::Notable(format!("node {node} at host-{node}:1 is reachable again"));
         assert_eq!(news[..2], [again(2), again(3)]);
-        assert_eq!(news[2], LogLine::Notable("a majority of the nodes is there again: 3 of 3".to_owned()));
+        assert_eq!(news[2], LogLine::Notable("quorum restored: 3 of 3 nodes are reachable".to_owned()));
         assert_eq!(
             news[3..],
             [LogLine::Notable("all groups here have a leader again".to_owned())],
@@ -543,7 +543,7 @@ mod tests {
         more.peers.insert(4, Peer { address: "host-4:1".to_owned(), silence: Some(Unreached::Silent) });
         assert_eq!(told(&more), [], "it was added, and has not called");
         more.peers.get_mut(&4).expect("it is known").silence = None;
-        assert_eq!(told(&more), [LogLine::Good("node 4 at host-4:1 has come".to_owned())]);
+        assert_eq!(told(&more), [LogLine::Good("node 4 at host-4:1 has joined".to_owned())]);
         assert_eq!(told(&sight(3)), [], "it was removed");
     }
 
@@ -586,10 +586,10 @@ mod tests {
         says(&told(72, Scarce, MINUTE), "uses 288 of 400 MiB of memory. From 320 MiB on");
         assert_eq!(told(64, Enough, MINUTE), [], "it comes and goes");
         assert_eq!(told(71, Scarce, MINUTE), []);
-        says(&told(81, Short, MINUTE), "memory is short: this node uses 324 of 400 MiB");
-        says(&told(93, Spent, MINUTE), "nobody new into a line");
+        says(&told(81, Short, MINUTE), "memory is low: this node uses 324 of 400 MiB");
+        says(&told(93, Spent, MINUTE), "nobody can join its groups' queues");
         assert_eq!(told(81, Short, MINUTE * 50), []);
-        says(&told(81, Short, MINUTE * 50), "memory is short");
+        says(&told(81, Short, MINUTE * 50), "memory is low");
         says(&told(10, Enough, MINUTE * 300), "there is enough memory again");
     }
 

@@ -66,7 +66,7 @@ impl StepDown {
                 return;
             }
             if *full.borrow() {
-                tracing::error!("the disk is full: no new commands are taken, and leaderships are handed over");
+                tracing::error!("the disk is full: rejecting new commands and transferring leaderships");
             }
             if self.is_cut_off() {
                 tracing::error!("this node's certificate has expired, or is about to: leaderships are handed over");

@@ -45,10 +45,10 @@ async fn form_for(
         read_desired_placement(&directory.state).placements.get(&group.id).map_or(0, |placement| placement.version);
     if placed != placement {
         let id = group.id;
-        return Err(format!("{id} was to be formed for placement {placement}, and the directory here has {placed}"));
+        return Err(format!("cannot form {id} for placement {placement}: this node's metadata has placement {placed}"));
     }
     if !replicas.unsettled.may_stand(group) {
-        return Err(format!("the end of this node's log was cut off: {} may have been formed in it", group.id));
+        return Err(format!("this node's log tail was truncated: {} may have been formed in the lost part", group.id));
     }
     group.raft.initialize(voters).await.map_err(|error| error.to_string())
 }
@@ -96,7 +96,7 @@ pub(crate) async fn take(replicas: &Replicas, id: GroupId, step: Step) -> Result
 }
 
 fn seen(membership: Option<v1::LogId>) -> Result<LogId, String> {
-    let membership = membership.ok_or("the membership that the step is made for is missing")?;
+    let membership = membership.ok_or("the step has no expected membership")?;
     convert::log_id_in(membership).map_err(|status| status.message().to_owned())
 }
 
@@ -142,7 +142,7 @@ pub(crate) async fn transfer(group: &Group, to: NodeId) -> Result<(), String> {
         return Err(format!("this node does not lead {}: {:?} does", group.id, now.current_leader));
     }
     if !now.membership_config.membership().voter_ids().any(|voter| voter == to) {
-        return Err(format!("node {to} is no voter of {}", group.id));
+        return Err(format!("node {to} is not a voter of {}", group.id));
     }
     let deadline = Instant::now() + READY_TIMEOUT;
     while let Some(lack) = transfer_obstacle(group, to) {
@@ -195,7 +195,7 @@ fn transfer_obstacle(group: &Group, to: NodeId) -> Option<String> {
     let len = |last: Option<u64>| last.map_or(0, |last| last + 1);
     let last = group.raft.metrics().borrow_watched().last_log_index;
     let Some(matched) = responsive_voters(group).remove(&to) else {
-        return Some(format!("node {to} was not heard of lately: it cannot take {} over", group.id));
+        return Some(format!("node {to} has not responded recently: it cannot take over {}", group.id));
     };
     let behind = len(last).saturating_sub(len(matched.map(|matched| matched.index)));
     (behind > LAG_MAX).then(|| format!("node {to} lacks {behind} entries of {}: it cannot take over yet", group.id))

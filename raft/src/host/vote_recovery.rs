@@ -130,8 +130,8 @@ pub(crate) async fn settle(settling: RecoveryContext) {
     }
     tracing::warn!(
         node = settling.node,
-        "the end of the log was cut off: this node takes part in no election of a group until it has caught up with a leader, or \
-         all other voters have answered"
+        "the log tail was truncated: this node stays out of each group's elections until it has caught up \
+         with a leader, or all other voters have responded"
     );
     look_until_settled(&settling).await;
     tracing::info!(node = settling.node, "this node has caught up in all its groups, and takes part in elections");
@@ -151,8 +151,9 @@ async fn look_until_settled(settling: &RecoveryContext) {
             tracing::error!(
                 node = settling.node,
                 silent = silent.iter().map(NodeId::to_string).collect::<Vec<_>>().join(","),
-                "the end of this node's log was cut off, and these nodes do not answer: groups without a leader may have to \
-                 wait for them. Start them; if one is gone for good, stop this node and run `vestibule ctl accept-data` on its directory"
+                "this node's log tail was truncated, and these nodes are unreachable: leaderless groups may have \
+                 to wait for them. Start them; if one is permanently lost, stop this node and run \
+                 `vestibule ctl accept-data` on its directory"
             );
         }
         tokio::time::sleep(INTERVAL).await;

@@ -88,7 +88,7 @@ impl NodeMetrics {
             let silent = self.parts.silent_peers();
             let why = if silent.is_empty() { "elections are under way".to_owned() } else { silent.join("; ") };
             return Some(format!(
-                "{leaderless} of {} groups here have no leader that is heard of: {why}",
+                "{leaderless} of {} groups here have no leader that is reachable: {why}",
                 groups.len()
             ));
         }
@@ -183,15 +183,15 @@ impl MetricSources {
         let others = roster.present().into_iter().filter(|(node, _)| *node != roster.own());
         let silent = others.filter_map(|(node, known)| {
             let why = self.peers.contacts.silence(node, LOST_AFTER)?;
-            Some(format!("node {node} at {} is silent, {why}", known.address))
+            Some(format!("node {node} at {} is unreachable: {why}", known.address))
         });
         silent.collect()
     }
 
     fn encode_log(&self, scrape: &mut Scrape<'_>) -> fmt::Result {
         let stats = self.wal.stats();
-        scrape.times("log_append", "From an append to the end of the sync that covers it", &self.instruments.append)?;
-        scrape.times("log_sync", "One sync of the log", &self.wal.instruments().sync)?;
+        scrape.times("log_append", "Time from a log append until it is synced", &self.instruments.append)?;
+        scrape.times("log_sync", "Duration of one log sync", &self.wal.instruments().sync)?;
         scrape.distribution("log_sync_records", "Records in one sync", &self.wal.instruments().records)?;
         scrape.counter("log_written_bytes", "Bytes written to the log", stats.bytes)?;
         scrape.gauge("log_segments", "Segment files of the log", signed(self.wal.oldest_segment_holders().0 as u64))?;
@@ -201,7 +201,7 @@ impl MetricSources {
         scrape.gauge("disk_slow", "Whether syncs of the log take long", i64::from(slow))?;
         scrape.gauge(
             "log_out_of_room",
-            "Whether entries of other leaders are refused",
+            "Whether replicated entries are rejected for lack of disk space",
             i64::from(self.wal.is_out_of_room()),
         )
     }
@@ -212,35 +212,35 @@ impl MetricSources {
         scrape.distribution("batch_commands", "Commands in one entry", &instruments.batch_commands)?;
         let proposals = RESULTS.into_iter().zip(&instruments.proposals);
         let proposals: Vec<_> = proposals.map(|(result, counter)| ([("result", result)], count(counter))).collect();
-        scrape.counters("proposals", "Commands proposed here, by what came of them", &proposals)?;
-        scrape.times("apply", "Applying one entry", &instruments.apply)?;
+        scrape.counters("proposals", "Commands proposed on this node, by result", &proposals)?;
+        scrape.times("apply", "Time to apply one entry", &instruments.apply)?;
         scrape.times(
             "checkpoint_write",
-            "Writing a batch of rows to the checkpoints",
+            "Time to write a batch of rows to the checkpoints",
             &instruments.checkpoint_write,
         )?;
-        scrape.times("checkpoint_flush", "Making the checkpoints durable", &instruments.checkpoint_flush)?;
+        scrape.times("checkpoint_flush", "Time to flush the checkpoints", &instruments.checkpoint_flush)?;
         let help = "Whether no checkpoint can be written, because the disk was full or a row was damaged";
         scrape.gauge("checkpoints_out", help, i64::from(self.checkpoints.progress().is_without_store()))?;
         let queue_len = signed(self.checkpoints.queue_len() as u64);
         scrape.gauge("checkpoint_queue_requests", "Requests that wait for the checkpointer", queue_len)?;
         let pulse = self.checkpoints.progress();
-        scrape.times("checkpoint_wait", "From a request to the checkpointer to its beginning", &pulse.waits)?;
+        scrape.times("checkpoint_wait", "Time that a request waits in the checkpointer's queue", &pulse.waits)?;
         let help = "The longest that a request has waited for the checkpointer, in milliseconds";
         let longest = i64::try_from(pulse.longest_wait().as_millis()).unwrap_or(i64::MAX);
         scrape.gauge("checkpoint_wait_longest_milliseconds", help, longest)?;
-        scrape.times("snapshot_send", "Sending a snapshot", &instruments.snapshot_send)?;
-        scrape.times("snapshot_receive", "Receiving and installing a snapshot", &instruments.snapshot_receive)?;
-        scrape.counter("snapshots_failed", "Snapshots that did not arrive", count(&instruments.snapshots_failed))?;
+        scrape.times("snapshot_send", "Time to send a snapshot", &instruments.snapshot_send)?;
+        scrape.times("snapshot_receive", "Time to receive and install a snapshot", &instruments.snapshot_receive)?;
+        scrape.counter("snapshots_failed", "Failed snapshot transfers", count(&instruments.snapshots_failed))?;
         let cut_off = count(&instruments.watches_cut_off);
-        scrape.counter("watches_cut_off", "Readers of events that were cut off because they were too slow", cut_off)?;
+        scrape.counter("watches_cut_off", "Event watchers disconnected for being too slow", cut_off)?;
         let forwarded = count(&instruments.requests_forwarded);
-        let help = "Requests sent on to leaders that their callers cannot reach";
+        let help = "Requests forwarded to leaders that their callers cannot reach";
         scrape.counter("requests_forwarded", help, forwarded)?;
         let remade = count(&instruments.checkpoints_remade);
-        scrape.counter("checkpoints_remade", "Checkpoints that were found damaged and made again", remade)?;
+        scrape.counter("checkpoints_remade", "Damaged checkpoints that were rebuilt", remade)?;
         let clock = self.clock_watch.verdict();
-        let help = "How far the clock is ahead of the median of all, in milliseconds";
+        let help = "Clock offset from the cluster median, in milliseconds";
         scrape.gauge("clock_ahead_milliseconds", help, clock.ahead_ms)?;
         scrape.gauge("clock_off", "Whether the clock is too far off to be used", i64::from(clock.is_skewed))?;
         let waiting = signed(count(&instruments.groups_waiting));
@@ -254,19 +254,19 @@ impl MetricSources {
         scrape.gauge("memory_limit_bytes", help, signed(measured.limit_bytes))?;
         let help = "Whether there is too little memory for new venues, drafts and shows";
         scrape.gauge("memory_short", help, i64::from(state >= MemoryState::Short))?;
-        let help = "Whether there is too little memory for anybody new in a line";
+        let help = "Whether memory is too low for buyers to join a queue";
         scrape.gauge("memory_spent", help, i64::from(state >= MemoryState::Spent))
     }
 
     /// The first group that is placed here and has no replica, or whose checkpoint ends before its log begins.
     fn missing(&self) -> Option<String> {
         let Ok(directory) = self.groups.get(GroupId::DIRECTORY) else {
-            return Some("the directory is not here yet".to_owned());
+            return Some("this node has no replica of the metadata group yet".to_owned());
         };
         let desired = read_desired_placement(&directory.state);
         let wanted = desired.placements.keys().filter(|group| desired.wants(**group, directory.node));
         if let Some(group) = wanted.into_iter().find(|group| self.groups.get(**group).is_err()) {
-            return Some(format!("{group} is wanted here, and is not here yet"));
+            return Some(format!("{group} is placed on this node, but has no replica here yet"));
         }
         let has_gap = |group: &&Arc<Group>| {
             let purged = group.log.purged();
@@ -297,7 +297,7 @@ impl MetricSources {
             let labels = |peer: u64| [("group", u64::from(group.id)), ("peer", peer)];
             group.replication.iter().map(move |(peer, lag)| (labels(*peer), *lag))
         });
-        let help = "Entries that a peer lacks, as this node sees it while it leads";
+        let help = "Replication lag of a peer in entries, reported by the leader";
         scrape.gauges("group_replication_lag", help, replication.collect())
     }
 

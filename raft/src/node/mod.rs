@@ -260,7 +260,7 @@ impl Node {
                 tracing::info!(%group, reason, "the leadership was not handed over");
             }),
             Err(_) => {
-                tracing::warn!(node = self.config.id, "not everything that this node led was taken over in time");
+                tracing::warn!(node = self.config.id, "timed out transferring this node's leaderships");
             }
         }
         self.stop.send_replace(true);
@@ -317,7 +317,7 @@ fn start_parts(
     let server = serve(config, replicas, options, heartbeats.clone(), notes, incoming);
 
     let run = |name, task: BoxFuture<'static, ()>| supervise(fail.clone(), name, task);
-    run("watch over the clock", clock_watch.clone().run(peers.clone(), clock.clone(), stop.clone()).boxed());
+    run("clock monitor", clock_watch.clone().run(peers.clone(), clock.clone(), stop.clone()).boxed());
     let settling = RecoveryContext {
         node,
         founders,
@@ -326,11 +326,11 @@ fn start_parts(
         transitions,
         peers: peers.clone(),
     };
-    run("settling of votes", stop.clone().bound(vote_recovery::settle(settling)).boxed());
-    run("count of frames", peers.ages().clone().count(stop.clone()).boxed());
-    run("follower of the directory", replicas.clone().follow_directory().boxed());
+    run("vote recovery", stop.clone().bound(vote_recovery::settle(settling)).boxed());
+    run("idle frame writer", peers.ages().clone().count(stop.clone()).boxed());
+    run("metadata watcher", replicas.clone().follow_directory().boxed());
     let formation = form_directory(config.clone(), groups.clone(), unsettled);
-    run("formation of the directory", stop.clone().bound(formation).boxed());
+    run("metadata group bootstrap", stop.clone().bound(formation).boxed());
     run("registration", stop.clone().bound(register(config.clone(), peers.clone(), cluster)).boxed());
     run("tidying", stop.clone().bound(run_compaction(groups.clone(), clock.clone(), options.pack_after)).boxed());
     let step_down = StepDown { wal: wal.clone(), clock, clock_watch, groups: groups.clone(), peers: peers.clone() };

@@ -38,10 +38,10 @@ pub(super) async fn register(config: NodeConfig, peers: Arc<Peers>, cluster: Arc
                 Ok((Reply { result: Err(refusal), .. }, _)) => {
                     let id = config.id;
                     return roster
-                        .shut(format!("the directory refuses to register node {id} with this data: {refusal}"));
+                        .shut(format!("the metadata group refuses to register node {id} with this data: {refusal}"));
                 }
                 Ok(_) => return,
-                Err(error) => tracing::info!(%error, "the directory has not registered this node yet"),
+                Err(error) => tracing::info!(%error, "the metadata group has not registered this node yet"),
             }
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
@@ -57,7 +57,7 @@ async fn is_ours(cluster: &GrpcCluster, config: &NodeConfig, foreign: &mut Optio
     }
     let theirs = match cluster.cluster_name(&own).await {
         Ok(theirs) if theirs == config.cluster => return true,
-        Ok(theirs) => format!("they are of the cluster {theirs:?}"),
+        Ok(theirs) => format!("they belong to the cluster {theirs:?}"),
         Err(status) if status.code() == Code::FailedPrecondition => status.message().to_owned(),
         Err(_) => return false,
     };
@@ -67,7 +67,7 @@ async fn is_ours(cluster: &GrpcCluster, config: &NodeConfig, foreign: &mut Optio
             node,
             ours,
             theirs,
-            "the nodes that this one is to join are of another cluster: it takes no part"
+            "not joining: the configured nodes belong to another cluster"
         );
         *foreign = Some(theirs);
     }

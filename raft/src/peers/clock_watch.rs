@@ -277,12 +277,12 @@ impl ClockWatch {
                 if leap.is_some() {
                     tracing::error!(
                         ahead_ms,
-                        "this node's clock has leapt: it leads no group until the clock is back, or the nodes are restarted"
+                        "this node's clock jumped: it leads no group until the clock is set back or the nodes are restarted"
                     );
                 } else if next.is_skewed {
-                    tracing::error!(ahead_ms, "this node's clock is off: it leads no group until that is mended");
+                    tracing::error!(ahead_ms, "this node's clock is skewed: it leads no group until the clock is corrected");
                 } else {
-                    tracing::warn!(ahead_ms, "this node's clock is right again");
+                    tracing::warn!(ahead_ms, "this node's clock is in sync again");
                 }
             }
             std::mem::replace(verdict, next) != next

@@ -30,7 +30,7 @@ impl Guard {
             Some(_) => {
                 Err(Status::permission_denied(format!("the caller's certificate does not name {}", names.join(" or "))))
             }
-            None => Err(Status::permission_denied("the caller has shown no certificate")),
+            None => Err(Status::permission_denied("the caller presented no certificate")),
         }
     }
 

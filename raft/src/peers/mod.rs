@@ -232,7 +232,7 @@ impl Peers {
         match tokio::time::timeout(STEP_TIMEOUT, client.change_group(request)).await {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(status)) => Err(status.message().to_owned()),
-            Err(_) => Err("no answer in the time given".to_owned()),
+            Err(_) => Err("the request timed out".to_owned()),
         }
     }
 
@@ -253,10 +253,10 @@ impl Peers {
         let chunks = opened.map_err(silent)??.into_inner();
         let is_wanted = |found: GroupId, last: Option<LogId>| {
             if found != group {
-                return Err(Status::internal(format!("{found} came for {group}")));
+                return Err(Status::internal(format!("received a snapshot of {found} instead of {group}")));
             }
             if last.map(|last| last.index) < purged {
-                return Err(Status::unavailable("its checkpoint is older than what is left of the log here"));
+                return Err(Status::unavailable("the peer's checkpoint ends before the start of this node's log"));
             }
             Ok(())
         };
@@ -317,7 +317,7 @@ impl Call {
     fn note_refusal(&self, status: &Status) {
         self.peers.contacts.note_failure(self.to, Unreached::of(status));
         if let Some(reason) = status.metadata().get(SHUT_OUT_KEY).map(|_| status.message()) {
-            self.peers.roster.shut(format!("node {} refuses this one: {reason}", self.to));
+            self.peers.roster.shut(format!("node {} rejected this node: {reason}", self.to));
         }
     }
 

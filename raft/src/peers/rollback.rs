@@ -216,10 +216,10 @@ pub(crate) enum RolledBack {
 
 fn went_back(node: NodeId, last: u64, known: u64) -> String {
     format!(
-        "the data of node {node} {OLDER}: its log ends at frame {last}, and frame {known} was there \
-         before; a copy was put back, or the machine was rolled back. Bring back its newest data, or remove the directory and let \
-         the node join under a new id (if all nodes were put back together, stop them and run `vestibule ctl accept-data` on the \
-         directory of each)"
+        "the data of node {node} {OLDER}: its log ends at frame {last}, but previously reached frame \
+         {known}; an old copy was restored, or the machine was rolled back. Restore its newest data, or \
+         remove the directory and let the node join under a new id (if all nodes were restored together, \
+         stop them and run `vestibule ctl accept-data` on each data directory)"
     )
 }
 

@@ -115,7 +115,7 @@ impl Roster {
         }
         match known.state {
             Some(_) => Err(permanent_rejection(incarnation_mismatch(node))),
-            None => Err(Status::unavailable(format!("node {node} was met with other data before it was registered"))),
+            None => Err(Status::unavailable(format!("node {node} is not registered yet, and was first seen with a different data directory"))),
         }
     }
 
@@ -187,7 +187,7 @@ mod tests {
     fn first_incarnation_is_pinned_until_registration() {
         let roster = Roster::new(1, 10, &BTreeMap::from([(1, "a:1".to_owned()), (2, "b:1".to_owned())]));
         assert_eq!(roster.registered(2), None);
-        assert!(roster.check_caller(2, 20).is_ok(), "the first is believed");
+        assert!(roster.check_caller(2, 20).is_ok(), "the first incarnation is trusted");
         assert!(roster.check_caller(2, 21).is_err(), "another is not");
         assert!(roster.check_caller(2, 20).is_ok());
         roster.update(&[record(2, 22, NodeState::Active)]);

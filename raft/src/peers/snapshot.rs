@@ -51,11 +51,11 @@ pub(crate) async fn send(
         let timeout = (IDLE_MAX + Duration::from_secs(taken_bytes / TAKEN_A_SECOND_MIN)).saturating_sub(waited);
         match tokio::time::timeout(timeout.min(IDLE_MAX), chunks.send(chunk)).await {
             Ok(Ok(())) => {}
-            Ok(Err(_)) => return Err(Status::unavailable("the receiver of the snapshot has gone")),
+            Ok(Err(_)) => return Err(Status::unavailable("the receiver of the snapshot disconnected")),
             Err(_) => {
                 let reason = format!(
-                    "the receiver of the snapshot is too slow: {taken_bytes} bytes taken in {:?}, where \
-                     {TAKEN_A_SECOND_MIN} a second are the least",
+                    "the receiver of the snapshot is too slow: {taken_bytes} bytes in {:?}, below the minimum of \
+                     {TAKEN_A_SECOND_MIN} per second",
                     waited + begun.elapsed()
                 );
                 return Err(Status::deadline_exceeded(reason));

@@ -4,7 +4,7 @@
 //! randomness, touches a file or starts a thread. The seams that gateways and tools need too are in
 //! `vestibule-cluster`.
 
-#[expect(clippy::disallowed_methods, reason = "the files in which Linux says it")]
+#[expect(clippy::disallowed_methods, reason = "reads /proc and the cgroup files")]
 mod process_memory;
 #[expect(clippy::disallowed_methods, reason = "the files of the real store")]
 mod sled_files;

@@ -115,7 +115,8 @@ pub enum SledOpenError {
     Panicked,
     /// sled took longer than this, although the files are good.
     #[error(
-        "sled has not opened its database in {0:?}, though its files are good: do this machine's disks still write?"
+        "sled did not open its database within {0:?}, although the files are intact: check this machine's \
+         disks"
     )]
     Hung(Duration),
 }
@@ -348,8 +349,8 @@ fn open(directory: &Path, timeout: Duration) -> Result<Database, SledOpenError> 
         tracing::warn!(
             directory = %directory.display(),
             waited_seconds = waited.as_secs(),
-            "the checkpoints are good, but sled waits for `sync`, which writes the data of all programs on this machine to \
-             its disks: this takes long while other programs write much"
+            "the checkpoints are intact, but sled is waiting for a system-wide `sync`, which is slow while \
+             other processes write heavily"
         );
     }
     Err(SledOpenError::Hung(timeout))

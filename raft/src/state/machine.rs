@@ -218,7 +218,7 @@ fn check_program(needs: Needs, program_level: Level) -> Result<(), DecodeError> 
         return Ok(());
     }
     Err(DecodeError(format!(
-        "a command needs a program that follows level {}, and this one follows up to {program_level}",
+        "a command needs level {}, but this version supports only up to {program_level}",
         needs.program
     )))
 }

@@ -370,7 +370,7 @@ impl GroupState {
 /// Every batch is checked before it is proposed. One that does not decode means damage or a different version of the
 /// engine, so the node must stop.
 fn apply_batch(machine: &mut dyn Machine, batch: &Batch) -> io::Result<Replies> {
-    let bad = |reason: String| io::Error::new(io::ErrorKind::InvalidData, format!("a committed batch: {reason}"));
+    let bad = |reason: String| io::Error::new(io::ErrorKind::InvalidData, format!("invalid committed batch: {reason}"));
     let (at, commands) = batch.unpack().map_err(|error| bad(error.to_string()))?;
     let replies = machine.apply(at, &commands).map_err(|error| bad(error.to_string()))?;
     Ok(Replies(replies))

@@ -102,12 +102,12 @@ impl Manifest {
         let slots = Slots::decode(&bytes, owner);
         for (slot, found) in slots.0.iter().enumerate() {
             if found.is_err() {
-                tracing::warn!(slot, "a slot of the log's manifest is damaged; the other one is taken if it is good");
+                tracing::warn!(slot, "a slot of the log's manifest is damaged; using the other slot if it is valid");
             }
         }
         let (generation, extent) = slots
             .newest()
-            .map_err(|bad| OpenError::of_stamp(bad, MANIFEST_NAME, owner, "neither of its slots is good"))?;
+            .map_err(|bad| OpenError::of_stamp(bad, MANIFEST_NAME, owner, "neither of its slots is valid"))?;
         Ok(Self { file, owner, generation, extent, cut: torn_tail::find(&bytes, owner) })
     }
 

@@ -632,7 +632,7 @@ impl WalGroup {
         match record::decode_record(&bytes.into()) {
             Ok((record, _, _)) => match record.body {
                 RecordBody::Entry(found, body) if found == position && record.group == self.group => Ok(body),
-                _ => Err(corrupt(position, place, "another record lies there")),
+                _ => Err(corrupt(position, place, "found a different record")),
             },
             Err(malformed) => Err(corrupt(position, place, &malformed.0)),
         }

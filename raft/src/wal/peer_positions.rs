@@ -88,7 +88,7 @@ pub(super) async fn read(disk: &dyn Disk, owner: Owner) -> io::Result<(u64, Seen
     let bytes = file.read_at(0, usize::try_from(len).unwrap_or(usize::MAX)).await?;
     let (found, bad) = newest(owner, &bytes);
     if found.is_none() && !bad.is_empty() {
-        tracing::warn!("how far the logs of other nodes had come is not known any more: {SEEN_NAME} is damaged");
+        tracing::warn!("the peers' last known log positions are lost: {SEEN_NAME} is damaged");
     }
     Ok(found.unwrap_or_default())
 }

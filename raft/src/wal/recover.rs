@@ -158,7 +158,7 @@ pub(crate) async fn recover(disk: &Arc<dyn Disk>, owner: Owner, config: &WalConf
             && first.sequence > due
         {
             // The end of a segment is unreadable, and only the next segment shows that frames were there.
-            let reason = format!("frame {due} is not good, yet the next segment begins with frame {}", first.sequence);
+            let reason = format!("frame {due} is invalid, but the next segment begins with frame {}", first.sequence);
             return Err(OpenError::damaged(before, end, reason));
         }
         let end = reader.read_segment(number, &bytes)?;
@@ -167,7 +167,7 @@ pub(crate) async fn recover(disk: &Arc<dyn Disk>, owner: Owner, config: &WalConf
         let segment = Segment { number, file };
         if number == extent.newest {
             if next < extent.synced {
-                let reason = format!("frame {next} is not good, yet it had been on disk");
+                let reason = format!("frame {next} is invalid, although it had been synced");
                 return Err(OpenError::damaged(number, end, reason));
             }
             torn = has_own_garbage(&bytes[end..], number, next).then_some((number, end as u64));
@@ -238,7 +238,7 @@ fn check_header(bytes: &Bytes, number: u64, owner: Owner) -> Result<(), OpenErro
     }
     segment::check_header(bytes, number, owner).map_err(|bad| match bad {
         BadHeader::Stamp(bad) => {
-            OpenError::of_stamp(bad, &segment::segment_name(number), owner, "the header is not what was written")
+            OpenError::of_stamp(bad, &segment::segment_name(number), owner, "the header is corrupt")
         }
         BadHeader::Number(found) => OpenError::damaged(number, 0, format!("it is segment {found:016x}")),
     })
@@ -294,7 +294,7 @@ impl Reader<'_> {
         if let Some(due) = self.next_sequence
             && header.sequence != due
         {
-            return Err(Unreadable::Damaged(format!("frame {} stands where frame {due} is due", header.sequence)));
+            return Err(Unreadable::Damaged(format!("found frame {}, expected frame {due}", header.sequence)));
         }
         let body_start = offset + FRAME_HEADER_LEN;
         let body_end = body_start.saturating_add(header.body_len);
@@ -323,7 +323,7 @@ impl Reader<'_> {
                 // This can be an unfinished write: in a reused file, a sector that was not written may still hold a
                 // whole old record.
                 return Err(Unreadable::Unfinished(format!(
-                    "a record of {} does not follow the one before it",
+                    "a record of {} breaks the hash chain",
                     record.group
                 )));
             }
@@ -352,7 +352,7 @@ impl Reader<'_> {
                 // Copy the entry: a slice would keep the whole segment in memory.
                 log.append_found(self.report.records, position, body.copied(), place).map_err(|due| {
                     let (index, group) = (position.index, record.group);
-                    Unreadable::Damaged(format!("entry {index} stands where entry {due} of {group} is due"))
+                    Unreadable::Damaged(format!("found entry {index}, expected entry {due} of {group}"))
                 })?;
                 drop(log);
                 let (budget, part) = resident::budget(self.config);

@@ -227,7 +227,7 @@ async fn bit_flip_prevents_startup_and_is_located() {
             flip(file, offset);
         }
     }
-    open(dir.path()).await.expect("mended, it opens");
+    open(dir.path()).await.expect("the repaired log opens");
 }
 
 #[tokio::test]

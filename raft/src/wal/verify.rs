@@ -92,7 +92,7 @@ pub(crate) fn verify(directory: &Path, owner: Option<Owner>, report: &mut Report
         let bytes = Bytes::from(std::fs::read(directory.join(segment::segment_name(number)))?);
         let frame = later_frame(&bytes, SEGMENT_HEADER_LEN as usize, number);
         if was_first || (was_next && frame.is_none()) {
-            report.add(Finding::note(file, "the segment was being begun or dropped, and is not part of the log"));
+            report.add(Finding::note(file, "the segment was being created or dropped, and is not part of the log"));
         } else {
             let offset = frame.map_or(0, |(at, _)| at as u64);
             report.add(Finding { offset: Some(offset), ..Finding::damage(file, "the manifest does not list it") });
@@ -135,7 +135,7 @@ fn verify_manifest(bytes: &[u8], owner: Owner, report: &mut Report) -> Option<Ex
         }
     }
     if torn_tail::find(bytes, owner).is_some() {
-        let reason = "the end of the log was cut off, and the node has not caught up with a leader since";
+        let reason = "the log tail was truncated, and the node has not caught up with a leader since";
         report.add(Finding::note(in_log(MANIFEST_NAME), reason));
     }
     slots.newest().ok().map(|(_, extent)| extent)
@@ -149,7 +149,7 @@ fn verify_seen(directory: &Path, owner: Owner, report: &mut Report) -> io::Resul
         Err(error) => return Err(error),
     };
     for bad in peer_positions::newest(owner, &bytes).1 {
-        let reason = format!("the record of how far other nodes' logs had got: {}", describe(bad, owner));
+        let reason = format!("the record of the peers' log positions: {}", describe(bad, owner));
         report.add(Finding::note(in_log(SEEN_NAME), reason));
     }
     Ok(())
@@ -257,7 +257,7 @@ impl Walk<'_> {
         if let Some(due) = *self.next_sequence
             && due != header.sequence
         {
-            self.damage(offset, None, None, format!("frame {} stands where frame {due} is due", header.sequence));
+            self.damage(offset, None, None, format!("found frame {}, expected frame {due}", header.sequence));
         }
         *self.next_sequence = Some(header.sequence + 1);
         self.report.frames += 1;
@@ -286,12 +286,12 @@ impl Walk<'_> {
                 RecordBody::Purge(_) | RecordBody::Vote(_) | RecordBody::Committed(_) => (None, None),
             };
             if !is_linked {
-                self.damage(at, Some(record.group), index, "the record does not follow the one before it");
+                self.damage(at, Some(record.group), index, "the record breaks the hash chain");
             }
             if let (Some(index), Some(due)) = (index, due_index)
                 && index != due
             {
-                self.damage(at, Some(record.group), Some(index), format!("entry {due} is due here"));
+                self.damage(at, Some(record.group), Some(index), format!("expected entry {due}"));
             }
         }
         Ok(end - offset)

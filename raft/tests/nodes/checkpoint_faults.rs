@@ -55,7 +55,7 @@ async fn a_store_that_hangs_or_panics_is_noticed() {
         assert!(opened.expect("it does not take for ever").is_err(), "panics: {panics}");
         let failed = tokio::time::timeout(Duration::from_secs(700), checkpoints.failed()).await;
         let reason = failed.expect("it is noticed without anybody asking for anything");
-        assert!(reason.contains(if panics { "died" } else { "has not got on" }), "{reason}");
+        assert!(reason.contains(if panics { "died" } else { "has made no progress" }), "{reason}");
         // After the hang was detected, closing does not wait for it again.
         let closed = tokio::time::timeout(Duration::from_secs(1), checkpoints.close()).await;
         assert!(closed.expect("it does not take long").is_err(), "panics: {panics}");

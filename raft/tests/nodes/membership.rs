@@ -287,7 +287,7 @@ async fn leadership_is_transferred_on_request() {
     world.admin().transfer(GroupId(1), to).await.expect("it takes over");
     assert_eq!(world.leader(GroupId(1)).await, to);
     let refused = world.admin().transfer(GroupId(1), 77).await;
-    assert!(matches!(&refused, Err(AdminError::Failed(reason)) if reason.contains("no voter")), "{refused:?}");
+    assert!(matches!(&refused, Err(AdminError::Failed(reason)) if reason.contains("not a voter")), "{refused:?}");
     world.stop_all().await;
 }
 
@@ -308,7 +308,7 @@ async fn leadership_is_not_offered_to_a_node_that_is_gone() {
     })
     .await;
     let refused = world.admin().transfer(GroupId::DIRECTORY, gone).await;
-    assert!(matches!(&refused, Err(AdminError::Failed(reason)) if reason.contains("not heard of")), "{refused:?}");
+    assert!(matches!(&refused, Err(AdminError::Failed(reason)) if reason.contains("not responded recently")), "{refused:?}");
     assert!(create(&*world.client_of_all(), 1).await.result.is_ok());
     world.stop_all().await;
 }
@@ -400,7 +400,7 @@ async fn clocks_that_all_leap_together_do_not_move_log_time() {
 
     set(7_200_000);
     let said = eventually("all three say so", || async { Some(ailments().await).filter(|said| said.len() == 3) }).await;
-    assert!(said[0].starts_with("the clock of node 1 has leapt by +120 min"), "{said:?}");
+    assert!(said[0].starts_with("the clock of node 1 jumped by +120 min"), "{said:?}");
 
     // The command is repeated until the clocks are back.
     let fix_clocks = async {

@@ -57,7 +57,7 @@ async fn an_old_copy_of_a_nodes_data_is_refused_and_no_committed_entry_is_lost()
     let cluster = world.client_of_all();
     // Sent again under their request ids, all of them are still known.
     for organisation in 0..6 {
-        assert!(create(&*cluster, organisation).await.replayed, "house {organisation} is gone");
+        assert!(create(&*cluster, organisation).await.replayed, "organisation {organisation} is gone");
     }
     world.start_again(3).await;
     assert!(end_of(&world, 3).await.contains("older than it was"), "it is refused again");

@@ -37,7 +37,7 @@ impl Endpoint {
     /// returns whether the URL selects TLS.
     pub(crate) fn from_url(url: &str, plain: (&str, u16), secure: (&str, u16)) -> Result<(Self, bool), BrokerError> {
         if url.contains('@') {
-            return Err(BrokerError::bad("url", "must hold no login: use the keys `user` and `password`"));
+            return Err(BrokerError::bad("url", "must not contain credentials: use the keys `user` and `password`"));
         }
         let read = |(scheme, port): (&str, u16)| {
             Self::parse(url.strip_prefix(scheme)?.strip_prefix("://")?.trim_end_matches('/'), port)

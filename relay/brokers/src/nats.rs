@@ -28,7 +28,7 @@ impl Nats {
             return Err(BrokerError::bad("subject", "must be words of letters, digits, - and _, with dots between"));
         }
         if settings.user.is_some() != settings.password.is_some() {
-            return Err(BrokerError::bad("user", "and `password` go together"));
+            return Err(BrokerError::bad("user", "and `password` must be set together"));
         }
         if settings.user.is_some() && settings.token.is_some() {
             return Err(BrokerError::bad("token", "cannot be used with `user`"));

@@ -52,13 +52,13 @@ const POLICY_KEYWORDS: &[&str] = &["spam", "blocked", "banned", "policy", "denie
 pub enum Unsent {
     /// A retryable failure, which is transient or which an operator can fix. If the connection dropped at the very end,
     /// the server may still have accepted the email.
-    #[error("it cannot be sent now: {0}")]
+    #[error("temporary failure: {0}")]
     Later(String),
     /// The recipient is permanently undeliverable.
-    #[error("the recipient cannot get it: {0}")]
+    #[error("recipient rejected: {0}")]
     Bounced(String),
     /// The message is permanently rejected because of its size, its content or an invalid [`Mail`](crate::Mail) field.
-    #[error("it was refused: {0}")]
+    #[error("message rejected: {0}")]
     Refused(String),
 }
 

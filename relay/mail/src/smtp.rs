@@ -219,5 +219,5 @@ fn require_code(reply: Response, codes: &[u16]) -> Result<(), Unsent> {
 
 fn parse_address_setting(key: &'static str, text: &str) -> Result<Address, MailError> {
     address::parse_ascii(text)
-        .ok_or_else(|| MailError::setting(key, "must be an address such as tickets@house.example, without a name"))
+        .ok_or_else(|| MailError::setting(key, "must be an address such as tickets@theatre.example, without a name"))
 }

@@ -29,7 +29,7 @@ pub(super) struct ReadBatch {
 /// in the log.
 pub(super) async fn read(target: GroupSink, gap: Option<Gap>, acknowledged: Sequence, out: Sender<ReadBatch>) {
     if let Some(gap) = gap {
-        tracing::warn!(group = %target.group, sink = target.deliverer.sink(), from = %gap.from, "a sink has missed events: it gets the state of the orders instead");
+        tracing::warn!(group = %target.group, sink = target.deliverer.sink(), from = %gap.from, "sink missed events: catching up from the current order state");
         while catch_up(&target, gap, &out).await.is_err() {
             sleep(RETRY_DELAY).await;
         }
@@ -68,7 +68,7 @@ pub(super) async fn route(target: &GroupSink, record: &EventRecord) -> Vec<(Lane
     loop {
         match target.deliverer.route(record).await {
             Ok(lanes) => return lanes,
-            Err(error) => tracing::debug!(group = %target.group, %error, "it is not known yet where an event goes"),
+            Err(error) => tracing::debug!(group = %target.group, %error, "cannot route event, retrying"),
         }
         sleep(RETRY_DELAY).await;
     }

@@ -31,7 +31,7 @@ pub(crate) async fn serve_sink(target: GroupSink) {
         };
         if let Err(error) = &result {
             if !is_failing && *error != CallError::Upgrading {
-                tracing::warn!(group = %target.group, sink = target.deliverer.sink(), %error, "a sink is not served from here now");
+                tracing::warn!(group = %target.group, sink = target.deliverer.sink(), %error, "this relay cannot serve the sink, retrying");
             }
             sleep(RETRY_DELAY).await;
         }

@@ -181,7 +181,7 @@ impl SinkWorker {
             && !options.is_shared
             && context.should_log_failure(self.target.deliverer.sink())
         {
-            tracing::warn!(sink = self.target.deliverer.sink(), why, "a receiver fails: its deliveries wait");
+            tracing::warn!(sink = self.target.deliverer.sink(), why, "delivery failed, will retry");
         }
         let retry = match &failure {
             None if blocks_others => DeliveryFailure { next_at: Some(context.clock.now()), why: "it is slow".to_owned() },
@@ -203,7 +203,7 @@ impl SinkWorker {
         let pause = (self.target.deliverer.manner().pause)(failures).filter(|_| matches!(failure, Failure::Later(_)));
         if pause.is_none() {
             let (group, sink, why) = (self.target.group, self.target.deliverer.sink(), failure.why());
-            tracing::warn!(%group, sink, why, "a delivery is given up: it waits as a dead letter");
+            tracing::warn!(%group, sink, why, "delivery abandoned: it stays in the dead-letter queue");
         }
         if pause.is_none() && matches!(failure, Failure::Later(_)) {
             self.give_up(lane);
@@ -243,7 +243,7 @@ impl SinkWorker {
             let counts: Vec<_> = lanes.iter().map(|it| (it.lane, it.parcels.len())).collect();
             let ask = ParkDeliveries { sink: self.target.sink(), owner: self.owner, lanes };
             let Outcome::Parked { parked } = self.submit(ShardCommand::ParkDeliveries(ask)).await? else {
-                return Err(CallError::Bug("parking gave something else".to_owned()));
+                return Err(CallError::Bug("unexpected outcome from ParkDeliveries".to_owned()));
             };
             counts.into_iter().zip(parked).for_each(|((lane, count), has_room)| self.handle_park_result(lane, count, has_room));
         }
@@ -256,7 +256,7 @@ impl SinkWorker {
         if has_room {
             metrics.parked(sink, count);
         } else if target.deliverer.manner().is_shared {
-            tracing::warn!(%group, sink, count, "there is no room to park deliveries: they are dropped, and their receiver is switched off");
+            tracing::warn!(%group, sink, count, "dead-letter queue full: dropping deliveries and disabling their receiver");
             metrics.dropped(sink, count);
             self.give_up(lane);
         } else {

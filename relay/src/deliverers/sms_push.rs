@@ -80,7 +80,7 @@ impl TextDeliverer {
         let mut headers = HeaderMap::from_iter([(CONTENT_TYPE, HeaderValue::from_static(media))]);
         for (name, value) in &settings.headers {
             let header = HeaderName::try_from(name).ok().zip(HeaderValue::try_from(value).ok());
-            let (name, value) = header.ok_or_else(|| format!("headers: {name} cannot be sent as it is"))?;
+            let (name, value) = header.ok_or_else(|| format!("headers: {name} is not a valid HTTP header name or has an invalid value"))?;
             headers.insert(name, value);
         }
         let (mut unknown, mut has_recipient) = (None, false);
@@ -92,21 +92,21 @@ impl TextDeliverer {
         let is_prefix =
             |it: &String| it.strip_prefix('+').is_some_and(|rest| rest.bytes().all(|it| it.is_ascii_digit()));
         match &settings.countries {
-            _ if !has_recipient => return Err("body: none of its texts has {to}".to_owned()),
+            _ if !has_recipient => return Err("body: one of the strings must contain {to}".to_owned()),
             _ if settings.format == Format::Form && !settings.body.values().all(Value::is_string) => {
-                return Err("body: a form has only texts".to_owned());
+                return Err("body: form values must be strings".to_owned());
             }
             Some(all) if channel == TextChannel::Sms && !all.is_empty() && all.iter().all(is_prefix) => {}
             None if channel == TextChannel::Push => {}
-            _ if channel == TextChannel::Push => return Err("countries: that is only for SMS".to_owned()),
+            _ if channel == TextChannel::Push => return Err("countries: applies only to SMS".to_owned()),
             _ => {
                 return Err(
-                    r#"countries: name how the numbers begin that you pay for, such as ["+44", "+353"]"#.to_owned()
+                    r#"countries: expected a list of allowed dialling prefixes, such as ["+44", "+353"]"#.to_owned()
                 );
             }
         }
         match unknown {
-            Some(name) => Err(format!("body: {{{name}}} is none of {}", PLACEHOLDERS.join(", "))),
+            Some(name) => Err(format!("body: unknown placeholder {{{name}}}, expected one of {}", PLACEHOLDERS.join(", "))),
             None => Ok(Self { channel, address, headers, settings, composer, outbound, quota: Quota::new(3) }),
         }
     }

@@ -155,7 +155,7 @@ impl Deliverer for WebhookDeliverer {
             let organisation = self.composer.reader().organisation_of(showtime).await;
             let switched = async { self.disable_endpoint(group, organisation?, lane.receiver, DisabledReason::Failing).await };
             if let Err(error) = switched.await {
-                tracing::warn!(%error, "an endpoint that fails could not be switched off");
+                tracing::warn!(%error, "cannot disable a failing webhook endpoint");
             }
         })
     }

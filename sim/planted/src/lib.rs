@@ -150,7 +150,7 @@ mod tests {
     fn every_bug_still_applies() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
         let broken: Vec<String> = patch::bent_files(&root, &bugs()).into_iter().filter_map(Result::err).collect();
-        assert!(broken.is_empty(), "mend these in sim/planted/bugs:\n{}", broken.join("\n"));
+        assert!(broken.is_empty(), "fix these in sim/planted/bugs:\n{}", broken.join("\n"));
     }
 
     /// A piece that is no whole expression applies, and then the copy cannot be built.

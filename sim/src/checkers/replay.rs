@@ -189,7 +189,7 @@ mod tests {
             let call = Arc::new(Call { number: 99, by, group, request: RequestId(0), ask, at });
             let answer = Answer::Read(Box::new(ShardAnswer::Showtimes(Vec::new())), Position { term: 1, index });
             let happenings = vec![Happening::Called(call.clone()), Happening::Answered { call, answer, at }];
-            checker.observe(&Look { happenings, ..Look::default() }).expect("whoever reads may see anything");
+            checker.observe(&Look { happenings, ..Look::default() }).expect("a read may return any position");
             checker.observe(&look)
         };
         let held = asked().1.played[0].position.index;

@@ -287,7 +287,7 @@ mod tests {
         };
         check(vec![sold(1, 1, 10), held(2, 2, 12, 100)]).expect_err("it was sold");
         check(vec![sold(1, 1, 10), refund(1), held(2, 2, 12, 100)]).expect("it may have been given back");
-        check(vec![refund(1), sold(1, 1, 10), held(2, 2, 12, 100)]).expect("whoever hears of the order first");
+        check(vec![refund(1), sold(1, 1, 10), held(2, 2, 12, 100)]).expect("the order of the replies does not matter");
         check(vec![sold(1, 1, 10), refund(9), held(2, 2, 12, 100)]).expect_err("another order was given back");
     }
 

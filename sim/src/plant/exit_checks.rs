@@ -14,9 +14,9 @@ const FAILURE_TIMEOUT: Duration = Duration::from_secs(1);
 /// Phrases in the reasons for which any node may end.
 const VALID_EXIT_REASONS: [&str; 4] = [
     // The node cannot read its checkpoints, and must not go on without them.
-    "it cannot start: the checkpoints cannot be read, and may be good: \
-     the checkpoints cannot be used until they are made anew",
-    "it cannot start: the checkpoints cannot be read, and may be good: no storage space",
+    "it cannot start: the checkpoints cannot be read, but may be intact: \
+     the checkpoints cannot be used until they are rebuilt",
+    "it cannot start: the checkpoints cannot be read, but may be intact: no storage space",
     "the device failed",
     "the power is gone",
 ];
@@ -103,7 +103,7 @@ impl Plant {
         // without it nor report it as installed.
         let has_no_room = reason.contains("when Write Snapshot")
             && (reason.ends_with(&no_room_words())
-                || reason.contains("the checkpoints cannot be used until they are made anew"));
+                || reason.contains("the checkpoints cannot be used until they are rebuilt"));
         let is_here_to_stay = machine.standing.get() == Standing::Member && !self.operator.moves(machine.id);
         has_no_room || says(&VALID_EXIT_REASONS) || !is_here_to_stay && says(&MEMBERSHIP_EXIT_REASONS)
     }

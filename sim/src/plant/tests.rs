@@ -40,7 +40,7 @@ fn a_node_that_is_asked_to_may_stop_and_its_devices_may_fail_it() {
     assert!(!is_found_fault_with(late, |_, machine| machine.power.note_failure()));
     let full = format!("it was asked to stop: {}", no_room_words());
     let without_store =
-        "it was asked to stop: the checkpoints cannot be used until they are made anew: the disk was full, …";
+        "it was asked to stop: the checkpoints cannot be used until they are rebuilt: the disk was full, …";
     let failed = "it was asked to stop: the device failed: Sync";
     for reason in [&*full, without_store, failed] {
         assert!(!is_found_fault_with(reason, |_, _| ()), "{reason}");
@@ -77,7 +77,7 @@ fn damage_is_reported_unless_injected() {
 fn a_rotten_manifest_excuses_what_may_come_of_it() {
     let rot = |_: &Plant, machine: &Machine| machine.has_rotten_manifest.set(true);
     for error in [
-        "the log is damaged in manifest at byte 0: neither of its slots is good",
+        "the log is damaged in manifest at byte 0: neither of its slots is valid",
         "the log is damaged in 4.wal at byte 4096: frame 9 is there, in a segment that the manifest does not list",
         "the log is damaged in 0000000000000005.wal at byte 0: the manifest does not list this segment",
         "segment 0000000000000002 is missing",
@@ -86,7 +86,7 @@ fn a_rotten_manifest_excuses_what_may_come_of_it() {
         assert_eq!(ended(true, &reason, rot), (None, false), "{error}");
         assert!(ended(true, &reason, |_, _| ()).0.is_some(), "nobody did anything to it: {error}");
     }
-    for error in ["frame 9 is not good, yet it had been on disk", "the header is not what was written"] {
+    for error in ["frame 9 is invalid, although it had been synced", "the header is corrupt"] {
         let reason = format!("it cannot start: the log is damaged in 0000000000000004.wal at byte 4096: {error}");
         assert!(ended(true, &reason, rot).0.is_some(), "{error}");
     }

@@ -101,7 +101,7 @@ impl Script {
         match (sentence.meaning, when) {
             (Meaning::Fault(_) | Meaning::Act(_), When::By(_) | When::End) => {
                 return Err(
-                    "faults and deeds come `at` a time; only what is expected has `by` or `in the end`".to_owned()
+                    "faults and actions come `at` a time; only expectations accept `by` or `in the end`".to_owned()
                 );
             }
             (Meaning::Demand(_), When::At(_) | When::By(_)) => {

@@ -98,7 +98,7 @@ pub(crate) const SETTINGS: &[Setting] = &[
     setting!("call", "3 s", "how long a call of the line waits", |plan, value| {
         plan.options.market.admission.claim_ttl = Millis(span(value, 1_000..=600_000)?.as_millis() as u64)
     }),
-    setting!("session", "10 s", "how long whoever was called may shop", |plan, value| {
+    setting!("session", "10 s", "how long an admitted buyer may shop", |plan, value| {
         plan.options.market.admission.session_ttl = Millis(span(value, 1_000..=600_000)?.as_millis() as u64)
     }),
     setting!("hold", "8 s", "how long a hold lasts", |plan, value| {

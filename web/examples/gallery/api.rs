@@ -29,7 +29,7 @@ pub(super) fn all(add: &mut dyn FnMut(&str, View, Change<'_>)) {
         path: "/api/v1/showtimes/{showtime}/holds".to_owned(),
         summary: "Keeps seats for a buyer for a while.".to_owned(),
         about: "Say what you want: `seats`, `best` or `area`.".to_owned(),
-        who: "Whoever it belongs to".to_owned(),
+        who: "The owner of the resource".to_owned(),
         parameters: vec![member("", "showtime", "text", true)],
         bodies: vec![members.clone(), members.clone()],
         answers: vec![

@@ -58,7 +58,7 @@ impl Shard {
     /// Cancels or refunds the next batch of a cancelled showtime's orders. The caller has already removed the deadline.
     pub(crate) fn refund_next_batch(&mut self, id: ShowtimeId, events: &mut Events) {
         let showtime = &self.showtimes[&id];
-        let progress = showtime.cancellation.as_ref().expect("only what was called off is repaid").clone();
+        let progress = showtime.cancellation.as_ref().expect("only cancelled showtimes have refund steps").clone();
         let left = progress.left.saturating_sub(self.state.bounds.refunded_per_step);
         let counters = showtime.orders[left as usize..progress.left as usize].to_vec();
         for counter in counters.into_iter().rev() {
@@ -89,14 +89,14 @@ impl Shard {
     pub(crate) fn audit_cancellation(&self, showtime: &Showtime) -> Result<(), String> {
         let Some(progress) = showtime.cancellation.as_ref() else { return Ok(()) };
         let done = usize::try_from(progress.left).ok().and_then(|left| showtime.orders.get(left..));
-        let mut done = done.ok_or("more orders are to be paid back than there are")?.iter();
+        let mut done = done.ok_or("more orders await a refund than exist")?.iter();
         let is_live =
             |order: &crate::OrderView| matches!(order.state, OrderState::PendingPayment | OrderState::Completed);
         if done.any(|&counter| self.orders.get(counter).is_some_and(is_live)) {
             return Err("an order has outlived the cancellation of its showtime".into());
         }
         if showtime.queue.head.state != crate::QueueState::Closed {
-            return Err("a showtime that was called off is on sale".into());
+            return Err("a cancelled showtime is on sale".into());
         }
         check_user_text(self.state.rules(), "reason", &progress.cancellation.reason, 1, 200).map_err(|it| it.to_string())
     }

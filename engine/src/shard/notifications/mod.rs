@@ -103,16 +103,16 @@ impl Shard {
         if let Some(id) =
             ids.chain(contacts.keys().map(|key| key[0])).find(|id| self.showtime(ShowtimeId(*id)).is_err())
         {
-            return Err(format!("{} has post and is missing", ShowtimeId(id)));
+            return Err(format!("{} has notification state but does not exist", ShowtimeId(id)));
         }
         for (&[id], schedule) in schedules.iter() {
             let orders = self.showtimes[&ShowtimeId(id)].orders.len() as u64;
             if schedule.announcements.iter().any(|announcement| !(1..=orders).contains(&announcement.left)) {
-                return Err(format!("a circular of {} is for orders that it does not have", ShowtimeId(id)));
+                return Err(format!("an announcement of {} refers to orders that do not exist", ShowtimeId(id)));
             }
         }
         match languages.iter().find(|(order, language)| self.orders.get(*order).is_none() || !language.is_valid()) {
-            Some((order, _)) => Err(format!("order {order} is missing, or its language is none")),
+            Some((order, _)) => Err(format!("order {order} is missing or has an invalid language")),
             None => Ok(()),
         }
     }

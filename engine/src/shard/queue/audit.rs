@@ -99,7 +99,7 @@ impl Queue {
         // (counted above).
         report.called += active + report.done + report.expired + report.missed;
         if report != head.report {
-            return Err(format!("the line counts {:?}, recounted {report:?}", head.report));
+            return Err(format!("the queue counts {:?}, recounted {report:?}", head.report));
         }
         let same_gaps = gaps == self.gaps && unplaced == self.unplaced;
         if active != head.active || waiting != self.waiting() || !same_gaps {
@@ -180,14 +180,14 @@ impl Queue {
         let Some(drawn) = &head.draw else {
             let is_open = matches!(head.state, QueueState::Open | QueueState::Paused);
             return if is_open && sale.method == Method::Draw || self.shuffle.is_some() {
-                Err("the line is open, and its draw is missing".into())
+                Err("the queue is open, and its draw is missing".into())
             } else {
                 Ok(())
             };
         };
         let has_lots = sale.method == Method::Fifo;
         if !has_lots && (sale.method != Method::Draw || !self.is_drawn()) {
-            return Err("there is a draw, and the line has none".into());
+            return Err("a draw is stored for a queue that should have none".into());
         }
         let merkle_root = frontier.root();
         let seed = draw::seed(secret, &merkle_root, drawn.beacon.as_deref());

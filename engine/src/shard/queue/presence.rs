@@ -225,7 +225,7 @@ impl Queue {
                     counts.called.entry(segment).or_default().insert(number);
                 }
                 Some(TicketStanding::Called { .. } | TicketStanding::Shopping { .. }) => {}
-                _ => return Err(format!("ticket {number} was heard of and is not inside")),
+                _ => return Err(format!("ticket {number} has a presence record but is neither called nor admitted")),
             }
             if heard.is_gone {
                 counts.gone += 1;
@@ -236,10 +236,10 @@ impl Queue {
         let silent = |&(number, _): &(u64, _)| number < self.presence.reports.silent_before;
         for (number, segment) in self.live_segments().take_while(silent) {
             let heard = counts.called.get(&number).map_or(0, |called| called.len() as u64);
-            counts.gone += segment.called.checked_sub(heard).ok_or("more were heard of than were called")?;
+            counts.gone += segment.called.checked_sub(heard).ok_or("more buyers were seen than were called")?;
         }
         if counts.gone > self.head.active {
-            return Err("more buyers are gone than were inside".into());
+            return Err("more buyers are absent than are active".into());
         }
         Ok(counts)
     }
@@ -258,7 +258,7 @@ impl Queue {
         }
         match self.count_present()? == self.presence.counts {
             true => Ok(()),
-            false => Err("the count of those who are gone is wrong".into()),
+            false => Err("the count of absent buyers is wrong".into()),
         }
     }
 }

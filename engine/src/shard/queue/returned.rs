@@ -138,7 +138,7 @@ impl Queue {
     pub(super) fn audit_returned(&self) -> Result<(), String> {
         match self.places_returned()? == self.returned.waiting {
             true => Ok(()),
-            false => Err("those who wait to be called again are not those who came back".into()),
+            false => Err("the index of returned tickets does not match the stored tickets".into()),
         }
     }
 }

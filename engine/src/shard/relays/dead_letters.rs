@@ -122,7 +122,7 @@ impl DeadLetterQueue {
     fn take(&mut self, lane: LaneKey, id: OutboxMessageId) -> bool {
         let Some(message) = self.messages.remove(message_key(lane, id)) else { return false };
         self.bytes.remove(lane, quota_size(&message));
-        let parked = self.lanes.get_mut(lane).expect("a parcel has a lane");
+        let parked = self.lanes.get_mut(lane).expect("every message belongs to a lane");
         parked.len -= 1;
         if parked.len == 0 {
             self.lanes.remove(lane);
@@ -177,7 +177,7 @@ impl DeadLetterQueue {
         let mut lens: BTreeMap<LaneKey, u64> = BTreeMap::new();
         for (&[sink, receiver, showtime, key, sequence, part], message) in self.messages.iter() {
             if message.id() != (sequence, part) {
-                return Err(format!("parcel {sequence} calls itself {:?}", message.id()));
+                return Err(format!("outbox message {sequence} has the mismatched id {:?}", message.id()));
             }
             *lens.entry([sink, receiver, showtime, key]).or_default() += 1;
         }
@@ -186,7 +186,7 @@ impl DeadLetterQueue {
         if is_counted && self.bytes == bytes && self.lane_counts == lanes {
             Ok(())
         } else {
-            Err("parked parcels are miscounted".into())
+            Err("dead-lettered messages are miscounted".into())
         }
     }
 }
@@ -248,7 +248,7 @@ impl Shard {
         let after = filter.after.map(|lane| key_of(sink, lane));
         let lanes = dead_letters.lanes.range(first.max(after.unwrap_or(first))..).filter(|(key, _)| Some(**key) != after);
         let view = |(key, parked): (&LaneKey, &ParkedLane)| {
-            let (_, first) = dead_letters.messages.with_prefix(key).next().expect("a lane has a parcel");
+            let (_, first) = dead_letters.messages.with_prefix(key).next().expect("a lane has at least one message");
             LaneView {
                 lane: lane_of(key),
                 len: parked.len,

@@ -135,7 +135,7 @@ pub(super) fn providers(app: &AppState) -> Vec<(String, String)> {
 
 /// The error for a missing or unknown form action.
 pub(super) fn unknown_action() -> Problem {
-    Problem::malformed("the form does not say what to do").with("field", "do")
+    Problem::malformed("missing or unknown form action").with("field", "do")
 }
 
 impl Visit {

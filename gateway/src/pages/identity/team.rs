@@ -111,7 +111,7 @@ fn parse_new_key(form: &Form) -> Result<ApiKeyParams, Problem> {
     Ok(ApiKeyParams {
         name: form.text("name").to_owned(),
         scopes: form.all("scopes"),
-        showtimes: showtimes.collect::<Result<_, _>>().map_err(|_| out_of_bounds("showtimeIds", "one is no id"))?,
+        showtimes: showtimes.collect::<Result<_, _>>().map_err(|_| out_of_bounds("showtimeIds", "expected showtime ids separated by commas or spaces"))?,
         redirect_uris: form.text("redirectUris").split_whitespace().map(str::to_owned).collect(),
         ends_at,
     })

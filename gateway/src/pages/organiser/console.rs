@@ -184,7 +184,7 @@ pub(crate) async fn control_queue(
 ) -> Result<Response, Problem> {
     let app = visit.app.clone();
     let given =
-        parse_queue_action(form.text("order")).ok_or_else(|| Problem::malformed("order: pause, resume, open, close or wait"))?;
+        parse_queue_action(form.text("order")).ok_or_else(|| Problem::malformed("invalid `order`: expected pause, resume, open, close or wait"))?;
     let queue_control = match given {
         QueueAction::Pause => QueueControl::Pause,
         QueueAction::Resume => QueueControl::Resume,

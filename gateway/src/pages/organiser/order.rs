@@ -80,7 +80,7 @@ pub(crate) async fn refund(Id(id): Id<OrderId>, caller: Caller, visit: Visit, fo
     let (mut index, mut refused) = (0, None);
     let parts = parse_refund_parts(&form);
     if parts.is_empty() {
-        refused = Some(Problem::new(Code::NothingChosen, "no seat was ticked"));
+        refused = Some(Problem::new(Code::NothingChosen, "no seats were selected"));
     }
     if refused.is_none() && form.text("sure").is_empty() {
         // Standing places have no ids, so only the remaining amount reveals a concurrent refund.

@@ -59,7 +59,7 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
     let mut seen = BTreeSet::new();
     orders.retain(|id| seen.insert(*id));
     if orders.len() > TICKED_MAX {
-        return Err(Problem::malformed(format!("{TICKED_MAX} orders at most are refunded at once")));
+        return Err(Problem::malformed(format!("too many orders selected: at most {TICKED_MAX} can be refunded at once")));
     }
     if form.has("more") || form.has("tick") {
         let cursor = Some(typed(if form.has("more") { "more" } else { "cursor" })).filter(|cursor| !cursor.is_empty());
@@ -71,7 +71,7 @@ pub(crate) async fn refund_all(caller: Caller, mut visit: Visit, form: Form) -> 
     let (app, form, reason) = (&app, &form, &reason);
     if orders.is_empty() {
         visit.path = "/organiser/orders".to_owned();
-        let refused = Problem::new(Code::NothingChosen, "no order was ticked");
+        let refused = Problem::new(Code::NothingChosen, "no orders were selected");
         return render_page(caller, visit, search, Extras { refused: Some(refused), ..Extras::default() }).await;
     }
     if form.text("sure").is_empty() {

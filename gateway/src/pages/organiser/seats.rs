@@ -117,7 +117,7 @@ pub(crate) async fn change(
         let words = form.text("words").to_owned();
         let mut seats = app.file_pool.run(move || read_seats(&words, &showtime.layout)).await??;
         if seats.is_empty() {
-            return Err(Problem::new(Code::NothingChosen, "no seats are written").with("field", "words"));
+            return Err(Problem::new(Code::NothingChosen, "no seats were entered").with("field", "words"));
         }
         let reason = text("reason");
         let wanted = (written == SeatsDone::Kept).then_some((&*reason, channel.as_deref()));
@@ -227,7 +227,7 @@ pub(crate) async fn resize_area(
     let read = |name: &str| match form.text(name) {
         text if text == form.text(&format!("{name}-was")) => Ok(None),
         "" if name == "kept" => Ok(Some(0)),
-        text => whole_number(text).map(Some).ok_or_else(|| out_of_bounds(name, "it is no whole number")),
+        text => whole_number(text).map(Some).ok_or_else(|| out_of_bounds(name, "expected a whole number")),
     };
     let size = async || {
         let wanted = [read("capacity")?, read("kept")?];

@@ -144,7 +144,7 @@ async fn serve_until(mut listener: Box<dyn AnyListener>, gateway: Gateway, mut s
     streams.stop();
     let ended = async { tokio::join!(graceful.shutdown(), streams.ended()) };
     if tokio::time::timeout(config.drain_timeout, ended).await.is_err() {
-        tracing::info!("requests were still under way when the gateway stopped");
+        tracing::info!("drain timeout expired with requests still in flight");
     }
     drop(connections);
 }

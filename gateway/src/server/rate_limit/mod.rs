@@ -93,7 +93,7 @@ impl AddressLimits {
         if sender.is_none() && !is_forwarded(headers) {
             self.warn_once(|| {
                 let proxy = peer.ip();
-                tracing::warn!(%proxy, "a trusted proxy does not say for whom it asks: its requests are not limited");
+                tracing::warn!(%proxy, "trusted proxy sent no X-Forwarded-For or Forwarded header: its requests are not rate limited");
             });
         }
         sender
@@ -162,18 +162,18 @@ pub(crate) async fn apply_rate_limits(
     let Some(address) = sender else { return subjects.limit(app, request, next).await };
     let (key, failures) = (address_key(address), limits.failure_limiter(request.method(), request.uri().path()));
     if let Some(Err(QuotaExceeded { wait, .. })) = failures.map(|(limiter, _)| limiter.check(key)) {
-        return too_many_requests(app, wait, "too many tries from this address have failed".to_owned());
+        return too_many_requests(app, wait, "too many failed attempts from this address".to_owned());
     }
     let (left, mut response) = match limits.quota.limiter.take(key, count) {
         Ok(left) => (left, subjects.limit(app, request, next).await),
         Err(QuotaExceeded { left, wait }) => {
             if is_forwarded(request.headers()) {
                 limits.warn_once(|| {
-                    tracing::warn!(%address, "too many requests come from an address that forwards them: if it is a proxy of \
-                         yours, name it in --trusted-proxies");
+                    tracing::warn!(%address, "rate limit exceeded by an address that forwards requests: if it is your proxy, \
+                     add it to --trusted-proxies");
                 });
             }
-            (left, too_many_requests(app, wait, "too many requests have come from this address".to_owned()))
+            (left, too_many_requests(app, wait, "rate limit exceeded for this address".to_owned()))
         }
     };
     if let Some((limiter, _)) = failures.filter(|(_, statuses)| statuses.contains(&response.status())) {

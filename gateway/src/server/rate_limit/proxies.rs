@@ -13,7 +13,7 @@ const X_FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 pub(crate) struct TrustedProxies(Vec<IpNet>);
 
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("a proxy is an address or a network, such as 10.0.0.7 or 10.0.0.0/8: {0:?}")]
+#[error("invalid proxy, expected an IP address or network such as 10.0.0.7 or 10.0.0.0/8: {0:?}")]
 pub(crate) struct InvalidProxy(String);
 
 impl TrustedProxies {

@@ -51,7 +51,7 @@ impl SubjectLimits {
         let (left, mut response) = match quota.limiter.take(key, count) {
             Ok(left) => (left, next.run(request).await),
             Err(QuotaExceeded { left, wait }) => {
-                (left, too_many_requests(app, wait, format!("too many requests have come from {who}")))
+                (left, too_many_requests(app, wait, format!("rate limit exceeded for {who}")))
             }
         };
         quota.add_headers(left, response.headers_mut());

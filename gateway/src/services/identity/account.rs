@@ -67,7 +67,7 @@ impl AppState {
     pub(crate) async fn resend_confirmation_email(&self, caller: Caller) -> Result<(), ServiceError> {
         let (user, _, account) = self.get_own_account(caller).await?;
         let email = account.email.as_deref().filter(|_| !account.is_confirmed);
-        let key = AddressKey::of_mail(email.ok_or_else(|| out_of_bounds("email", "there is none to confirm"))?);
+        let key = AddressKey::of_mail(email.ok_or_else(|| out_of_bounds("email", "the account has no unconfirmed email address"))?);
         self.find_address_owner(key).await?;
         self.send_address_step(key, AddressStep::MailFor(user, Purpose::Confirm)).await.map(drop)
     }
@@ -115,7 +115,7 @@ impl AppState {
     /// Sets the caller's password, and ends their other sessions.
     pub(crate) async fn set_password(&self, caller: Caller, password: &str) -> Result<(), ServiceError> {
         let (user, session, account) = self.require_recent_auth(caller).await?;
-        let email = account.email.as_deref().ok_or_else(|| out_of_bounds("email", "a password needs an address"))?;
+        let email = account.email.as_deref().ok_or_else(|| out_of_bounds("email", "add an email address before setting a password"))?;
         self.check_password_policy(password, &[email, &account.wishes.name])?;
         self.change_account(user, AccountChange::SetPassword(self.hash_password(password).await?, session)).await?;
         self.evict_cached_sessions(user, &account);

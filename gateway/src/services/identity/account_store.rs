@@ -56,7 +56,7 @@ impl AppState {
                 ServiceError::Throttled((at - self.clock.now()).0.div_ceil(1_000).clamp(1, 3_600) as u32)
             }
             ServiceError::Refused { refusal: Refusal::QueueFull, .. } => {
-                ServiceError::Unavailable("the nodes have too little memory for more people".into())
+                ServiceError::Unavailable("the nodes do not have enough memory for more users".into())
             }
             service_error => service_error,
         })

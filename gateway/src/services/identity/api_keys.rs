@@ -71,14 +71,14 @@ impl AppState {
             scopes.iter().map(|name| Scope::named(name).filter(|scope| *scope != Scope::Team)).collect();
         let scopes = scopes
             .filter(|scopes| scopes.0 != 0)
-            .ok_or_else(|| out_of_bounds("scopes", "a key needs one or more that keys can have"))?;
+            .ok_or_else(|| out_of_bounds("scopes", "expected one or more scopes that are available to API keys"))?;
         if redirect_uris.iter().any(|uri| uri.contains('#') || Address::of_operator(uri).is_err()) {
-            return Err(out_of_bounds("redirectUris", "each is an https address without a fragment"));
+            return Err(out_of_bounds("redirectUris", "each must be an https URL without a fragment"));
         }
         for &showtime in showtimes.iter().take(101) {
             let owned = self.get_own_showtime(caller, showtime).await;
             owned.map_err(|error| {
-                if error.is_server_error() { error } else { out_of_bounds("showtimeIds", "one is not of this house") }
+                if error.is_server_error() { error } else { out_of_bounds("showtimeIds", "each showtime must belong to this organisation") }
             })?;
         }
         let parts: &[&[u8]] = &[b"key", &organisation.0.to_be_bytes(), &caller.user.0.to_be_bytes(), name.as_bytes()];
@@ -159,7 +159,7 @@ impl AppState {
     ) -> Result<(Caller, String), ServiceError> {
         let organisation = caller.require_scope(Scope::Buyers)?.organisation()?;
         if !(1..=255).contains(&subject.len()) {
-            return Err(out_of_bounds("subject", "it has 1 to 255 bytes"));
+            return Err(out_of_bounds("subject", "must be 1 to 255 bytes"));
         }
         if let Some(id) = showtime {
             self.get_own_showtime(caller, id).await?;

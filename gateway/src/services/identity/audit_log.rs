@@ -37,7 +37,7 @@ impl AppState {
             Ok(Err(ServiceError::Cluster(CallError::Upgrading))) => Ok(None),
             Ok(Err(error)) if !error.is_server_error() => Err(error),
             _ => {
-                tracing::warn!(house = %organisation, action, "an action with a token of an operator is missing in the audit log");
+                tracing::warn!(house = %organisation, action, "failed to write the audit log entry for an action with an operator token");
                 Ok(None)
             }
         }

@@ -100,7 +100,7 @@ impl AppState {
         let read = async {
             match self.cluster.ask_staff(StaffQuery::Excerpt(organisation, user, key), consistency).await? {
                 StaffAnswer::Team(team) => Ok(Arc::from(team)),
-                _ => Err(ServiceError::internal("asking for a team gave something else")),
+                _ => Err(ServiceError::internal("unexpected response to the team query")),
             }
         };
         let has_them = |team: &Arc<Team>| team.members.len() + team.keys.len() > 0 || (user, key) == (None, None);
@@ -151,7 +151,7 @@ impl AppState {
         let only = &team.keys.get(&id).ok_or(TokenError::Revoked)?.showtimes;
         match only.is_empty() || showtime.await?.is_some_and(|showtime| only.contains(&showtime)) {
             true => Ok(()),
-            false => Err(ServiceError::WrongRole("this key is only for the showtimes that it names")),
+            false => Err(ServiceError::WrongRole("this API key is restricted to specific showtimes")),
         }
     }
 }

@@ -47,7 +47,7 @@ impl AppState {
     pub(crate) async fn set_gate(&self, caller: Caller, id: ShowtimeId, gate: Gate) -> Result<GateView, ServiceError> {
         self.get_own_showtime(caller, id).await?;
         if matches!(&gate.admits, SaleAudience::Provider(name) if self.identity_state.providers().iter().all(|it| it.name != *name)) {
-            return Err(out_of_bounds("provider", "this gateway knows no provider of this name"));
+            return Err(out_of_bounds("provider", "no identity provider with this name is configured on this gateway"));
         }
         self.send_identity_command(id.group(), PeopleCommand::SetGate(id, gate)).await?;
         self.get_gate(id, true).await
@@ -67,14 +67,14 @@ impl AppState {
         if !(1..=CODES_AT_ONCE_MAX).contains(&own.len().saturating_add(count)) {
             return Err(out_of_bounds(
                 if count > 0 { "count" } else { "codes" },
-                format!("1 to {CODES_AT_ONCE_MAX} can be added at once"),
+                format!("expected 1 to {CODES_AT_ONCE_MAX} codes per request"),
             ));
         }
         if own
             .iter()
             .any(|code| !(CUSTOM_CODE_LEN_MIN..=100).contains(&code.chars().filter(|it| it.is_alphanumeric()).count()))
         {
-            return Err(out_of_bounds("codes", format!("each needs {CUSTOM_CODE_LEN_MIN} to 100 letters or digits")));
+            return Err(out_of_bounds("codes", format!("each code must have {CUSTOM_CODE_LEN_MIN} to 100 letters or digits")));
         }
         let salt = id.0.to_be_bytes();
         let [seed, _] = self.derive_secrets(key, &[b"codes", &salt]).await?;
@@ -95,7 +95,7 @@ impl AppState {
     pub(crate) async fn create_proof_of_work_challenge(&self, id: ShowtimeId, user: UserId) -> Result<serde_json::Value, ServiceError> {
         let (random, until) = ([self.ids.draw(), self.ids.draw()], self.tokens.now_secs() + CHALLENGE_TTL_SECS);
         proof_of_work::challenge(&self.proof_of_work_secret(id, user).await?, random, until)
-            .ok_or_else(|| ServiceError::internal("no challenge could be made"))
+            .ok_or_else(|| ServiceError::internal("failed to create a proof-of-work challenge"))
     }
 
     /// Lets the caller pass the gate of a sale.
@@ -115,7 +115,7 @@ impl AppState {
     ) -> Result<Applied, ServiceError> {
         let user = caller.buyer()?;
         if !caller.covers_showtime(showtime) {
-            return Err(ServiceError::WrongToken("this token is for another line"));
+            return Err(ServiceError::WrongToken("this token is for another queue"));
         }
         self.cache.check_group(showtime.group(), no_such_showtime).await?;
         let has_worked = match proofs.altcha.map(str::to_owned) {

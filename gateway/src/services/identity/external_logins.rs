@@ -16,7 +16,7 @@ const ATTEMPT_TTL: Millis = Millis::from_secs(15 * 60);
 type LoginCookieState = (String, String, Option<(UserId, u64)>);
 
 fn login_error(provider: &Provider, failure: &Failure) -> ServiceError {
-    tracing::warn!(provider = provider.name, %failure, "a sign-in at another service has failed");
+    tracing::warn!(provider = provider.name, %failure, "sign-in at an external identity provider failed");
     Denial::Credentials.into()
 }
 

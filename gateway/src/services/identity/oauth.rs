@@ -15,8 +15,8 @@ use vestibule_auth::provider::{challenge_of, with_query};
 
 /// The lifetime of tokens issued to clients.
 const TOKEN_TTL_SECS: u64 = 15 * 60;
-const INVALID_CLIENT: ServiceError = ServiceError::OAuth(Code::InvalidClient, "this program is not registered here");
-const INVALID_GRANT: ServiceError = ServiceError::OAuth(Code::InvalidGrant, "the code is wrong, used or over");
+const INVALID_CLIENT: ServiceError = ServiceError::OAuth(Code::InvalidClient, "unknown client or invalid client secret");
+const INVALID_GRANT: ServiceError = ServiceError::OAuth(Code::InvalidGrant, "the authorization code is invalid, already used or expired");
 
 /// A client's request to sign a user in.
 pub(crate) struct OAuthAuthorizationRequest {
@@ -128,7 +128,7 @@ impl AppState {
                 });
                 let scopes: Scopes = wanted
                     .unwrap_or(Some(caller.scopes))
-                    .ok_or(ServiceError::OAuth(Code::InvalidScope, "the key lacks a scope"))?;
+                    .ok_or(ServiceError::OAuth(Code::InvalidScope, "the API key lacks a requested scope"))?;
                 let token = self.tokens.issue_for_caller(Caller { scopes, ..caller }, TOKEN_TTL_SECS, None).await?;
                 Ok(
                     json!({"access_token": token, "token_type": "Bearer", "expires_in": TOKEN_TTL_SECS, "scope": scopes.names().join(" ")}),
@@ -141,7 +141,7 @@ impl AppState {
                     .await
                     .map_err(replace_unless_transient(INVALID_GRANT))
             }
-            _ => Err(ServiceError::OAuth(Code::UnsupportedGrantType, "there are client_credentials and authorization_code")),
+            _ => Err(ServiceError::OAuth(Code::UnsupportedGrantType, "grant_type must be client_credentials or authorization_code")),
         }
     }
 

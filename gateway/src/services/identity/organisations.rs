@@ -76,7 +76,7 @@ impl AppState {
     ) -> Result<(), ServiceError> {
         validation::check_name("name", name)?;
         if self.list_organisations().await?.iter().any(|org| org.name == name && org.id != organisation) {
-            return Err(out_of_bounds("name", "another organisation has it"));
+            return Err(out_of_bounds("name", "already used by another organisation"));
         }
         let ask = UpdateOrganisation { by: caller.user, organisation, expected_version: None, name: name.to_owned() };
         self.cluster

@@ -91,7 +91,7 @@ impl AppState {
     /// Records an erasure, so that it is resumed after any failure, and then executes it.
     pub(crate) async fn begin_erasure(&self, at: Timestamp, erasure: Erasure) -> Result<(u64, bool), ServiceError> {
         self.send_staff_command(StaffCommand::NoteErasure(erasure, at, false)).await?;
-        tracing::info!(what = format_tombstone(at, erasure), "somebody is erased");
+        tracing::info!(what = format_tombstone(at, erasure), "erasing personal data");
         self.execute_erasure(at, erasure).await
     }
 
@@ -218,7 +218,7 @@ impl AppState {
             match self.erase_expired_data().await {
                 Ok(()) | Err(ServiceError::Cluster(CallError::Upgrading)) => {}
                 Err(error) => {
-                    tracing::warn!(code = %error.code(), "personal data that is due could not be erased: it is tried again in an hour")
+                    tracing::warn!(code = %error.code(), "failed to erase expired personal data; retrying in an hour")
                 }
             }
             tokio::time::sleep(INTERVAL).await;

@@ -121,9 +121,9 @@ impl AppState {
     ) -> Result<Vec<String>, ServiceError> {
         let (user, session, account) = self.require_recent_auth(caller).await?;
         let secret =
-            totp::read_secret(secret).ok_or_else(|| out_of_bounds("secret", "it is not 20 bytes in base 32"))?;
+            totp::read_secret(secret).ok_or_else(|| out_of_bounds("secret", "expected 20 bytes in base32"))?;
         let step = totp::step_of(&secret, typed, self.tokens.now_secs());
-        let step = step.ok_or_else(|| out_of_bounds("code", "it is not what the app shows now"))?;
+        let step = step.ok_or_else(|| out_of_bounds("code", "does not match the authenticator app's current code"))?;
         self.change_account(user, AccountChange::SetAuthenticator(Some(Authenticator { secret, step }), session))
             .await?;
         self.issue_initial_recovery_codes(caller, &account, key).await

@@ -269,7 +269,7 @@ impl AppState {
         let change = AccountChange::Refresh { session, used: hash_secret(used), next: hash_secret(next) };
         if extract_number(self.change_account(user, change).await?)? == 0 {
             self.identity_state.sessions.evict(&(user, session));
-            tracing::info!(%user, "a refresh token was used twice: its session is ended");
+            tracing::info!(%user, "refresh token reuse detected; session revoked");
             return Err(Denial::SessionOver.into());
         }
         self.load_issued_session(user, session, encode_token(&[user.0, family, next])).await

@@ -114,7 +114,7 @@ impl Provider {
     ) -> Result<Identity, Failure> {
         let code = code
             .filter(|_| state == Some(&attempt.derive("state")))
-            .ok_or_else(|| fail("the answer is not for this browser"))?;
+            .ok_or_else(|| fail("the callback has no code, or its state does not match this browser"))?;
         let verifier = attempt.derive("verifier");
         let grant = [
             ("grant_type", "authorization_code"),
@@ -163,9 +163,9 @@ impl Provider {
         // GitHub answers a wrong code with 200.
         match body.get("error").and_then(|error| error.as_str()) {
             None if answer.status == 200 => {
-                serde_json::from_value(body).map_err(|_| named(&"its answer is not as the standard says"))
+                serde_json::from_value(body).map_err(|_| named(&"the response has an unexpected format"))
             }
-            error => Err(named(&format_args!("it answers {} {:.60}", answer.status, error.unwrap_or_default()))),
+            error => Err(named(&format_args!("error response: {} {:.60}", answer.status, error.unwrap_or_default()))),
         }
     }
 }

@@ -68,7 +68,7 @@ impl Discovery {
             let issuer: Issuer = provider.call(&url, None, &[]).await?;
             if issuer.issuer != provider.issuer {
                 return Err(fail(format_args!(
-                    "it calls itself {:.200}, which is not the issuer of the settings",
+                    "the discovery document's issuer {:.200} differs from the configured issuer",
                     issuer.issuer
                 )));
             }
@@ -89,7 +89,7 @@ impl Discovery {
     ) -> Result<Identity, Failure> {
         let issuer = self.get(provider, None).await?;
         if iss.map_or(issuer.authorization_response_iss_parameter_supported, |iss| iss != provider.issuer) {
-            return Err(fail("the answer is from another issuer"));
+            return Err(fail("the callback's iss is missing or names another issuer"));
         }
         let methods = issuer.token_endpoint_auth_methods_supported.as_ref();
         let tokens: Tokens = if methods.is_none_or(|methods| methods.iter().any(|it| it == "client_secret_basic")) {

@@ -36,7 +36,7 @@ pub fn read(text: &str) -> Result<Vec<Provider>, BadSettings> {
         // Other messages quote a value, which may be a secret.
         let is_plain = ["unknown field", "missing field"].iter().any(|start| error.message().starts_with(start));
         let line = error.span().map_or(0, |span| text.bytes().take(span.start).filter(|byte| *byte == b'\n').count());
-        BadSettings(format!("line {}: {}", line + 1, if is_plain { error.message() } else { "it cannot be read" }))
+        BadSettings(format!("line {}: {}", line + 1, if is_plain { error.message() } else { "invalid TOML syntax or value type" }))
     })?;
     let outbound = Outbound::new();
     let provider = |(name, entry): (String, Entry)| {
@@ -44,10 +44,10 @@ pub fn read(text: &str) -> Result<Vec<Provider>, BadSettings> {
         if !(1..=40).contains(&name.len())
             || !name.bytes().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == b'-')
         {
-            return Err(bad(&"a name is 1 to 40 small letters, digits and dashes"));
+            return Err(bad(&"the name must be 1 to 40 lower-case letters, digits and hyphens"));
         }
         let issuer =
-            entry.issuer.or(entry.github.then(|| github::URL.to_owned())).ok_or_else(|| bad(&"it needs an issuer"))?;
+            entry.issuer.or(entry.github.then(|| github::URL.to_owned())).ok_or_else(|| bad(&"issuer is required"))?;
         Address::of_operator(&issuer).map_err(|why| bad(&format_args!("issuer: {why}")))?;
         Ok(Provider {
             label: entry.label.unwrap_or_else(|| if entry.github { "GitHub".to_owned() } else { name.clone() }),

@@ -211,12 +211,12 @@ fn no_change_leaves_too_few_voters_that_answer() {
     // With node 2 dead, nodes 1 and 4 are needed for a majority.
     thin.nodes.get_mut(&2).expect("it is there").answers = false;
     assert!(steps(&thin).is_empty());
-    assert_eq!(decide(&thin, true).obstacles, ["g0 would have too few voters that answer"]);
+    assert_eq!(decide(&thin, true).obstacles, ["g0 would have too few reachable voters for a quorum"]);
     // The node responds again, but has lost its data and is about to be rejected.
     thin.nodes.get_mut(&2).expect("it is there").answers = true;
     thin.groups.get_mut(&GroupId(0)).expect("it is there").hosts.insert(2, false);
     assert!(steps(&thin).is_empty());
-    assert_eq!(decide(&thin, true).obstacles, ["g0 would have too few voters that answer"]);
+    assert_eq!(decide(&thin, true).obstacles, ["g0 would have too few reachable voters for a quorum"]);
 }
 
 #[test]
@@ -278,7 +278,7 @@ fn full_disk_gets_no_new_replicas() {
     let place = |group| Step::Place { group: GroupId(group), voters: nodes([1, 3, 4]), expected: 0 };
     assert_eq!(steps(&young), [place(1), place(2)]);
     fill(&mut young, 3);
-    let waits = |group| format!("g{group} waits for nodes that answer and whose disks have room");
+    let waits = |group| format!("g{group} is waiting for reachable nodes with free disk space");
     assert_eq!(decide(&young, true), Decision { steps: vec![], obstacles: vec![waits(1), waits(2)] });
 
     // A group that was placed before the disk was full.
@@ -372,7 +372,7 @@ fn obstacles_are_reported() {
     let mut leaderless = group(&[1, 2, 3], 1, &[1, 2, 3]);
     leaderless.led = None;
     let lost = decide(&view(&THREE, vec![leaderless]), true);
-    assert_eq!(lost.obstacles, ["g0 has no leader that answers"]);
+    assert_eq!(lost.obstacles, ["g0 has no leader that is reachable"]);
 }
 
 #[test]

@@ -80,10 +80,10 @@ pub enum BackupError {
     #[error("it cannot be read: {0}")]
     Io(#[from] io::Error),
     /// It is a file of another kind.
-    #[error("it is not a backup of Vestibule")]
+    #[error("it is not a Vestibule backup")]
     NotABackup,
     /// It has an unknown format, probably of a later version.
-    #[error("it has the format {0}, which this version does not know")]
+    #[error("it has format {0}, which this version does not support")]
     Version(u32),
     /// Its end is missing.
     #[error("it is cut short in {part}, at byte {at}")]
@@ -104,7 +104,7 @@ pub enum BackupError {
         reason: String,
     },
     /// All checksums match, but the rows do not form a valid state.
-    #[error("{group} cannot be made of it: {reason}")]
+    #[error("{group} cannot be restored from it: {reason}")]
     Unsound {
         /// The group.
         group: GroupId,
@@ -339,7 +339,7 @@ impl<R: Read> BackupReader<R> {
             (Due::Group(group), Kind::Group) => {
                 let stored: StoredGroup = frame.decode()?;
                 if stored.group != group {
-                    return Err(frame.damaged(format!("{} is there instead", GroupId(stored.group))));
+                    return Err(frame.damaged(format!("found {} instead", GroupId(stored.group))));
                 }
                 (self.state.group_rows, self.state.group_digest) = (0, RowDigest::default());
                 self.due = Due::Rows(group);
@@ -360,12 +360,12 @@ impl<R: Read> BackupReader<R> {
                 let found = GroupEnd { row_count: self.state.group_rows, digest };
                 if found != end {
                     let (found, written) = (found.row_count, end.row_count);
-                    return Err(frame.damaged(format!("its {found} rows are not the {written} rows that were written")));
+                    return Err(frame.damaged(format!("its {found} rows do not match the {written} rows that were written")));
                 }
                 self.due = Due::Group(group + 1);
                 Ok(Some(Part::End(end)))
             }
-            (_, kind) => Err(frame.damaged(format!("{kind:?} is there instead"))),
+            (_, kind) => Err(frame.damaged(format!("found {kind:?} instead"))),
         }
     }
 
@@ -413,11 +413,11 @@ impl<R: Read> BackupReader<R> {
         let damaged = |reason: &str| BackupError::Damaged { part: part.to_owned(), at, reason: reason.to_owned() };
         let mut head = [0; FRAME_HEAD_LEN];
         self.read(&mut head, part, at)?;
-        let kind = Kind::of(head[0]).ok_or_else(|| damaged("the checksum of its head is wrong"))?;
+        let kind = Kind::of(head[0]).ok_or_else(|| damaged("header checksum mismatch"))?;
         let len = u32::from_le_bytes([head[1], head[2], head[3], head[4]]) as usize;
         let expected = frame_head(kind, len, self.state.frames);
         if head[13..] != crc32c::crc32c(&head[..13]).to_le_bytes() || len > PAYLOAD_LEN_MAX {
-            return Err(damaged("the checksum of its head is wrong"));
+            return Err(damaged("header checksum mismatch"));
         }
         if head != expected {
             return Err(damaged("frames before it are missing or repeated"));

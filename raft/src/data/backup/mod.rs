@@ -107,7 +107,7 @@ fn showtimes(machine: &dyn Machine, group: GroupId) -> Result<Vec<ShowtimeId>, S
     let answer = machine.query(&codec::encode(&ShardQuery::Showtimes)).map_err(|error| error.to_string())?;
     match codec::decode(&answer) {
         Ok(ShardAnswer::Showtimes(showtimes)) => Ok(showtimes),
-        other => Err(format!("asked for its showtimes, it gave {other:?}")),
+        other => Err(format!("unexpected response to the showtimes query: {other:?}")),
     }
 }
 

@@ -31,11 +31,11 @@ fn errors_name_the_problem_without_leaking_secrets() {
     for (table, expected) in [
         (format!("{NATS}topic = 'events'"), "unknown field `topic`"),
         (format!("{NATS}subject = 'events.>'"), "`subject` must be words"),
-        (format!("{NATS}password = '4711'"), "`user` and `password` go together"),
+        (format!("{NATS}password = '4711'"), "`user` and `password` must be set together"),
         (format!("{NATS}token = 4711"), "needs quotes"),
         (format!("{NATS}token = '4711'\nuser = 'u'\npassword = '4711'"), "`token` cannot be used with `user`"),
         (format!("{NATS}ca_file = 'Cargo.toml'"), "without TLS"),
-        (NATS.replace("//", "//u:4711@"), "`url` must hold no login"),
+        (NATS.replace("//", "//u:4711@"), "`url` must not contain credentials"),
         (NATS.replace("nats:", "http:"), "`url` must be nats://host:port or tls://host:port"),
         (KAFKA.replace("9092", "port"), "`servers` must list"),
         (KAFKA.replace("'localhost:9092', '[::1]'", ""), "`servers` must list"),

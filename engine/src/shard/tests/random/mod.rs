@@ -196,7 +196,7 @@ impl Pair {
             let sales = model.sales(showtime, &days);
             ask(ShardQuery::Sales { showtime, days }, ShardAnswer::Sales(Some(sales)))?;
             let ShardAnswer::Blocks(Some(mut blocks)) = self.shard.query(&ShardQuery::Blocks(showtime)) else {
-                return Err("what is kept back was asked for".into());
+                return Err("blocked seats were requested".into());
             };
             blocks.sort_by_key(|block| block.seats[0]);
             same("blocks", &blocks, &model.block_views(showtime))?;

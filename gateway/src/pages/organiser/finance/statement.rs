@@ -88,7 +88,7 @@ pub(crate) async fn assign(caller: Caller, visit: Visit, form: Form) -> Result<R
     caller.organiser()?;
     for (at, carried) in form.fields_with_prefix("line-").take(ROWS_MAX) {
         let line: Line =
-            serde_json::from_str(carried).map_err(|_| Problem::malformed("this is no line of a statement"))?;
+            serde_json::from_str(carried).map_err(|_| Problem::malformed("a `line-*` field is not a valid bank statement line"))?;
         let typed = form.text(&format!("order-{at}"));
         let row = match book(&app, caller, &form, &line, (typed, form.text(&format!("sure-{at}")))).await {
             Err(problem) if problem.status().is_client_error() => {

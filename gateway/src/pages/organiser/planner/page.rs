@@ -58,7 +58,7 @@ impl PlannerContext {
                 .and_then(error_notice),
             ..FrameSettings::default()
         };
-        let View::Planner(Planner { wrong, theirs, .. }) = &view else { return Err(Problem::internal("another page")) };
+        let View::Planner(Planner { wrong, theirs, .. }) = &view else { return Err(Problem::internal("expected the planner view")) };
         let status = match problem {
             Some(problem) => problem.status(),
             None if theirs.is_some() => StatusCode::PRECONDITION_FAILED,

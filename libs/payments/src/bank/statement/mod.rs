@@ -47,16 +47,16 @@ pub struct Credit {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum BadFile {
     /// The file is empty or has an unsupported format.
-    #[error("it is not in a format that can be read")]
+    #[error("the file format is not supported")]
     Format,
     /// A required column is missing: `date`, `amount`, `text` or `currency`.
-    #[error("it has no column for the {0}")]
+    #[error("the file has no column for the {0}")]
     Column(&'static str),
     /// This line, counted from 1, cannot be parsed.
     #[error("line {0} cannot be read")]
     Line(usize),
     /// The file has too many lines.
-    #[error("it has more than {LINES_MAX} lines: export a shorter span of time")]
+    #[error("the file has more than {LINES_MAX} lines: export a shorter date range")]
     TooLong,
 }
 

@@ -89,7 +89,7 @@ fn nothing_moves_around_an_opening_unless_a_node_is_lost() {
     assert_eq!(decide(&opening, true), Decision::default());
 
     change(&mut opening, 2, |group| group.wanted = nodes([1, 2, 4]));
-    let obstacles = vec!["a sale of g1 opens about now: groups stay where they are for 7 min more".to_owned()];
+    let obstacles = vec!["rebalancing is frozen for 7 min more, around the opening of a sale in g1".to_owned()];
     assert_eq!(decide(&opening, true), Decision { steps: Vec::new(), obstacles });
     let moves = [Step::AddLearner { group: GroupId(2), leader: 1, node: 4, seen: membership(5) }];
     assert_eq!(steps(&View { freeze: None, ..opening.clone() }), moves);
@@ -108,5 +108,5 @@ fn second_replica_in_a_zone_is_moved_with_reason() {
         (group.wanted, _) = (nodes([1, 3, 4]), group.hosts.insert(4, true));
         group.led.iter_mut().for_each(|led| _ = led.matched.insert(4, 1_000));
     });
-    assert_eq!(explanations(&zoned), ["g0 moves from node 2 to node 4: it had two copies in one zone"]);
+    assert_eq!(explanations(&zoned), ["g0 moves from node 2 to node 4: it had two replicas in one zone"]);
 }
